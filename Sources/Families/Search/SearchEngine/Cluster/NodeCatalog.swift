@@ -169,7 +169,7 @@ package final class NodeCatalog {
         throw .noIndex(shard.index)
       }
       var mapping = index.mapping
-      try mapping.merge(additions, limit: index.settings.fieldCountMax)
+      try mapping.add(dynamic: additions)
       try index.change(mapping: mapping)
       call.note(.index(index.name, index.description))
     }

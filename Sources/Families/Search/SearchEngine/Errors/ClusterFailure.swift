@@ -56,8 +56,7 @@ extension SearchFault {
   static func mappingUpdate(for document: JSON, in index: SearchIndex) throws(SearchFault)
     -> SearchFault
   {
-    let additions = try DynamicMapping.additions(
-      for: document, to: index.mapping, limit: index.settings.fieldCountMax)
+    let additions = try DynamicMapping.additions(for: document, to: index.mapping)
     return SearchFault(mappingUpdateType, "", details: [.init("fields", additions ?? .null)])
   }
 

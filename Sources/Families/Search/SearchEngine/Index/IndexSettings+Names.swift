@@ -37,7 +37,4 @@ extension IndexSettings {
             + "changes documentation for removed settings"))
     }
   }
-
-  /// What ``Mapping/count`` may be.
-  var fieldCountMax: Int { int("index.mapping.total_fields.limit", MappingReader.fieldCountMax) }
 }

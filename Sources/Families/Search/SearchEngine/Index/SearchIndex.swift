@@ -73,6 +73,7 @@ final class SearchIndex {
     self.creationMilliseconds = creationMilliseconds
     self.settings = settings
     self.mapping = mapping
+    self.mapping.settings = MappingSettings(settings)
     self.aliases = aliases
     analysis = FieldAnalysis(
       try AnalysisRegistry(settings.nested["index"] ?? .object([]), isStored: true))
@@ -122,7 +123,8 @@ final class SearchIndex {
   /// Changes settings, fields or other names, all or none.
   func change(settings: IndexSettings? = nil, mapping: Mapping? = nil) throws(SearchFault) {
     let newSettings = settings ?? self.settings
-    let newMapping = mapping ?? self.mapping
+    var newMapping = mapping ?? self.mapping
+    newMapping.settings = settings.map { MappingSettings($0) } ?? self.mapping.settings
     // New fields need no new analyzers.
     let registry =
       settings == nil
@@ -136,6 +138,7 @@ final class SearchIndex {
     }
     (self.settings, self.mapping, self.analysis) = (newSettings, newMapping, analysis)
     noteSettings()
+    for position in ownReaders.indices { ownReaders[position].load(newMapping.fielddataFields) }
   }
 
   /// Everything but the documents.
@@ -305,7 +308,9 @@ final class SearchIndex {
     for (number, document) in segment.stored.enumerated() {
       document?.place = (segment.number, UInt32(number))
     }
-    ownReaders.insert(SegmentReader(segment), at: place ?? ownReaders.count)
+    var reader = SegmentReader(segment)
+    reader.load(mapping.fielddataFields)
+    ownReaders.insert(reader, at: place ?? ownReaders.count)
   }
 
   /// Ten neighbours of up to the same number of digits become one, so that documents keep their

@@ -131,6 +131,9 @@ struct DateFormat: Equatable, Sendable {
 }
 
 extension DateFormat {
+  /// Whether a new document may have a date in this form.
+  func accepts(_ text: String) -> Bool { moment(text) != nil }
+
   /// Whether a locale has the only names of months and weekdays that formats know.
   static func isEnglish(locale: String) -> Bool {
     ["", "en", "english", "root"].contains(locale.lowercased().prefix { $0.isLetter })

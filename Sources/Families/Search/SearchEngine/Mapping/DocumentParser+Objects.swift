@@ -6,12 +6,20 @@ extension DocumentParser {
   mutating func addLeaves(of value: JSON, to field: Field, path: String) throws(SearchFault) {
     switch value {
     case .object(let members):
+      let limit = field.parameters["depth_limit"]?.int ?? 20
+      if !isKept, path.dropFirst(field.name.count).count(where: { $0 == "." }) >= limit {
+        throw MappingReader.fault(
+          "The provided [flattened] field [\(field.name)] exceeds the maximum depth limit of "
+            + "[\(limit)].")
+      }
       for member in members {
         try addLeaves(of: member.value, to: field, path: path + "." + member.name)
       }
     case .array(let values):
       for value in values { try addLeaves(of: value, to: field, path: path) }
-    case .null: return
+    case .null:
+      guard let standard = field.parameters["null_value"], standard != .null else { return }
+      try addLeaves(of: standard, to: field, path: path)
     default:
       guard path != field.name else {
         throw SearchFault(
@@ -19,6 +27,7 @@ extension DocumentParser {
           "Failed to parse object: expecting token of type "
             + "[START_OBJECT] but found [VALUE] for the flattened field [\(field.name)]")
       }
+      guard (value.text ?? "").utf16.count <= field.ignoreAbove else { return }
       let term = FieldValue.term(Array((value.text ?? "").utf8))
       note(term, of: field)
       note(term, of: try Field(path, .keyword, .object([]), nestedPath: field.nestedPath))

@@ -15,11 +15,17 @@ struct ParsedDocument {
 ///
 /// Nested objects come before the document that they are in.
 struct DocumentParser {
+  /// A document's own fields cannot have these names.
+  static let metadataNames: Set<String> = [
+    "_id", "_index", "_routing", "_source", "_type", "_version", "_seq_no", "_field_names",
+    "_ignored",
+  ]
+
   let mapping: Mapping
   let id: String
   /// The document has been accepted before, maybe by other rules. What does not fit those of now is
   /// ignored, and nothing is refused.
-  private let isKept: Bool
+  let isKept: Bool
   private var documents: [ParsedDocument] = []
   /// Fields whose values could not be indexed.
   private var ignored: [String] = []
@@ -38,6 +44,10 @@ struct DocumentParser {
   ) throws(SearchFault) -> (documents: [ParsedDocument], ignored: [String]) {
     var parser = DocumentParser(mapping, id: id, isKept: isKept)
     if mapping.objects[""]?.isEnabled != false { try parser.read(source, path: "") }
+    for field in mapping.constantFields
+    where !parser.open[0].values.contains(where: { $0.field === field }) {
+      try parser.addOne(field.parameters["value"] ?? "", to: field)
+    }
     parser.documents.append(parser.open[0])
     return (parser.documents, parser.ignored)
   }
@@ -64,23 +74,49 @@ struct DocumentParser {
       }
       return try add(value, to: field)
     }
-    guard let object = mapping.objects[name], object.isEnabled else { return }
-    for element in value.list {
-      guard element.isObject else {
-        throw SearchFault(
-          "mapper_parsing_exception",
+    guard let object = mapping.objects[name] else { return try checkParents(of: name) }
+    guard object.isEnabled else { return }
+    for element in value.list where element != .null {
+      if case .array = element {
+        try readValue(element, name)
+      } else if !element.isObject {
+        throw MappingReader.fault(
           "object mapping for [\(name)] tried to parse field [\(name)] as object, but found a "
             + "concrete value")
-      }
-      if object.isNested {
-        open.append(ParsedDocument(nestedPath: name, offset: offsets[name, default: 0]))
-        offsets[name, default: 0] += 1
-        try read(element, path: name)
-        if let document = open.popLast() { documents.append(document) }
+      } else if object.isNested {
+        try readNested(element, name, object)
       } else {
         try read(element, path: name)
       }
     }
+  }
+
+  /// A dotted name cannot continue the name of a field.
+  private func checkParents(of name: String) throws(SearchFault) {
+    for dot in name.indices where name[dot] == "." {
+      guard let field = mapping.fields[String(name[..<dot])] else { continue }
+      throw MappingReader.fault(
+        "Could not dynamically add mapping for field [\(name)]. Existing mapping for "
+          + "[\(field.name)] must be of type object but found [\(field.type.rawValue)].")
+    }
+  }
+
+  private mutating func readNested(_ json: JSON, _ name: String, _ object: Mapping.ObjectField)
+    throws(SearchFault)
+  {
+    let limit = mapping.settings.nestedObjectCountMax
+    guard isKept || documents.count + open.count <= limit else {
+      throw MappingReader.fault(
+        "The number of nested documents has exceeded the allowed limit of [\(limit)]. This limit "
+          + "can be set by changing the [index.mapping.nested_objects.limit] index level setting.")
+    }
+    open.append(ParsedDocument(nestedPath: name, offset: offsets[name, default: 0]))
+    offsets[name, default: 0] += 1
+    try read(json, path: name)
+    guard let document = open.popLast() else { return }
+    documents.append(document)
+    if object.isInParent { open[open.count - 1].values += document.values }
+    if object.isInRoot, !object.isInParent || open.count > 1 { open[0].values += document.values }
   }
 
   /// Whether an array is one value and not several.
@@ -97,12 +133,7 @@ struct DocumentParser {
   private mutating func add(_ value: JSON, to field: Field, isCopy: Bool = false)
     throws(SearchFault)
   {
-    if case .null = value {
-      if let standard = field.parameters["null_value"], standard != .null {
-        try add(standard, to: field)
-      }
-      return
-    }
+    if case .null = value { return try addNull(to: field) }
     switch field.type {
     case .join: return try addRelation(value, to: field)
     case .flattened: return try addLeaves(of: value, to: field, path: field.name)
@@ -119,17 +150,41 @@ struct DocumentParser {
     for subfield in field.subfields { try add(value, to: subfield) }
   }
 
-  /// Keeps a value of the document or object that is read.
+  private mutating func addNull(to field: Field, withSubfields: Bool = true) throws(SearchFault) {
+    if let standard = field.parameters["null_value"], standard != .null, field.type != .flattened {
+      if field.type == .tokenCount {
+        note(.number(Int64(standard.int ?? 0)), of: field)
+      } else {
+        try addOne(standard, to: field)
+      }
+    }
+    for subfield in field.subfields where withSubfields { try addNull(to: subfield) }
+  }
+
+  /// Keeps a value. A copy from a nested object may belong to a document around it.
   mutating func note(_ value: FieldValue, of field: Field) {
-    open[open.count - 1].values.append((field, value))
+    let position = open.lastIndex { $0.nestedPath == field.nestedPath } ?? open.count - 1
+    open[position].values.append((field, value))
   }
 
   private mutating func addOne(_ value: JSON, to field: Field) throws(SearchFault) {
+    let ignoresMalformed =
+      field.ignoresMalformed ?? (mapping.settings.ignoresMalformed && field.type.canBeMalformed)
+    let coerces = field.coerces ?? mapping.settings.coerces
+    if case .string("") = value, field.type.isInteger || field.type.isFloating,
+      field.type != .tokenCount, coerces
+    {
+      return try addNull(to: field, withSubfields: false)
+    }
     let values: [FieldValue]
     do throws(SearchFault) {
+      // A stored document keeps the values that an earlier release accepted.
+      if !isKept || ignoresMalformed { try ValueReader.check(value, for: field, coerces: coerces) }
       values = try Self.values(of: value, for: field)
     } catch {
-      guard !field.ignoresMalformed, !isKept else { return ignore(field.name) }
+      if isKept || ignoresMalformed && (!value.isObject || !field.type.isNumeric) {
+        return ignore(field.name)
+      }
       let preview = value.isObject ? value.javaText : value.text ?? value.javaText
       throw SearchFault(
         "mapper_parsing_exception",
@@ -169,9 +224,12 @@ struct DocumentParser {
     for member in value["contexts"]?.members ?? [] {
       contexts[member.name] = member.value.list.compactMap(\.text)
     }
+    let lengthMax = max(1, field.parameters["max_input_length"]?.int ?? 50)
     return inputs.compactMap(\.text).filter { !$0.isEmpty }.map {
       .completion(
-        .init(input: $0, weight: value["weight"]?.int ?? 1, contexts: contexts))
+        .init(
+          input: String($0.prefix(lengthMax)), weight: value["weight"]?.int ?? 1, contexts: contexts
+        ))
     }
   }
 }

@@ -1,190 +1,200 @@
 import DateTime
 import EngineAPI
-import RegularExpressions
 
-/// Describes the fields of a document that a mapping does not know yet.
+/// Finds the fields of a document that a mapping does not have yet, and describes them.
 struct DynamicMapping {
-  private let mapping: Mapping
-  private let limit: Int
-  private var found = JSON.object([])
-  /// Fields that searches are to compute from documents.
-  private var computed = JSON.object([])
+  private static let slashFormat = "yyyy/MM/dd HH:mm:ss||yyyy/MM/dd||epoch_millis"
 
-  /// - Parameter limit: of fields; who brings more is refused before all are looked at.
-  /// - Returns: what is to be merged into the mapping; nil if it knows all of them.
-  static func additions(for source: JSON, to mapping: Mapping, limit: Int) throws(SearchFault)
-    -> JSON?
-  {
+  private let mapping: Mapping
+  /// The new fields and objects by their full names, in the order in which they were found.
+  private var found: [JSON.Member] = []
+  private var positions: [String: Int] = [:]
+  /// New runtime fields.
+  private var computed = JSON.object([])
+  private var isInCopy = false
+  private lazy var templates = (mapping.description["dynamic_templates"]?.list ?? []).compactMap {
+    json in try? Options.readingStored { () throws(SearchFault) in try DynamicTemplate(json) }
+  }
+
+  /// - Returns: the mapping to merge; nil if the document has no new field.
+  static func additions(for source: JSON, to mapping: Mapping) throws(SearchFault) -> JSON? {
     // Most documents bring nothing new.
-    if source.members.allSatisfy({ mapping.field($0.name)?.copiesTo.isEmpty ?? false }) {
-      return nil
-    }
-    var reader = DynamicMapping(mapping, limit: limit)
-    guard mapping.objects[""]?.isEnabled != false else { return nil }
-    try reader.read(source, path: "", mapping.objects[""]?.dynamic ?? .added)
+    if source.members.allSatisfy({ mapping.field($0.name)?.isSettled ?? false }) { return nil }
+    var reader = DynamicMapping(mapping)
+    guard let root = mapping.objects[""], root.isEnabled else { return nil }
+    try reader.read(source, path: "", root.dynamic)
     var additions = JSON.object([])
-    if !reader.found.members.isEmpty { additions.set("properties", reader.found) }
+    if !reader.found.isEmpty { additions.set("properties", .object(reader.found)) }
     if !reader.computed.members.isEmpty { additions.set("runtime", reader.computed) }
     return additions.members.isEmpty ? nil : additions
   }
 
-  private init(_ mapping: Mapping, limit: Int) { (self.mapping, self.limit) = (mapping, limit) }
+  private init(_ mapping: Mapping) { self.mapping = mapping }
 
   private mutating func read(_ object: JSON, path: String, _ dynamic: Mapping.Dynamic)
     throws(SearchFault)
   {
     for member in object.members {
-      guard !member.name.isEmpty, member.name.first != ".", member.name.last != "." else {
-        throw SearchFault(
-          "mapper_parsing_exception", "failed to parse",
-          cause: .illegalArgument(
-            "object field starting or ending with a [.] makes object "
-              + "resolution ambiguous: [\(member.name)]"))
-      }
       let name = path.isEmpty ? member.name : path + "." + member.name
-      try readValue(member.value, name, dynamic)
+      if member.name.isEmpty || member.name.utf8.contains(UInt8(ascii: ".")),
+        mapping.field(name) == nil
+      {
+        try read(try expanded(member), path: path, dynamic)
+      } else {
+        try readValue(member.value, name, dynamic)
+      }
     }
+  }
+
+  /// `"a.b": 1` as `{"a": {"b": 1}}`.
+  private func expanded(_ member: JSON.Member) throws(SearchFault) -> JSON {
+    let names = member.name.split(separator: ".", omittingEmptySubsequences: false)
+    guard !names.contains("") else {
+      let reason =
+        member.name.isEmpty
+        ? "field name cannot be an empty string"
+        : "object field starting or ending with a [.] makes object resolution ambiguous: "
+          + "[\(member.name)]"
+      throw MappingReader.fault("failed to parse", cause: .illegalArgument(reason))
+    }
+    try mapping.settings.checkDepth(of: member.name, isObject: false)
+    return names.reversed().reduce(member.value) { .object([.init(String($1), $0)]) }
   }
 
   private mutating func readValue(_ value: JSON, _ name: String, _ dynamic: Mapping.Dynamic)
     throws(SearchFault)
   {
     if let field = mapping.field(name) {
-      // A copy may go to a field that nobody has described.
-      for target in field.copiesTo where mapping.field(target) == nil {
-        try readValue(value, target, dynamic)
+      if field.type == .constantKeyword, !field.isSettled, let text = value.list.first?.text {
+        try add(["type": "constant_keyword", "value": .string(text)], name)
+      }
+      return try readCopies(of: value, to: field.copiesTo)
+    }
+    if let object = mapping.objects[name] {
+      for element in Self.elements(of: value) where object.isEnabled {
+        try read(element, path: name, object.dynamic)
       }
       return
     }
-    let object = mapping.objects[name]
-    guard object?.isEnabled != false else { return }
-    let dynamic = object?.dynamic ?? dynamic
-    for element in value.list {
-      if element.isObject {
-        if object == nil {
-          if dynamic != .runtime { guard try mayAdd(name, dynamic) else { return } }
-          if element.members.isEmpty { try add(["type": "object"], name) }
-        }
-        try read(element, path: name, dynamic)
-      } else if case .array = element {
-        try readValue(element, name, dynamic)
-      } else if object == nil {
-        if case .null = element { continue }
-        if dynamic == .runtime {
-          compute(name, of: element)
-          return
-        }
-        guard try mayAdd(name, dynamic) else { return }
-        if let description = try description(of: element, name) { try add(description, name) }
-        return
-      }
+    if dynamic == .ignored || mapping.description["runtime"]?[name] != nil { return }
+    if dynamic == .refused { throw Self.refusal(name) }
+    let elements = Self.elements(of: value)
+    if positions[name] == nil, computed[name] == nil, let first = elements.first {
+      try describe(first, name, dynamic)
+    }
+    let description = positions[name].map { found[$0].value }
+    if let type = description?["type"], type != "object", type != "nested" {
+      return try readCopies(of: value, to: description?["copy_to"]?.list.compactMap(\.text) ?? [])
+    }
+    guard description?["enabled"]?.bool != false else { return }
+    let own = description?["dynamic"]?.text.flatMap(Mapping.Dynamic.init) ?? dynamic
+    for element in elements { try read(element, path: name, own) }
+  }
+
+  /// The values of an array and of the arrays in it, without nulls.
+  private static func elements(of value: JSON) -> [JSON] {
+    if case .array(let values) = value { values.flatMap(elements) } else { value.list }
+  }
+
+  /// A copy may go to a new field. Copies are not copied again.
+  private mutating func readCopies(of value: JSON, to targets: [String]) throws(SearchFault) {
+    for target in targets where mapping.field(target) == nil && positions[target] == nil {
+      guard !isInCopy, let root = mapping.objects[""] else { return }
+      isInCopy = true
+      defer { isInCopy = false }
+      try read(.object([.init(target, value)]), path: "", root.dynamic)
     }
   }
 
-  private func mayAdd(_ name: String, _ dynamic: Mapping.Dynamic) throws(SearchFault) -> Bool {
-    switch dynamic {
-    case .added: return true
-    case .ignored, .runtime: return false
-    case .refused:
-      let dot = name.lastIndex(of: ".")
-      let parent = dot.map { String(name[..<$0]) } ?? "_doc"
-      let own = dot.map { String(name[name.index(after: $0)...]) } ?? name
-      throw SearchFault(
-        "strict_dynamic_mapping_exception",
-        "mapping set to strict, dynamic introduction of [\(own)] within [\(parent)] is not allowed")
-    }
-  }
-
-  private mutating func compute(_ name: String, of value: JSON) {
-    guard mapping.description["runtime"]?[name] == nil, computed[name] == nil else { return }
-    let type = type(of: value)
-    computed.set(name, ["type": .string(type == "string" ? "keyword" : type)])
+  private static func refusal(_ name: String) -> SearchFault {
+    let dot = name.lastIndex(of: ".")
+    let parent = dot.map { String(name[..<$0]) } ?? "_doc"
+    let own = dot.map { String(name[name.index(after: $0)...]) } ?? name
+    return SearchFault(
+      "strict_dynamic_mapping_exception",
+      "mapping set to strict, dynamic introduction of [\(own)] within [\(parent)] is not allowed")
   }
 
   private mutating func add(_ description: JSON, _ name: String) throws(SearchFault) {
-    guard found[name] == nil else { return }
-    guard found.members.count < limit else { throw MappingReader.tooManyFields(limit) }
-    found.set(name, description)
+    guard positions[name] == nil else { return }
+    guard found.count < mapping.settings.fieldCountMax else { throw mapping.settings.tooManyFields }
+    try mapping.settings.checkDepth(of: name, isObject: false)
+    positions[name] = found.count
+    found.append(.init(name, description))
   }
 
-  private func description(of value: JSON, _ name: String) throws(SearchFault) -> JSON? {
-    let type = type(of: value)
-    for template in mapping.description["dynamic_templates"]?.list ?? [] {
-      guard let rule = template.members.first?.value, try Self.matches(rule, name, type) else {
-        continue
-      }
-      return Self.filled(rule["mapping"] ?? .object([]), name, type)
-    }
-    switch type {
-    case "string":
-      return [
-        "type": "text", "fields": ["keyword": ["type": "keyword", "ignore_above": 256]],
-      ]
-    case "double": return ["type": "float"]
-    case "date" where value.text?.contains("/") == true:
-      return ["type": "date", "format": "yyyy/MM/dd HH:mm:ss||yyyy/MM/dd||epoch_millis"]
-    default: return ["type": .string(type)]
-    }
-  }
-
-  /// The kind of a value, as templates name it.
-  private func type(of value: JSON) -> String {
-    switch value {
-    case .bool: return "boolean"
-    case .number(let digits): return Int64(digits) == nil ? "double" : "long"
-    case .string(let text):
-      if mapping.description["date_detection"]?.bool ?? true, Self.isDate(text) { return "date" }
-      if mapping.description["numeric_detection"]?.bool == true {
-        if Int64(text) != nil { return "long" }
-        if Double(text) != nil { return "double" }
-      }
-      return "string"
-    default: return "object"
-    }
-  }
-
-  private static func isDate(_ text: String) -> Bool {
-    guard text.utf8.count >= 10, text.utf8.prefix(4).allSatisfy(ASCII.isDigit) else { return false }
-    let bytes = Array(text.utf8)
-    if bytes[4] == UInt8(ascii: "-") { return Instant(iso: text) != nil }
-    guard bytes[4] == UInt8(ascii: "/"), let pattern = DatePattern("yyyy/MM/dd[ HH:mm:ss[ Z]]")
-    else { return false }
-    return Instant(text, pattern: pattern) != nil
-  }
-
-  // Templates.
-
-  private static func matches(_ rule: JSON, _ name: String, _ type: String) throws(SearchFault)
-    -> Bool
+  private mutating func describe(_ value: JSON, _ name: String, _ dynamic: Mapping.Dynamic)
+    throws(SearchFault)
   {
-    let own = name.split(separator: ".").last.map(String.init) ?? name
-    if let wanted = rule["match_mapping_type"]?.text, wanted != "*", wanted != type { return false }
-    for key in ["match", "unmatch", "path_match", "path_unmatch"] {
-      guard let pattern = rule[key]?.text else { continue }
-      let text = key.hasPrefix("path") ? name : own
-      let fits =
-        rule["match_pattern"]?.text == "regex"
-        ? try Pattern(pattern, matchesWhole: true).hasMatch(in: Array(text.utf8), nil)
-        : Glob(pattern).matches(text)
-      if fits == key.hasSuffix("unmatch") { return false }
+    guard !DocumentParser.metadataNames.contains(name) else {
+      throw MappingReader.fault(
+        "Field [\(name)] is a metadata field and cannot be added inside a document. Use the index "
+          + "API request parameters.")
     }
-    return true
+    let (type, format) = try kind(of: value)
+    var (description, isRuntime) = (JSON.null, dynamic == .runtime)
+    for template in templates where description == .null {
+      guard try template.matches(name, type: type) else { continue }
+      (description, isRuntime) = (template.description(of: name, type: type), template.isRuntime)
+    }
+    if description == .null {
+      if isRuntime, type == "object" { return }
+      description = Self.standard(type, isRuntime: isRuntime)
+    }
+    if let format, description["type"] == "date", description["format"] == nil {
+      description.set("format", .string(format))
+    }
+    if isRuntime { return computed.set(name, description) }
+    try add(description, name)
+    // The fields that an object's template declares are not dynamic.
+    var declared = (description["properties"]?.members ?? []).map { (name, $0) }
+    while let (parent, member) = declared.popLast() {
+      let own = parent + "." + member.name
+      try add(member.value.without("properties"), own)
+      declared += (member.value["properties"]?.members ?? []).map { (own, $0) }
+    }
   }
 
-  private static func filled(_ json: JSON, _ name: String, _ type: String) -> JSON {
-    let own = name.split(separator: ".").last.map(String.init) ?? name
-    let standard = type == "string" ? "text" : type == "double" ? "float" : type
-    switch json {
-    case .string(let text):
-      return .string(
-        text.components(separatedBy: "{name}").joined(separator: own)
-          .components(separatedBy: "{dynamic_type}").joined(separator: standard))
-    case .array(let values): return .array(values.map { filled($0, name, type) })
-    case .object(let members):
-      let result = members.map { JSON.Member($0.name, filled($0.value, name, type)) }
-      let hasType = members.contains { ["type", "properties"].contains($0.name) }
-      return .object(hasType ? result : [.init("type", .string(standard))] + result)
-    default: return json
+  private static func standard(_ type: String, isRuntime: Bool) -> JSON {
+    switch type {
+    case "string" where isRuntime: ["type": "keyword"]
+    case "string":
+      ["type": "text", "fields": ["keyword": ["type": "keyword", "ignore_above": 256]]]
+    case "double" where !isRuntime: ["type": "float"]
+    default: ["type": .string(type)]
     }
+  }
+
+  /// The type of a value as templates name it, and for a date the format that read it.
+  private func kind(of value: JSON) throws(SearchFault) -> (type: String, format: String?) {
+    switch value {
+    case .bool: return ("boolean", nil)
+    case .number(let digits):
+      return (digits.contains { ".eE".contains($0) } ? "double" : "long", nil)
+    case .string(let text):
+      if Double(text)?.isFinite == true {
+        guard mapping.description["numeric_detection"]?.bool == true else { return ("string", nil) }
+        return (Int64(text) == nil ? "double" : "long", nil)
+      }
+      guard mapping.description["date_detection"]?.bool ?? true else { return ("string", nil) }
+      if let formats = mapping.description["dynamic_date_formats"]?.list.compactMap(\.text) {
+        let format = formats.first { (try? DateFormat($0))?.moment(text) != nil }
+        return (format == nil ? "string" : "date", format)
+      }
+      guard text.utf8.count >= 7, text.utf8.prefix(4).allSatisfy(ASCII.isDigit) else {
+        return ("string", nil)
+      }
+      if DateFormat.standard.accepts(text) { return ("date", nil) }
+      return try DateFormat(Self.slashFormat).accepts(text)
+        ? ("date", Self.slashFormat) : ("string", nil)
+    default: return ("object", nil)
+    }
+  }
+}
+
+extension Field {
+  /// Whether its values never change the mapping.
+  fileprivate var isSettled: Bool {
+    copiesTo.isEmpty && (type != .constantKeyword || parameters["value"] != nil)
   }
 }

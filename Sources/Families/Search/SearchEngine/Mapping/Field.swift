@@ -13,7 +13,11 @@ final class Field {
   let isStored: Bool
   let format: DateFormat
   let scalingFactor: Double
-  let ignoresMalformed: Bool
+  /// Nil where the index's setting applies.
+  let ignoresMalformed: Bool?
+  let coerces: Bool?
+  /// The positions between two values of a text field.
+  let positionGap: Int
   let ignoreAbove: Int
   let hasNorms: Bool
   let hasPositions: Bool
@@ -43,7 +47,9 @@ final class Field {
         try DateFormat(text)
       } ?? .standard
     scalingFactor = parameters["scaling_factor"]?.double ?? 1
-    ignoresMalformed = parameters["ignore_malformed"]?.bool ?? false
+    ignoresMalformed = parameters["ignore_malformed"]?.bool
+    coerces = parameters["coerce"]?.bool
+    positionGap = min(max(0, parameters["position_increment_gap"]?.int ?? 100), 1 << 20)
     ignoreAbove = try parameters.count("ignore_above", .max)
     hasNorms = type.isText && (parameters["norms"]?.bool ?? true)
     hasPositions = type.isText && !["docs", "freqs"].contains(parameters["index_options"]?.text)

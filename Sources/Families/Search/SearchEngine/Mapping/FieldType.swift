@@ -46,6 +46,11 @@ enum FieldType: String, CaseIterable {
   /// Kept as numbers of 64 bits.
   var isNumeric: Bool { isInteger || isFloating || isDate || self == .boolean }
 
+  /// Whether it has the parameter `ignore_malformed`.
+  var canBeMalformed: Bool {
+    isInteger || isFloating || isDate || self == .ip || self == .geoPoint || self == .geoShape
+  }
+
   var isRange: Bool { rawValue.hasSuffix("_range") }
 
   /// What a range is one of.

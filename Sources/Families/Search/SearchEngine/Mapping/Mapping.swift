@@ -18,6 +18,11 @@ struct Mapping {
   private var hasFlattened = false
   /// Fields that hold queries.
   private(set) var queryFields: [String] = []
+  /// Text fields that can be sorted and aggregated.
+  private(set) var fielddataFields: [String] = []
+  /// The `constant_keyword` fields that have a value.
+  private(set) var constantFields: [Field] = []
+  var settings: MappingSettings
 
   /// An object in documents.
   struct ObjectField {
@@ -26,6 +31,9 @@ struct Mapping {
     var nestedPath: String?
     var dynamic: Dynamic
     var isEnabled: Bool
+    /// The values of a nested object are also indexed in its parent, or in the whole document.
+    var isInParent = false
+    var isInRoot = false
   }
 
   /// What happens to fields that nobody has described.
@@ -36,32 +44,50 @@ struct Mapping {
     case runtime
   }
 
-  init(_ description: JSON = .object([])) throws(SearchFault) {
-    self.description = MappingReader.normalized(description)
-    try MappingReader.check(self.description)
+  /// An empty mapping.
+  init(settings: MappingSettings = MappingSettings()) throws(SearchFault) {
+    (description, self.settings) = (.object([]), settings)
     try rebuild()
   }
 
-  /// - Parameter description: of an index that is there already: no limit is asked after.
+  /// - Parameter description: of an existing index, so no limit applies.
   init(kept description: JSON) throws(SearchFault) {
-    self.description = MappingReader.normalized(description)
+    (self.description, settings) = (MappingReader.normalized(description), MappingSettings())
     try rebuild()
   }
 
-  /// Takes up what another description says of fields.
-  /// - Parameter limit: of ``count``; an index that has more already gets no new ones.
-  /// - Parameter isNew: no document has been written by it yet.
-  mutating func merge(
-    _ other: JSON, limit: Int = MappingReader.fieldCountMax, isNew: Bool = false
-  ) throws(SearchFault) {
-    try MappingReader.checkCount(of: other, limit)
-    let other = MappingReader.normalized(other)
-    try MappingReader.check(other)
+  /// Checks another description, and adds it. An index that exceeds a limit gets no new fields.
+  /// - Parameter isNew: no document has been indexed under this mapping.
+  mutating func merge(_ other: JSON, isNew: Bool = false) throws(SearchFault) {
     var merged = self
-    merged.description = try MappingReader.merged(description, other, path: "", isNew)
+    merged.description = try MappingMerger(isNew: isNew).mergeRoot(
+      description, try MappingReader(settings: settings).read(other))
     try merged.rebuild()
-    guard merged.count <= max(limit, count) else { throw MappingReader.tooManyFields(limit) }
+    guard merged.count <= max(settings.fieldCountMax, count) else { throw settings.tooManyFields }
+    guard merged.nestedCount <= max(settings.nestedFieldCountMax, nestedCount) else {
+      throw .illegalArgument(
+        "Limit of nested fields [\(settings.nestedFieldCountMax)] has been exceeded")
+    }
     self = merged
+  }
+
+  /// Adds the fields that ``DynamicMapping`` has found. They may come from stored templates.
+  mutating func add(dynamic additions: JSON) throws(SearchFault) {
+    try Options.readingStored { () throws(SearchFault) in try merge(additions) }
+  }
+
+  /// - Returns: nil if the mapping has all fields of a document.
+  func grown(by document: JSON) throws(SearchFault) -> Mapping? {
+    guard let additions = try DynamicMapping.additions(for: document, to: self) else { return nil }
+    var mapping = self
+    try mapping.add(dynamic: additions)
+    return mapping
+  }
+
+  private var nestedCount: Int { objects.values.count(where: \.isNested) }
+
+  func similarity(of field: Field) -> Similarity {
+    settings.similarities[field.parameters["similarity"]?.text ?? "default"] ?? .standard
   }
 
   /// Fields with those made beside others, objects, and other names.
@@ -77,6 +103,10 @@ struct Mapping {
     try add(description["properties"]?.members ?? [], below: "", root)
     hasFlattened = fields.values.contains { $0.type == .flattened }
     queryFields = ownNames.filter { fields[$0]?.type == .percolator }
+    fielddataFields = fields.values.filter { $0.type.isText && $0.isAggregatable }.map(\.name)
+    constantFields = ownNames.compactMap { fields[$0] }.filter {
+      $0.type == .constantKeyword && $0.parameters["value"] != nil && $0.nestedPath == nil
+    }
     let joins = fields.values.filter { $0.type == .join }.map(\.name).sorted()
     guard joins.count < 2 else {
       throw .illegalArgument(
@@ -105,6 +135,8 @@ struct Mapping {
           object.dynamic = dynamic
         }
         object.isEnabled = parent.isEnabled && member.value["enabled"]?.bool ?? true
+        object.isInParent = member.value["include_in_parent"]?.bool ?? false
+        object.isInRoot = member.value["include_in_root"]?.bool ?? false
         objects[name] = object
         try add(member.value["properties"]?.members ?? [], below: name, object)
         continue

@@ -1,47 +1,45 @@
 import EngineAPI
 
-/// Reads, checks and joins descriptions of fields.
-enum MappingReader {
-  /// Unless `index.mapping.total_fields.limit` says otherwise.
-  static let fieldCountMax = 1000
-  /// Of objects in each other, the document as a whole with them.
-  static let depthMax = 20
+/// Checks a mapping from a request, and puts it into the form that `GET _mapping` shows: dotted
+/// names become objects, fields are sorted, values have their types, and defaults are left out.
+struct MappingReader {
+  let settings: MappingSettings
+
+  static func fault(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
+    SearchFault("mapper_parsing_exception", reason, cause: cause)
+  }
 
   static func type(of description: JSON, _ name: String) throws(SearchFault) -> FieldType {
     let type = description["type"]?.text ?? "object"
     guard let found = FieldType(rawValue: type) else {
-      throw SearchFault(
-        "mapper_parsing_exception", "No handler for type [\(type)] declared on field [\(name)]")
+      throw fault("No handler for type [\(type)] declared on field [\(name)]")
     }
     return found
   }
 
   /// With an object for each name before a dot, and fields in the order of their names.
   static func normalized(_ description: JSON) -> JSON {
-    guard description.isObject else { return .object([]) }
-    var result: [JSON.Member] = []
-    for member in description.members {
-      guard member.name == "properties", member.value.isObject else {
-        let value = member.name == "dynamic" ? member.value.text.map { .string($0) } : member.value
-        result.append(.init(member.name, value ?? member.value))
-        continue
-      }
-      var properties = JSON.object([])
-      for property in member.value.members {
-        insert(normalized(property.value), at: property.name[...], into: &properties)
-      }
-      guard !properties.members.isEmpty else { continue }
-      result.append(.init("properties", .object(properties.members.sorted { $0.name < $1.name })))
+    guard let list = description["properties"], list.isObject else { return description }
+    var properties = JSON.object([])
+    for property in list.members {
+      insert(normalized(property.value), at: property.name[...], into: &properties)
     }
-    return .object(result)
+    var result = description.without("properties")
+    guard !properties.members.isEmpty else { return result }
+    result.set("properties", .object(properties.members.sorted { $0.name < $1.name }))
+    return result
   }
 
   private static func insert(_ value: JSON, at path: Substring, into properties: inout JSON) {
-    // What is too deep stays whole, and is refused by its name.
-    guard path.utf8.count(where: { $0 == UInt8(ascii: ".") }) < depthMax,
+    // A name that is too deep stays whole, and is refused later.
+    guard path.utf8.count(where: { $0 == UInt8(ascii: ".") }) < MappingSettings.depthLimitMax,
       let dot = path.firstIndex(of: "."), dot != path.startIndex,
       path.index(after: dot) != path.endIndex
-    else { return properties.set(String(path), value) }
+    else {
+      let name = String(path)
+      return properties.set(
+        name, properties[name].map { normalized(DocumentWriter.merged($0, value)) } ?? value)
+    }
     let name = String(path[..<dot])
     var object = properties[name] ?? .object([])
     var inner = object["properties"] ?? .object([])
@@ -50,157 +48,219 @@ enum MappingReader {
     properties.set(name, object)
   }
 
-  private static let rootNames: Set<String> = [
-    "properties", "dynamic", "_source", "_routing", "_meta", "dynamic_templates", "date_detection",
-    "numeric_detection", "dynamic_date_formats", "_field_names", "enabled", "runtime", "_size",
-    "_data_stream_timestamp",
-  ]
-
-  static func tooManyFields(_ limit: Int) -> SearchFault {
-    .illegalArgument("Limit of total fields [\(limit)] has been exceeded")
-  }
-
   /// Refuses a long description before anything is made of it.
-  static func checkCount(of description: JSON, _ limit: Int) throws(SearchFault) {
+  private func checkCount(of description: JSON) throws(SearchFault) {
     var open = [description]
     var count = 0
     while let next = open.popLast() {
       let properties = next["properties"]?.members ?? []
       count += properties.count
-      guard count <= limit else { throw tooManyFields(limit) }
+      guard count <= settings.fieldCountMax else { throw settings.tooManyFields }
       open += properties.map(\.value)
     }
   }
 
-  static func check(_ description: JSON) throws(SearchFault) {
-    if let type = description["_doc"], type.isObject {
+  func read(_ description: JSON) throws(SearchFault) -> JSON {
+    if description["_doc"]?.isObject == true {
       throw .illegalArgument(
         "The mapping definition cannot be nested under a type [_doc] unless include_type_name is "
           + "set to true.")
     }
-    let unknown = description.members.filter { !rootNames.contains($0.name) }
-    if !unknown.isEmpty {
-      let list = unknown.map { "[\($0.name) : \($0.value.javaText)]" }.joined(separator: " ")
-      throw SearchFault(
-        "mapper_parsing_exception", "Root mapping definition has unsupported parameters:  " + list)
+    try checkCount(of: description)
+    let owner = Options.Owner.custom("mappings", type: "mapper_parsing_exception") {
+      "Root mapping definition has unsupported parameters:  [\($0.name) : \($0.value.javaText)]"
     }
-    try RuntimeFields.check(description["runtime"] ?? .object([]))
-    try checkProperties(description, path: "")
-  }
-
-  private static func checkProperties(_ description: JSON, path: String) throws(SearchFault) {
-    for member in description["properties"]?.members ?? [] {
-      guard !member.name.isEmpty else {
-        throw .illegalArgument("name cannot be empty string")
+    return try Options.read(Self.normalized(description), of: owner) {
+      (options) throws(SearchFault) in
+      var result = try common(options)
+      for name in ["date_detection", "numeric_detection"] {
+        if let flag = try options.flag(name) { result.set(name, .bool(flag)) }
       }
-      let name = path + member.name
-      guard member.value.isObject else {
-        throw SearchFault(
-          "mapper_parsing_exception",
-          "Expected map for property [fields] on field [\(name)] but got a class java.lang.String")
+      if let formats = try options.texts("dynamic_date_formats") {
+        for format in formats { _ = try DateFormat(format) }
+        result.set("dynamic_date_formats", .array(formats.map { .string($0) }))
       }
-      let type = member.value["type"]?.text ?? "object"
-      let isObject = type == "nested" || type == "object"
-      let dotCount = name.utf8.count { $0 == UInt8(ascii: ".") }
-      guard dotCount + (isObject ? 2 : 1) <= depthMax else {
-        let object = isObject ? name[...] : name[..<(name.lastIndex(of: ".") ?? name.endIndex)]
-        throw .illegalArgument(
-          "Limit of mapping depth [\(depthMax)] has been exceeded due to object field "
-            + "[\(object.prefix(200))]")
+      if let templates = try options.array("dynamic_templates") {
+        for template in templates { try DynamicTemplate(template).check(with: self) }
+        result.set("dynamic_templates", .array(templates))
       }
-      if isObject {
-        try checkProperties(member.value, path: name + ".")
-      } else {
-        _ = try self.type(of: member.value, name)
+      if let runtime = try options.object("runtime") {
+        try RuntimeFields.check(runtime)
+        result.set("runtime", runtime)
       }
+      try readMetadata(options, into: &result)
+      if let properties = try properties(options, path: "") { result.set("properties", properties) }
+      return result
     }
   }
 
-  /// - Throws: if a field would become another type.
-  static func merged(_ old: JSON, _ new: JSON, path: String, _ isNew: Bool) throws(SearchFault)
-    -> JSON
-  {
-    var result = old
-    for member in new.members {
-      if member.name == "runtime", path.isEmpty {
-        var fields = old["runtime"] ?? .object([])
-        for field in member.value.members {
-          if field.value == .null {
-            fields = fields.without(field.name)
-          } else {
-            fields.set(field.name, field.value)
+  private func readMetadata(_ options: Options, into result: inout JSON) throws(SearchFault) {
+    if let meta = try options.object("_meta") { result.set("_meta", meta) }
+    for (name, flag) in [
+      ("_source", "enabled"), ("_routing", "required"), ("_field_names", "enabled"),
+      ("_data_stream_timestamp", "enabled"), ("_size", "enabled"),
+    ] {
+      let json = try options.nested(name, of: .mapper(field: name, type: name)) {
+        (options) throws(SearchFault) in
+        var json = JSON.object([])
+        if let value = try options.flag(flag) { json.set(flag, .bool(value)) }
+        for list in ["includes", "excludes"] where name == "_source" {
+          if let names = try options.texts(list) {
+            json.set(list, .array(names.map { .string($0) }))
           }
         }
-        result = result.without("runtime")
-        if !fields.members.isEmpty { result.set("runtime", fields) }
-        continue
+        if name == "_size", json[flag] == true { try options.unsupported(flag) }
+        return json
       }
-      guard member.name == "properties" else {
-        result.set(member.name, member.value)
-        continue
-      }
-      var properties = old["properties"]?.members ?? []
-      for property in member.value.members {
-        guard let place = properties.firstIndex(where: { $0.name == property.name }) else {
-          properties.append(property)
-          continue
-        }
-        properties[place].value = try mergedField(
-          properties[place].value, property.value, path: path + property.name, isNew)
-      }
-      result.set("properties", .object(properties.sorted { $0.name < $1.name }))
+      if let json, !json.members.isEmpty { result.set(name, json) }
     }
+  }
+
+  /// The parameters that the root shares with objects.
+  private func common(_ options: Options) throws(SearchFault) -> JSON {
+    var result = JSON.object([])
+    if let dynamic = try options.choice("dynamic", ["true", "false", "strict", "runtime"]) {
+      result.set("dynamic", .string(dynamic))
+    }
+    if try options.flag("enabled") == false { result.set("enabled", false) }
     return result
   }
 
-  /// What is written by them can't be read by others: parameters that stay as they are, with what
-  /// each is where nobody names it.
-  private static let lastingParameters = [
-    ("analyzer", "default"), ("normalizer", "null"), ("index", "true"), ("doc_values", "true"),
-    ("store", "false"), ("scaling_factor", "null"), ("dims", "null"),
-    ("format", DateFormat.standard.source),
-  ]
+  private func properties(_ options: Options, path: String) throws(SearchFault) -> JSON? {
+    guard let list = options.json("properties"), list != [] else { return nil }
+    guard list.isObject else {
+      throw SearchFault("parse_exception", "properties must be a map type")
+    }
+    return .object(
+      try list.members.map { (member) throws(SearchFault) in
+        guard !member.name.isEmpty else { throw .illegalArgument("name cannot be empty string") }
+        try settings.checkLength(of: member.name)
+        return .init(member.name, try property(member.value, name: path + member.name))
+      })
+  }
 
-  private static func mergedField(
-    _ old: JSON, _ new: JSON, path: String, _ isNew: Bool
-  ) throws(SearchFault) -> JSON {
-    let before = old["type"]?.text ?? "object"
-    // New fields of nested objects come without the type of these.
-    let after = new["type"]?.text ?? (before == "nested" ? before : "object")
-    guard before == after else {
-      let isObject = [before, after].contains { $0 == "object" || $0 == "nested" }
+  /// An object or a field.
+  func property(_ json: JSON, name: String) throws(SearchFault) -> JSON {
+    guard json.isObject else {
+      throw Self.fault(
+        "Expected map for property [fields] on field [\(name)] but got a class \(json.javaType)")
+    }
+    let type = json["type"]?.text ?? "object"
+    let isObject = type == "nested" || type == "object"
+    try settings.checkDepth(of: name, isObject: isObject)
+    guard isObject else { return try field(json, name: name, isSubfield: false) }
+    if json["type"] == nil, json["properties"] == nil, json["enabled"] == nil,
+      json["dynamic"] == nil, !json.members.isEmpty
+    {
+      try Options.reject(Self.fault("No type specified for field [\(name)]"))
+    }
+    let owner = Options.Owner.custom(name, type: "mapper_parsing_exception") {
+      "Mapping definition for [\(name)] has unsupported parameters:  "
+        + "[\($0.name) : \($0.value.javaText)]"
+    }
+    return try Options.read(json, of: owner) { (options) throws(SearchFault) in
+      let isTyped = try options.text("type") != nil
+      var result = try common(options)
+      for name in ["include_in_parent", "include_in_root"] where type == "nested" {
+        if try options.flag(name) == true { result.set(name, true) }
+      }
+      let properties = try properties(options, path: name + ".")
+      if let properties { result.set("properties", properties) }
+      guard isTyped || properties == nil else { return result }
+      return .object([.init("type", .string(type))] + result.members)
+    }
+  }
+
+  private func field(_ json: JSON, name: String, isSubfield: Bool) throws(SearchFault) -> JSON {
+    let type = try Self.type(of: json, name)
+    let own = String(name.split(separator: ".").last ?? "")
+    return try Options.read(json, of: .mapper(field: own, type: type.rawValue)) {
+      (options) throws(SearchFault) in
+      var result: JSON = ["type": .string(try options.requiredText("type"))]
+      let parameters = FieldParameter.all(of: type)
+      for parameter in parameters {
+        if let value = try parameter.read(options) { result.set(parameter.name, value) }
+      }
+      // Elasticsearch 7 accepts these on every type, and ignores them where they have no meaning.
+      for name in ["store", "index", "doc_values", "boost", "index_options", "similarity"] {
+        _ = options.json(name)
+      }
+      if let meta = try options.object("meta") { result.set("meta", meta) }
+      if let targets = try options.texts("copy_to"), !targets.isEmpty {
+        if isSubfield {
+          try Options.reject(
+            .illegalArgument("[copy_to] may not be used to copy from a multi-field: [\(name)]"))
+        }
+        result.set("copy_to", .array(targets.map { .string($0) }))
+      }
+      if let list = options.json("fields"), !list.list.isEmpty, list != .object([]) {
+        result.set("fields", try subfields(list, of: name))
+      }
+      if !Options.isLenient { try check(try Field(name, type, result), options) }
+      return result
+    }
+  }
+
+  private func subfields(_ list: JSON, of name: String) throws(SearchFault) -> JSON {
+    guard list.isObject else {
+      throw Self.fault("expected map for property [fields] on field [\(name)]")
+    }
+    try settings.checkDepth(of: name, isObject: false)
+    let members = try list.members.map { (member) throws(SearchFault) -> JSON.Member in
+      guard let type = member.value["type"]?.text else {
+        throw Self.fault("no type specified for property [\(member.name)]")
+      }
+      guard !["object", "nested", "alias"].contains(type) else {
+        throw Self.fault("Type [\(type)] cannot be used in multi field")
+      }
+      if member.name.contains(".") {
+        try Options.reject(
+          Self.fault(
+            "Field name [\(member.name)] which is a multi field of [\(name)] cannot contain '.'"))
+      }
+      let own = try field(member.value, name: name + "." + member.name, isSubfield: true)
+      return .init(member.name, own)
+    }
+    return .object(members.sorted { $0.name < $1.name })
+  }
+
+  /// The rules that involve more than the type of one parameter.
+  private func check(_ field: Field, _ options: Options) throws(SearchFault) {
+    let parameters = field.parameters
+    let required: [FieldType: String] = [
+      .scaledFloat: "scaling_factor", .tokenCount: "analyzer", .alias: "path",
+    ]
+    if let name = required[field.type], parameters[name] == nil {
+      throw Self.fault("Field [\(name)] is required for \(options.owner.description)")
+    }
+    guard field.scalingFactor > 0, field.scalingFactor.isFinite else {
       throw .illegalArgument(
-        isObject
-          ? "can't merge a non object mapping [\(path)] with an object mapping"
-          : "mapper [\(path)] cannot be changed from type [\(before)] to [\(after)]")
+        "[scaling_factor] must be a positive number, got [\(field.scalingFactor)]")
     }
-    if before == "object" || before == "nested" {
-      return try merged(old, new, path: path + ".", isNew)
+    if let locale = parameters["locale"]?.text, !DateFormat.isEnglish(locale: locale) {
+      try options.unsupported("locale")
     }
-    for (name, standard) in lastingParameters where !(name == "doc_values" && before == "binary") {
-      let (was, wanted) = (old[name]?.text ?? standard, new[name]?.text ?? standard)
-      guard isNew || was == wanted || Double(was).map({ $0 == Double(wanted) }) == true else {
-        throw .illegalArgument(
-          "Mapper for [\(path)] conflicts with existing mapper:\n\tCannot update parameter "
-            + "[\(name)] from [\(was)] to [\(wanted)]")
+    if let value = parameters["null_value"] {
+      do throws(SearchFault) { _ = try ValueReader.value(of: value, for: field) } catch {
+        throw Self.fault("Error parsing [null_value] on field [\(field.name)]", cause: error)
       }
     }
-    var result = new
-    // Other ways to look at a field stay when they are not named again.
-    var fields = old["fields"]?.members ?? []
-    for field in new["fields"]?.members ?? [] {
-      if let place = fields.firstIndex(where: { $0.name == field.name }) {
-        fields[place].value =
-          isNew
-          ? field.value
-          : try mergedField(
-            fields[place].value, field.value, path: path + "." + field.name, isNew)
-      } else {
-        fields.append(field)
+    if let name = parameters["similarity"]?.text, field.type != .denseVector,
+      settings.similarities[name] == nil
+    {
+      throw Self.fault("Unknown Similarity type [\(name)] for field [\(field.name)]")
+    }
+    for name in ["fielddata", "index_phrases", "index_prefixes"]
+    where parameters[name] != nil && !field.isIndexed {
+      throw .illegalArgument("Cannot enable [\(name)] on unindexed field [\(field.name)]")
+    }
+    for context in parameters["contexts"]?.list ?? [] {
+      try Options.read(context, of: .object("contexts")) { (options) throws(SearchFault) in
+        _ = (try options.requiredText("name"), try options.text("path"))
+        guard try options.choice("type", ["category", "geo"]) == "geo" else { return }
+        throw .unsupported("a completion context of type [geo]")
       }
     }
-    if !fields.isEmpty { result.set("fields", .object(fields)) }
-    return result
   }
 }
 

@@ -151,7 +151,7 @@ struct DocumentWriter {
     let version = try version(id, current, index, options)
     if index.isInDataStream { try DataStream.checkTimestamp(of: json) }
     // A document that is refused leaves no field behind.
-    let grown = try self.mapping(of: index, grownBy: json)
+    let grown = try index.mapping.grown(by: json)
     let mapping = grown ?? index.mapping
     let parsed = try DocumentParser.parse(json, id: id, mapping)
     if !mapping.queryFields.isEmpty {
@@ -175,16 +175,6 @@ struct DocumentWriter {
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,
       result: current == nil ? "created" : "updated", previous: current,
       primaryTerm: index.primaryTerm(of: document))
-  }
-
-  /// - Returns: nil if the mapping knows all fields of a document.
-  private func mapping(of index: SearchIndex, grownBy json: JSON) throws(SearchFault) -> Mapping? {
-    let limit = index.settings.fieldCountMax
-    guard let additions = try DynamicMapping.additions(for: json, to: index.mapping, limit: limit)
-    else { return nil }
-    var mapping = index.mapping
-    try mapping.merge(additions, limit: limit)
-    return mapping
   }
 
   /// 20 letters, as Elasticsearch gives them, that no document of the index has: a seed may give

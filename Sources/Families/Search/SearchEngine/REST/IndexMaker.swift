@@ -49,9 +49,9 @@ struct IndexMaker {
     init(_ parts: [JSON]) throws(SearchFault) {
       for part in parts { settings.merge(IndexSettings(part["settings"] ?? .object([]))) }
       do throws(SearchFault) {
-        mapping = try Mapping()
+        mapping = try Mapping(settings: MappingSettings(settings))
         for own in parts.compactMap({ $0["mappings"] }) {
-          try mapping.merge(own, limit: settings.fieldCountMax, isNew: true)
+          try mapping.merge(own, isNew: true)
         }
       } catch {
         guard error.type != "illegal_argument_exception" else { throw error }

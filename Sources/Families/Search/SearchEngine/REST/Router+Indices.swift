@@ -187,7 +187,7 @@ extension Router {
       call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
     {
       var mapping = resolved.index.mapping
-      try mapping.merge(body, limit: resolved.index.settings.fieldCountMax)
+      try mapping.merge(body)
       try resolved.index.change(mapping: mapping)
       call.note(.index(resolved.index.name, resolved.index.description))
     }

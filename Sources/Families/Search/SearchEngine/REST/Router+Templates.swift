@@ -53,7 +53,7 @@ extension Router {
       throw .validation("index patterns are missing")
     }
     let inner = kind == "template" ? body : body["template"] ?? .object([])
-    _ = try Mapping(inner["mappings"] ?? .object([]))
+    _ = try IndexMaker.Outline([inner])
     return try entry(call, kind, "name")
   }
 

@@ -130,6 +130,15 @@ struct SegmentReader {
       fields: fields)
   }
 
+  /// Builds the ordinals of text fields that were indexed before they had `fielddata`.
+  mutating func load(_ fielddataFields: [String]) {
+    for name in fielddataFields {
+      guard var column = segment.fields[name], column.ordinals == nil else { continue }
+      column.ordinals = column.terms.ordinals(documentCount: segment.count)
+      replace([name], with: [name: column])
+    }
+  }
+
   var isWhole: Bool { live.count == segment.count }
 
   /// Takes out a document, with the objects in it.

@@ -189,10 +189,11 @@ struct SegmentBuilder {
     case .text:
       guard builder.analyzer != nil else { return }
       builder.add(words, range, of: document)
-      builder.position += length + Analyzer.valueGap
+      builder.position = min(builder.position + length + builder.field.positionGap, 1 << 31)
       builder.lengths[builder.lengths.count - 1].count += range.count
       if builder.field.type == .tokenCount {
-        builder.numbers.append((document, Int64(range.count)))
+        let countsGaps = builder.field.parameters["enable_position_increments"]?.bool ?? true
+        builder.numbers.append((document, Int64(countsGaps ? length : range.count)))
       }
     case .term where !range.isEmpty: builder.add(words, range, of: document)
     case .term(let term):

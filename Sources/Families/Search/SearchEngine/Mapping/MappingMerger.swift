@@ -1,0 +1,122 @@
+import EngineAPI
+
+/// Adds a checked mapping to an existing one.
+struct MappingMerger {
+  /// No document has been indexed under the old mapping, as when templates are combined. Later
+  /// definitions then replace earlier ones.
+  let isNew: Bool
+
+  func mergeRoot(_ old: JSON, _ new: JSON) throws(SearchFault) -> JSON {
+    var result = try mergeObject(old, new, path: "")
+    if let runtime = new["runtime"] {
+      var fields = old["runtime"] ?? .object([])
+      for field in runtime.members { fields.set(field.name, field.value) }
+      // Null removes a field.
+      let kept = fields.members.filter { $0.value != .null }
+      result = result.without("runtime")
+      if !kept.isEmpty { result.set("runtime", .object(kept)) }
+    }
+    if isNew, let templates = new["dynamic_templates"] {
+      var named = JSON.object(old["dynamic_templates"]?.list.flatMap(\.members) ?? [])
+      for member in templates.list.flatMap(\.members) { named.set(member.name, member.value) }
+      result.set("dynamic_templates", .array(named.members.map { .object([$0]) }))
+    }
+    if isNew, let meta = new["_meta"] {
+      result.set("_meta", DocumentWriter.merged(old["_meta"] ?? .null, meta))
+    }
+    for (field, name, standard) in [
+      ("_source", "enabled", JSON.bool(true)), ("_source", "includes", []),
+      ("_source", "excludes", []), ("_routing", "required", false),
+    ] where new[field] != nil && !isNew {
+      try Self.requireSame(
+        name, old[field]?[name] ?? standard, new[field]?[name] ?? standard, field)
+    }
+    return result
+  }
+
+  private func mergeObject(_ old: JSON, _ new: JSON, path: String) throws(SearchFault) -> JSON {
+    var result = old
+    for name in ["enabled", "include_in_parent", "include_in_root"]
+    where !isNew && new[name] != nil && new[name]?.bool != old[name]?.bool {
+      throw SearchFault(
+        "mapper_exception",
+        "the [\(name)] parameter can't be updated for the object mapping "
+          + "[\(path.isEmpty ? "_doc" : String(path.dropLast()))]", status: 500)
+    }
+    for member in new.members where member.name != "properties" {
+      result.set(member.name, member.value)
+    }
+    var properties = old["properties"]?.members ?? []
+    for property in new["properties"]?.members ?? [] {
+      let position = properties.firstIndex { $0.name == property.name }
+      let merged = try merge(
+        position.map { properties[$0].value }, property.value, path: path + property.name)
+      if let position {
+        properties[position].value = merged
+      } else {
+        properties.append(.init(property.name, merged))
+      }
+    }
+    guard !properties.isEmpty else { return result }
+    result = result.without("properties")
+    if result["type"] == "object" { result = result.without("type") }
+    result.set("properties", .object(properties.sorted { $0.name < $1.name }))
+    return result
+  }
+
+  private func merge(_ old: JSON?, _ new: JSON, path: String) throws(SearchFault) -> JSON {
+    func isObject(_ type: String) -> Bool { type == "object" || type == "nested" }
+    let before = (old ?? new)["type"]?.text ?? "object"
+    // New fields of a nested object come without its type.
+    let after = new["type"]?.text ?? (before == "nested" ? before : "object")
+    guard let old, before == after || !isNew else {
+      return isObject(after)
+        ? try mergeObject(new.without("properties"), new, path: path + ".") : new
+    }
+    guard before == after else {
+      if isObject(before), isObject(after) {
+        throw .illegalArgument(
+          "cannot change object mapping from \(before == "nested" ? "nested to non-" : "non-nested to ")nested"
+        )
+      }
+      throw .illegalArgument(
+        isObject(before) || isObject(after)
+          ? "can't merge a non object mapping [\(path)] with an object mapping"
+          : "mapper [\(path)] cannot be changed from type [\(before)] to [\(after)]")
+    }
+    if isObject(before) { return try mergeObject(old, new, path: path + ".") }
+    if !isNew { try Self.checkUpdate(old, new, path: path) }
+    var result = new
+    // Multi-fields stay when they are not named again.
+    var fields = old["fields"] ?? .object([])
+    for field in new["fields"]?.members ?? [] {
+      fields.set(
+        field.name, try merge(fields[field.name], field.value, path: path + "." + field.name))
+    }
+    if !fields.members.isEmpty { result.set("fields", fields) }
+    return result
+  }
+
+  private static func checkUpdate(_ old: JSON, _ new: JSON, path: String) throws(SearchFault) {
+    for parameter in FieldParameter.all(of: try MappingReader.type(of: new, path)) {
+      let name = parameter.name
+      // An earlier release stored parameters as they were given.
+      let was = try Options.readingStored { () throws(SearchFault) in
+        try Options.read(old, of: .component(path), parameter.read) ?? parameter.standard
+      }
+      // Norms can be dropped, but not restored. A constant gets its value once.
+      let isAllowed = name == "norms" ? was == true : name == "value" && was == .null
+      if isAllowed || parameter.isUpdatable && name != "norms" { continue }
+      try requireSame(name, was, new[name] ?? parameter.standard, path)
+    }
+  }
+
+  private static func requireSame(_ name: String, _ old: JSON, _ new: JSON, _ path: String)
+    throws(SearchFault)
+  {
+    guard old != new else { return }
+    throw .illegalArgument(
+      "Mapper for [\(path)] conflicts with existing mapper:\n\tCannot update parameter "
+        + "[\(name)] from [\(old.javaText)] to [\(new.javaText)]")
+  }
+}

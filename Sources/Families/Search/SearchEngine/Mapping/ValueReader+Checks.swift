@@ -1,0 +1,42 @@
+import EngineAPI
+
+extension ValueReader {
+  /// The rules for a new document's values that are stricter than those for reading them.
+  static func check(_ json: JSON, for field: Field, coerces: Bool) throws(SearchFault) {
+    switch field.type {
+    case .constantKeyword:
+      guard let value = field.parameters["value"]?.text, json.text != value else { return }
+      throw .illegalArgument(
+        "[constant_keyword] field [\(field.name)] only accepts values that are equal to the value "
+          + "defined in the mappings [\(value)], but got [\(json.javaText)]")
+    case .date, .dateNanos:
+      guard let text = json.text, !field.format.accepts(text) else { return }
+      throw .illegalArgument(
+        "failed to parse date field [\(text)] with format [\(field.format.source)]")
+    case .geoPoint:
+      let hasHeight = json.list.count > 2 || json.stringValue?.count { $0 == "," } == 2
+      guard hasHeight, field.parameters["ignore_z_value"]?.bool == false else { return }
+      throw SearchFault(
+        "parse_exception",
+        "Exception parsing coordinates: found Z value but [ignore_z_value] parameter is [false]")
+    case .tokenCount: return
+    default:
+      guard !coerces else { return }
+      if let element = field.type.rangeElement {
+        for member in json.members { try checkNumber(member.value, element) }
+      } else {
+        try checkNumber(json, field.type)
+      }
+    }
+  }
+
+  /// Without `coerce`, a number is not a string, and an integer has no fraction.
+  private static func checkNumber(_ json: JSON, _ type: FieldType) throws(SearchFault) {
+    guard type.isInteger || type.isFloating else { return }
+    if json.stringValue != nil { throw .illegalArgument("\(type.rawValue) value passed as String") }
+    if type.isInteger, let value = json.double, value != value.rounded() {
+      throw .illegalArgument(
+        "\(json.javaText) cannot be converted to \(type.rawValue) without data loss")
+    }
+  }
+}
