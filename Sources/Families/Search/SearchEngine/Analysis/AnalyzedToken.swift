@@ -1,131 +1,124 @@
-import Core
-import TextAnalysis
-
-/// A word of a text on its way through an analyzer.
+/// A token of a text, as it passes through an analyzer.
 struct AnalyzedToken: Equatable {
   /// UTF-8.
   var bytes: [UInt8]
-  /// Where it stands in the text, in bytes.
+  /// Its offsets in the text, in bytes.
   var start: Int
   var end: Int
-  /// Words that stand for each other share it; what was left out leaves a gap.
+  /// Synonyms share a position, and a removed token leaves a gap.
   var position: Int
-  /// How many positions it takes the place of.
+  /// The number of positions that it spans.
   var length = 1
   var type = "<ALPHANUM>"
-  /// Stemmers leave it alone.
+  /// Stemmers do not change a keyword.
   var isKeyword = false
 
   var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// In the place of one word, however many it is made of.
+  /// The same token spanning one position.
   var alone: AnalyzedToken {
     var token = self
     token.length = 1
     return token
   }
-}
 
-/// Changes the words of a text.
-struct TokenFilter {
-  var name: String
-  var apply: (inout [AnalyzedToken], AnalysisMeter) -> Void
-  /// The same for the bytes of one word; false if the word is dropped. Nil where that is not enough
-  /// to go by.
-  var applyToWord: ((inout [UInt8]) -> Bool)?
-
-  init(_ name: String, _ apply: @escaping (inout [AnalyzedToken], AnalysisMeter) -> Void) {
-    self.name = name
-    self.apply = apply
-  }
-
-  /// One that looks at the bytes of each word alone.
-  static func each(_ name: String, _ change: @escaping ([UInt8]) -> [UInt8]) -> TokenFilter {
-    var filter = TokenFilter(name) { tokens, meter in
-      for index in tokens.indices where meter.take(tokens[index].bytes.count) {
-        tokens[index].bytes = change(tokens[index].bytes)
-      }
-    }
-    filter.applyToWord = { word in
-      word = change(word)
-      return true
-    }
-    return filter
-  }
-
-  static func keeping(_ name: String, _ isWanted: @escaping (AnalyzedToken) -> Bool) -> TokenFilter
-  {
-    TokenFilter(name) { tokens, meter in tokens.removeAll { meter.take(0) && !isWanted($0) } }
-  }
-
-  static func keeping(words name: String, _ isWanted: @escaping ([UInt8]) -> Bool) -> TokenFilter {
-    var filter = keeping(name) { isWanted($0.bytes) }
-    filter.applyToWord = { isWanted($0) }
-    return filter
+  /// The same token with another term.
+  func with(_ bytes: [UInt8]) -> AnalyzedToken {
+    var token = self
+    token.bytes = bytes
+    return token
   }
 }
 
-/// Cuts a text into words.
-struct Tokenizer {
-  /// Rules that need nothing but the text: ``Analyzer`` follows them without a list of tokens.
-  enum Rule {
-    /// By Unicode's boundaries of words.
-    case words
-    case blanks
+/// The tokens of a text between two stages of an analyzer.
+struct TokenStream {
+  /// The text before character filters, which the offsets refer to.
+  let text: [UInt8]
+  var tokens: [AnalyzedToken]
+  /// The positions of the tokens that were removed from the end.
+  var trailingGap = 0
 
-    @inline(__always)
-    func forEachWord(
-      in text: UnsafeBufferPointer<UInt8>, _ body: (UnsafeBufferPointer<UInt8>) -> Void
-    ) {
-      switch self {
-      case .words: Words.forEach(in: text.span) { body(UnsafeBufferPointer(rebasing: text[$0])) }
-      case .blanks: Blanks.forEachWord(in: text) { body(UnsafeBufferPointer(rebasing: text[$0])) }
-      }
+  /// The position after the last token.
+  var endPosition: Int { (tokens.last?.position ?? -1) + 1 + trailingGap }
+
+  /// The distance of a token from the one before, which Lucene calls the position increment.
+  func increment(at index: Int) -> Int {
+    tokens[index].position - (index > 0 ? tokens[index - 1].position : -1)
+  }
+
+  /// Replaces the tokens while the other positions stay, so that removed ones leave gaps.
+  mutating func replaceTokens(with others: [AnalyzedToken]) {
+    let end = endPosition
+    tokens = others
+    trailingGap = max(0, end - (others.last?.position ?? -1) - 1)
+  }
+
+  /// The offset of each character of a token's term in the text, and that of its end.
+  /// - Returns: nil if a filter has changed the length of the term.
+  func characterOffsets(of token: AnalyzedToken) -> [Int]? {
+    guard token.start <= token.end, token.end <= text.count else { return nil }
+    let offsets = text[token.start..<token.end].characterStarts + [token.end]
+    return offsets.count == token.bytes.characterStarts.count + 1 ? offsets : nil
+  }
+}
+
+/// UTF-8 text. Lengths are counted as Java counts them, since Elasticsearch's limits are.
+extension RandomAccessCollection where Element == UInt8, Index == Int {
+  var characterStarts: [Int] { indices.filter { self[$0] & 0xC0 != 0x80 } }
+
+  var utf16Count: Int { reduce(0) { $0 + ($1 >= 0xF0 ? 2 : $1 & 0xC0 == 0x80 ? 0 : 1) } }
+
+  var scalars: [Unicode.Scalar] { Array(String(decoding: self, as: UTF8.self).unicodeScalars) }
+
+  /// The character at an offset, and the offset after it.
+  func scalar(at offset: Int) -> (scalar: Unicode.Scalar, end: Int) {
+    let first = self[offset]
+    if first < 0x80 { return (Unicode.Scalar(first), offset + 1) }
+    let length = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2
+    let end = Swift.min(offset + length, endIndex)
+    var value = UInt32(first) & 0x7F >> UInt32(length)
+    for index in offset + 1..<end { value = value << 6 | UInt32(self[index] & 0x3F) }
+    return (Unicode.Scalar(value) ?? "\u{FFFD}", end)
+  }
+
+  /// The offset after at most `count` UTF-16 units, and at least one character.
+  func offset(_ start: Int, advancedBy count: Int) -> Int {
+    var (offset, left) = (start, count)
+    while offset < endIndex {
+      let (scalar, end) = scalar(at: offset)
+      left -= UTF16.width(scalar)
+      if left < 0, offset > start { break }
+      offset = end
+    }
+    return offset
+  }
+}
+
+extension Sequence<Unicode.Scalar> {
+  var utf8Bytes: [UInt8] { Array(String(String.UnicodeScalarView(self)).utf8) }
+}
+
+/// Character classes as Java defines them.
+extension Unicode.Scalar {
+  var isJavaLetter: Bool {
+    if value < 0x80 { return value | 0x20 >= 0x61 && value | 0x20 <= 0x7A }
+    return switch properties.generalCategory {
+    case .uppercaseLetter, .lowercaseLetter, .titlecaseLetter, .modifierLetter, .otherLetter: true
+    default: false
     }
   }
 
-  var name: String
-  var rule: Rule?
-  var tokens: ([UInt8], AnalysisMeter) -> [AnalyzedToken]
-}
-
-/// Changes a text before it is cut; knows where what it changed has stood.
-struct CharacterFilter {
-  var name: String
-  var apply: (FilteredText, AnalysisMeter) -> FilteredText
-}
-
-/// A text that has been changed, with the way back to its places in the one before.
-struct FilteredText {
-  var bytes: [UInt8]
-  /// From an offset in ``bytes`` on, so many bytes are to be added; in order.
-  private(set) var corrections: [(offset: Int, difference: Int)] = []
-
-  init(_ bytes: [UInt8]) { self.bytes = bytes }
-
-  /// The offset in the text as it was given.
-  func original(_ offset: Int) -> Int {
-    let low = corrections.partitionPoint { $0.offset <= offset }
-    return offset + (low > 0 ? corrections[low - 1].difference : 0)
+  var isJavaDigit: Bool {
+    value < 0x80 ? value &- 0x30 < 10 : properties.generalCategory == .decimalNumber
   }
 
-  /// Puts others in the place of some ranges, which are in order.
-  func replacing(_ changes: [(range: Range<Int>, bytes: [UInt8])], _ meter: AnalysisMeter)
-    -> FilteredText
-  {
-    guard meter.take(2 * changes.reduce(bytes.count) { $0 + 16 + $1.bytes.count }) else {
-      return self
+  /// Non-breaking spaces are not whitespace.
+  var isJavaWhitespace: Bool {
+    switch value {
+    case 0x09...0x0D, 0x1C...0x20, 0x1680, 0x2000...0x2006, 0x2008...0x200A, 0x2028, 0x2029, 0x205F,
+      0x3000:
+      true
+    default: false
     }
-    var result = FilteredText([])
-    var place = 0
-    for (range, replacement) in changes {
-      result.bytes += bytes[place..<range.lowerBound]
-      result.bytes += replacement
-      place = range.upperBound
-      let difference = original(range.upperBound) - result.bytes.count
-      result.corrections.append((result.bytes.count, difference))
-    }
-    result.bytes += bytes[place...]
-    return result
   }
 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Cuts texts into the terms that they are found by.
+/// Turns a text into the terms that are indexed or searched for.
 ///
 ///     text ─► character filters ─► tokenizer ─► token filters ─► terms
 final class Analyzer {
@@ -8,25 +8,35 @@ final class Analyzer {
   let characterFilters: [CharacterFilter]
   let tokenizer: Tokenizer
   let filters: [TokenFilter]
-  /// What becomes of each word, where words can be looked at one by one; nil where they can't.
+  /// The filters as functions of single terms; nil if any needs whole tokens.
   private let wordFilters: [(inout [UInt8]) -> Bool]?
   let isCustom: Bool
-  /// Between the values of a field that has several.
+  /// The positions between the values of a field, unless its mapping says otherwise.
+  let positionGap: Int
+  /// The offsets between them.
+  let offsetGap: Int
+  /// The default of `position_increment_gap`.
   static let valueGap = 100
 
   init(
     _ name: String, _ characterFilters: [CharacterFilter] = [], _ tokenizer: Tokenizer,
-    _ filters: [TokenFilter] = [], isCustom: Bool = false
+    _ filters: [TokenFilter] = [], isCustom: Bool = false, positionGap: Int = valueGap,
+    offsetGap: Int = 1
   ) {
-    self.name = name
-    self.characterFilters = characterFilters
-    self.tokenizer = tokenizer
-    self.filters = filters
-    self.isCustom = isCustom
+    (self.name, self.characterFilters, self.tokenizer) = (name, characterFilters, tokenizer)
+    (self.filters, self.isCustom) = (filters, isCustom)
+    (self.positionGap, self.offsetGap) = (positionGap, offsetGap)
     let changes = filters.compactMap(\.applyToWord)
     wordFilters =
       characterFilters.isEmpty && tokenizer.rule != nil && changes.count == filters.count
       ? changes : nil
+  }
+
+  /// The same analyzer with another filter at its end.
+  func appending(_ filter: TokenFilter) -> Analyzer {
+    Analyzer(
+      name, characterFilters, tokenizer, filters + [filter], positionGap: positionGap,
+      offsetGap: offsetGap)
   }
 
   func tokens(in text: String, _ budget: StatementBudget) throws(SearchFault) -> [AnalyzedToken] {
@@ -34,42 +44,52 @@ final class Analyzer {
   }
 
   func tokens(in text: String, _ meter: AnalysisMeter) throws(SearchFault) -> [AnalyzedToken] {
-    var filtered = FilteredText(Array(text.utf8))
+    try stream(of: text, meter).tokens
+  }
+
+  /// - Parameters:
+  ///   - filtered: sees the text after each character filter.
+  ///   - stage: sees the tokens after the tokenizer and after each token filter.
+  func stream(
+    of text: String, _ meter: AnalysisMeter, filtered: ([UInt8]) -> Void = { _ in },
+    stage: (TokenStream) -> Void = { _ in }
+  ) throws(SearchFault) -> TokenStream {
+    let original = Array(text.utf8)
+    var text = FilteredText(original)
     for filter in characterFilters {
-      filtered = filter.apply(filtered, meter)
+      text = filter.apply(text, meter)
       try meter.check()
+      filtered(text.bytes)
     }
-    var tokens = tokenizer.tokens(filtered.bytes, meter)
+    var stream = TokenStream(text: original, tokens: tokenizer.tokens(text.bytes, meter))
     try meter.check()
-    if !characterFilters.isEmpty {
-      for index in tokens.indices {
-        tokens[index].start = filtered.original(tokens[index].start)
-        tokens[index].end = filtered.original(tokens[index].end)
+    if text.isChanged {
+      for index in stream.tokens.indices {
+        stream.tokens[index].start = text.original(stream.tokens[index].start)
+        stream.tokens[index].end = text.original(stream.tokens[index].end)
       }
     }
+    stage(stream)
     for filter in filters {
-      filter.apply(&tokens, meter)
+      filter.apply(&stream, meter)
       try meter.check()
+      stage(stream)
     }
-    return tokens
+    return stream
   }
 
   /// Calls `body` with each term and its position.
-  /// - Returns: the position behind the last one.
+  /// - Returns: the position after the last one.
   @inline(__always)
   func forEachTerm(
     in text: String, _ meter: AnalysisMeter, _ body: (UnsafeRawBufferPointer, Int) -> Void
   ) throws(SearchFault) -> Int {
-    var end = 0
     guard let wordFilters, let rule = tokenizer.rule else {
-      let tokens = try tokens(in: text, meter)
-      _ = meter.take(2 * tokens.reduce(0) { $0 + 16 + $1.bytes.count })
+      let stream = try stream(of: text, meter)
+      _ = meter.take(2 * stream.tokens.reduce(0) { $0 + 16 + $1.bytes.count })
       try meter.check()
-      for token in tokens {
-        token.bytes.withUnsafeBytes { body($0, token.position) }
-        end = max(end, token.position + 1)
-      }
-      return end
+      for token in stream.tokens { token.bytes.withUnsafeBytes { body($0, token.position) } }
+      return stream.endPosition
     }
     // The caller keeps each word with its position, in arrays that double.
     var isStopped = !meter.take(10 * text.utf8.count)
@@ -79,55 +99,19 @@ final class Analyzer {
     var word: [UInt8] = []
     var text = text
     text.withUTF8 { bytes in
-      guard !wordFilters.isEmpty else {
-        return rule.forEachWord(in: bytes) { written in
-          body(UnsafeRawBufferPointer(written), end)
-          end += 1
-        }
-      }
-      rule.forEachWord(in: bytes) { written in
+      rule.forEachWord(in: bytes) { range in
+        let written = UnsafeBufferPointer(rebasing: bytes[range])
         position += 1
+        if wordFilters.isEmpty { return body(UnsafeRawBufferPointer(written), position) }
         if position & 0xFF == 0xFF { isStopped = !meter.take(0) }
         if isStopped { return }
         word.removeAll(keepingCapacity: true)
         word.append(contentsOf: written)
         for filter in wordFilters where !filter(&word) { return }
         word.withUnsafeBytes { body($0, position) }
-        end = position + 1
       }
     }
     try meter.check()
-    return end
-  }
-}
-
-/// Words between blanks.
-enum Blanks {
-  @inline(__always)
-  static func forEachWord(in text: UnsafeBufferPointer<UInt8>, _ body: (Range<Int>) -> Void) {
-    var start = 0
-    var place = 0
-    while place < text.count {
-      let length = blankLength(in: text, at: place)
-      if length > 0 {
-        if start < place { body(start..<place) }
-        place += length
-        start = place
-      } else {
-        place += 1
-      }
-    }
-    if start < place { body(start..<place) }
-  }
-
-  /// How many bytes a blank has that begins here; 0 if none does.
-  private static func blankLength(in text: UnsafeBufferPointer<UInt8>, at place: Int) -> Int {
-    let byte = text[place]
-    if byte < 0x80 { return ASCII.isSpace(byte) ? 1 : 0 }
-    // Blanks beyond ASCII: U+0085, U+00A0, U+1680, U+2000 to U+205F, U+3000.
-    let length = byte == 0xC2 ? 2 : byte >= 0xE1 && byte <= 0xE3 ? 3 : 0
-    guard length > 0, place + length <= text.count else { return 0 }
-    let scalar = String(decoding: text[place..<place + length], as: UTF8.self).unicodeScalars.first
-    return scalar?.properties.isWhitespace == true ? length : 0
+    return position + 1
   }
 }

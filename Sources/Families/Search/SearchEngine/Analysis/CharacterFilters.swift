@@ -3,25 +3,22 @@ import RegularExpressions
 
 /// Elasticsearch's character filters.
 enum CharacterFilters {
-  static func make(_ name: String, type: String, _ settings: JSON) throws(SearchFault)
-    -> CharacterFilter
-  {
-    switch type {
-    case "html_strip": return CharacterFilter(name: name, apply: withoutTags)
-    case "mapping": return CharacterFilter(name: name, apply: try mapping(settings))
-    case "pattern_replace":
-      let pattern = try Pattern(definition: settings)
-      let replacement = settings["replacement"]?.text ?? ""
-      return CharacterFilter(name: name) { replace(pattern, replacement, in: $0, $1) }
-    default: throw .illegalArgument("failed to find global char_filter under [\(name)]")
-    }
-  }
+  typealias Change = (FilteredText, AnalysisMeter) -> FilteredText
 
-  /// A text that would become larger than 64 MiB stays as it is.
-  private static func replace(
-    _ pattern: Pattern, _ replacement: String, in text: FilteredText, _ meter: AnalysisMeter
-  ) -> FilteredText {
-    replace(pattern, replacement, in: text, sizeBytesMax: 64 << 20, meter) ?? text
+  /// - Returns: nil if there is no such type.
+  static func make(_ type: String, _ options: Options) throws(SearchFault) -> Change? {
+    switch type {
+    case "html_strip": return HTMLStripper(keeping: try options.names("escaped_tags") ?? []).strip
+    case "mapping":
+      try options.unsupported("mappings_path")
+      return try mapping(try options.texts("mappings") ?? [], isGiven: options.has("mappings"))
+    case "pattern_replace":
+      let pattern = try Pattern(options, isRequired: true)
+      let replacement = try options.text("replacement") ?? ""
+      // A text that would become larger than 64 MiB stays as it is.
+      return { replace(pattern, replacement, in: $0, sizeBytesMax: 64 << 20, $1) ?? $0 }
+    default: return nil
+    }
   }
 
   /// `$1` in a replacement stands for a group.
@@ -51,77 +48,37 @@ enum CharacterFilters {
     return text.replacing(changes, meter)
   }
 
-  /// `ph => f`: of several that fit the longest counts.
-  private static func mapping(_ settings: JSON) throws(SearchFault) -> (FilteredText, AnalysisMeter)
-    -> FilteredText
-  {
-    var rules: [(from: [UInt8], to: [UInt8])] = []
-    for rule in settings["mappings"]?.list.compactMap(\.text) ?? [] {
-      let sides = rule.components(separatedBy: "=>")
-      guard sides.count == 2 else {
-        throw .illegalArgument("Invalid Mapping Rule : [\(rule)]")
-      }
-      rules.append((Array(sides[0].trimmed.utf8), Array(sides[1].trimmed.utf8)))
+  /// Rules such as `ph => f`. Of several that match, the longest wins.
+  static func mapping(_ lines: [String], isGiven: Bool = true) throws(SearchFault) -> Change {
+    if !isGiven {
+      try Options.reject(
+        .illegalArgument("mapping requires either `mappings` or `mappings_path` to be configured"))
     }
-    rules.sort { $0.from.count > $1.from.count }
+    var rules: [[UInt8]: [UInt8]] = [:]
+    for line in lines {
+      let sides = line.components(separatedBy: "=>")
+      let from = Escapes.resolved(sides.dropLast().joined(separator: "=>").trimmed)
+      guard !from.isEmpty, rules[from] == nil else {
+        try Options.reject(.illegalArgument("Invalid Mapping Rule : [\(line)]"))
+        continue
+      }
+      rules[from] = Escapes.resolved(sides.last?.trimmed ?? "")
+    }
+    let lengths = Dictionary(grouping: rules.keys) { $0[0] }
+      .mapValues { Set($0.map(\.count)).sorted(by: >) }
     return { [rules] text, meter in
       var changes: [(range: Range<Int>, bytes: [UInt8])] = []
-      var place = 0
-      while place < text.bytes.count, meter.take(48) {
-        let rest = text.bytes[place...]
-        if let rule = rules.first(where: { !$0.from.isEmpty && rest.starts(with: $0.from) }) {
-          changes.append((place..<place + rule.from.count, rule.to))
-          place += rule.from.count
-        } else {
-          place += 1
+      var offset = 0
+      scan: while offset < text.bytes.count, meter.take(48) {
+        for length in lengths[text.bytes[offset]] ?? [] where offset + length <= text.bytes.count {
+          guard let bytes = rules[Array(text.bytes[offset..<offset + length])] else { continue }
+          changes.append((offset..<offset + length, bytes))
+          offset += length
+          continue scan
         }
+        offset += 1
       }
       return text.replacing(changes, meter)
     }
-  }
-
-  private static let entities: [String: String] = [
-    "amp": "&", "lt": "<", "gt": ">", "quot": "\"", "apos": "'", "nbsp": " ",
-  ]
-
-  /// Others end a word.
-  private static let inlineTags: Set<String> = [
-    "a", "b", "i", "em", "strong", "span", "u", "code",
-  ]
-
-  private static func withoutTags(_ text: FilteredText, _ meter: AnalysisMeter) -> FilteredText {
-    var changes: [(range: Range<Int>, bytes: [UInt8])] = []
-    var place = 0
-    let bytes = text.bytes
-    let lastTagEnd = bytes.lastIndex(of: UInt8(ascii: ">")) ?? 0
-    while place < bytes.count, meter.take(32) {
-      if bytes[place] == UInt8(ascii: "<"), place < lastTagEnd,
-        ASCII.isLetter(bytes[place + 1]) || "/!?".utf8.contains(bytes[place + 1]),
-        let end = bytes[place...].firstIndex(of: UInt8(ascii: ">"))
-      {
-        let tag = bytes[(place + 1)..<end].drop { $0 == UInt8(ascii: "/") }
-        let name = String(decoding: tag.prefix(while: ASCII.isLetter), as: UTF8.self)
-        let isInline = inlineTags.contains(name.lowercased())
-        changes.append((place..<end + 1, isInline ? [] : [0x0A]))
-        place = end + 1
-      } else if bytes[place] == UInt8(ascii: "&"),
-        let end = bytes[place...].prefix(10).firstIndex(of: UInt8(ascii: ";")),
-        let character = entity(String(decoding: bytes[(place + 1)..<end], as: UTF8.self))
-      {
-        changes.append((place..<end + 1, Array(character.utf8)))
-        place = end + 1
-      } else {
-        place += 1
-      }
-    }
-    return text.replacing(changes, meter)
-  }
-
-  private static func entity(_ name: String) -> String? {
-    if let known = entities[name] { return known }
-    guard name.hasPrefix("#") else { return nil }
-    let digits = name.dropFirst()
-    let value = digits.hasPrefix("x") ? UInt32(digits.dropFirst(), radix: 16) : UInt32(digits)
-    return value.flatMap { Unicode.Scalar($0) }.map { String($0) }
   }
 }

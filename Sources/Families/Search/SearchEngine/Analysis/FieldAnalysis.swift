@@ -36,25 +36,17 @@ final class FieldAnalysis {
         try registry.standard(forSearch: forSearch)
       }
     guard field.type == .searchAsYouType else { return base }
-    if field.isPrefixField { return forSearch ? Self.whole : prefixes(base, field) }
-    guard field.shingleSize > 1 else { return base }
-    let shingles = GramFilters.shingles(
-      "shingle", min: field.shingleSize, max: field.shingleSize, keepsWords: false, separator: " ",
-      filler: "")
-    return Analyzer(base.name, base.characterFilters, base.tokenizer, base.filters + [shingles])
-  }
-
-  private static var whole: Analyzer {
-    let tokenizer = Tokenizer(name: "keyword") { text, _ in
-      text.isEmpty ? [] : [AnalyzedToken(bytes: text, start: 0, end: text.count, position: 0)]
+    if field.isPrefixField {
+      return forSearch ? Analyzer("keyword", [], Tokenizers.keyword) : prefixes(base, field)
     }
-    return Analyzer("keyword", [], tokenizer)
+    return field.shingleSize > 1 ? base.appending(Shingles(size: field.shingleSize).filter) : base
   }
 
   /// The beginnings of what follows each word: what a person has typed so far.
   private func prefixes(_ base: Analyzer, _ field: Field) -> Analyzer {
     let size = max(2, field.parameters["max_shingle_size"]?.int ?? 3)
-    let filter = TokenFilter("prefixes") { tokens, meter in
+    let filter = TokenFilter { stream, meter in
+      let tokens = stream.tokens
       var result: [AnalyzedToken] = []
       for index in tokens.indices {
         let words = tokens[index...].prefix(min(size, 21)).map(\.bytes)
@@ -65,8 +57,8 @@ final class FieldAnalysis {
           guard meter.add(token, to: &result) else { return }
         }
       }
-      tokens = result
+      stream.tokens = result
     }
-    return Analyzer(base.name, base.characterFilters, base.tokenizer, base.filters + [filter])
+    return base.appending(filter)
   }
 }

@@ -32,17 +32,22 @@ struct Pattern {
   }
 
   /// Reads `pattern` and `flags` from the definition of a tokenizer or filter.
-  init(definition: JSON, _ dialect: PCREPattern.Dialect = .java, default standard: String = "")
-    throws(SearchFault)
-  {
-    let source = definition["pattern"]?.text ?? standard
+  init(
+    _ options: Options, _ dialect: PCREPattern.Dialect = .java, default standard: String = "",
+    isRequired: Bool = false
+  ) throws(SearchFault) {
+    let given = try options.text("pattern")
+    if given == nil, isRequired {
+      try Options.reject(.illegalArgument("pattern is missing for \(options.owner.description)"))
+    }
+    let source = given ?? standard
     do throws(SearchFault) {
-      let names = dialect == .java ? definition["flags"]?.text : nil
+      let names = dialect == .java ? try options.text("flags") : nil
       let flags = try Self.letters(names ?? "", Self.javaFlags, "regex")
       self = try Pattern(source, dialect, flags: flags)
     } catch {
       // Earlier releases took PCRE's syntax, and their indexes must still open.
-      guard definition[AnalysisRegistry.storedMark] != nil else { throw error }
+      try Options.reject(error)
       self = try Pattern(source, .pcre)
     }
   }

@@ -1,166 +1,215 @@
-/// Adds words that mean the same: `wtf, what the fudge`, or puts others in their place: `foo =>
-/// bar`.
+import EngineAPI
+
+/// Adds equivalent words (`tv, television`), or replaces words by others (`i pod => ipod`).
 ///
-/// Words of several parts take several positions. What stands for them then has a length, so that a
-/// phrase knows where each way goes on:
+/// `synonym_graph` gives each alternative its own path, so that a phrase query can follow it:
 ///
-///     what ─► the ─► fudge ─┐
-///     wtf ──────────────────┴─► dude         (length 3)
+///     new ─► york ─┐
+///     ny ──────────┴─► city          (length 2)
+///
+/// `synonym` lays the words of an alternative over the tokens that follow.
 struct SynonymFilter {
+  private typealias Phrase = [[UInt8]]
+
   private struct Rule {
-    var from: [[UInt8]]
-    var to: [[[UInt8]]]
-    /// The words that were found stay.
-    var keepsOriginal: Bool
+    var outputs: [Phrase] = []
+    var keepsOriginal = false
   }
 
-  private var rules: [[UInt8]: [Rule]] = [:]
-  /// The graph gives each way positions of its own, and shows what was added first.
+  private var rules: [Phrase: Rule] = [:]
+  /// The lengths of the phrases that start with a word.
+  private var lengths: [[UInt8]: Set<Int>] = [:]
   private let isGraph: Bool
 
-  /// - Parameter analyze: makes words of a rule's text, as those before the filter do.
-  init(_ lines: [String], isGraph: Bool, analyze: (String) throws(SearchFault) -> [[UInt8]])
-    throws(SearchFault)
-  {
+  /// - Parameter analyzer: the stages before this filter, which the rules are analyzed with.
+  init(_ options: Options, isGraph: Bool, after analyzer: Analyzer) throws(SearchFault) {
     self.isGraph = isGraph
-    func phrases(_ side: String) throws(SearchFault) -> [[[UInt8]]] {
-      try side.split(separator: ",").map { (text) throws(SearchFault) in try analyze(String(text)) }
-        .filter { !$0.isEmpty }
+    try options.unsupported("synonyms_path", "synonyms_set")
+    try options.hint(.flag, "updateable")
+    let given = try options.texts("synonyms")
+    if given == nil {
+      try Options.reject(
+        .illegalArgument("synonym requires either `synonyms` or `synonyms_path` to be configured"))
     }
-    for line in lines where !line.hasPrefix("#") {
-      let sides = line.components(separatedBy: "=>")
-      let from = try phrases(sides[0])
-      if sides.count == 2 {
-        let to = try phrases(sides[1])
-        let targets = Set(to)
-        for words in from { add(Rule(from: words, to: to, keepsOriginal: targets.contains(words))) }
-      } else {
-        for words in from {
-          add(Rule(from: words, to: from, keepsOriginal: true))
+    let expands = try options.flag("expand") ?? true
+    let isLenient = try options.flag("lenient") ?? false
+    let isWordNet = try options.text("format")?.lowercased() == "wordnet"
+    let lines = (given ?? []).filter { !$0.hasPrefix("#") && !$0.isEmpty }
+    // Rules are read again when a folder opens, so their limit cannot depend on free memory.
+    let meter = AnalysisMeter(
+      nil, sizeBytesMax: lines.reduce(64 << 20) { $0 + 4096 * $1.utf8.count })
+    func phrases(_ texts: [String]) throws(SearchFault) -> [Phrase] {
+      try texts.gathered { (text) throws(SearchFault) -> Phrase? in
+        let tokens = try analyzer.tokens(in: text.trimmed, meter)
+        let isPhrase = tokens.enumerated().allSatisfy { $0 == $1.position && !$1.bytes.isEmpty }
+        if tokens.isEmpty || !isPhrase {
+          if isLenient { return nil }
+          let problem =
+            tokens.isEmpty
+            ? "was completely eliminated by analyzer"
+            : "analyzed to a token with position increment != 1"
+          try Options.reject(Self.failure("term: \(text.trimmed) \(problem)"))
         }
+        return tokens.isEmpty ? nil : tokens.map(\.bytes)
+      }
+    }
+    let parsed = isWordNet ? Self.synsets(lines).map { [$0] } : lines.map(Self.sides)
+    for sides in parsed {
+      if sides.count > 2 {
+        try Options.reject(
+          Self.failure("more than one explicit mapping specified on the same line"))
+      }
+      let inputs = try phrases(sides[0])
+      let isEquivalence = sides.count == 1 && expands
+      let outputs =
+        sides.count > 1 ? try phrases(sides[1]) : expands ? inputs : Array(inputs.prefix(1))
+      _ = meter.take(16 * inputs.count * outputs.count)
+      try meter.check()
+      for input in inputs {
+        add(input, isEquivalence ? outputs.filter { $0 != input } : outputs, isEquivalence)
       }
     }
   }
 
-  private mutating func add(_ rule: Rule) { rules[rule.from[0], default: []].append(rule) }
+  private static func failure(_ reason: String) -> SearchFault {
+    .illegalArgument("failed to build synonyms", cause: .illegalArgument(reason))
+  }
 
-  func apply(_ tokens: inout [AnalyzedToken], _ meter: AnalysisMeter) {
-    var result: [AnalyzedToken] = []
-    var place = 0
-    var shift = 0
-    while place < tokens.count, meter.take(0) {
-      let found = rules[tokens[place].bytes]?.filter { rule in
-        rule.from.count <= tokens.count - place
-          && zip(rule.from, tokens[place...]).allSatisfy { $0 == $1.bytes }
-      }
-      guard let rules = found, let longest = rules.map(\.from.count).max() else {
-        var token = tokens[place]
-        token.position += shift
-        meter.add(token, to: &result)
-        place += 1
+  /// The phrases on each side of `=>`. A backslash escapes the next character.
+  private static func sides(_ line: String) -> [[String]] {
+    var (sides, phrases, phrase, rest) = ([[String]](), [String](), "", line[...])
+    while true {
+      let character = rest.popFirst()
+      let isArrow = character == "=" && rest.first == ">"
+      if let character, character != ",", !isArrow {
+        phrase.append(character == "\\" ? rest.popFirst() ?? character : character)
         continue
       }
-      let fitting = rules.filter { $0.from.count == longest }
-      let matched = Array(tokens[place..<place + longest])
-      let addedCount = fitting.reduce(longest) { sum, rule in rule.to.reduce(sum) { $0 + $1.count }
-      }
-      let isGrowing = result.count + addedCount > result.capacity
-      let count = 4 * addedCount + (isGrowing ? 2 * result.count : 0)
-      guard meter.take(count * MemoryLayout<AnalyzedToken>.stride) else { return }
-      let added = fitting.flatMap { rule in
-        rule.to.filter { !rule.keepsOriginal || $0 != rule.from }
-      }
-      let keepsOriginal = fitting.contains(where: \.keepsOriginal)
-      if isGraph {
-        shift += graph(matched, added, keepsOriginal, shift, into: &result)
-      } else {
-        overlay(matched, added, keepsOriginal, shift, into: &result)
-      }
-      place += longest
-    }
-    tokens = result
-  }
-
-  /// All ways begin at the same position, and are shown position by position.
-  private func overlay(
-    _ matched: [AnalyzedToken], _ added: [[[UInt8]]], _ keepsOriginal: Bool, _ shift: Int,
-    into result: inout [AnalyzedToken]
-  ) {
-    let longest = max(matched.count, added.map(\.count).max() ?? 0)
-    for offset in 0..<longest {
-      if keepsOriginal, offset < matched.count {
-        var token = matched[offset]
-        token.position += shift
-        result.append(token)
-      }
-      for words in added where offset < words.count {
-        var token = synonym(words[offset], matched)
-        token.position = matched[0].position + shift + offset
-        if words.count == 1 { token.length = matched.count }
-        result.append(token)
-      }
+      if !phrase.isEmpty { phrases.append(phrase) }
+      phrase = ""
+      if character == "," { continue }
+      sides.append(phrases)
+      guard isArrow else { return sides }
+      (phrases, rest) = ([], rest.dropFirst())
     }
   }
 
-  /// - Returns: how many positions all that follows moves on.
-  private func graph(
-    _ matched: [AnalyzedToken], _ added: [[[UInt8]]], _ keepsOriginal: Bool, _ shift: Int,
-    into result: inout [AnalyzedToken]
-  ) -> Int {
-    let start = matched[0].position + shift
-    let originals = keepsOriginal ? [matched] : []
-    let ways = added.map { $0.map { synonym($0, matched) } } + originals
-    // Each way has positions of its own between the first one and the end.
-    let end = start + 1 + ways.reduce(0) { $0 + $1.count - 1 }
-    var next = start + 1
-    var tokens: [AnalyzedToken] = []
-    for way in ways {
-      var position = start
-      for (index, word) in way.enumerated() {
-        var token = word
-        token.position = position
-        let target = index == way.count - 1 ? end : next
-        token.length = target - position
-        if index < way.count - 1 { next += 1 }
-        position = target
-        tokens.append(token)
+  /// Groups lines such as `s(100000001,1,'abstain',v,1,0).` by their first number.
+  private static func synsets(_ lines: [String]) -> [[String]] {
+    var (sets, last) = ([[String]](), Substring?.none)
+    for line in lines {
+      guard let start = line.firstIndex(of: "'"), let end = line.lastIndex(of: "'"), start < end
+      else { continue }
+      let id = line.prefix { $0 != "," }
+      if id != last { sets.append([]) }
+      last = id
+      let word = String(line[start..<end].dropFirst())
+      sets[sets.count - 1].append(word.components(separatedBy: "''").joined(separator: "'"))
+    }
+    return sets
+  }
+
+  private mutating func add(_ input: Phrase, _ outputs: [Phrase], _ keepsOriginal: Bool) {
+    guard !outputs.isEmpty else { return }
+    var rule = rules[input] ?? Rule()
+    var seen = Set(rule.outputs)
+    rule.outputs += outputs.filter { seen.insert($0).inserted }
+    rule.keepsOriginal = rule.keepsOriginal || keepsOriginal
+    rules[input] = rule
+    lengths[input[0], default: []].insert(input.count)
+  }
+
+  var filter: TokenFilter {
+    TokenFilter(synonymRole: .skipped) { stream, meter in
+      if isGraph { graph(&stream, meter) } else { overlay(&stream, meter) }
+    }
+  }
+
+  /// The longest rule that matches at a token.
+  private func match(_ tokens: [AnalyzedToken], at index: Int) -> (rule: Rule, count: Int)? {
+    for count in lengths[tokens[index].bytes]?.sorted(by: >) ?? []
+    where index + count <= tokens.count {
+      if let rule = rules[tokens[index..<index + count].map(\.bytes)] { return (rule, count) }
+    }
+    return nil
+  }
+
+  private func overlay(_ stream: inout TokenStream, _ meter: AnalysisMeter) {
+    let tokens = stream.tokens
+    var pending: [Int: [(word: [UInt8], end: Int?, length: Int)]] = [:]
+    var (result, index, matchEnd, keepsOriginal) = ([AnalyzedToken](), 0, 0, true)
+    while index < tokens.count || !pending.isEmpty, meter.take(0) {
+      if index >= matchEnd, index < tokens.count {
+        keepsOriginal = true
+        if let (rule, count) = match(tokens, at: index) {
+          (matchEnd, keepsOriginal) = (index + count, rule.keepsOriginal)
+          for output in rule.outputs where meter.take(96 * output.count) {
+            let isSingle = output.count == 1
+            for (number, word) in output.enumerated() {
+              pending[index + number, default: []].append(
+                (
+                  word, isSingle ? tokens[matchEnd - 1].end : nil,
+                  isSingle && keepsOriginal ? count : 1
+                ))
+            }
+          }
+        }
       }
+      let token = tokens[min(index, tokens.count - 1)]
+      var increment = index < tokens.count ? stream.increment(at: index) : 1
+      if index < tokens.count, keepsOriginal {
+        meter.add(token, increment: increment, to: &result)
+        increment = 0
+      }
+      for (word, end, length) in pending.removeValue(forKey: index) ?? [] {
+        let synonym = AnalyzedToken(
+          bytes: word, start: token.start, end: end ?? token.end, position: 0, length: length,
+          type: "SYNONYM")
+        meter.add(synonym, increment: increment, to: &result)
+        increment = 0
+      }
+      index += 1
     }
-    // Words at the same position keep the order of their ways.
-    let order = tokens.indices.sorted {
-      (tokens[$0].position, $0) < (tokens[$1].position, $1)
-    }
-    result += order.map { tokens[$0] }
-    return end - start - matched.count
+    stream.tokens = result
   }
 
-  private func synonym(_ bytes: [UInt8], _ matched: [AnalyzedToken]) -> AnalyzedToken {
-    AnalyzedToken(
-      bytes: bytes, start: matched[0].start, end: matched[matched.count - 1].end,
-      position: matched[0].position, type: "SYNONYM")
-  }
-
-  /// Gives words of a graph positions that an index can keep.
-  static func flatten(_ tokens: inout [AnalyzedToken], _ meter: AnalysisMeter) {
-    guard meter.take(256 * tokens.count) else { return }
-    let ending = Dictionary(grouping: tokens) { $0.position + $0.length }
-    let positions = Set(tokens.map(\.position)).sorted()
-    guard let last = tokens.map({ $0.position + $0.length }).max() else { return }
-    // A position counts only if a way of the same length as the longest one needs it.
-    var depth: [Int: Int] = [:]
-    for position in positions {
-      let before = ending[position] ?? []
-      depth[position] = (before.compactMap { depth[$0.position].map { $0 + 1 } }.max()) ?? 0
+  private func graph(_ stream: inout TokenStream, _ meter: AnalysisMeter) {
+    var (result, index, shift) = ([AnalyzedToken](), 0, 0)
+    while index < stream.tokens.count, meter.take(0) {
+      var first = stream.tokens[index]
+      first.position += shift
+      guard let (rule, count) = match(stream.tokens, at: index) else {
+        meter.add(first, to: &result)
+        index += 1
+        continue
+      }
+      let matched = Array(stream.tokens[index..<index + count])
+      var paths: [[AnalyzedToken]] = []
+      for output in rule.outputs where meter.take(256 * output.count) {
+        paths.append(
+          output.map {
+            AnalyzedToken(
+              bytes: $0, start: first.start, end: matched[count - 1].end, position: 0,
+              type: "SYNONYM")
+          })
+      }
+      if rule.keepsOriginal { paths.append(matched) }
+      // Each path has its own nodes between the shared first and last one.
+      let end = first.position + 1 + paths.reduce(0) { $0 + $1.count - 1 }
+      var (next, added) = (first.position + 1, [AnalyzedToken]())
+      for path in paths {
+        var node = first.position
+        for (number, var token) in path.enumerated() {
+          let target = number == path.count - 1 ? end : next
+          (token.position, token.length, node) = (node, target - node, target)
+          if target != end { next += 1 }
+          added.append(token)
+        }
+      }
+      for token in added.sorted(by: { $0.position < $1.position }) { meter.add(token, to: &result) }
+      shift = end - 1 - matched[count - 1].position
+      index += count
     }
-    let ends = ending[last] ?? []
-    depth[last] = (ends.compactMap { depth[$0.position].map { $0 + 1 } }.max()) ?? 0
-    let offset = positions.first ?? 0
-    for index in tokens.indices {
-      let token = tokens[index]
-      let from = (depth[token.position] ?? 0) + offset
-      let to = (depth[token.position + token.length] ?? from - offset + 1) + offset
-      tokens[index].position = from
-      tokens[index].length = max(1, to - from)
-    }
+    stream.tokens = result
   }
 }

@@ -1,221 +1,192 @@
 import EngineAPI
-import TextAnalysis
 
-/// Elasticsearch's token filters that look at single words.
+/// Elasticsearch's token filters that change or remove single tokens.
 enum TokenFilters {
+  /// - Parameter isBuiltIn: whether the filter is used by its name, without a definition.
   /// - Returns: nil if there is no such type.
-  static func make(_ name: String, type: String, _ settings: JSON) throws(SearchFault)
+  static func make(_ type: String, _ options: Options, isBuiltIn: Bool) throws(SearchFault)
     -> TokenFilter?
   {
-    if let filter = try simple(name, type, settings) { return filter }
-    if let filter = try selecting(name, type, settings) { return filter }
-    return try GramFilters.make(name, type: type, settings)
+    if let change = Normalizations.all[type] { return .each(change) }
+    if let filter = try changing(type, options, isBuiltIn) { return filter }
+    if let filter = try selecting(type, options) { return filter }
+    if let filter = try Stemmers.filter(type, options) { return filter }
+    return try GramFilters.make(type, options, isBuiltIn: isBuiltIn)
   }
 
-  /// Those that a normalizer may use: they look at characters.
-  static let normalizing: Set<String> = [
-    "lowercase", "uppercase", "asciifolding", "cjk_width", "german_normalization", "trim",
-    "arabic_normalization", "persian_normalization", "scandinavian_normalization",
-    "scandinavian_folding", "serbian_normalization", "indic_normalization", "elision",
-    "decimal_digit", "apostrophe", "hindi_normalization", "bengali_normalization",
-    "sorani_normalization",
-  ]
+  /// Whether a normalizer may use a filter, which requires that it works on single characters.
+  static func isNormalizing(_ type: String) -> Bool {
+    Normalizations.all[type] != nil
+      || ["lowercase", "asciifolding", "elision", "pattern_replace"].contains(type)
+  }
 
-  private static func simple(_ name: String, _ type: String, _ settings: JSON) throws(SearchFault)
-    -> TokenFilter?
+  private static func changing(_ type: String, _ options: Options, _ isBuiltIn: Bool)
+    throws(SearchFault) -> TokenFilter?
   {
     switch type {
-    case "lowercase": return lowercase(name)
-    case "uppercase":
-      return .each(name) { Array(String(decoding: $0, as: UTF8.self).uppercased().utf8) }
-    case "asciifolding": return .each(name, Folding.withoutDiacritics)
-    case "reverse":
-      return .each(name) { Array(String(String(decoding: $0, as: UTF8.self).reversed()).utf8) }
-    case "trim": return .each(name) { Array(String(decoding: $0, as: UTF8.self).trimmed.utf8) }
+    case "lowercase": return LetterCase.filter(try options.choice("language", LetterCase.languages))
+    case "asciifolding":
+      guard try options.flag("preserve_original") == true else { return .each(ASCIIFolding.fold) }
+      return .expanding(synonymRole: .skipped) { token, _, add in
+        let folded = ASCIIFolding.fold(token.bytes)
+        if add(token.with(folded)), folded != token.bytes { _ = add(token) }
+      }
+    case "reverse": return .each { $0.scalars.reversed().utf8Bytes }
     case "truncate":
-      let length = try settings.count("length", 10, from: 1)
-      return .each(name) { Array(String(String(decoding: $0, as: UTF8.self).prefix(length)).utf8) }
+      let length = try options.int("length", from: 1)
+      if length == nil, !isBuiltIn {
+        try Options.reject(.illegalArgument("length parameter must be provided"))
+      }
+      return .each(skipsKeywords: true) { Array($0[..<$0.offset(0, advancedBy: length ?? 10)]) }
     case "apostrophe":
-      return .each(name) { Array($0.prefix { $0 != UInt8(ascii: "'") }) }
-    case "decimal_digit": return .each(name, Normalizations.digits)
-    case "cjk_width": return .each(name, Normalizations.width)
-    case "german_normalization": return .each(name, Normalizations.german)
-    case "scandinavian_normalization":
-      return .each(name) { Normalizations.replace($0, Normalizations.scandinavian) }
-    case "scandinavian_folding":
-      return .each(name) { Normalizations.replace($0, Normalizations.scandinavianFolding) }
-    case "arabic_normalization":
-      return .each(name) { Normalizations.replace($0, Normalizations.arabic) }
-    case "persian_normalization":
-      return .each(name) { Normalizations.replace($0, Normalizations.persian) }
-    case "serbian_normalization":
-      return .each(name) { Normalizations.replace($0, Normalizations.serbian) }
-    case "indic_normalization":
-      return .each(name) { Normalizations.composed($0, Normalizations.indic) }
-    case "hindi_normalization":
-      return .each(name) { Normalizations.composed($0, Normalizations.hindi) }
-    case "bengali_normalization":
-      return .each(name) { Normalizations.replace($0, Normalizations.bengali) }
-    case "sorani_normalization":
-      return .each(name) { Normalizations.replace($0, Normalizations.sorani) }
-    case "greek_normalization": return .each(name, Normalizations.greek)
+      return .each { word in Array(word[..<(apostrophe(in: word)?.lowerBound ?? word.count)]) }
+    case "classic": return classic
     case "delimited_payload":
-      let mark = settings["delimiter"]?.text?.utf8.first ?? UInt8(ascii: "|")
-      return .each(name) { Array($0.prefix { $0 != mark }) }
+      let delimiter = try options.text("delimiter")?.unicodeScalars.first ?? "|"
+      // Payloads are not stored.
+      _ = try options.choice("encoding", ["float", "int", "identity"])
+      return .each { $0.scalars.prefix { $0 != delimiter }.utf8Bytes }
+    case "elision":
+      let french = "l m t qu n s j d c jusqu quoiqu lorsqu puisqu".components(separatedBy: " ")
+      guard !isBuiltIn else { return elision(WordSet(french, ignoresCase: true)) }
+      return elision(
+        try WordSet(options, "articles", caseOption: "articles_case", requiredBy: type))
+    case "pattern_replace": return try replacing(options)
     default: return nil
     }
   }
 
-  /// Words of ASCII, which are most, are changed where they are.
-  private static func lowercase(_ name: String) -> TokenFilter {
-    var filter = TokenFilter.each(name, Folding.lowercased)
-    filter.applyToWord = { word in
-      for index in word.indices {
-        let byte = word[index]
-        if byte >= 0x80 {
-          word = Folding.lowercased(word)
-          break
-        }
-        if byte &- 0x41 < 26 { word[index] = byte | 0x20 }
-      }
-      return true
-    }
-    return filter
+  private static func apostrophe(in word: [UInt8]) -> Range<Int>? {
+    word.indices.lazy.compactMap { index in
+      word[index] == 0x27
+        ? index..<index + 1 : word[index...].starts(with: "’".utf8) ? index..<index + 3 : nil
+    }.first
   }
 
-  private static func selecting(_ name: String, _ type: String, _ settings: JSON)
-    throws(SearchFault) -> TokenFilter?
-  {
-    func words(_ key: String) -> Set<[UInt8]> {
-      Set(settings[key]?.names.map { Array($0.utf8) } ?? [])
+  /// Removes the possessive and the dots of acronyms from the classic tokenizer's tokens.
+  private static var classic: TokenFilter {
+    .expanding { token, _, add in
+      var bytes = token.bytes
+      if token.type == "<ACRONYM>" { bytes.removeAll { $0 == 0x2E } }
+      if token.type == "<APOSTROPHE>" { bytes = Stemmers.withoutPossessive(bytes) }
+      _ = add(token.with(bytes))
     }
+  }
+
+  static func elision(_ articles: WordSet) -> TokenFilter {
+    .each { word in
+      guard let mark = apostrophe(in: word), articles.contains(Array(word[..<mark.lowerBound]))
+      else {
+        return word
+      }
+      return Array(word[mark.upperBound...])
+    }
+  }
+
+  private static func replacing(_ options: Options) throws(SearchFault) -> TokenFilter {
+    let pattern = try Pattern(options, isRequired: true)
+    let limit = try options.flag("all") == false ? 1 : Int.max
+    let replacement = try options.text("replacement") ?? ""
+    return .expanding { token, meter, add in
+      let result = CharacterFilters.replace(
+        pattern, replacement, in: FilteredText(token.bytes), limit: limit, sizeBytesMax: 1 << 20,
+        meter)
+      _ = add(token.with(result?.bytes ?? token.bytes))
+    }
+  }
+
+  private static func selecting(_ type: String, _ options: Options) throws(SearchFault)
+    -> TokenFilter?
+  {
     switch type {
     case "stop":
-      let stopWords = stopWords(settings["stopwords"] ?? "_english_")
-      let ignoresCase = settings["ignore_case"]?.bool ?? false
-      return .keeping(words: name) {
-        !stopWords.contains(ignoresCase ? Folding.lowercased($0) : $0)
-      }
-    case "keep":
-      let kept = words("keep_words")
-      return .keeping(words: name, kept.contains)
-    case "keep_types":
-      let types = Set(settings["types"]?.list.compactMap(\.text) ?? [])
-      let isExclusion = settings["mode"]?.text == "exclude"
-      return .keeping(name) { types.contains($0.type) != isExclusion }
-    case "length":
-      let (min, max) = (try settings.count("min", 0), try settings.count("max", .max))
-      return .keeping(name) { $0.text.count >= min && $0.text.count <= max }
-    case "limit":
-      let count = try settings.count("max_token_count", 1)
-      return TokenFilter(name) { tokens, _ in tokens = Array(tokens.prefix(count)) }
-    case "keyword_marker":
-      let keywords = words("keywords")
-      return TokenFilter(name) { tokens, _ in
-        for index in tokens.indices where keywords.contains(tokens[index].bytes) {
-          tokens[index].isKeyword = true
+      let words = try StopLists.words(options, default: "_english_", caseOption: "ignore_case")
+      guard try options.flag("remove_trailing") == false else { return stop(words) }
+      // A stop word at the very end may be the prefix of a word that is still being typed.
+      return TokenFilter(usesKeywords: true) { stream, _ in
+        let end = stream.text.count
+        stream.replaceTokens(
+          with: stream.tokens.filter { $0.end == end || !words.contains($0.bytes) })
+        for index in stream.tokens.indices where words.contains(stream.tokens[index].bytes) {
+          stream.tokens[index].isKeyword = true
         }
       }
-    case "elision":
-      guard settings["articles"] != nil || settings["articles_path"] != nil else {
-        throw .illegalArgument("elision filter requires [articles] or [articles_path] setting")
+    case "keep":
+      let words = try WordSet(
+        options, "keep_words", caseOption: "keep_words_case", requiredBy: type)
+      return .keeping(words: words.contains)
+    case "keep_types":
+      let types = try WordSet(options, "types", caseOption: nil, requiredBy: type)
+      let isExclusion = try options.choice("mode", ["include", "exclude"]) == "exclude"
+      return .keeping { token, _ in types.contains(Array(token.type.utf8)) != isExclusion }
+    case "length":
+      let (min, max) = (
+        try options.int("min", from: 0) ?? 0, try options.int("max", from: 0) ?? .max
+      )
+      if max < min {
+        try Options.reject(
+          .illegalArgument("maximum length must not be greater than minimum length"))
       }
-      return elision(name, words("articles"))
-    case "stemmer", "snowball", "porter_stem", "kstem", "stemmer_override":
-      return try stemmer(name, type, settings)
-    case "pattern_replace": return try replacing(name, settings)
-    default:
-      guard type.hasSuffix("_stem") else { return nil }
-      let stemmer = try stemmer(name, "stemmer", ["language": .string(String(type.dropLast(5)))])
-      guard type == "brazilian_stem" else { return stemmer }
-      // It looks at small letters without accents, whatever stands before it.
-      return .each(name) { word in
-        var plain = Folding.withoutDiacritics(Folding.lowercased(word))
-        _ = stemmer.applyToWord?(&plain)
-        return plain
-      }
+      return .keeping(words: { $0.utf16Count >= min && $0.utf16Count <= max })
+    case "limit":
+      let count = try options.int("max_token_count", from: 1) ?? 1
+      try options.hint(.flag, "consume_all_tokens")
+      return TokenFilter { stream, _ in stream.tokens = Array(stream.tokens.prefix(count)) }
+    case "unique": return unique(isPerPosition: try options.flag("only_on_same_position") ?? false)
+    case "remove_duplicates": return unique(isPerPosition: true)
+    default: return nil
     }
   }
 
-  private static func replacing(_ name: String, _ settings: JSON) throws(SearchFault) -> TokenFilter
+  static func stop(_ words: WordSet) -> TokenFilter { .keeping(words: { !words.contains($0) }) }
+
+  /// Removes repeated terms without leaving gaps.
+  static func unique(isPerPosition: Bool) -> TokenFilter {
+    TokenFilter { stream, meter in
+      var (seen, result) = (Set<[UInt8]>(), [AnalyzedToken]())
+      for (index, token) in stream.tokens.enumerated() where meter.take(32) {
+        let increment = stream.increment(at: index)
+        if isPerPosition, increment > 0 { seen = [] }
+        if seen.insert(token.bytes).inserted { meter.add(token, increment: increment, to: &result) }
+      }
+      stream.tokens = result
+    }
+  }
+}
+
+/// A list of words in the settings of a filter.
+struct WordSet {
+  private let words: Set<[UInt8]>
+  private let ignoresCase: Bool
+
+  init(_ words: some Sequence<[UInt8]>, ignoresCase: Bool) {
+    self.words = Set(ignoresCase ? words.map(LetterCase.lower) : Array(words))
+    self.ignoresCase = ignoresCase
+  }
+
+  init(_ words: [String], ignoresCase: Bool = false) {
+    self.init(words.map { Array($0.utf8) }, ignoresCase: ignoresCase)
+  }
+
+  /// Reads a list. Its `…_path` form is refused, since Loupe has no configuration directory.
+  /// - Parameters:
+  ///   - caseOption: the flag that makes the words case-insensitive.
+  ///   - type: the filter, if it cannot do without the list.
+  init(_ options: Options, _ name: String, caseOption: String?, requiredBy type: String? = nil)
+    throws(SearchFault)
   {
-    let pattern = try Pattern(definition: settings)
-    let limit = settings["all"]?.bool == false ? 1 : Int.max
-    let replacement = settings["replacement"]?.text ?? ""
-    return TokenFilter(name) { tokens, meter in
-      for index in tokens.indices where meter.take(0) {
-        let result = CharacterFilters.replace(
-          pattern, replacement, in: FilteredText(tokens[index].bytes), limit: limit,
-          sizeBytesMax: 1 << 20, meter)
-        if let result { tokens[index].bytes = result.bytes }
-      }
+    try options.unsupported(name + "_path")
+    let words = try options.names(name)
+    if words == nil, let type {
+      try Options.reject(
+        .illegalArgument("\(type) filter requires [\(name)] or [\(name)_path] setting"))
     }
+    self.init(words ?? [], ignoresCase: try caseOption.flatMap(options.flag) ?? false)
   }
 
-  /// Words, or the name of a language: `_german_`.
-  static func stopWords(_ json: JSON) -> Set<[UInt8]> {
-    guard case .string(let text) = json, text.hasPrefix("_") else {
-      return Set(json.names.map { Array($0.utf8) })
-    }
-    let name = text.filter { $0 != "_" }
-    if name == "none" { return [] }
-    if name == "english" { return englishStopWords }
-    return Language(named: name).map(StopWords.of) ?? StopWords.named(name)
-  }
+  var isEmpty: Bool { words.isEmpty }
 
-  /// Lucene looks past fewer words of English than most others do.
-  private static let englishStopWords: Set<[UInt8]> = Set(
-    """
-    a an and are as at be but by for if in into is it no not of on or such that the their then
-    there these they this to was will with
-    """
-    .split(whereSeparator: \.isWhitespace).map { Array($0.utf8) })
-
-  private static func elision(_ name: String, _ articles: Set<[UInt8]>) -> TokenFilter {
-    .each(name) { word in
-      guard let mark = word.firstIndex(of: UInt8(ascii: "'")),
-        articles.contains(Folding.lowercased(Array(word[..<mark])))
-      else { return word }
-      return Array(word[(mark + 1)...])
-    }
-  }
-
-  private static func stemmer(_ name: String, _ type: String, _ settings: JSON) throws(SearchFault)
-    -> TokenFilter
-  {
-    let language = (settings["language"] ?? settings["name"])?.text?.lowercased() ?? "english"
-    if language == "possessive_english" {
-      return .each(name) { word in
-        word.suffix(2).elementsEqual("'s".utf8) ? word.dropLast(2) : word
-      }
-    }
-    let isListed = Stemmer(algorithm: language) != nil
-    let plain =
-      isListed
-      ? language
-      : language.components(separatedBy: "light_").joined()
-        .components(separatedBy: "minimal_").joined()
-    let algorithm =
-      type == "porter_stem"
-      ? "porter"
-      : ["english2", "porter2"].contains(plain)
-        ? "english" : ["brazilian", "galician"].contains(plain) ? "portuguese" : plain
-    guard let stemmer = Stemmer(algorithm: algorithm) else {
-      throw .illegalArgument("Invalid stemmer class specified: \(language)")
-    }
-    // Short words of Greek stay: two bytes a letter.
-    let lengthMin = algorithm == "greek" ? 8 : 0
-    var filter = TokenFilter(name) { tokens, meter in
-      for index in tokens.indices
-      where meter.take(0) && !tokens[index].isKeyword && tokens[index].bytes.count >= lengthMin {
-        tokens[index].bytes = stemmer.stem(of: tokens[index].bytes)
-      }
-    }
-    // What marks keywords needs whole tokens, so no word comes here that is one.
-    filter.applyToWord = { word in
-      if word.count >= lengthMin { word = stemmer.stem(of: word) }
-      return true
-    }
-    return filter
+  func contains(_ word: [UInt8]) -> Bool {
+    words.contains(ignoresCase ? LetterCase.lower(word) : word)
   }
 }

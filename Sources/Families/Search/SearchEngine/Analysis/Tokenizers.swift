@@ -3,256 +3,262 @@ import TextAnalysis
 
 /// Elasticsearch's tokenizers.
 enum Tokenizers {
-  static var standard: Tokenizer { Tokenizer(name: "standard", rule: .words, tokens: words) }
-
-  static func named(_ name: String) throws(SearchFault) -> Tokenizer {
-    try make(name, type: name, .object([]))
-  }
-
-  static func make(_ name: String, type: String, _ settings: JSON) throws(SearchFault) -> Tokenizer
-  {
+  /// - Returns: nil if there is no such type.
+  static func make(_ type: String, _ options: Options) throws(SearchFault) -> Tokenizer? {
     switch type {
-    case "standard", "classic", "uax_url_email", "icu_tokenizer":
-      return Tokenizer(name: name, rule: .words, tokens: words)
+    case "standard": return standard(lengthMax: try lengthMax(options))
+    case "classic": return ClassicTokens.tokenizer(lengthMax: try lengthMax(options))
+    case "uax_url_email": return AddressTokens.tokenizer(lengthMax: try lengthMax(options))
     case "whitespace":
-      var tokenizer = split(name) { $0.properties.isWhitespace }
-      tokenizer.rule = .blanks
+      let lengthMax = try lengthMax(options)
+      var tokenizer = runs(lengthMax: lengthMax) { !$0.isJavaWhitespace }
+      tokenizer.rule = .whitespace(lengthMax: lengthMax)
       return tokenizer
-    case "thai": return Tokenizer(name: name, tokens: thaiWords)
-    case "letter": return split(name) { !$0.properties.isAlphabetic }
+    case "thai": return thai
+    case "letter": return runs(lengthMax: Tokenizer.lengthMax, of: \.isJavaLetter)
     case "lowercase":
-      let letters = split(name) { !$0.properties.isAlphabetic }
-      return Tokenizer(name: name) { text, meter in
-        letters.tokens(text, meter).map { token in
-          var token = token
-          token.bytes = Folding.lowercased(token.bytes)
-          return token
-        }
-      }
+      let letters = runs(lengthMax: Tokenizer.lengthMax, of: \.isJavaLetter)
+      return Tokenizer { letters.tokens($0, $1).map { $0.with(LetterCase.lower($0.bytes)) } }
     case "keyword":
-      return Tokenizer(name: name) { text, _ in
-        text.isEmpty
-          ? []
-          : [AnalyzedToken(bytes: text, start: 0, end: text.count, position: 0, type: "word")]
-      }
+      try options.hint(.int, "buffer_size")
+      return keyword
     case "ngram", "nGram", "edge_ngram", "edgeNGram":
-      return try grams(name, isEdge: type.hasPrefix("edge"), settings)
-    case "path_hierarchy", "PathHierarchy": return paths(name, settings)
+      return try grams(isEdge: type.hasPrefix("edge"), options)
+    case "path_hierarchy", "PathHierarchy": return try paths(options)
     case "pattern":
-      let separator = try Pattern(definition: settings, default: "\\W+")
-      return pattern(name, separator, group: try settings.count("group", -1, from: -1))
-    case "simple_pattern":
-      return pattern(name, try Pattern(definition: settings, Pattern.lucene), group: 0)
-    case "simple_pattern_split":
       return pattern(
-        name, try Pattern(definition: settings, Pattern.lucene), group: -1, splitsAtEmpty: false)
+        try Pattern(options, default: "\\W+"), group: try options.int("group", from: -1) ?? -1)
+    case "simple_pattern": return pattern(try Pattern(options, Pattern.lucene), group: 0)
+    case "simple_pattern_split":
+      return pattern(try Pattern(options, Pattern.lucene), group: -1, splitsAtEmpty: false)
     case "char_group":
-      let marks = settings["tokenize_on_chars"]?.list.compactMap(\.text) ?? []
-      let classes = CharacterClasses(marks)
-      return split(name, isSeparator: classes.contains)
-    default: throw .illegalArgument("failed to find global tokenizer under [\(name)]")
+      let separators = try CharacterClasses(options.texts("tokenize_on_chars") ?? [], custom: nil)
+      return runs(lengthMax: try lengthMax(options)) { !separators.contains($0) }
+    default: return nil
     }
   }
 
-  /// Words by Unicode's boundaries, with Lucene's names for their kinds.
-  private static func words(_ text: [UInt8], _ meter: AnalysisMeter) -> [AnalyzedToken] {
-    var tokens: [AnalyzedToken] = []
-    Words.forEach(in: text.span) { range in
-      guard meter.take(0) else { return }
-      let bytes = Array(text[range])
-      let token = AnalyzedToken(
-        bytes: bytes, start: range.lowerBound, end: range.upperBound, position: tokens.count,
-        type: kind(of: bytes))
-      meter.add(token, to: &tokens)
-    }
-    return tokens
+  static func lengthMax(_ options: Options) throws(SearchFault) -> Int {
+    try options.int("max_token_length", from: 1) ?? Tokenizer.lengthMax
   }
 
-  /// The same, with runs of Thai cut into words by a list of them.
-  private static func thaiWords(_ text: [UInt8], _ meter: AnalysisMeter) -> [AnalyzedToken] {
-    var tokens: [AnalyzedToken] = []
-    for token in words(text, meter) where meter.take(0) {
-      let first = token.text.unicodeScalars.first?.value ?? 0
-      guard token.type == "<SOUTHEAST_ASIAN>", 0xE01...0xE4E ~= first else {
-        meter.add(token, to: &tokens)
-        continue
+  static func standard(lengthMax: Int = Tokenizer.lengthMax) -> Tokenizer {
+    var tokenizer = Tokenizer.slicing(rule: .words(lengthMax: lengthMax)) { text, meter, add in
+      StandardWords.forEach(in: text, lengthMax: lengthMax) { range in
+        if meter.take(0) { _ = add(range, StandardWords.type(of: text[range])) }
       }
-      // A very long run is cut in pieces, so that it can be interrupted.
-      var start = 0
-      while start < token.bytes.count, meter.take(64 * min(token.bytes.count, 1 << 15)) {
-        var end = min(start + 1 << 15, token.bytes.count)
-        while end < token.bytes.count, token.bytes[end] & 0xC0 == 0x80 { end += 1 }
-        ThaiWords.forEach(in: Array(token.bytes[start..<end])) { range in
-          var part = token
-          part.bytes = Array(token.bytes[start + range.lowerBound..<start + range.upperBound])
-          part.start = token.start + start + range.lowerBound
-          part.end = part.start + range.count
-          meter.add(part, to: &tokens)
+    }
+    tokenizer.name = "standard"
+    return tokenizer
+  }
+
+  static var keyword: Tokenizer { .slicing { text, _, add in _ = add(text.indices, "word") } }
+
+  private static func runs(lengthMax: Int, of isMember: @escaping (Unicode.Scalar) -> Bool)
+    -> Tokenizer
+  {
+    .slicing { text, _, add in
+      Tokenizer.forEachRun(in: text, lengthMax: lengthMax, of: isMember) { _ = add($0, "word") }
+    }
+  }
+
+  /// The standard words, with runs of Thai split by a dictionary.
+  private static var thai: Tokenizer {
+    .slicing { text, meter, add in
+      // A very long run is split in pieces, so that it can be interrupted.
+      StandardWords.forEach(in: text, lengthMax: 1 << 13) { range in
+        guard 0xE01...0xE4E ~= text.scalar(at: range.lowerBound).scalar.value else {
+          _ = add(range, "word")
+          return
         }
-        start = end
+        guard meter.take(64 * range.count) else { return }
+        ThaiWords.forEach(in: Array(text[range])) {
+          _ = add(range.lowerBound + $0.lowerBound..<range.lowerBound + $0.upperBound, "word")
+        }
       }
     }
-    for place in tokens.indices { tokens[place].position = place }
-    return tokens
   }
 
-  private static func kind(of word: [UInt8]) -> String {
-    if word.allSatisfy({ ASCII.isDigit($0) || $0 == 0x2E || $0 == 0x2C }) { return "<NUM>" }
-    guard word[0] >= 0x80, let first = String(decoding: word, as: UTF8.self).unicodeScalars.first
-    else { return "<ALPHANUM>" }
-    if first.properties.isIdeographic { return "<IDEOGRAPHIC>" }
-    switch first.value {
-    case 0x3041...0x309F: return "<HIRAGANA>"
-    case 0x30A0...0x30FF, 0xFF66...0xFF9D: return "<KATAKANA>"
-    case 0xAC00...0xD7FF, 0x1100...0x11FF: return "<HANGUL>"
-    case 0xE00...0xEFF: return "<SOUTHEAST_ASIAN>"
-    default: return "<ALPHANUM>"
+  /// The prefixes of a path, or its suffixes with `reverse`. All have the same position.
+  private static func paths(_ options: Options) throws(SearchFault) -> Tokenizer {
+    func character(_ name: String) throws(SearchFault) -> Unicode.Scalar? {
+      guard let text = try options.text(name) else { return nil }
+      if text.utf16.count != 1 {
+        try Options.reject(.illegalArgument("\(name) must be a one char value"))
+      }
+      return text.unicodeScalars.first
     }
-  }
-
-  private static func split(
-    _ name: String, isSeparator: @escaping (Unicode.Scalar) -> Bool
-  ) -> Tokenizer {
-    Tokenizer(name: name) { text, meter in
+    let delimiter = try character("delimiter") ?? "/"
+    let replacement = try character("replacement") ?? delimiter
+    let (skip, isReversed) = (
+      try options.int("skip", from: 0) ?? 0, try options.flag("reverse") ?? false
+    )
+    try options.hint(.int, "buffer_size")
+    return Tokenizer { text, meter in
+      guard !text.isEmpty, meter.take(16 * text.count) else { return [] }
+      let marks = text.characterStarts.map { ($0, text.scalar(at: $0)) }
+        .filter { $1.scalar == delimiter }.map { $0..<$1.end }
+      // A delimiter belongs to the part after it, or in reverse to the part before it.
+      let cuts = marks.map { isReversed ? $0.upperBound : $0.lowerBound }
+      let bounds = [0] + cuts.filter { $0 > 0 && $0 < text.count } + [text.count]
+      guard skip < bounds.count - 1 else { return [] }
       var tokens: [AnalyzedToken] = []
-      var start: Int?
-      var offset = 0
-      func close() {
-        guard let begin = start else { return }
+      for index in 0..<bounds.count - 1 - skip {
+        let range =
+          isReversed
+          ? bounds[index]..<bounds[bounds.count - 1 - skip]
+          : bounds[skip]..<bounds[skip + index + 1]
+        guard meter.take(8 * range.count) else { break }
+        let bytes =
+          replacement == delimiter
+          ? Array(text[range])
+          : text[range].scalars.map { $0 == delimiter ? replacement : $0 }.utf8Bytes
         let token = AnalyzedToken(
-          bytes: Array(text[begin..<offset]), start: begin, end: offset, position: tokens.count,
-          type: "word")
+          bytes: bytes, start: range.lowerBound, end: range.upperBound, position: 0, type: "word")
         meter.add(token, to: &tokens)
-        start = nil
-      }
-      for scalar in String(decoding: text, as: UTF8.self).unicodeScalars {
-        if offset & 0xFF == 0, !meter.take(0) { return [] }
-        if isSeparator(scalar) { close() } else if start == nil { start = offset }
-        offset += UTF8.width(scalar)
-      }
-      close()
-      return tokens
-    }
-  }
-
-  private static func paths(_ name: String, _ settings: JSON) -> Tokenizer {
-    let mark = Array((settings["delimiter"]?.text ?? "/").utf8)
-    let replacement = Array((settings["replacement"]?.text ?? "").utf8)
-    return Tokenizer(name: name) { text, meter in
-      guard !text.isEmpty, let sign = mark.first else { return [] }
-      let ends = text.indices.dropFirst().filter { text[$0] == sign } + [text.count]
-      var tokens: [AnalyzedToken] = []
-      for end in ends {
-        guard meter.take(2 * (end + tokens.count * replacement.count)) else { return [] }
-        let bytes = text[..<end].flatMap { $0 == sign && !replacement.isEmpty ? replacement : [$0] }
-        meter.add(
-          AnalyzedToken(bytes: bytes, start: 0, end: end, position: 0, type: "word"), to: &tokens)
       }
       return tokens
     }
   }
 
-  /// - Parameter group: -1 where the pattern stands between words.
-  private static func pattern(
-    _ name: String, _ pattern: Pattern, group: Int, splitsAtEmpty: Bool = true
-  ) -> Tokenizer {
-    Tokenizer(name: name) { text, meter in
-      var tokens: [AnalyzedToken] = []
-      func add(_ range: Range<Int>) {
-        guard !range.isEmpty else { return }
-        let token = AnalyzedToken(
-          bytes: Array(text[range]), start: range.lowerBound, end: range.upperBound,
-          position: tokens.count, type: "word")
-        meter.add(token, to: &tokens)
-      }
-      var place = 0
-      for match in pattern.matches(in: text, meter) {
+  /// - Parameter group: the group that is a token, or -1 to split at the matches.
+  private static func pattern(_ pattern: Pattern, group: Int, splitsAtEmpty: Bool = true)
+    -> Tokenizer
+  {
+    .slicing { text, meter, add in
+      var start = 0
+      for match in pattern.matches(in: Array(text), meter) {
         guard let whole = match[0] else { continue }
         if group < 0 {
           if whole.isEmpty, !splitsAtEmpty { continue }
-          add(place..<whole.lowerBound)
-          place = whole.upperBound
-        } else if group < match.count, let range = match[group] {
-          add(range)
+          if start < whole.lowerBound { _ = add(start..<whole.lowerBound, "word") }
+          start = whole.upperBound
+        } else if group < match.count, let range = match[group], !range.isEmpty {
+          _ = add(range, "word")
         }
       }
-      if group < 0 { add(place..<text.count) }
-      return tokens
+      if group < 0, start < text.count { _ = add(start..<text.count, "word") }
     }
   }
 
-  private static func grams(_ name: String, isEdge: Bool, _ settings: JSON) throws(SearchFault)
-    -> Tokenizer
-  {
-    let sizes = try GramSizes(settings, isEdge: isEdge, what: "NGram Tokenizer")
-    let classes = settings["token_chars"]?.list.compactMap(\.text) ?? []
-    let kept = CharacterClasses(classes)
-    let pieces =
-      classes.isEmpty
-      ? try make(name, type: "keyword", .object([])) : split(name) { !kept.contains($0) }
-    return Tokenizer(name: name) { text, meter in
-      var tokens: [AnalyzedToken] = []
-      for piece in pieces.tokens(text, meter) where meter.take(16 * piece.bytes.count) {
-        sizes.forEachRange(in: piece.bytes) { range in
-          let token = AnalyzedToken(
-            bytes: Array(piece.bytes[range]), start: piece.start + range.lowerBound,
-            end: piece.start + range.upperBound, position: tokens.count, type: "word")
-          return meter.add(token, to: &tokens)
-        }
+  private static func grams(isEdge: Bool, _ options: Options) throws(SearchFault) -> Tokenizer {
+    let sizes = try GramSizes(options, isEdge: isEdge, of: "NGram Tokenizer")
+    let names = try options.names("token_chars") ?? []
+    let kept = try CharacterClasses(names, custom: options.text("custom_token_chars") ?? "")
+    return .slicing { text, meter, add in
+      Tokenizer.forEachRun(in: text, lengthMax: .max, of: { names.isEmpty || kept.contains($0) }) {
+        if meter.take(16 * $0.count) { sizes.forEachRange(in: text[$0]) { add($0, "word") } }
       }
-      return tokens
     }
   }
 }
 
-/// Kinds of characters by their names: `letter`, `digit`, `whitespace`, or a character itself.
-struct CharacterClasses {
-  let names: [String]
+/// A set of characters by names such as `letter`, `digit` and `whitespace`.
+private struct CharacterClasses {
+  private var tests: [(Unicode.Scalar) -> Bool] = []
+  private var characters: Set<Unicode.Scalar> = []
 
-  init(_ names: [String]) { self.names = names }
+  /// - Parameter custom: the characters of the class `custom`; nil if a name can instead be a
+  ///   single character.
+  init(_ names: [String], custom: String?) throws(SearchFault) {
+    for name in names {
+      if let test = Self.test(custom == nil ? name : name.trimmed.lowercased()) {
+        tests.append(test)
+      } else if let custom, name.lowercased() == "custom" {
+        if custom.isEmpty {
+          try Options.reject(
+            .illegalArgument("Token type: 'custom' requires setting `custom_token_chars`"))
+        }
+        characters.formUnion(custom.unicodeScalars)
+      } else if case let scalars = Escapes.resolved(name).scalars, scalars.count == 1,
+        custom == nil || Options.isLenient
+      {
+        characters.insert(scalars[0])
+      } else {
+        try Options.reject(
+          .illegalArgument(
+            "Unknown token type: '\(name)', must be one of [letter, digit, whitespace, "
+              + "punctuation, symbol, \(custom == nil ? "or a single character" : "custom")]"))
+      }
+    }
+  }
+
+  private static func test(_ name: String) -> ((Unicode.Scalar) -> Bool)? {
+    let categories: [Unicode.GeneralCategory]
+    switch name {
+    case "letter": return \.isJavaLetter
+    case "digit": return \.isJavaDigit
+    case "whitespace": return \.isJavaWhitespace
+    case "symbol": categories = [.currencySymbol, .mathSymbol, .otherSymbol, .modifierSymbol]
+    case "punctuation":
+      categories = [
+        .openPunctuation, .closePunctuation, .otherPunctuation, .connectorPunctuation,
+        .dashPunctuation, .initialPunctuation, .finalPunctuation,
+      ]
+    default: return nil
+    }
+    return { categories.contains($0.properties.generalCategory) }
+  }
 
   func contains(_ scalar: Unicode.Scalar) -> Bool {
-    names.contains { name in
-      switch name {
-      case "letter": scalar.properties.isAlphabetic
-      case "digit": scalar.properties.generalCategory == .decimalNumber
-      case "whitespace": scalar.properties.isWhitespace
-      case "punctuation":
-        String(describing: scalar.properties.generalCategory).hasSuffix("Punctuation")
-      case "symbol": String(describing: scalar.properties.generalCategory).hasSuffix("Symbol")
-      default: name.unicodeScalars.elementsEqual([scalar])
-      }
-    }
+    characters.contains(scalar) || tests.contains { $0(scalar) }
   }
 }
 
-/// Which parts of a word are grams of it.
+/// Backslash escapes in the rules of a filter: `\n`, `\t`, `\u0020`.
+enum Escapes {
+  static func resolved(_ text: String) -> [UInt8] {
+    var (rest, units) = (text.utf16[...], [UInt16]())
+    while let unit = rest.popFirst() {
+      guard unit == 0x5C, let next = rest.popFirst() else {
+        units.append(unit)
+        continue
+      }
+      if next == 0x75,
+        let code = UInt16(String(decoding: rest.prefix(4), as: UTF16.self), radix: 16)
+      {
+        units.append(code)
+        rest = rest.dropFirst(4)
+      } else {
+        units.append([0x6E: 0x0A, 0x74: 0x09, 0x72: 0x0D, 0x62: 0x08, 0x66: 0x0C][next] ?? next)
+      }
+    }
+    return Array(String(decoding: units, as: UTF16.self).utf8)
+  }
+}
+
+/// The lengths of n-grams.
 struct GramSizes {
+  /// `index.max_ngram_diff` and `index.max_shingle_diff`, which the registry adds to the options.
+  static let limitKeys = (grams: "\0max_ngram_diff", shingles: "\0max_shingle_diff")
+
   let min: Int
   let max: Int
   let isEdge: Bool
 
-  init(_ settings: JSON, isEdge: Bool, what: String) throws(SearchFault) {
-    min = try settings.count("min_gram", 1, from: 1)
-    max = try settings.count("max_gram", Swift.max(isEdge ? 1 : 2, min), from: 1)
-    self.isEdge = isEdge
-    guard min <= max else {
-      throw .illegalArgument("minGram must not be greater than maxGram")
+  init(_ options: Options, isEdge: Bool, of owner: String) throws(SearchFault) {
+    min = try options.int("min_gram", from: 1) ?? 1
+    let max = try options.int("max_gram", from: 1) ?? 2
+    if min > max {
+      try Options.reject(.illegalArgument("minGram must not be greater than maxGram"))
     }
-    let most = try settings.count("max_ngram_diff", 1)
-    guard isEdge || max - min <= most else {
-      throw .illegalArgument(
-        "The difference between max_gram and min_gram in \(what) must be less than or equal to: "
-          + "[\(most)] but was [\(max - min)]. This limit can be set by changing the "
-          + "[index.max_ngram_diff] index level setting.")
+    (self.max, self.isEdge) = (Swift.max(min, max), isEdge)
+    let limit = try options.int(Self.limitKeys.grams) ?? 1
+    if !isEdge, max - min > limit {
+      try Options.reject(
+        .illegalArgument(
+          "The difference between max_gram and min_gram in \(owner) must be less than or equal "
+            + "to: [\(limit)] but was [\(max - min)]. This limit can be set by changing the "
+            + "[index.max_ngram_diff] index level setting."))
     }
   }
 
-  /// In the order of their places, then of their lengths.
-  /// - Parameter body: returns false to stop.
-  func forEachRange(in word: [UInt8], _ body: (Range<Int>) -> Bool) {
-    // Where characters begin.
-    let starts = word.indices.filter { word[$0] & 0xC0 != 0x80 } + [word.count]
+  /// Calls `body` with the n-grams by start and then by length, until it returns false.
+  func forEachRange<Word: RandomAccessCollection<UInt8>>(
+    in word: Word, _ body: (Range<Int>) -> Bool
+  )
+  where Word.Index == Int {
+    let starts = word.characterStarts + [word.endIndex]
     let count = starts.count - 1
     for start in 0..<(isEdge ? Swift.min(1, count) : count) {
       for end in stride(from: start + min, through: Swift.min(start + max, count), by: 1) {

@@ -16,10 +16,9 @@ extension Processor {
       }
     },
     "html_strip": { (options, budget) throws(SearchFault) in
-      let filter = try CharacterFilters.make("html_strip", type: "html_strip", .object([]))
-      return try text(options) { (text) throws(SearchFault) in
+      try text(options) { (text) throws(SearchFault) in
         let meter = AnalysisMeter(budget)
-        let result = filter.apply(FilteredText(Array(text.utf8)), meter)
+        let result = HTMLStripper().strip(FilteredText(Array(text.utf8)), meter)
         try meter.check()
         return .string(String(decoding: result.bytes, as: UTF8.self))
       }

@@ -14,15 +14,10 @@ struct AnalysisSnapshot: Snapshot {
   init(_ analyzer: Analyzer, _ text: String, _ meter: AnalysisMeter) throws(SearchFault) {
     self.analyzer = analyzer.name
     self.text = text
-    var filtered = FilteredText(Array(text.utf8))
-    for filter in analyzer.characterFilters { filtered = filter.apply(filtered, meter) }
-    var tokens = analyzer.tokenizer.tokens(filtered.bytes, meter)
-    stages.append(Stage(name: analyzer.tokenizer.name, words: tokens.map(\.text)))
-    for filter in analyzer.filters {
-      filter.apply(&tokens, meter)
-      stages.append(Stage(name: filter.name, words: tokens.map(\.text)))
-    }
-    try meter.check()
+    var words: [[String]] = []
+    _ = try analyzer.stream(of: text, meter, stage: { words.append($0.tokens.map(\.text)) })
+    let names = [analyzer.tokenizer.name] + analyzer.filters.map(\.name)
+    stages = zip(names, words).map(Stage.init)
   }
 
   var claim: Claim? {

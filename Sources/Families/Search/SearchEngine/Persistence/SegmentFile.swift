@@ -9,7 +9,9 @@ import Storage
 /// out, and what it does not know is indexed from its source. So a file that is old, damaged or
 /// missing costs time and nothing else.
 enum SegmentFile {
-  static let format = CheckpointFormat(name: "segments", magic: "LOUPESS1")
+  /// The version changes whenever a release analyzes text differently, so that documents are
+  /// indexed again with the terms that its queries look for.
+  static let format = CheckpointFormat(name: "segments", magic: "LOUPESS2")
 
   /// Segments of an index, and the documents that they need.
   struct Entry {

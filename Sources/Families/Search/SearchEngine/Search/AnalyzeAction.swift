@@ -1,42 +1,146 @@
 import EngineAPI
 
-/// Shows how a text is cut into words: `_analyze`.
+/// `_analyze`: shows the tokens that an analyzer makes of texts.
 struct AnalyzeAction {
   private let registry: AnalysisRegistry
   private let index: SearchIndex?
   private let tokenCountMax: Int
-  private let meter: AnalysisMeter
+  private let budget: StatementBudget
 
   init(
     _ registry: AnalysisRegistry, index: SearchIndex?, tokenCountMax: Int, _ budget: StatementBudget
   ) {
-    meter = AnalysisMeter(budget)
-    self.registry = registry
-    self.index = index
-    self.tokenCountMax = tokenCountMax
+    (self.registry, self.index, self.tokenCountMax, self.budget) = (
+      registry, index, tokenCountMax, budget
+    )
   }
 
   func run(_ body: JSON, _ texts: [String]) throws(SearchFault) -> JSON {
-    let analyzer = try analyzer(body)
-    guard body["explain"]?.bool == true else {
-      var tokens: [JSON] = []
-      var position = 0
-      var offset = 0
-      for text in texts {
-        let found = try analyzer.tokens(in: text, meter)
-        try check(tokens.count + found.count)
-        let utf16 = TextOffsets(text)
-        tokens += found.map { Self.json($0, utf16, from: offset, position: position) }
-        position += (found.last?.position ?? 0) + 1
-        offset += text.utf16.count + 1
+    try Options.read(body, of: .object("analyze_request")) { (options) throws(SearchFault) in
+      try AnalyzeRequest(options, texts, registry, index, tokenCountMax: tokenCountMax, budget)
+    }.run()
+  }
+}
+
+private struct AnalyzeRequest {
+  private let texts: [String]
+  private let analyzer: Analyzer
+  private let positionGap: Int
+  private let explains: Bool
+  /// The attributes that `explain` shows; all if it is empty.
+  private let attributes: [String]
+  private let tokenCountMax: Int
+  private let meter: AnalysisMeter
+
+  init(
+    _ options: Options, _ texts: [String], _ registry: AnalysisRegistry, _ index: SearchIndex?,
+    tokenCountMax: Int, _ budget: StatementBudget
+  ) throws(SearchFault) {
+    _ = try options.texts("text")
+    (self.texts, self.tokenCountMax) = (texts, tokenCountMax)
+    explains = try options.flag("explain") ?? false
+    attributes = (try options.texts("attributes") ?? []).map { $0.lowercased() }
+    analyzer = try Self.analyzer(options, registry, index)
+    // Built-in analyzers get their gap from an index.
+    positionGap = index != nil || analyzer.isCustom ? analyzer.positionGap : 0
+    meter = AnalysisMeter(budget)
+  }
+
+  private static func analyzer(
+    _ options: Options, _ registry: AnalysisRegistry, _ index: SearchIndex?
+  ) throws(SearchFault)
+    -> Analyzer
+  {
+    let (name, normalizer) = (try options.text("analyzer"), try options.text("normalizer"))
+    let (field, tokenizer) = (try options.text("field"), options.json("tokenizer"))
+    let (filters, characters) = (
+      try options.array("filter") ?? [], try options.array("char_filter") ?? []
+    )
+    try options.refuseUnread()
+    if tokenizer != nil || !filters.isEmpty || !characters.isEmpty {
+      if name != nil { throw .validation("cannot define extra components on a named analyzer") }
+      if normalizer != nil {
+        throw .validation("cannot define extra components on a named normalizer")
       }
-      return ["tokens": .array(tokens)]
+      if field != nil {
+        throw .validation("cannot define extra components on a field-specific analyzer")
+      }
+      return try registry.analyzer(
+        "custom", tokenizer, filters: filters, characterFilters: characters)
+    }
+    if let normalizer {
+      guard index != nil else { throw .validation("index is required if normalizer is specified") }
+      guard name == nil else {
+        throw .validation("tokenizer/analyze should be null if normalizer is specified")
+      }
+      return try registry.normalizer(normalizer)
+    }
+    if let name { return try registry.analyzer(name) }
+    guard let field else { return try registry.standard(forSearch: false) }
+    guard let index else {
+      throw .illegalArgument("analysis based on a specific field requires an index")
+    }
+    guard let known = index.mapping.field(field) else {
+      return try registry.standard(forSearch: false)
+    }
+    guard known.type.isText || known.type.isKeyword else {
+      throw .illegalArgument(
+        "Can't process field [\(field)], Analysis requests are only supported on tokenized fields")
+    }
+    if let analyzer = try index.analysis.indexAnalyzer(for: known) { return analyzer }
+    return try registry.analyzer("keyword")
+  }
+
+  /// The tokens of one stage, for all texts so far.
+  private struct Stage {
+    var tokens: [JSON] = []
+    var position = 0
+  }
+
+  func run() throws(SearchFault) -> JSON {
+    let isDetailed = explains && analyzer.isCustom
+    var stages = [Stage](repeating: Stage(), count: isDetailed ? analyzer.filters.count + 1 : 1)
+    var filteredTexts = [[JSON]](repeating: [], count: analyzer.characterFilters.count)
+    var offset = 0
+    for text in texts {
+      var (streams, number) = ([TokenStream](), 0)
+      let last = try analyzer.stream(of: text, meter) { bytes in
+        if isDetailed {
+          filteredTexts[number].append(.string(String(decoding: bytes, as: UTF8.self)))
+        }
+        number += 1
+      } stage: {
+        if isDetailed { streams.append($0) }
+      }
+      let offsets = TextOffsets(text)
+      for (index, stream) in (isDetailed ? streams : [last]).enumerated() {
+        try check(stages[index].tokens.count + stream.tokens.count)
+        let showsKeyword = analyzer.filters.prefix(isDetailed ? index : .max).contains(
+          where: \.usesKeywords)
+        for var token in stream.tokens {
+          (token.start, token.end) = (offset + offsets[token.start], offset + offsets[token.end])
+          token.position += stages[index].position
+          stages[index].tokens.append(json(token, showsKeyword: showsKeyword))
+        }
+        stages[index].position += stream.endPosition + positionGap
+      }
+      offset += text.utf16.count + analyzer.offsetGap
+    }
+    guard explains else { return ["tokens": .array(stages[0].tokens)] }
+    let names =
+      isDetailed ? [analyzer.tokenizer.name] + analyzer.filters.map(\.name) : [analyzer.name]
+    let lists = zip(names, stages).map { name, stage -> JSON in
+      ["name": .string(name), "tokens": .array(stage.tokens)]
+    }
+    guard isDetailed else { return ["detail": ["custom_analyzer": false, "analyzer": lists[0]]] }
+    let characters = zip(analyzer.characterFilters, filteredTexts).map { filter, texts -> JSON in
+      ["name": .string(filter.name), "filtered_text": .array(texts)]
     }
     return [
-      "detail": try detail(
-        analyzer, texts,
-        isNamed: body["analyzer"] != nil
-          || body["field"] != nil && body["tokenizer"] == nil)
+      "detail": [
+        "custom_analyzer": true, "charfilters": .array(characters), "tokenizer": lists[0],
+        "tokenfilters": .array(Array(lists.dropFirst())),
+      ]
     ]
   }
 
@@ -53,101 +157,23 @@ struct AnalyzeAction {
     try meter.check()
   }
 
-  private func analyzer(_ body: JSON) throws(SearchFault) -> Analyzer {
-    if let name = body["analyzer"]?.text { return try registry.analyzer(name) }
-    let filters = body["filter"]?.list ?? []
-    let characters = body["char_filter"]?.list ?? []
-    if let tokenizer = body["tokenizer"] {
-      return try registry.analyzer(
-        "custom", tokenizer, filters: filters, characterFilters: characters)
-    }
-    if let name = body["normalizer"]?.text { return try registry.normalizer(name) }
-    if !filters.isEmpty || !characters.isEmpty {
-      for filter in filters {
-        let type = filter["type"]?.text ?? filter.text ?? ""
-        guard TokenFilters.normalizing.contains(type) else {
-          throw .illegalArgument("Custom normalizer may not use filter [\(type)]")
-        }
-      }
-      return try registry.analyzer(
-        "custom", "keyword", filters: filters, characterFilters: characters)
-    }
-    if let name = body["field"]?.text, let index {
-      if let field = index.mapping.field(name),
-        let own = try index.analysis.indexAnalyzer(for: field)
-      {
-        return own
-      }
-      if index.mapping.field(name) != nil { return try registry.analyzer("keyword") }
-    }
-    return try registry.standard(forSearch: false)
-  }
-
-  private static func json(
-    _ token: AnalyzedToken, _ offsets: TextOffsets, from offset: Int, position: Int,
-    isDetailed: Bool = false
-  ) -> JSON {
+  private func json(_ token: AnalyzedToken, showsKeyword: Bool) -> JSON {
     var members: [JSON.Member] = [
-      .init("token", .string(token.text)),
-      .init("start_offset", .int(offset + offsets[token.start])),
-      .init("end_offset", .int(offset + offsets[token.end])), .init("type", .string(token.type)),
-      .init("position", .int(position + token.position)),
+      .init("token", .string(token.text)), .init("start_offset", .int(token.start)),
+      .init("end_offset", .int(token.end)), .init("type", .string(token.type)),
+      .init("position", .int(token.position)),
     ]
-    if token.length > 1 || isDetailed {
-      members.append(.init("positionLength", .int(token.length)))
+    let length = JSON.Member("positionLength", .int(token.length))
+    guard explains else { return .object(members + (token.length > 1 ? [length] : [])) }
+    let bytes = token.bytes.map { String($0, radix: 16) }.joined(separator: " ")
+    var details: [JSON.Member] = [
+      .init("bytes", .string("[\(bytes)]")), length, .init("termFrequency", 1),
+    ]
+    if showsKeyword { details.insert(.init("keyword", .bool(token.isKeyword)), at: 1) }
+    members += details.filter {
+      attributes.isEmpty || attributes.contains($0.name.lowercased())
+        || $0.name == length.name && token.length > 1
     }
-    if isDetailed {
-      let bytes = token.bytes.map { String($0, radix: 16) }.joined(separator: " ")
-      members.append(.init("bytes", .string("[\(bytes)]")))
-      members.append(.init("keyword", .bool(token.isKeyword)))
-      members.append(.init("termFrequency", 1))
-    }
-    return .object(members)
-  }
-
-  /// What each part of the way does.
-  private func detail(_ analyzer: Analyzer, _ texts: [String], isNamed: Bool) throws(SearchFault)
-    -> JSON
-  {
-    func list(_ name: String, _ tokens: [AnalyzedToken], _ text: String) throws(SearchFault) -> JSON
-    {
-      try check(tokens.count)
-      let offsets = TextOffsets(text)
-      return [
-        "name": .string(name),
-        "tokens": .array(
-          tokens.map { Self.json($0, offsets, from: 0, position: 0, isDetailed: true) }),
-      ]
-    }
-    let text = texts.joined(separator: " ")
-    if isNamed, !analyzer.isCustom {
-      return [
-        "custom_analyzer": false,
-        "analyzer": try list(analyzer.name, analyzer.tokens(in: text, meter), text),
-      ]
-    }
-    var members: [JSON.Member] = [.init("custom_analyzer", true)]
-    var filtered = FilteredText(Array(text.utf8))
-    var characters: [JSON] = []
-    for filter in analyzer.characterFilters {
-      filtered = filter.apply(filtered, meter)
-      try meter.check()
-      let result = String(decoding: filtered.bytes, as: UTF8.self)
-      characters.append(["name": .string(filter.name), "filtered_text": [.string(result)]])
-    }
-    if !characters.isEmpty { members.append(.init("charfilters", .array(characters))) }
-    var tokens = analyzer.tokenizer.tokens(filtered.bytes, meter)
-    for index in tokens.indices {
-      tokens[index].start = filtered.original(tokens[index].start)
-      tokens[index].end = filtered.original(tokens[index].end)
-    }
-    members.append(.init("tokenizer", try list(analyzer.tokenizer.name, tokens, text)))
-    var filters: [JSON] = []
-    for filter in analyzer.filters {
-      filter.apply(&tokens, meter)
-      filters.append(try list(filter.name, tokens, text))
-    }
-    if !filters.isEmpty { members.append(.init("tokenfilters", .array(filters))) }
     return .object(members)
   }
 }

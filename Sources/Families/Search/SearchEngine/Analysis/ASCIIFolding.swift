@@ -1,0 +1,57 @@
+import UnicodeText
+
+/// Replaces Latin letters, digits and punctuation by their ASCII equivalents: `Crème` → `Creme`.
+/// Other scripts and combining marks stay as they are.
+enum ASCIIFolding {
+  static func fold(_ word: [UInt8]) -> [UInt8] {
+    guard word.contains(where: { $0 >= 0x80 }) else { return word }
+    return word.scalars.flatMap { scalar -> [UInt8] in
+      if scalar.isASCII { return [UInt8(scalar.value)] }
+      return (scalar.value < 0x250 ? common[scalar] : rare[scalar]) ?? [scalar].utf8Bytes
+    }
+  }
+
+  private static let common = table(0xAB...0xBB, 0xC0...0x24F)
+  private static let rare = table(
+    0x250...0x2AF, 0x1D00...0x1D9A, 0x1E00...0x1EFF, 0x2010...0x2053, 0x2070...0x2094,
+    0x2460...0x24FF, 0x2C60...0x2C7F, 0xFB00...0xFB06, 0xFF01...0xFF5E)
+
+  private static func table(_ ranges: ClosedRange<UInt32>...) -> [Unicode.Scalar: [UInt8]] {
+    var table: [Unicode.Scalar: [UInt8]] = [:]
+    for scalar in ranges.joined().compactMap(Unicode.Scalar.init) {
+      table[scalar] = equivalent(of: scalar)
+    }
+    return table
+  }
+
+  /// The characters that neither their decompositions nor their names explain.
+  private static let exceptions: [Unicode.Scalar: String] = {
+    let groups = """
+      ß:ss ẞ:SS æǣǽ:ae ÆǢǼ:AE œ:oe Œ:OE ð:d Ð:D þ:th Þ:TH ŋ:n Ŋ:N ĸ:q ŉ:n əɘɛɜɝɞʚ:e ə:a Ə:A ǝ:e Ǝ:E
+      «»“”„″‶:" ‘’‚‛′‵‹›:' ‐‑‒–—⁻₋:- ⁄:/ ⁎:* ⁓:~ ⁒:% ⁅:[ ⁆:] ‸:^ ⁏:; ƿ:w Ƿ:W ȝ:z Ȝ:Z ƕ:hv Ƕ:HV
+      """
+    var table: [Unicode.Scalar: String] = [:]
+    for group in groups.unicodeScalars.split(whereSeparator: \.properties.isWhitespace) {
+      let sides = group.split(separator: ":")
+      for scalar in sides[0] { table[scalar] = String(sides[1]) }
+    }
+    return table
+  }()
+
+  private static func equivalent(of scalar: Unicode.Scalar) -> [UInt8]? {
+    if let text = exceptions[scalar] { return Array(text.utf8) }
+    let isLetter = scalar.properties.isAlphabetic
+    guard isLetter || scalar.properties.numericType != nil || scalar.value > 0x203B,
+      !"µº".unicodeScalars.contains(scalar)
+    else { return nil }
+    let decomposed = NormalizationForm.nfkd.normalize([scalar].utf8Bytes).scalars
+    let plain = decomposed.filter { !isLetter || $0.properties.generalCategory != .nonspacingMark }
+    if plain.allSatisfy({ $0.isASCII && $0 != " " }) { return plain.utf8Bytes }
+    // In a name such as LATIN SMALL LETTER L WITH STROKE, the last word before WITH is the letter.
+    let words = (scalar.properties.name ?? "").split(separator: " ").prefix { $0 != "WITH" }
+    guard words.first == "LATIN",
+      let letter = words.last(where: { $0 != "DIGRAPH" && $0 != "BAR" }), letter.count <= 2
+    else { return nil }
+    return Array((words.contains("CAPITAL") ? String(letter) : letter.lowercased()).utf8)
+  }
+}
