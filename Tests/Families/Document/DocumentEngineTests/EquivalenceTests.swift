@@ -78,9 +78,9 @@ private struct Trial {
 
   private func keys(_ documents: [BSONValue]) throws -> [[UInt8]] {
     let pattern = try SortPattern(order)
-    return documents.map { document in
+    return try documents.map { document in
       var encoder = KeyEncoder()
-      document.document?.withView { pattern.key($0.start, DocumentMetadata(), &encoder) }
+      try document.document?.withView { try pattern.key($0.start, DocumentMetadata(), &encoder) }
       return encoder.bytes
     }
   }

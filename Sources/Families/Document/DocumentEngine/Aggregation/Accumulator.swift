@@ -2,8 +2,8 @@ import EngineAPI
 
 /// Gathers one field of all groups.
 protocol Accumulator: AnyObject {
-  /// There is a further group.
-  func begin()
+  /// Starts the next group.
+  func begin(key: BSONValue?) throws(EngineError)
   /// Adds the document that the scope stands at.
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError)
   /// What a group has come to.
@@ -22,7 +22,7 @@ final class SumAccumulator: Accumulator {
     self.isMean = isMean
   }
 
-  func begin() {
+  func begin(key: BSONValue?) {
     sums.append(RunningSum())
     counts.append(0)
   }
@@ -60,7 +60,7 @@ final class PickingAccumulator: Accumulator {
     self.choice = choice
   }
 
-  func begin() {
+  func begin(key: BSONValue?) {
     values.append(nil)
     hasValue.append(false)
   }
@@ -82,24 +82,59 @@ final class PickingAccumulator: Accumulator {
   func value(_ group: Int) throws(EngineError) -> BSONValue? { values[group] }
 }
 
-/// `$push`, and what is made of a list at the end.
+/// An argument that may depend on the group key, such as the `n` of `$firstN`.
+struct GroupArgument {
+  private let expression: Expression
+  private let scope: ExpressionScope
+
+  init(_ expression: Expression, _ outer: ExpressionScope) {
+    self.expression = expression
+    scope = outer
+  }
+
+  /// Field paths in the expression refer to the fields of the key.
+  func value(forKey key: BSONValue?) throws(EngineError) -> BSONValue? {
+    if expression.isConstant { return expression.constantValue }
+    let (root, current) = (scope.root, scope.current)
+    defer { (scope.root, scope.current) = (root, current) }
+    return try (key?.document ?? [:]).withView { (view) throws(EngineError) in
+      scope.enter(view.start)
+      return try expression.evaluate(scope)
+    }
+  }
+
+  func count(forKey key: BSONValue?) throws(EngineError) -> Int {
+    try NValue.count(try value(forKey: key))
+  }
+}
+
+/// `$push`, and the accumulators that are computed from all values of a group.
 final class ListAccumulator: Accumulator {
-  typealias Finish = ([BSONValue]) throws(EngineError) -> BSONValue
+  typealias Finish = (_ values: [BSONValue], _ count: Int) -> BSONValue
 
   private let expression: Expression
+  private let count: GroupArgument?
   private let keepsMissing: Bool
   private let finish: Finish
   private var lists: [[BSONValue]] = []
+  private var counts: [Int] = []
   private var addedCount = 0
 
   /// - Parameter keepsMissing: as null.
-  init(_ expression: Expression, keepsMissing: Bool = false, _ finish: @escaping Finish) {
+  init(
+    _ expression: Expression, count: GroupArgument? = nil, keepsMissing: Bool = false,
+    _ finish: @escaping Finish
+  ) {
     self.expression = expression
+    self.count = count
     self.keepsMissing = keepsMissing
     self.finish = finish
   }
 
-  func begin() { lists.append([]) }
+  func begin(key: BSONValue?) throws(EngineError) {
+    lists.append([])
+    counts.append(try count?.count(forKey: key) ?? 1)
+  }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
     guard let value = try expression.evaluate(scope) ?? (keepsMissing ? .null : nil) else { return }
@@ -108,7 +143,7 @@ final class ListAccumulator: Accumulator {
     if addedCount & 0x3FFF == 0 { try scope.context.poll() }
   }
 
-  func value(_ group: Int) throws(EngineError) -> BSONValue? { try finish(lists[group]) }
+  func value(_ group: Int) throws(EngineError) -> BSONValue? { finish(lists[group], counts[group]) }
 }
 
 /// `$addToSet`
@@ -122,7 +157,7 @@ final class SetAccumulator: Accumulator {
     self.collation = collation
   }
 
-  func begin() { sets.append(ValueSet([], collation)) }
+  func begin(key: BSONValue?) { sets.append(ValueSet([], collation)) }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
     if let value = try expression.evaluate(scope) { sets[group].insert(value) }
@@ -142,7 +177,7 @@ final class DeviationAccumulator: Accumulator {
     self.isSample = isSample
   }
 
-  func begin() { states.append(Deviation()) }
+  func begin(key: BSONValue?) { states.append(Deviation()) }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
     states[group].add(try expression.evaluate(scope))
@@ -160,7 +195,7 @@ final class MergingAccumulator: Accumulator {
 
   init(_ expression: Expression) { self.expression = expression }
 
-  func begin() { states.append(DocumentMerger()) }
+  func begin(key: BSONValue?) { states.append(DocumentMerger()) }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
     try states[group].add(try expression.evaluate(scope))
@@ -169,41 +204,46 @@ final class MergingAccumulator: Accumulator {
   func value(_ group: Int) throws(EngineError) -> BSONValue? { .document(states[group].document) }
 }
 
-/// `$top`, `$bottomN` and their kin: the first or last by an order of their own.
+/// `$top`, `$topN`, `$bottom` and `$bottomN`: the first or last values in a given sort order.
 final class TopAccumulator: Accumulator {
   private let output: Expression
   private let order: SortPattern
-  private let countMax: Int
+  /// Nil for the forms that return a single value.
+  private let count: GroupArgument?
   private let isBottom: Bool
-  private let isSingle: Bool
   private var lists: [[(key: [UInt8], number: Int, value: BSONValue)]] = []
-  private var encoder = KeyEncoder()
+  private var counts: [Int] = []
+  private var encoder: KeyEncoder
   private var number = 0
 
   init(
-    _ output: Expression, _ order: SortPattern, countMax: Int, isBottom: Bool, isSingle: Bool
+    _ output: Expression, _ order: SortPattern, count: GroupArgument?, isBottom: Bool,
+    _ collation: Collation?
   ) {
     self.output = output
     self.order = order
-    self.countMax = countMax
+    self.count = count
     self.isBottom = isBottom
-    self.isSingle = isSingle
+    encoder = KeyEncoder(collation: collation)
   }
 
-  func begin() { lists.append([]) }
+  func begin(key: BSONValue?) throws(EngineError) {
+    lists.append([])
+    counts.append(try count?.count(forKey: key) ?? 1)
+  }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
-    order.key(scope.current, scope.metadata, &encoder)
+    try order.key(scope.current, scope.metadata, &encoder)
     number += 1
     lists[group].append((encoder.bytes, number, try output.evaluate(scope) ?? .null))
-    if (lists[group].count - 16) / 2 > countMax { cut(group) }
+    if (lists[group].count - 16) / 2 > counts[group] { cut(group) }
   }
 
   private func cut(_ group: Int) {
     lists[group].sort { a, b in
       a.key == b.key ? a.number < b.number : a.key.lexicographicallyPrecedes(b.key)
     }
-    let extra = lists[group].count - countMax
+    let extra = lists[group].count - counts[group]
     guard extra > 0 else { return }
     if isBottom { lists[group].removeFirst(extra) } else { lists[group].removeLast(extra) }
   }
@@ -211,20 +251,20 @@ final class TopAccumulator: Accumulator {
   func value(_ group: Int) throws(EngineError) -> BSONValue? {
     cut(group)
     let values = lists[group].map(\.value)
-    return isSingle ? values.first : .array(values)
+    return count == nil ? values.first : .array(values)
   }
 }
 
-/// `$accumulator`: functions that users write.
+/// `$accumulator`: JavaScript functions. One node has no partial states, so `merge` is not called.
 final class ScriptAccumulator: Accumulator {
   private let arguments: Expression
-  private let initArguments: Expression
+  private let initArguments: GroupArgument
   private let context: CommandContext
   private let sources: (initial: String, accumulate: String, finalize: String?)
-  private var states: [BSONValue?] = []
+  private var states: [BSONValue] = []
 
   init(
-    _ arguments: Expression, _ initArguments: Expression, _ context: CommandContext,
+    _ arguments: Expression, _ initArguments: GroupArgument, _ context: CommandContext,
     _ sources: (initial: String, accumulate: String, finalize: String?)
   ) {
     self.arguments = arguments
@@ -233,20 +273,22 @@ final class ScriptAccumulator: Accumulator {
     self.sources = sources
   }
 
-  func begin() { states.append(nil) }
+  func begin(key: BSONValue?) throws(EngineError) {
+    guard let values = try initArguments.value(forKey: key)?.array else {
+      throw .server(4_544_711, "$accumulator initArgs must evaluate to an array")
+    }
+    states.append(try context.function(sources.initial)(.null, values))
+  }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
-    if states[group] == nil {
-      let initial = try initArguments.evaluate(scope)?.array ?? []
-      states[group] = try context.function(sources.initial)(.null, initial)
+    guard let values = try arguments.evaluate(scope)?.array else {
+      throw .server(4_544_712, "$accumulator accumulateArgs must evaluate to an array")
     }
-    let state = states[group] ?? .null
-    let values = try arguments.evaluate(scope)?.array ?? []
-    states[group] = try context.function(sources.accumulate)(.null, [state] + values)
+    states[group] = try context.function(sources.accumulate)(.null, [states[group]] + values)
   }
 
   func value(_ group: Int) throws(EngineError) -> BSONValue? {
-    guard let finalize = sources.finalize, let state = states[group] else { return states[group] }
-    return try context.function(finalize)(.null, [state])
+    guard let finalize = sources.finalize else { return states[group] }
+    return try context.function(finalize)(.null, [states[group]])
   }
 }

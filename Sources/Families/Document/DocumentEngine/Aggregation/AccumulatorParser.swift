@@ -6,12 +6,15 @@ struct AccumulatorParser {
   /// Has the values of the command's variables.
   let scope: ExpressionScope
 
+  private var context: CommandContext { expressions.context }
+
   func parse(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
     switch name {
     case "$sum", "$avg", "$min", "$max", "$first", "$last", "$push", "$addToSet", "$stdDevPop",
       "$stdDevSamp", "$mergeObjects":
-      if case .array(let list) = value, list.count != 1 {
-        throw .server(40237, "The \(name) accumulator is a unary operator")
+      if value.type == .array {
+        try context.refuseUnlessStored(
+          .server(40237, "The \(name) accumulator is a unary operator"))
       }
       return simple(name, try expressions.parse(value.array?.first ?? value))
     case "$count":
@@ -28,7 +31,8 @@ struct AccumulatorParser {
     }
   }
 
-  private func simple(_ name: String, _ expression: Expression) -> any Accumulator {
+  /// An accumulator whose only argument is an expression.
+  func simple(_ name: String, _ expression: Expression) -> any Accumulator {
     switch name {
     case "$sum": SumAccumulator(expression, isMean: false)
     case "$avg": SumAccumulator(expression, isMean: true)
@@ -40,66 +44,71 @@ struct AccumulatorParser {
     case "$stdDevPop": DeviationAccumulator(expression, isSample: false)
     case "$stdDevSamp": DeviationAccumulator(expression, isSample: true)
     case "$mergeObjects": MergingAccumulator(expression)
-    default: ListAccumulator(expression) { (values) throws(EngineError) in .array(values) }
+    default: ListAccumulator(expression) { values, _ in .array(values) }
     }
   }
 
-  /// `n` may depend on nothing but constants.
-  private func count(_ value: BSONValue?, _ name: String) throws(EngineError) -> Int {
-    let expression = try expressions.parse(value ?? .null)
-    return try NValue.count(try expression.evaluate(scope), name)
+  private func count(_ value: BSONValue) throws(EngineError) -> GroupArgument {
+    let expression = try expressions.parse(value)
+    if expression.isConstant { _ = try NValue.count(expression.constantValue) }
+    return GroupArgument(expression, scope)
   }
 
   private func several(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
-    let fields = try SpecialExpressions.fields(value, name, required: ["n", "input"])
-    let count = try count(fields["n"], name)
-    let input = try expressions.parse(fields["input"] ?? .null)
-    let keepsNull = name == "$firstN" || name == "$lastN"
-    let collation = scope.context.collation
-    return ListAccumulator(input, keepsMissing: keepsNull) { (values) throws(EngineError) in
-      switch name {
-      case "$firstN": return .array(Array(values.prefix(count)))
-      case "$lastN": return .array(values.suffix(count))
-      default:
-        let order = name == "$minN" ? ElementOrder.ascending : .descending
-        return .array(Array(order.sorted(values.filter { !$0.isNull }, collation).prefix(count)))
-      }
-    }
+    let (input, number) = try NValue.arguments(value, of: name, context)
+    let collation = context.collation
+    return ListAccumulator(
+      try expressions.parse(input), count: try count(number), keepsMissing: true
+    ) { values, count in NValue.pick(name, count, from: values, collation) }
   }
 
   private func ordered(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
-    let isSingle = !name.hasSuffix("N")
-    let fields = try SpecialExpressions.fields(
-      value, name, required: ["sortBy", "output"] + (isSingle ? [] : ["n"]))
-    guard let order = fields["sortBy"]?.document else {
-      throw .server(10065, "invalid parameter: expected an object (sortBy)")
+    let errors = Options.Errors.custom(
+      noun: "argument", unknown: 5_788_002, notObject: 5_788_001, wrongType: 10065)
+    return try context.readOptions(value, of: name, errors: errors) {
+      (options) throws(EngineError) in
+      let number = name.hasSuffix("N") ? options.required("n", missing: 5_788_003) : nil
+      return TopAccumulator(
+        try expressions.parse(options.required("output", missing: 5_788_004)),
+        try SortPattern(try options.requiredDocument("sortBy", missing: 5_788_005)),
+        count: try number.map(count), isBottom: name.hasPrefix("$bottom"), context.collation)
     }
-    return TopAccumulator(
-      try expressions.parse(fields["output"] ?? .null), try SortPattern(order),
-      countMax: isSingle ? 1 : try count(fields["n"], name), isBottom: name.hasPrefix("$bottom"),
-      isSingle: isSingle)
   }
 
   private func quantile(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
-    let quantiles = try Quantiles(name, value)
-    return ListAccumulator(try expressions.parse(quantiles.input)) { (values) throws(EngineError) in
-      quantiles.of(values)
-    }
+    let quantiles = try Quantiles(name, value, expressions).bound(in: scope)
+    return ListAccumulator(quantiles.input) { values, _ in quantiles.of(values) }
   }
 
   private func script(_ value: BSONValue) throws(EngineError) -> any Accumulator {
-    let fields = try SpecialExpressions.fields(
-      value, "$accumulator", required: ["init", "accumulate", "accumulateArgs", "merge", "lang"],
-      optional: ["initArgs", "finalize"])
-    func source(_ name: String) -> String? {
-      switch fields[name] {
-      case .string(let text)?, .javascript(let text)?: text
-      default: nil
+    let errors = Options.Errors.custom(noun: "argument", unknown: 4_544_706, notObject: 4_544_703)
+    return try context.readOptions(value, of: "$accumulator", errors: errors) {
+      (options) throws(EngineError) in
+      func source(_ name: String, missing code: Options.Code? = nil) throws(EngineError) -> String?
+      {
+        if let code { _ = options.required(name, missing: code) }
+        return try options.typed(name, expected: "string", wrongType: 4_544_702, \.scriptSource)
       }
+      let initial = try source("init", missing: 4_544_707) ?? ""
+      let accumulate = try source("accumulate", missing: 4_544_708) ?? ""
+      _ = try source("merge", missing: 4_544_709)
+      if try options.string("lang", wrongType: 4_544_704) ?? "js" != "js" {
+        try context.refuseUnlessStored(.server(4_544_705, "$accumulator only supports lang: 'js'"))
+      }
+      return ScriptAccumulator(
+        try expressions.parse(options.required("accumulateArgs", missing: 4_544_710)),
+        GroupArgument(try expressions.parse(options.value("initArgs") ?? []), scope), context,
+        (initial, accumulate, try source("finalize")))
     }
-    return ScriptAccumulator(
-      try expressions.parse(fields["accumulateArgs"] ?? .array([])),
-      try expressions.parse(fields["initArgs"] ?? .array([])), expressions.context,
-      (source("init") ?? "", source("accumulate") ?? "", source("finalize")))
+  }
+}
+
+extension BSONValue {
+  /// The source of a JavaScript function that is given as a string or as code.
+  var scriptSource: String? {
+    switch self {
+    case .string(let text), .javascript(let text): text
+    default: nil
+    }
   }
 }

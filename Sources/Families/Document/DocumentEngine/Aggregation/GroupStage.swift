@@ -55,8 +55,9 @@ final class GroupStage: Stage {
     }
     let (group, isNew) = encoder.bytes.withUnsafeBytes { table.insert($0) }
     if isNew {
-      keys.append(view.map(\.value) ?? value)
-      for field in fields { field.accumulator.begin() }
+      let key = view.map(\.value) ?? value
+      keys.append(key)
+      for field in fields { try field.accumulator.begin(key: key) }
     }
     return group
   }

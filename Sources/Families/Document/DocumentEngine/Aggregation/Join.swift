@@ -11,6 +11,7 @@ final class Join {
   private let parser: PipelineParser
   private let namespace: Namespace
   private let collection: Collection?
+  private let leading: [BSONValue]
   private let local: FieldPath
   private let foreign: MatchPath
   private let index: Int?
@@ -27,19 +28,24 @@ final class Join {
   private var documents: [BSONDocument] = []
   private var records: [Int] = []
 
-  init(_ parser: PipelineParser, from namespace: Namespace, local: String, foreign: String)
-    throws(EngineError)
-  {
+  /// - Parameter leading: a `$documents` stage that takes the place of the collection.
+  init(
+    _ parser: PipelineParser, from namespace: Namespace, local: String, foreign: String,
+    leading: [BSONValue] = []
+  ) throws(EngineError) {
+    self.leading = leading
     self.parser = parser
     self.namespace = namespace
     self.local = try FieldPath(local)
     _ = try FieldPath(foreign)
     self.foreign = MatchPath(foreign)
+    encoder.collation = parser.context.collation
     let found = parser.context.catalog.collection(namespace)
-    collection = found.flatMap { $0.isView ? nil : $0 }
+    collection = found.flatMap { $0.isView || !leading.isEmpty ? nil : $0 }
     index = collection?.indexes.firstIndex { index in
       let definition = index.definition
-      return definition.isPlain && definition.fields[0].path == foreign
+      return parser.context.collation == nil && definition.isPlain
+        && definition.fields[0].path == foreign
         && !definition.fields[0].isDescending && !definition.isSparse
         && definition.partialFilter == nil && definition.collation == nil && !definition.isHidden
     }
@@ -68,7 +74,7 @@ final class Join {
         if record & 1023 == 0 { try parser.context.poll() }
       }
     } else {
-      documents = try parser.run([], over: namespace)
+      documents = try parser.run(leading, over: namespace)
       for (place, document) in documents.enumerated() {
         try document.withView { (view) throws(EngineError) in try add(view.start, place) }
       }
@@ -128,14 +134,16 @@ final class Join {
       encode(view)
       return try visitMatches(visit)
     }
-    let values = local.value(in: document)?.array ?? []
     var seen: Set<UInt> = []
-    for value in values {
-      encoder.clear()
-      encoder.append(value.isNull ? nil : value)
-      try visitMatches { match in if seen.insert(UInt(bitPattern: match)).inserted { visit(match) }
-      }
+    var hasValue = false
+    try local.visitElements(in: document) { (value) throws(EngineError) in
+      hasValue = true
+      encode(value)
+      try visitMatches { if seen.insert(UInt(bitPattern: $0)).inserted { visit($0) } }
     }
+    guard !hasValue else { return }
+    encode(nil)
+    try visitMatches(visit)
   }
 
   func matches(_ document: UnsafeRawPointer) throws(EngineError) -> [BSONDocument] {
@@ -144,12 +152,21 @@ final class Join {
     return found
   }
 
+  /// The matches of one value. Unlike in `$lookup`, null does not match a missing field.
   func matches(value: BSONValue) throws(EngineError) -> [BSONDocument] {
     var found: [BSONDocument] = []
     encoder.clear()
     encoder.append(value.isNull ? nil : value)
     try visitMatches { found.append(BSONDocument(copying: $0)) }
-    return found
+    guard value.isNull else { return found }
+    var present: [BSONDocument] = []
+    for match in found {
+      let hasField = try match.withView { (view) throws(EngineError) in
+        try foreign.any(in: view.start) { $0 != nil }
+      }
+      if hasField { present.append(match) }
+    }
+    return present
   }
 
   /// Hands a document on with the list of its matches in a field, or once for each of them.
@@ -169,42 +186,49 @@ final class Join {
     try visitMatches(of: document) { matches.append($0) }
     if shape.isUnwound, matches.isEmpty, !shape.keepsUnmatched { return true }
     writer.clear()
-    Self.copyFields(of: document, besides: target, shape, to: &writer)
+    let following = Self.copyFields(of: document, before: target, shape, to: &writer)
     guard shape.isUnwound else {
       writer.begin(target.text, .array)
       for (index, match) in matches.enumerated() {
         writer.append(index: index, BSONView(.document, match))
       }
       writer.end()
+      writer.bytes.append(contentsOf: following)
       return try writer.finish(take)
     }
-    if matches.isEmpty { return try writer.finish(take) }
+    if matches.isEmpty {
+      writer.bytes.append(contentsOf: following)
+      return try writer.finish(take)
+    }
     let count = writer.bytes.count
     for match in matches {
       writer.shorten(to: count)
       writer.append(UnsafeRawBufferPointer(target.bytes), BSONView(.document, match))
+      writer.bytes.append(contentsOf: following)
       if try !writer.finish(take) { return false }
     }
     return true
   }
 
+  /// - Returns: the encoded fields that follow the target, if the document already has it.
   private static func copyFields(
-    of document: UnsafeRawPointer, besides target: FieldName, _ shape: MatchShape,
+    of document: UnsafeRawPointer, before target: FieldName, _ shape: MatchShape,
     to writer: inout BSONWriter
-  ) {
+  ) -> Slice<UnsafeRawBufferPointer> {
+    let whole = BSONView(.document, document).bytes
+    let end = whole.count - 1
     if let fields = shape.fields {
       for name in fields {
         guard let view = name.find(in: document) else { continue }
         writer.append(UnsafeRawBufferPointer(name.bytes), view)
       }
-    } else if target.find(in: document) == nil {
-      let whole = BSONView(.document, document).bytes
-      writer.bytes.append(contentsOf: whole[4..<(whole.count - 1)])
+    } else if let old = target.find(in: document) {
+      let offset = old.start - document
+      writer.bytes.append(contentsOf: whole[4..<(offset - target.count - 2)])
+      return whole[(offset + old.sizeBytes)..<end]
     } else {
-      var elements = BSONElements(document)
-      while let element = elements.next() {
-        if !target.matches(element) { writer.append(element) }
-      }
+      writer.bytes.append(contentsOf: whole[4..<end])
     }
+    return whole[end..<end]
   }
 }

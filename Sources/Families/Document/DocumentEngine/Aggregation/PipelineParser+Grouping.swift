@@ -5,9 +5,9 @@ extension PipelineParser {
   func grouping(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
     switch name {
     case "$sortByCount":
-      guard value.text?.hasPrefix("$") ?? (value.document != nil) else {
+      guard Self.isPathOrOperator(value) else {
         throw .server(
-          40149,
+          value.text != nil ? 40148 : value.document != nil ? 40147 : 40149,
           "the sortByCount field must be defined as a $-prefixed path or an"
             + " expression inside an object")
       }
@@ -29,13 +29,33 @@ extension PipelineParser {
     guard let id = document["_id"] else {
       throw .server(15955, "a group specification must include an _id")
     }
-    let key = try expressions.parse(id)
+    let key = try groupKey(id)
     let scope = scope
     let fields = try accumulators(document.removing("_id"))
     return { (next) throws(EngineError) in
       // Each run gathers anew.
       GroupStage(key, fields, scope, next)
     }
+  }
+
+  private static func isPathOrOperator(_ value: BSONValue) -> Bool {
+    (value.text ?? value.document?.firstName)?.hasPrefix("$") ?? false
+  }
+
+  private func groupKey(_ id: BSONValue) throws(EngineError) -> Expression {
+    guard let fields = id.document, !Self.isPathOrOperator(id) else {
+      return try expressions.parse(id)
+    }
+    if fields.contains(where: { $0.value.isNumber || $0.value.type == .bool }) {
+      try context.refuseUnlessStored(
+        .server(17390, "$group does not support inclusion-style expressions"))
+    }
+    guard fields.count == 1, let name = fields.firstName, let value = fields[name] else {
+      return try expressions.parse(id)
+    }
+    // MongoDB groups a key with a single field by that field's value, so missing becomes null.
+    let orNull: BSONValue = ["$ifNull": [value, .null]]
+    return try expressions.parse(.document(BSONDocument([(name, orNull)])))
   }
 
   private func accumulators(_ document: BSONDocument) throws(EngineError)
@@ -65,18 +85,15 @@ extension PipelineParser {
   // MARK: - Buckets
 
   private func bucket(_ value: BSONValue) throws(EngineError) -> Maker {
-    guard let document = value.document else {
-      throw .server(
-        40201,
-        "Argument to $bucket stage must be an object, but found type: "
-          + "\(value.type.name).")
-    }
-    for name in document.names where !["groupBy", "boundaries", "default", "output"].contains(name)
+    let errors = Options.Errors.custom(
+      noun: "option", unknown: 40197, notObject: 40201, missing: 40198)
+    let (by, list, fallback, output) = try context.readOptions(value, of: "$bucket", errors: errors)
     {
-      throw .server(40197, "Unrecognized option to $bucket: \(name).")
-    }
-    guard let by = document["groupBy"], let given = document["boundaries"] else {
-      throw .server(40198, "$bucket requires 'groupBy' and 'boundaries' to be specified.")
+      (options) throws(EngineError) in
+      (
+        options.required("groupBy"), try options.requiredArray("boundaries", wrongType: 40200),
+        options.value("default"), try options.document("output", wrongType: 40196)
+      )
     }
     guard by.text?.hasPrefix("$") ?? (by.document != nil) else {
       throw .server(
@@ -84,17 +101,11 @@ extension PipelineParser {
         "The $bucket 'groupBy' field must be defined as a $-prefixed path or an"
           + " expression, but found: \(ExtendedJSONWriter.text(of: by)).")
     }
-    guard let list = given.array else {
-      throw .server(
-        40200,
-        "The $bucket 'boundaries' field must be an array, but found type: "
-          + "\(given.type.name).")
-    }
     let boundaries = try Self.boundaries(list, expressions)
-    let other = try constant(document["default"])
+    let other = try constant(fallback)
     if let other, other.type.order == boundaries[0].type.order,
-      BSONOrder.compare(other, boundaries[0]) >= 0,
-      BSONOrder.compare(other, boundaries[boundaries.count - 1]) < 0
+      ExpressionLibrary.compare(other, boundaries[0], context.collation) >= 0,
+      ExpressionLibrary.compare(other, boundaries.last, context.collation) < 0
     {
       throw .server(
         40199,
@@ -102,8 +113,7 @@ extension PipelineParser {
           + " greater than or equal to the highest boundary.")
     }
     let key = Self.bucketKey(try expressions.parse(by), boundaries, other)
-    let fields = try accumulators(
-      document["output"]?.document ?? ["count": ["$sum": 1]])
+    let fields = try accumulators(output ?? ["count": ["$sum": 1]])
     let order = try SortPattern(["_id": 1])
     let (context, scope) = (context, scope)
     return { (next) throws(EngineError) in
@@ -114,7 +124,12 @@ extension PipelineParser {
   /// The value of something that has no field in it; nil if there is nothing.
   private func constant(_ value: BSONValue?) throws(EngineError) -> BSONValue? {
     guard let value else { return nil }
-    return try expressions.parse(value).evaluate(ExpressionScope(context)) ?? .null
+    let expression = try expressions.parse(value)
+    if !expression.isConstant {
+      try context.refuseUnlessStored(
+        .server(40195, "The $bucket 'default' field must be a constant expression"))
+    }
+    return try expression.evaluate(ExpressionScope(context)) ?? .null
   }
 
   /// The lower boundary of the bucket that a value is in.
@@ -122,9 +137,11 @@ extension PipelineParser {
     _ source: Expression, _ boundaries: [BSONValue], _ other: BSONValue?
   ) -> Expression {
     Expression { (scope) throws(EngineError) in
-      let value = try source.evaluate(scope) ?? .null
-      let place = boundaries.lastIndex { BSONOrder.compare($0, value) <= 0 }
-      if let place, place < boundaries.count - 1 { return boundaries[place] }
+      let value = try source.evaluate(scope)
+      let end = boundaries.partitionPoint {
+        ExpressionLibrary.compare($0, value, scope.context.collation) <= 0
+      }
+      if end > 0, end < boundaries.count { return boundaries[end - 1] }
       if let other { return other }
       throw .server(
         40066,
@@ -154,7 +171,7 @@ extension PipelineParser {
             "All values in the the 'boundaries' option to $bucket must have the"
               + " same type. Found conflicting types \(last.type.name) and \(found.type.name).")
         }
-        guard BSONOrder.compare(last, found) < 0 else {
+        guard ExpressionLibrary.compare(last, found, expressions.context.collation) < 0 else {
           throw .server(
             40194,
             "The 'boundaries' option to $bucket must be sorted, but elements are"
@@ -167,18 +184,16 @@ extension PipelineParser {
   }
 
   private func bucketAuto(_ value: BSONValue) throws(EngineError) -> Maker {
-    guard let document = value.document else {
-      throw .server(
-        40240,
-        "The argument to $bucketAuto must be an object, but found type: "
-          + "\(value.type.name).")
-    }
-    for name in document.names
-    where !["groupBy", "buckets", "granularity", "output"].contains(name) {
-      throw .server(40245, "Unrecognized option to $bucketAuto: \(name).")
-    }
-    guard let by = document["groupBy"], let given = document["buckets"] else {
-      throw .server(40246, "$bucketAuto requires 'groupBy' and 'buckets' to be specified.")
+    let errors = Options.Errors.custom(
+      noun: "option", unknown: 40245, notObject: 40240, missing: 40246)
+    let (by, given, granularity, fields) = try context.readOptions(
+      value, of: "$bucketAuto", errors: errors
+    ) { (options) throws(EngineError) in
+      (
+        options.required("groupBy"), options.required("buckets"),
+        try options.string("granularity", wrongType: 40261),
+        try options.document("output", wrongType: 40244) ?? [:]
+      )
     }
     guard by.text?.hasPrefix("$") ?? (by.document != nil) else {
       throw .server(
@@ -188,7 +203,8 @@ extension PipelineParser {
     }
     guard let count = ExpressionLibrary.int32(given) else {
       throw .server(
-        40241, "The $bucketAuto 'buckets' field must be representable as a 32-bit integer")
+        given.isNumber ? 40242 : 40241,
+        "The $bucketAuto 'buckets' field must be representable as a 32-bit integer")
     }
     guard count > 0 else {
       throw .server(
@@ -196,13 +212,8 @@ extension PipelineParser {
         "The $bucketAuto 'buckets' field must be greater than 0, but found: "
           + "\(count).")
     }
-    let rounder = try document["granularity"].map { (value) throws(EngineError) in
-      try Granularity(value)
-    }
-    guard document["output"] == nil || document["output"]?.document != nil else {
-      throw .server(40244, "The $bucketAuto 'output' field must be an object")
-    }
-    let output = document["output"]?.document ?? ["count": ["$sum": 1]]
+    let rounder = try granularity.map(Granularity.init)
+    let output = fields.isEmpty ? ["count": ["$sum": 1]] : fields
     // Found to be readable now, and made anew for each bucket.
     _ = try accumulators(output)
     let key = try expressions.parse(by)

@@ -2,20 +2,15 @@ import EngineAPI
 
 /// Stages that look at other collections, or at the same documents several times.
 extension PipelineParser {
-  /// A collection of the same database.
-  private func other(_ value: BSONValue?, _ name: String) throws(EngineError) -> Namespace {
-    if let document = value?.document, let database = document["db"]?.text,
-      let collection = document["coll"]?.text
-    {
-      return Namespace(database: database, collection: collection)
+  /// Reads `from`: the name of a collection, or `{db: …, coll: …}`.
+  private func source(_ options: Options) throws(EngineError) -> Namespace? {
+    guard let value = options.value("from") else { return nil }
+    if let text = value.text { return Namespace(database: context.database, collection: text) }
+    return try context.readOptions(value, of: options.owner + ".from", errors: .custom()) {
+      (inner) throws(EngineError) in
+      Namespace(
+        database: try inner.requiredString("db"), collection: try inner.requiredString("coll"))
     }
-    guard let text = value?.text else {
-      throw .server(
-        .failedToParse,
-        "\(name) argument 'from' must be a string, is type "
-          + ExpressionLibrary.typeName(value))
-    }
-    return Namespace(database: context.database, collection: text)
   }
 
   /// The variables that this pipeline sees, with their values.
@@ -31,7 +26,10 @@ extension PipelineParser {
   ) throws(EngineError) -> [BSONDocument] {
     let inner = PipelineParser(
       context, variables(lets), writer: nil, namespace ?? self.namespace)
-    return try inner.stream(stages, nil).all()
+    // The stages were checked when the outer pipeline was parsed, which may have been a view's.
+    return try context.parsingStoredDefinition { () throws(EngineError) in
+      try inner.stream(stages, nil)
+    }.all()
   }
 
   private func variables(_ lets: [(name: String, value: BSONValue?)])
@@ -48,43 +46,34 @@ extension PipelineParser {
 
   /// - Parameter shape: what the stages behind it want.
   func lookup(_ value: BSONValue, _ shape: MatchShape = MatchShape()) throws(EngineError) -> Maker {
-    guard let document = value.document else {
-      throw .server(.failedToParse, "the $lookup specification must be an Object")
-    }
-    try Self.checkLookup(document)
-    guard let target = document["as"]?.text else {
-      throw .server(.failedToParse, "must specify 'as' field for a $lookup")
-    }
+    let (namespace, target, paths, stages, definitions) = try lookupOptions(value)
     _ = try FieldPath(target)
-    let stages = document["pipeline"]?.array
-    let namespace =
-      document["from"] == nil && stages != nil ? nil : try other(document["from"], "$lookup")
     var lets: [(name: String, value: Expression)] = []
-    for (name, value) in document["let"]?.document ?? [:] {
+    for (name, value) in definitions {
       try ExpressionParser.checkName(name)
       lets.append((name, try expressions.parse(value)))
     }
-    let join = try document["localField"]?.text.map { (local) throws(EngineError) in
+    let join = try paths.map { (paths) throws(EngineError) in
       try Join(
-        self, from: namespace ?? self.namespace, local: local,
-        foreign: document["foreignField"]?.text ?? "")
+        self, from: namespace ?? self.namespace, local: paths.local, foreign: paths.foreign,
+        leading: namespace == nil ? Array(stages?.prefix(1) ?? []) : [])
     }
-    if let stages { _ = try build(checkOnly: stages, lets.map(\.name)) }
+    if let stages { try check(stages, variables: lets.map(\.name)) }
     let field = target.contains(".") ? nil : FieldName(target)
     return { [self] (next) throws(EngineError) in
       // What depends on no document is worked out once.
       var fixed: [BSONDocument]?
-      return MapStage(next) { [self] (document, _, next) throws(EngineError) in
+      return MapStage(next) { [self] (document, metadata, next) throws(EngineError) in
         guard let stages, !stages.isEmpty || join == nil else {
           guard let join else { return true }
           if let field {
             return try join.attach(to: document, as: field, shape) { (found) throws(EngineError) in
-              try next.take(found, DocumentMetadata())
+              try next.take(found, metadata)
             }
           }
           let found = try join.matches(document).map { BSONValue.document($0) }
           return try next.take(
-            Unwinding.set(target, .array(found), in: BSONDocument(copying: document)))
+            Unwinding.set(target, .array(found), in: BSONDocument(copying: document)), metadata)
         }
         let found: [BSONDocument]
         if let known = fixed {
@@ -94,7 +83,8 @@ extension PipelineParser {
           var values: [(name: String, value: BSONValue?)] = []
           for (name, value) in lets { values.append((name, try value.evaluate(scope))) }
           if let join {
-            found = try run(stages, over: try join.matches(document), lets: values)
+            let rest = Array(stages.dropFirst(namespace == nil ? 1 : 0))
+            found = try run(rest, over: try join.matches(document), lets: values)
           } else {
             found = try run(stages, over: namespace, lets: values)
             if values.isEmpty { fixed = found }
@@ -102,29 +92,46 @@ extension PipelineParser {
         }
         return try next.take(
           Unwinding.set(
-            target, .array(found.map { .document($0) }), in: BSONDocument(copying: document)))
+            target, .array(found.map { .document($0) }), in: BSONDocument(copying: document)),
+          metadata)
       }
     }
   }
 
-  private static func checkLookup(_ document: BSONDocument) throws(EngineError) {
-    let known = ["from", "as", "localField", "foreignField", "let", "pipeline"]
-    for name in document.names where !known.contains(name) {
-      throw .server(.failedToParse, "unknown argument to $lookup: \(name)")
+  private func lookupOptions(_ value: BSONValue) throws(EngineError) -> (
+    from: Namespace?, target: String, paths: (local: String, foreign: String)?,
+    stages: [BSONValue]?, lets: BSONDocument
+  ) {
+    let (from, target, local, foreign, stages, lets) = try context.readOptions(
+      value, of: "$lookup", errors: .custom(noun: "argument")
+    ) { (options) throws(EngineError) in
+      (
+        try source(options), try options.requiredString("as"), try options.string("localField"),
+        try options.string("foreignField"), try options.array("pipeline", wrongType: .typeMismatch),
+        try options.document("let")
+      )
     }
-    let (local, foreign) = (document["localField"] != nil, document["foreignField"] != nil)
-    guard document["pipeline"]?.array != nil || local && foreign else {
+    guard (local == nil) == (foreign == nil), stages != nil || local != nil else {
       throw .server(
         .failedToParse,
         "$lookup requires either 'pipeline' or both 'localField' and 'foreignField' to be specified"
       )
     }
-    guard local == foreign else {
-      throw .server(
-        .failedToParse,
-        "$lookup with 'pipeline' may not specify 'localField' without 'foreignField', or the other"
-          + " way round")
+    if lets != nil, stages == nil {
+      try context.refuseUnlessStored(
+        .server(.failedToParse, "$lookup with a 'let' argument must also specify 'pipeline'"))
     }
+    if from == nil { try checkHasDocuments(stages, "$lookup") }
+    return (from, target, local.map { ($0, foreign ?? "") }, stages, lets ?? [:])
+  }
+
+  private func checkHasDocuments(_ stages: [BSONValue]?, _ name: String) throws(EngineError) {
+    guard stages?.first?.document?["$documents"] == nil else { return }
+    try context.refuseUnlessStored(
+      .server(
+        .failedToParse,
+        "\(name) stage without explicit collection must have a pipeline with $documents as first"
+          + " stage"))
   }
 
   /// Runs a pipeline over documents that are there.
@@ -134,103 +141,75 @@ extension PipelineParser {
   ) throws(EngineError) -> [BSONDocument] {
     let results = ResultList()
     let inner = PipelineParser(context, variables(lets), writer: nil, namespace)
-    let first = try inner.build(stages, into: results)
+    let first = try context.parsingStoredDefinition { () throws(EngineError) in
+      try inner.build(stages, into: results)
+    }
     return try DocumentStream(ListProducer(documents), first, results).all()
   }
 
-  /// Finds mistakes in a pipeline that runs later, if at all.
-  private func build(checkOnly stages: [BSONValue], _ names: [String]) throws(EngineError)
-    -> any Stage
-  {
+  /// Reports the errors of a pipeline that runs later, or never.
+  private func check(_ stages: [BSONValue], variables names: [String] = []) throws(EngineError) {
     let inner = PipelineParser(
-      context, variables(names.map { ($0, nil) }), writer: nil, namespace)
-    let first = stages.first?.document?.names.first
-    let isSource = first == "$documents" || first == "$geoNear"
-    return try inner.build(isSource ? Array(stages.dropFirst()) : stages, into: ResultList())
+      context, variables(names.map { ($0, .null) }), writer: nil, namespace)
+    let isSource = stages.first?.document?.firstName.map(Self.sourceNames.contains) ?? false
+    _ = try inner.build(isSource ? Array(stages.dropFirst()) : stages, into: ResultList())
   }
 
   // MARK: - $graphLookup
 
   func graphLookup(_ value: BSONValue) throws(EngineError) -> Maker {
-    let fields = try SpecialExpressions.fields(
-      value, "$graphLookup",
-      required: ["from", "as", "startWith", "connectFromField", "connectToField"],
-      optional: ["maxDepth", "depthField", "restrictSearchWithMatch"])
-    guard let target = fields["as"]?.text, let from = fields["connectFromField"]?.text,
-      let to = fields["connectToField"]?.text
-    else { throw .server(40103, "expected string as argument for 'as' and the connected fields") }
-    let start = try expressions.parse(fields["startWith"] ?? .null)
-    let depthField = fields["depthField"]?.text
-    var depthMax = Int.max
-    if let value = fields["maxDepth"] {
-      guard let depth = value.integer, depth >= 0 else {
-        throw .server(40101, "maxDepth requires a nonnegative argument")
+    let errors = Options.Errors.custom(
+      noun: "argument", unknown: 40104, missing: 40105, wrongType: 40103)
+    let (search, start, target) = try context.readOptions(value, of: "$graphLookup", errors: errors)
+    {
+      (options) throws(EngineError) in
+      let (target, from) = (try options.requiredString("as"), try source(options))
+      let start = try expressions.parse(options.required("startWith"))
+      let fromField = try options.requiredString("connectFromField")
+      let toField = try options.requiredString("connectToField")
+      guard let from else {
+        throw .server(.failedToParse, "missing 'from' option to $graphLookup stage specification")
       }
-      depthMax = depth
+      let restriction = try options.document("restrictSearchWithMatch", wrongType: 40185)
+      let search = GraphSearch(
+        join: try Join(self, from: from, local: fromField, foreign: toField),
+        connectFrom: try FieldPath(fromField), depthMax: try Self.depthMax(options),
+        depthField: try options.string("depthField"),
+        restriction: try restriction.map { (filter) throws(EngineError) in
+          try match(.document(filter))
+        }, context: context)
+      return (search, start, try FieldPath(target).text)
     }
-    let restriction = try fields["restrictSearchWithMatch"].map { (value) throws(EngineError) in
-      try match(value)
-    }
-    let join = try Join(
-      self, from: try other(fields["from"], "$graphLookup"), local: from, foreign: to)
-    let fromPath = try FieldPath(from)
-    let (context, scope) = (context, scope)
-    return { (next) throws(EngineError) in
-      MapStage(next) { (document, _, next) throws(EngineError) in
+    return { [scope] (next) throws(EngineError) in
+      MapStage(next) { (document, metadata, next) throws(EngineError) in
         scope.enter(document)
-        let first = try start.evaluate(scope) ?? .null
-        var frontier = first.array ?? [first]
-        var (visited, found) = (ValueSet(), [BSONValue]())
-        var (seen, depth) = (ValueSet(), 0)
-        while !frontier.isEmpty, depth <= depthMax {
-          var reached: [BSONValue] = []
-          for value in frontier where visited.insert(value) {
-            for match in try join.matches(value: value) {
-              if let restriction,
-                try !match.withView({ (view) throws(EngineError) in
-                  try restriction(view.start)
-                })
-              {
-                continue
-              }
-              guard seen.insert(match["_id"] ?? .document(match)) else { continue }
-              try context.poll(taking: match.sizeBytes)
-              let next = match.withView { fromPath.value(in: $0.start) }
-              reached += next?.array ?? next.map { [$0] } ?? []
-              found.append(
-                .document(depthField.map { match.setting($0, .int64(Int64(depth))) } ?? match))
-            }
-          }
-          frontier = reached
-          depth += 1
-        }
+        let found = try search.run(from: try start.evaluate(scope))
         return try next.take(
-          Unwinding.set(target, .array(found), in: BSONDocument(copying: document)))
+          Unwinding.set(target, .array(found), in: BSONDocument(copying: document)), metadata)
       }
     }
+  }
+
+  private static func depthMax(_ options: Options) throws(EngineError) -> Int {
+    guard let depth = try options.double("maxDepth", wrongType: 40100) else { return .max }
+    guard depth >= 0 else { throw .server(40101, "maxDepth requires a nonnegative argument") }
+    guard depth == depth.rounded() else {
+      throw .server(40102, "maxDepth could not be represented as a long long: \(depth)")
+    }
+    return Int(exactly: depth) ?? .max
   }
 
   // MARK: - $unionWith, $facet
 
   func union(_ value: BSONValue) throws(EngineError) -> Maker {
-    let fields =
-      value.text != nil
-      ? ["coll": value]
-      : try SpecialExpressions.fields(
-        value, "$unionWith", required: [], optional: ["coll", "pipeline"])
-    let stages = fields["pipeline"]?.array ?? []
-    guard fields["coll"] != nil || !stages.isEmpty else {
-      throw .server(.failedToParse, "$unionWith needs a 'coll' or a 'pipeline'")
+    let (name, stages) = try context.readOptions(
+      value.text == nil ? value : ["coll": value], of: "$unionWith"
+    ) { (options) throws(EngineError) in
+      (try options.string("coll"), try options.array("pipeline") ?? [])
     }
-    if fields["coll"] == nil, stages.first?.document?["$documents"] == nil {
-      throw .server(
-        .failedToParse,
-        "$unionWith stage without explicit collection must have a pipeline with"
-          + " $documents as first stage")
-    }
-    let namespace = try fields["coll"].map { (value) throws(EngineError) in
-      try other(value, "$unionWith")
-    }
+    if name == nil { try checkHasDocuments(stages, "$unionWith") }
+    try check(stages)
+    let namespace = name.map { Namespace(database: context.database, collection: $0) }
     return { [self] (next) throws(EngineError) in
       AppendingStage(next) { (next) throws(EngineError) in
         for document in try run(stages, over: namespace) where try !next.take(document) { return }
@@ -252,11 +231,10 @@ extension PipelineParser {
         throw .server(16410, "FieldPath field names may not start with '$' or contain '.'.")
       }
       for stage in stages {
-        let word = stage.document?.names.first ?? ""
-        if [
-          "$facet", "$out", "$merge", "$geoNear", "$indexStats", "$collStats", "$changeStream",
-          "$documents",
-        ].contains(word) {
+        guard let word = stage.document?.firstName else {
+          throw .server(40171, "elements of arrays in $facet spec must be non-empty objects")
+        }
+        if (["$facet", "$out", "$merge"] + Self.sourceNames).contains(word) {
           throw .server(40600, "\(word) is not allowed to be used within a $facet stage")
         }
       }
@@ -268,9 +246,10 @@ extension PipelineParser {
         var result = BSONDocument()
         for (name, stages) in parts {
           let results = ResultList()
-          let found = try DocumentStream(
-            ListProducer(documents), try build(stages, into: results), results
-          ).all()
+          let first = try context.parsingStoredDefinition { () throws(EngineError) in
+            try build(stages, into: results)
+          }
+          let found = try DocumentStream(ListProducer(documents), first, results).all()
           let value = BSONValue.array(found.map { .document($0) })
           try context.admit(value)
           result.append(name, value)

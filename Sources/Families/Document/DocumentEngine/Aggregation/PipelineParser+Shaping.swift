@@ -21,7 +21,9 @@ extension PipelineParser {
     case "$unset":
       let names = value.array ?? [value]
       guard !names.isEmpty, names.allSatisfy({ $0.text != nil }) else {
-        throw .server(31002, "$unset specification must be a string or an array")
+        throw .server(
+          value.array == nil ? 31002 : names.isEmpty ? 31119 : 31120,
+          "$unset specification must be a string or an array of one or more strings")
       }
       let projection = try ProjectionParser.excluding(names.compactMap(\.text), scope)
       return { (next) throws(EngineError) in ProjectStage(projection, next) }
@@ -29,9 +31,9 @@ extension PipelineParser {
     default:
       var source = value
       if name == "$replaceRoot" {
-        guard let document = value.document, let root = document["newRoot"], document.count == 1
-        else { throw .server(40231, "no newRoot specified for the $replaceRoot stage") }
-        source = root
+        var errors = Options.Errors.standard
+        errors.notObjectCode = 40229
+        source = try context.readOptions(value, of: name, errors: errors) { $0.required("newRoot") }
       }
       let expression = try expressions.parse(source)
       let scope = scope
@@ -47,7 +49,7 @@ extension PipelineParser {
                 + "\(ExpressionLibrary.text(value)). Type of resulting value: "
                 + "'\(ExpressionLibrary.typeName(value))'")
           }
-          return try next.take(root)
+          return try next.take(root, metadata)
         }
       }
     }
@@ -94,10 +96,11 @@ extension PipelineParser {
       }
     }
     return { (next) throws(EngineError) in
-      MapStage(next) { (document, _, next) throws(EngineError) in
+      MapStage(next) { (document, metadata, next) throws(EngineError) in
         scope.root = document
+        scope.metadata = metadata
         guard let result = try redact(document) else { return true }
-        return try next.take(result)
+        return try next.take(result, metadata)
       }
     }
   }
@@ -105,33 +108,28 @@ extension PipelineParser {
   // MARK: - $unwind
 
   func unwinding(_ value: BSONValue) throws(EngineError) -> Maker {
-    let document = value.document ?? ["path": value]
-    for name in document.names
-    where !["path", "includeArrayIndex", "preserveNullAndEmptyArrays"].contains(name) {
-      throw .server(28811, "unrecognized option to $unwind stage: \(name)")
+    let errors = Options.Errors.custom(noun: "option", unknown: 28811, notObject: 15981)
+    let (text, indexName, preserves) = try context.readOptions(
+      value.text == nil ? value : ["path": value], of: "$unwind", errors: errors
+    ) { (options) throws(EngineError) in
+      (
+        try options.requiredString("path", missing: 28812, wrongType: 28808),
+        try options.typed("includeArrayIndex", expected: "non-empty string", wrongType: 28810) {
+          $0.text == "" ? nil : $0.text
+        },
+        try options.bool("preserveNullAndEmptyArrays", wrongType: 28809) ?? false
+      )
     }
-    guard let text = document["path"]?.text else {
-      throw .server(28808, "expected a string as the path for $unwind stage")
-    }
-    guard text.hasPrefix("$"), text.utf8.count > 1 else {
+    guard text.hasPrefix("$") else {
       throw .server(28818, "path option to $unwind stage should be prefixed with a '$': \(text)")
     }
     let path = try FieldPath(String(text.dropFirst()))
-    let indexName = document["includeArrayIndex"]?.text.flatMap { $0.isEmpty ? nil : $0 }
     if let indexName, indexName.hasPrefix("$") {
       throw .server(
         28822,
         "includeArrayIndex option to $unwind stage should not be prefixed with a"
           + " '$': \(indexName)")
     }
-    if let preserve = document["preserveNullAndEmptyArrays"], case .bool = preserve {
-    } else if document["preserveNullAndEmptyArrays"] != nil {
-      throw .server(
-        28809,
-        "expected a boolean for the preserveNullAndEmptyArrays option to $unwind"
-          + " stage")
-    }
-    let preserves = document["preserveNullAndEmptyArrays"] == true
     return { (next) throws(EngineError) in
       MapStage(next) { (document, metadata, next) throws(EngineError) in
         let view = path.view(in: document).view
@@ -141,7 +139,7 @@ extension PipelineParser {
             result = try Unwinding.set(
               indexName, index.map { .int64(Int64($0)) } ?? .null, in: result)
           }
-          return try next.take(result)
+          return try next.take(result, metadata)
         }
         guard let view, view.type != .null, view.type != .undefined else {
           return preserves ? try hand(view, nil) : true

@@ -70,7 +70,11 @@ extension PipelineParser {
     let source = Namespace(
       database: view.namespace.database, collection: view.options["viewOn"]?.text ?? "")
     let inner = PipelineParser(context, (expressions, scope), writer: writer, source)
-    return try inner.prepare((view.options["pipeline"]?.array ?? []) + stages, command)
+    // Only the view's own stages may rely on what an earlier release accepted.
+    if stages.first?.document?.firstName != "$geoNear" { _ = try build(stages, into: ResultList()) }
+    return try context.parsingStoredDefinition { () throws(EngineError) in
+      try inner.prepare((view.options["pipeline"]?.array ?? []) + stages, command)
+    }
   }
 
   /// Stages that bring documents of their own.
@@ -82,7 +86,12 @@ extension PipelineParser {
       guard let values = try expression.evaluate(scope)?.array else {
         throw .server(5_858_203, "$documents must evaluate to an array of objects")
       }
-      for value in values { try context.admit(value) }
+      for value in values {
+        try context.admit(value)
+        guard value.type != .document else { continue }
+        throw .server(
+          40228, "$documents must evaluate to an array of objects, found \(value.type.name)")
+      }
       return values.compactMap(\.document)
     case "$geoNear": return try geoNear(value)
     case "$indexStats":

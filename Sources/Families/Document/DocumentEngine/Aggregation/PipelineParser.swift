@@ -99,6 +99,12 @@ struct PipelineParser {
     "$currentOp", "$changeStream",
   ]
 
+  /// Stages that produce their own documents, and so must come first.
+  static let sourceNames = [
+    "$geoNear", "$documents", "$indexStats", "$collStats", "$currentOp", "$changeStream",
+    "$planCacheStats", "$listSessions", "$listLocalSessions",
+  ]
+
   private func maker(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
     switch name {
     case "$match", "$sort", "$limit", "$skip", "$count", "$sample": return try plain(name, value)
@@ -121,8 +127,7 @@ struct PipelineParser {
       "$changeStreamSplitLargeEvent":
       throw .server(
         .commandNotSupported, "\(name) is not supported: Loupe does not implement this stage")
-    case "$geoNear", "$documents", "$indexStats", "$collStats", "$currentOp", "$changeStream",
-      "$planCacheStats", "$listSessions", "$listLocalSessions":
+    case _ where Self.sourceNames.contains(name):
       throw .server(40602, "\(name) is only valid as the first stage in a pipeline.")
     default:
       throw .server(
@@ -158,19 +163,14 @@ struct PipelineParser {
       let pattern = try sortPattern(value)
       return { (next) throws(EngineError) in SortStage(pattern, context, next) }
     case "$limit":
-      guard let limit = value.integer, limit > 0 else {
-        throw .server(15958, "the limit must be positive")
-      }
+      let limit = try Self.count(value, of: name, code: 5_107_201)
+      guard limit > 0 else { throw .server(15958, "the limit must be positive") }
       return { (next) throws(EngineError) in SliceStage(skip: 0, limit: limit, next) }
     case "$skip":
-      guard let skip = value.integer, skip >= 0 else {
-        throw .server(15956, "Argument to $skip cannot be negative")
-      }
+      let skip = try Self.count(value, of: name, code: 5_107_200)
       return { (next) throws(EngineError) in SliceStage(skip: skip, limit: .max, next) }
     case "$sample":
-      guard let size = value.document?["size"]?.integer, size > 0 else {
-        throw .server(28747, "size argument to $sample must be a positive integer")
-      }
+      let size = try sampleSize(value)
       return { (next) throws(EngineError) in
         CollectingStage(context, next) { (documents, next) throws(EngineError) in
           var documents = documents
@@ -182,10 +182,7 @@ struct PipelineParser {
         }
       }
     default:
-      guard let field = value.text, !field.isEmpty, !field.hasPrefix("$"), !field.contains(".")
-      else {
-        throw .server(40156, "the count field must be a non-empty string without '$' and '.'")
-      }
+      let field = try countField(value)
       let sum = SumAccumulator(.constant(.int32(1)), isMean: false)
       return { (next) throws(EngineError) in
         GroupStage(
@@ -196,6 +193,39 @@ struct PipelineParser {
           })
       }
     }
+  }
+
+  private static func count(_ value: BSONValue, of name: String, code: Int) throws(EngineError)
+    -> Int
+  {
+    if let count = value.integer, count >= 0 { return count }
+    throw .server(
+      code,
+      "invalid argument to \(name) stage: Expected a non-negative integer in: \(name): "
+        + ExtendedJSONWriter.text(of: value))
+  }
+
+  private func sampleSize(_ value: BSONValue) throws(EngineError) -> Int {
+    let errors = Options.Errors.custom(
+      noun: "option", unknown: 28748, notObject: 28745, missing: 28749, wrongType: 28746)
+    let size = try context.readOptions(value, of: "$sample", errors: errors) {
+      (options) throws(EngineError) in try options.requiredInteger("size")
+    }
+    guard size >= 0 else { throw .server(28747, "size argument to $sample must not be negative") }
+    return size
+  }
+
+  private func countField(_ value: BSONValue) throws(EngineError) -> String {
+    guard let field = value.text, !field.isEmpty else {
+      throw .server(value.text == nil ? 40156 : 40157, "the count field must be a non-empty string")
+    }
+    if field.hasPrefix("$") { throw .server(40158, "the count field cannot be a $-prefixed path") }
+    if field.utf8.contains(0) { throw .server(40159, "the count field cannot contain a null byte") }
+    if field.contains(".") { throw .server(40160, "the count field cannot contain '.'") }
+    if field == "_id" {
+      try context.refuseUnlessStored(.server(15948, "a group's _id may only be specified once"))
+    }
+    return field
   }
 
   func match(_ value: BSONValue) throws(EngineError) -> DocumentTest {

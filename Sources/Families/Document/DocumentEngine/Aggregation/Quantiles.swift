@@ -6,28 +6,54 @@ import EngineAPI
 /// **Source:** MongoDB 7.0 manual, "$percentile". **Differs:** the values are sorted, not
 /// estimated.
 struct Quantiles {
-  let input: BSONValue
-  private let places: [Double]
+  let input: Expression
+  /// `p`, which may use the command's variables.
+  private let fractions: Expression
+  private var places: [Double] = []
   private let isMedian: Bool
 
-  init(_ name: String, _ value: BSONValue) throws(EngineError) {
-    isMedian = name == "$median"
-    let fields = try SpecialExpressions.fields(
-      value, name, required: ["input", "method"] + (isMedian ? [] : ["p"]))
-    guard fields["method"]?.text == "approximate" else {
+  init(_ name: String, _ value: BSONValue, _ parser: ExpressionParser) throws(EngineError) {
+    let isMedian = name == "$median"
+    var errors = Options.Errors.standard
+    errors.notObjectCode = isMedian ? 7_436_201 : 7_436_200
+    let given = try parser.context.readOptions(value, of: name, errors: errors) {
+      (options) throws(EngineError) in
+      (
+        input: options.required("input"), fractions: isMedian ? [0.5] : options.required("p"),
+        method: try options.requiredString("method")
+      )
+    }
+    guard given.method == "approximate" else {
       throw .server(.badValue, "Currently only 'approximate' can be used as percentile 'method'.")
     }
-    places = isMedian ? [0.5] : fields["p"]?.array?.compactMap(\.double) ?? []
-    guard !places.isEmpty, places.allSatisfy((0...1).contains) else {
-      throw .server(
-        7_750_303, "The $percentile 'p' field must be an array of numbers from [0.0, 1.0]")
-    }
-    input = fields["input"] ?? .null
+    self.isMedian = isMedian
+    input = try parser.parse(given.input)
+    fractions = try parser.parse(given.fractions)
+    if fractions.isConstant { places = try Self.places(fractions.constantValue) }
   }
 
-  /// What is no number is passed over.
+  /// Evaluates `p`, if it is not a constant.
+  func bound(in scope: ExpressionScope) throws(EngineError) -> Quantiles {
+    var result = self
+    if places.isEmpty { result.places = try Self.places(try fractions.evaluate(scope)) }
+    return result
+  }
+
+  private static func places(_ value: BSONValue?) throws(EngineError) -> [Double] {
+    let elements = value?.array ?? []
+    let places = elements.compactMap(\.double)
+    if !places.isEmpty, places.count == elements.count, places.allSatisfy((0...1).contains) {
+      return places
+    }
+    throw .server(
+      elements.isEmpty ? 7_750_301 : places.count < elements.count ? 7_750_302 : 7_750_303,
+      "The $percentile 'p' field must be an array of numbers from [0.0, 1.0], but found: "
+        + ExpressionLibrary.text(value))
+  }
+
+  /// Ignores NaN and values that are not numbers.
   func of(_ values: [BSONValue]) -> BSONValue {
-    let numbers = values.compactMap(\.double).sorted()
+    let numbers = values.compactMap(\.double).filter { !$0.isNaN }.sorted()
     let found = places.map { place -> BSONValue in
       guard !numbers.isEmpty else { return .null }
       let rank = (place * Double(numbers.count)).rounded(.up)

@@ -124,9 +124,9 @@ final class CollectingStage: Stage {
 
 extension Stage {
   /// Hands on a document that lives by itself.
-  func take(_ document: BSONDocument) throws(EngineError) -> Bool {
-    try document.withView { (view) throws(EngineError) in
-      try take(view.start, DocumentMetadata())
-    }
+  func take(_ document: BSONDocument, _ metadata: DocumentMetadata = DocumentMetadata())
+    throws(EngineError) -> Bool
+  {
+    try document.withView { (view) throws(EngineError) in try take(view.start, metadata) }
   }
 }

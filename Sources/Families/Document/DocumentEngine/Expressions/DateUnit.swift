@@ -12,8 +12,11 @@ enum DateUnit: String {
   /// Further from 2000 no moment has a number of milliseconds.
   private static let monthCountMax = 3_400_000_000
 
-  private var milliseconds: Int64 {
+  /// The length in UTC; meaningless for months, quarters and years.
+  var milliseconds: Int64 {
     switch self {
+    case .week: 604_800_000
+    case .day: 86_400_000
     case .hour: 3_600_000
     case .minute: 60_000
     case .second: 1000
@@ -22,7 +25,7 @@ enum DateUnit: String {
   }
 
   /// How many months it has; 0 for the shorter ones.
-  private var months: Int {
+  var months: Int {
     switch self {
     case .year: 12
     case .quarter: 3
@@ -38,7 +41,8 @@ enum DateUnit: String {
     }
   }
 
-  private static func unit(_ value: BSONValue?, _ name: String) throws(EngineError) -> DateUnit {
+  /// - Parameter name: the operator or stage, for errors.
+  init(_ value: BSONValue?, _ name: String) throws(EngineError) {
     guard let text = value?.text else {
       throw .server(
         5_439_013,
@@ -50,7 +54,7 @@ enum DateUnit: String {
         .failedToParse,
         "\(name) parameter 'unit' value cannot be recognized as a time unit: \(text)")
     }
-    return unit
+    self = unit
   }
 
   /// 0 is Sunday.
@@ -87,7 +91,7 @@ enum DateUnit: String {
       return .null
     }
     guard let zone = try zone(operands, name) else { return .null }
-    let unit = try unit(operands["unit"], name)
+    let unit = try DateUnit(operands["unit"], name)
     guard case let start = operands["startDate"], let moment = try? ExpressionLibrary.moment(start)
     else {
       throw .server(
@@ -99,7 +103,7 @@ enum DateUnit: String {
     return .date(try unit.adding(sign * amount, to: moment, zone, name))
   }
 
-  private func adding(_ amount: Int, to moment: Int64, _ zone: TimeZone, _ name: String)
+  func adding(_ amount: Int, to moment: Int64, _ zone: TimeZone, _ name: String)
     throws(EngineError) -> Int64
   {
     let overflow = EngineError.server(5_166_406, "\(name) overflowed")
@@ -130,7 +134,7 @@ enum DateUnit: String {
     for part in ["startDate", "endDate", "unit"] where ExpressionLibrary.isNull(operands[part]) {
       return .null
     }
-    let unit = try unit(operands["unit"], name)
+    let unit = try DateUnit(operands["unit"], name)
     if unit == .week, operands.has("startOfWeek"),
       ExpressionLibrary.isNull(operands["startOfWeek"])
     {
@@ -184,7 +188,7 @@ enum DateUnit: String {
   static func truncate(_ operands: Operands) throws(EngineError) -> BSONValue? {
     let name = "$dateTrunc"
     for part in ["date", "unit"] where ExpressionLibrary.isNull(operands[part]) { return .null }
-    let unit = try unit(operands["unit"], name)
+    let unit = try DateUnit(operands["unit"], name)
     var size = 1
     if operands.has("binSize") {
       if ExpressionLibrary.isNull(operands["binSize"]) { return .null }

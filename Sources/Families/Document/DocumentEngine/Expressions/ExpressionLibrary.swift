@@ -129,7 +129,7 @@ extension ExpressionLibrary {
   }
 
   @Sendable
-  private static func divide(_ a: BSONValue?, _ b: BSONValue?) throws(EngineError) -> BSONValue? {
+  static func divide(_ a: BSONValue?, _ b: BSONValue?) throws(EngineError) -> BSONValue? {
     if isNull(a) || isNull(b) { return .null }
     guard let first = a?.number, let second = b?.number else {
       throw .server(

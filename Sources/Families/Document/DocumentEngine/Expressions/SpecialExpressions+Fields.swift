@@ -100,39 +100,33 @@ extension SpecialExpressions {
       }
     },
     "$median": quantiles("$median"), "$percentile": quantiles("$percentile"),
-    "$firstN": picking("$firstN") { elements, count, _ in Array(elements.prefix(count)) },
-    "$lastN": picking("$lastN") { elements, count, _ in elements.suffix(count) },
-    "$minN": picking("$minN") { elements, count, collation in
-      Array(ElementOrder.ascending.sorted(elements.filter { !$0.isNull }, collation).prefix(count))
-    },
-    "$maxN": picking("$maxN") { elements, count, collation in
-      Array(
-        ElementOrder.descending.sorted(elements.filter { !$0.isNull }, collation).prefix(count))
-    },
+    "$firstN": picking("$firstN"), "$lastN": picking("$lastN"), "$minN": picking("$minN"),
+    "$maxN": picking("$maxN"),
   ]
 
   /// Of the numbers of a list, or of a single one.
   private static func quantiles(_ name: String) -> Parse {
     { (parser, value) throws(EngineError) in
-      let quantiles = try Quantiles(name, value)
-      let input = try parser.parse(quantiles.input)
+      let quantiles = try Quantiles(name, value, parser)
       return Expression { (scope) throws(EngineError) in
-        let found = try input.evaluate(scope) ?? .null
+        let found = try quantiles.input.evaluate(scope) ?? .null
         try scope.context.spend()
-        return quantiles.of(found.array ?? [found])
+        return try quantiles.bound(in: scope).of(found.array ?? [found])
       }
     }
   }
 
-  private static func picking(
-    _ name: String, _ body: @escaping @Sendable ([BSONValue], Int, Collation?) -> [BSONValue]
-  ) -> Parse {
-    named(name, required: ["n", "input"]) { (operands, scope) throws(EngineError) in
-      let count = try NValue.count(operands["n"], name)
-      guard let elements = operands["input"]?.array else {
-        throw .server(5_788_200, "Input must be an array")
+  private static func picking(_ name: String) -> Parse {
+    { (parser, value) throws(EngineError) in
+      let (input, count) = try NValue.arguments(value, of: name, parser.context)
+      return try parser.folded([try parser.parse(input), try parser.parse(count)]) {
+        (values, scope) throws(EngineError) in
+        let count = try NValue.count(values[1])
+        guard let elements = values[0]?.array else {
+          throw .server(5_788_200, "Input must be an array")
+        }
+        return NValue.pick(name, count, from: elements, scope.context.collation)
       }
-      return .array(body(elements, count, scope.context.collation))
     }
   }
 
@@ -212,22 +206,6 @@ extension SpecialExpressions {
       }
     }
   ]
-}
-
-/// The `n` of operators that pick so many values.
-enum NValue {
-  static func count(_ value: BSONValue?, _ name: String) throws(EngineError) -> Int {
-    guard let count = value?.integer else {
-      throw .server(
-        5_787_902,
-        "Value for 'n' must be of integral type, but found "
-          + ExpressionLibrary.text(value))
-    }
-    guard count > 0 else {
-      throw .server(5_787_908, "'n' must be greater than 0, found \(count)")
-    }
-    return count
-  }
 }
 
 /// The order that `$sortArray` and `$push` with `$sort` are given: of whole values, or of fields.

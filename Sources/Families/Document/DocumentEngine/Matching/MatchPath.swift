@@ -28,10 +28,7 @@ final class MatchPath {
     self.details = details
     let parts = text.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     names = parts.map { FieldName($0) }
-    numbers = parts.map { part in
-      // `01` is a name and no number.
-      Int(part).flatMap { $0 >= 0 && String($0) == part ? $0 : nil }
-    }
+    numbers = parts.map(FieldPath.position)
   }
 
   /// Whether any value at the path passes a test.
