@@ -152,6 +152,13 @@ extension Expression {
     if case .binary(.and, let left, let right) = kind { return left.conjuncts + right.conjuncts }
     return [self]
   }
+
+  /// The inverse of ``conjuncts``; nil for no parts.
+  static func conjunction(of parts: [Expression]) -> Expression? {
+    parts.reduce(nil) { all, part in
+      all.map { Expression(.binary(.and, $0, part), at: part.place) } ?? part
+    }
+  }
 }
 
 extension PathPattern {

@@ -89,6 +89,10 @@ extension QueryCompiler {
       columns.append(.init(name: item.name, slot: slot))
       next.addColumn(item.name, slot: slot, type: compiled.type)
       both.addColumn(item.name, slot: slot, type: compiled.type)
+      // After `DISTINCT a AS b`, a pattern or subquery may still refer to `a`.
+      if case .variable(let old) = item.expression.kind, both[old] == nil {
+        both.add(old, slot: slot, type: compiled.type)
+      }
     }
     var stages = [
       rowStage { (frame, next) throws(EngineError) in

@@ -22,7 +22,11 @@ enum Entities {
         throw .argument("No such field: \(name)")
       }
       return part
-    case .point(let point): return point[name] ?? .null
+    case .point(let point):
+      guard let part = point[name] ?? point[name.lowercased()] else {
+        throw .argument("Field: \(name) is not available on point: \(point.text)")
+      }
+      return part
     default:
       throw .type(
         "Type mismatch: expected a map, node or relationship but was \(owner.typeName)")

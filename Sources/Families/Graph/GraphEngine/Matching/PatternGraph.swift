@@ -28,6 +28,8 @@ struct PatternGraph {
     var filter: Filter?
     /// Of a repeated pattern: lists of what its variables stood for.
     var groupVariables: [(name: String, slot: Int)] = []
+    /// Of a repeated pattern: its predicates that use other variables of the clause.
+    var nonLocal: [Expression] = []
   }
 
   struct Path {
@@ -58,6 +60,8 @@ struct PatternGraph {
   var visibleScope: Scope
   /// Slots that this clause fills.
   var newSlots: [Int] = []
+  /// The variables that this clause introduces, known before its patterns are read.
+  var newNames: Set<String> = []
 }
 
 extension PatternGraph {
@@ -93,12 +97,19 @@ extension QueryCompiler {
     throws(EngineError) -> PatternGraph
   {
     var graph = PatternGraph(outerScope: scope, scope: scope, visibleScope: scope)
+    for pattern in patterns {
+      let repeated = pattern.hops.flatMap { $0.link.group?.pattern.ownVariables ?? [] }
+      let names = pattern.ownVariables + repeated + (pattern.variable.map { [$0] } ?? [])
+      graph.newNames.formUnion(names.filter { scope[$0] == nil })
+    }
     var properties: [(owner: String, expression: Expression)] = []
     for pattern in patterns {
       try add(pattern, to: &graph, &properties)
     }
     try addNodeConditions(of: patterns, to: &graph)
-    try checkRepeatedPaths(in: graph)
+    for edge in graph.edges {
+      for part in edge.nonLocal { try add(forAllIterations(part, of: edge), to: &graph) }
+    }
     for (owner, expression) in properties {
       for part in try propertyConditions(of: expression, owner) { try add(part, to: &graph) }
     }
@@ -129,21 +140,6 @@ extension QueryCompiler {
       guard let name = pattern.start.variable, graph.outerScope[name] != nil else { continue }
       let variable = Expression(.variable(name), at: pattern.place)
       try add(Expression(.isNull(variable, isNegated: true), at: pattern.place), to: &graph)
-    }
-  }
-
-  /// A quantified path pattern is matched by itself, without the clause's other variables.
-  private func checkRepeatedPaths(in graph: PatternGraph) throws(EngineError) {
-    for edge in graph.edges {
-      guard let group = edge.pattern.group else { continue }
-      let names = group.pattern.mentionedVariables.union(group.condition?.freeVariables ?? [])
-        .subtracting(edge.groupVariables.map(\.name))
-      for name in names.sorted() where graph.scope[name] != nil && graph.outerScope[name] == nil {
-        throw .syntax(
-          "From within a quantified path pattern, one may only reference variables that are "
-            + "already bound in a previous MATCH clause, and `\(name)` is not",
-          at: edge.pattern.place)
-      }
     }
   }
 
@@ -254,7 +250,8 @@ extension QueryCompiler {
       declare(name, edge.slot, isList ? .relationships : .relationship, in: &graph)
     }
     edge.stepSlot = isList ? makeSlot() : edge.slot
-    for (name, isNode) in pattern.group?.pattern.namedParts ?? [] {
+    try separateNonLocalPredicates(of: &edge, graph.newNames)
+    for (name, isNode) in edge.pattern.group?.pattern.namedParts ?? [] {
       guard graph.scope[name] == nil else {
         throw .syntax(
           "The variable `\(name)` occurs both inside and outside of a quantified path pattern",
@@ -268,7 +265,7 @@ extension QueryCompiler {
   }
 
   /// `{name: 'Ann'}` as `owner.name = 'Ann'`.
-  private func propertyConditions(of map: Expression, _ owner: String) throws(EngineError)
+  func propertyConditions(of map: Expression, _ owner: String) throws(EngineError)
     -> [Expression]
   {
     guard case .map(let items) = map.kind else {

@@ -69,7 +69,7 @@ extension CypherParser {
     if let comprehension = try patternComprehension() { return comprehension }
     try expectSymbol("[")
     if takeSymbol("]") { return .list([]) }
-    if token.kind != .symbol, isWord(token(ahead: 1), "IN") {
+    if isAtComprehension {
       let variable = try expectName()
       index += 1
       let (list, condition, result) = try comprehensionParts()
@@ -79,6 +79,25 @@ extension CypherParser {
     let values = try list { (parser) throws(EngineError) in try parser.inBrackets() }
     try expectSymbol("]")
     return .list(values)
+  }
+
+  /// After `[`: `x IN list …]`, but not `1 IN list]` or `x IN list, y]`, which are list literals.
+  private var isAtComprehension: Bool {
+    guard token.kind == .name || token.kind == .quotedName, isWord(token(ahead: 1), "IN"),
+      !isAt("NULL"), !isAt("TRUE"), !isAt("FALSE")
+    else { return false }
+    var depth = 0
+    for later in tokens[index...] where later.kind == .symbol {
+      switch Unicode.Scalar(text[later.start]) {
+      case "(", "[", "{": depth += 1
+      case ")", "]", "}": depth -= 1
+      case "," where depth == 0: return false
+      case "|" where depth == 0 && later.end == later.start + 1: return true
+      default: break
+      }
+      if depth < 0 { break }
+    }
+    return true
   }
 
   /// `list WHERE condition | result]`

@@ -69,10 +69,7 @@ extension CypherParser {
       guard let length = try quantifier() else {
         // Parentheses around a whole pattern change nothing.
         var whole = inner
-        whole.condition = condition ?? inner.condition
-        if let first = inner.condition, let condition {
-          whole.condition = Expression(.binary(.and, first, condition), at: condition.place)
-        }
+        whole.condition = .conjunction(of: [inner.condition, condition].compactMap { $0 })
         whole.place = place(from: start)
         return whole
       }

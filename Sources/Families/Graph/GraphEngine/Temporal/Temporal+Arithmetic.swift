@@ -55,6 +55,14 @@ extension Temporal {
     return .dateTime(Int(day), seconds * nanosecondsPerSecond + Int64(nanoseconds), zone)
   }
 
+  /// The same instant with the offset that its named zone has then. A local time that a change to
+  /// daylight saving time skips moves forward by the length of the gap.
+  var normalized: Temporal {
+    guard case .dateTime(let day, let time, let zone) = self, zone.name != nil else { return self }
+    let (seconds, nanos) = Self.instant(day, time, zone)
+    return Self.dateTime(unixSeconds: seconds, nanoseconds: nanos, zone: zone)
+  }
+
   // Between two.
 
   /// In which parts a difference is counted.

@@ -138,7 +138,7 @@ struct TemporalBuilder {
     if kind.hasZone, let name = zone.name {
       zone = Temporal.Zone.named(name, day: day, nanoseconds: nanoseconds) ?? zone
     }
-    return Temporal(kind, day: day, nanoseconds: nanoseconds, zone: zone)
+    return Temporal(kind, day: day, nanoseconds: nanoseconds, zone: zone).normalized
   }
 
   // Days.

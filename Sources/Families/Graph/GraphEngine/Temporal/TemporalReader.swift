@@ -18,7 +18,7 @@ enum TemporalReader {
     guard scanner.isAtEnd || kind.hasZone && fields?.hour != nil,
       let zone = scanner.isAtEnd ? .utc : zone(&scanner, day, nanoseconds)
     else { return nil }
-    return Temporal(kind, day: day, nanoseconds: nanoseconds, zone: zone)
+    return Temporal(kind, day: day, nanoseconds: nanoseconds, zone: zone).normalized
   }
 
   /// Reads the rest of the text: `Z`, `+01:00`, `+01:00[Europe/Paris]` or `[Europe/Paris]`.

@@ -13,7 +13,8 @@ extension QueryCompiler {
 
   private func create(_ pattern: PathPattern, in scope: inout Scope) throws(EngineError) -> Change {
     guard pattern.selector == .all else {
-      throw .syntax("shortestPath(…) can't be created", at: pattern.place)
+      throw .syntax(
+        "A path selector or shortestPath(…) can only be used in MATCH", at: pattern.place)
     }
     var changes: [Change] = []
     // Nodes first: properties of one may not need another of the same path, but links do.
@@ -148,7 +149,10 @@ extension QueryCompiler {
   {
     guard let expression else { return { (_) throws(EngineError) in [] } }
     if case .map(let items) = expression.kind {
-      let fields = try items.map { (item) throws(EngineError) in
+      // Of two values for one key, the last one counts.
+      let lastIndexes = Dictionary(zip(items.map(\.name), 0...)) { $1 }
+      let kept = items.indices.filter { lastIndexes[items[$0].name] == $0 }.map { items[$0] }
+      let fields = try kept.map { (item) throws(EngineError) in
         (key: store.keys.intern(item.name), evaluate: try compile(item.value, in: scope).evaluate)
       }
       return { (frame) throws(EngineError) in

@@ -8,7 +8,8 @@ extension QueryCompiler {
     let edge = graph.edges[index]
     let (start, end) = (graph.nodes[edge.start].slot, graph.nodes[edge.end].slot)
     let accepts = acceptance(of: index, in: graph, knowing: known)
-    let makeSteps = try trailSteps(edge, isForward: true, in: graph.outerScope)
+    let makeSteps = try trailSteps(
+      edge, isForward: true, of: graph, knowing: known.subtracting(graph.selectedSlots))
     let isPlain = edge.pattern.group == nil && edge.pattern.length?.min ?? 1 <= 1
     let (countMax, groupCountMax) = edge.selector.limits
     let nearest =

@@ -7,7 +7,9 @@ extension QueryCompiler {
     after used: [PatternGraph.Edge]
   ) throws(EngineError) -> Stage {
     let isForward = edge.start == node
-    let makeSteps = try trailSteps(edge, isForward: isForward, in: graph.outerScope)
+    let nodes = [node] + used.flatMap { [$0.start, $0.end] }
+    let known = Set(nodes.map { graph.nodes[$0].slot } + used.map(\.slot))
+    let makeSteps = try trailSteps(edge, isForward: isForward, of: graph, knowing: known)
     let far = graph.nodes[isForward ? edge.end : edge.start].slot
     return { next in
       let walk = RepeatedExpansion(

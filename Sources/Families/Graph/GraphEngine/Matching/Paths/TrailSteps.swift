@@ -69,11 +69,21 @@ final class TrailSteps {
 
 extension QueryCompiler {
   /// What finds the steps of an edge.
-  /// - Parameter isForward: they are followed from the edge's start.
-  func trailSteps(_ edge: PatternGraph.Edge, isForward: Bool, in scope: Scope) throws(EngineError)
+  /// - Parameters:
+  ///   - isForward: they are followed from the edge's start.
+  ///   - known: the slots of the clause that are filled before the edge is followed.
+  func trailSteps(
+    _ edge: PatternGraph.Edge, isForward: Bool, of graph: PatternGraph, knowing known: Set<Int>
+  ) throws(EngineError)
     -> () -> TrailSteps
   {
-    if let group = edge.pattern.group { return try steps(of: group, isForward, edge, in: scope) }
+    if let group = edge.pattern.group {
+      let scope = graph.scope(knowing: known)
+      let unbound = graph.newNames.subtracting(scope.names + edge.groupVariables.map(\.name))
+      let ready = edge.nonLocal.filter { $0.freeVariables.isDisjoint(with: unbound) }
+      let condition = Expression.conjunction(of: (group.condition?.conjuncts ?? []) + ready)
+      return try steps(of: .path(group.pattern, where: condition), isForward, edge, in: scope)
+    }
     let types = TypeFilter(edge.pattern.types, store)
     let direction = isForward ? edge.pattern.direction : edge.pattern.direction.reversed
     return {
