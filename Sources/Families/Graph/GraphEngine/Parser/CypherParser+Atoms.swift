@@ -87,7 +87,10 @@ extension CypherParser {
       !isAt("NULL"), !isAt("TRUE"), !isAt("FALSE")
     else { return false }
     var depth = 0
-    for later in tokens[index...] where later.kind == .symbol {
+    for later in tokens[index...] {
+      // The commas of a CASE separate no list elements.
+      if depth == 0, isWord(later, "WHERE") || isWord(later, "CASE") { return true }
+      guard later.kind == .symbol else { continue }
       switch Unicode.Scalar(text[later.start]) {
       case "(", "[", "{": depth += 1
       case ")", "]", "}": depth -= 1
