@@ -85,7 +85,7 @@ import Workbench
       "Invalid input 'RETRUN': expected a clause, such as MATCH or RETURN (line 1, column 1"
       + " (offset: 0))\n\"RETRUN 1\"\n ^"
     let due = [
-      "success {server: 'Neo4j/5.0.0', connection_id: 'bolt-1', hints: {}}", "success {}",
+      "success {server: 'Neo4j/5.24.0', connection_id: 'bolt-1', hints: {}}", "success {}",
       "success {fields: ['a'], t_first: 0}", "record [null]",
       "success {type: 'rw', stats: {nodes-created: 2, relationships-created: 1, properties-set: 1,"
         + " labels-added: 1, contains-updates: true}, \(end), bookmark: 'loupe:1'}",

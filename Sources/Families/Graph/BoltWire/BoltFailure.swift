@@ -14,12 +14,17 @@ enum BoltFailure {
       ]
     ),
     (
-      "Neo.ClientError.Schema", ["ConstraintValidationFailed", "EquivalentSchemaRuleAlreadyExists"]
+      "Neo.ClientError.Schema",
+      [
+        "ConstraintAlreadyExists", "ConstraintValidationFailed", "ConstraintWithNameAlreadyExists",
+        "EquivalentSchemaRuleAlreadyExists", "IndexAlreadyExists", "IndexWithNameAlreadyExists",
+      ]
     ),
     (
       "Neo.ClientError.Transaction",
       [
-        "ForbiddenDueToTransactionType", "TransactionNotFound", "TransactionStartFailed",
+        "ForbiddenDueToTransactionType", "Terminated", "TransactionNotFound",
+        "TransactionStartFailed",
         "TransactionTimedOut",
       ]
     ), ("Neo.ClientError.Database", ["DatabaseNotFound"]),
@@ -42,6 +47,9 @@ enum BoltFailure {
     if error.code.hasPrefix("Neo.") { return error.code }
     if let found = classes.first(where: { $0.names.contains(error.code) }) {
       return "\(found.prefix).\(error.code)"
+    }
+    if error.code == "ProcedureError", error.message.hasPrefix("There is no procedure") {
+      return "Neo.ClientError.Procedure.ProcedureNotFound"
     }
     if let other = others[error.code] { return other }
     switch (error.code, error.category) {

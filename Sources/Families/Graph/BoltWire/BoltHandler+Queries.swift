@@ -30,9 +30,8 @@ extension BoltHandler {
   }
 
   private func queryOptions(_ options: Value) throws(EngineError) -> CypherRequest.Options {
-    var result = CypherRequest.Options(
-      isLegacy: isLegacy, usesUTC: usesUTC, isReadOnly: options["mode"]?.string == "r",
-      timeout: options["tx_timeout"])
+    var result = defaults
+    try result.read(options)
     if isInCluster() { result.requiredTransactionID = try requiredTransactionID(options) }
     return result
   }
@@ -115,7 +114,9 @@ extension BoltHandler {
         transaction = parsed
         succeed()
       }
-      if isInCluster() { return session.run(request: CypherRequest.begin(parsed), then: finish) }
+      if isInCluster() || parsed.affectsTransaction {
+        return session.run(request: CypherRequest.begin(parsed), then: finish)
+      }
       let statement = Array("BEGIN".utf8)
       session.run(statement.span, then: finish)
     } catch {

@@ -14,8 +14,8 @@ final class BoltHandler: ProtocolHandler {
 
   unowned let connection: Connection
   private var version: BoltVersion?
-  /// Moments come and go in UTC although the version is 4.4: the client has asked for it.
-  private(set) var usesUTC = false
+  /// What HELLO has set for all requests.
+  private(set) var defaults = CypherRequest.Options()
   private var isGreeted = false
   /// Something has failed, and nothing is done until the client says that it knows.
   private var hasFailed = false
@@ -30,8 +30,6 @@ final class BoltHandler: ProtocolHandler {
   var database = ""
 
   init(_ connection: Connection) { self.connection = connection }
-
-  var isLegacy: Bool { version?.major == 4 }
 
   func receive(_ input: Span<UInt8>) -> Int {
     guard version != nil else { return greet(input) }
@@ -106,7 +104,7 @@ final class BoltHandler: ProtocolHandler {
       throw Self.invalid("the first message must be HELLO")
     }
     switch request {
-    case .hello: greet(try reader.metadata())
+    case .hello: try greet(try reader.metadata())
     case .goodbye: connection.end()
     case .reset: reset()
     case .run: run(&reader)
@@ -123,19 +121,24 @@ final class BoltHandler: ProtocolHandler {
     }
   }
 
-  private func greet(_ options: Value) {
+  private func greet(_ options: Value) throws(EngineError) {
     isGreeted = true
     let agent = options["user_agent"]?.string
     connection.client.program = agent ?? ""
     var answer: [Value.Field] = [
-      .init("server", .text("Neo4j/5.0.0")),
+      .init("server", .text("Neo4j/\(cypherServerVersion)")),
       .init("connection_id", .text("bolt-\(connection.client.number)")),
       .init("hints", .document([])),
     ]
+    let isLegacy = version?.major == 4
+    // A client of version 4.4 can ask for the date-times of version 5.
+    var usesUTC = false
     if isLegacy, case .array(let patches)? = options["patch_bolt"], patches.contains("utc") {
       usesUTC = true
       answer.append(.init("patch_bolt", ["utc"]))
     }
+    defaults = CypherRequest.Options(isLegacy: isLegacy, usesUTC: usesUTC)
+    try defaults.read(options)
     succeed(PackStreamWriter.encoded(.document(answer)))
   }
 

@@ -90,7 +90,8 @@ import Testing
       let procedure = Gen.oneOf(&random, procedures)
       let arguments = procedure.parameters.map { _ in expression(&random, 2) }
       return "MATCH p = (n)-[r]->() WITH n, r, p LIMIT 1 CALL \(procedure.name)("
-        + arguments.joined(separator: ", ") + ") YIELD * RETURN *;"
+        + arguments.joined(separator: ", ") + ")"
+        + (procedure.columns.first.map { " YIELD \($0.name) AS value" } ?? "") + " RETURN *;"
     }
     var parts = Gen.oneOf(&random, statements).split(
       separator: "@", omittingEmptySubsequences: false)

@@ -1,80 +1,118 @@
 import EngineAPI
 
-/// Finds communities: nodes move to the neighbouring community that they fit best, then communities
-/// become nodes, and so on.
+/// Finds communities: nodes move to the neighboring community that raises the modularity most, then
+/// each community becomes a node of the next level.
 ///
 /// **Source:** Blondel, Guillaume, Lambiotte, Lefebvre: "Fast unfolding of communities in large
-/// networks", 2008. Differs: nodes are visited in order and the smaller community wins a tie, so
-/// answers repeat.
-enum Louvain {
-  /// - Parameter graph: undirected.
-  /// - Returns: each node's community, named by the smallest place in it.
-  static func communities(_ graph: ProjectedGraph, levels: Int, _ context: QueryContext)
-    throws(EngineError) -> [Int]
-  {
-    var edges = (0..<graph.count).map { node -> [Int: Double] in
-      var weights: [Int: Double] = [:]
-      for place in graph.starts[node]..<graph.starts[node + 1] {
-        weights[Int(graph.neighbours[place]), default: 0] += graph.weight(at: place)
-      }
-      return weights
-    }
-    var members = Array(0..<graph.count)
-    for _ in 0..<levels {
-      try context.poll(taking: edges.count * 64)
-      let moved = try moves(edges, context)
-      let names = Set(moved).sorted()
-      if names.count == edges.count { break }
-      let places = Dictionary(uniqueKeysWithValues: names.enumerated().map { ($1, $0) })
-      members = members.map { places[moved[$0]] ?? 0 }
-      var merged = [[Int: Double]](repeating: [:], count: names.count)
-      for (node, weights) in edges.enumerated() {
-        for (neighbour, weight) in weights {
-          merged[places[moved[node]] ?? 0][places[moved[neighbour]] ?? 0, default: 0] += weight
-        }
-      }
-      edges = merged
-    }
-    var first: [Int: Int] = [:]
-    for (node, community) in members.enumerated() where first[community] == nil {
-      first[community] = node
-    }
-    return members.map { first[$0] ?? 0 }
+/// networks", 2008. **Differs:** nodes are visited in order and the smaller community wins a tie,
+/// so results repeat.
+struct Louvain {
+  struct Level {
+    /// Each node's community, identified by a node that started in it.
+    var communities: [Int]
+    var modularity: Double
   }
 
-  private static func moves(_ edges: [[Int: Double]], _ context: QueryContext) throws(EngineError)
-    -> [Int]
+  var levelCountMax: Int
+  var iterationCountMax: Int
+  /// A smaller gain in modularity ends a level, or the whole run.
+  var tolerance: Double
+
+  /// - Parameters:
+  ///   - graph: undirected.
+  ///   - initial: each node's first community, identified by one of its nodes.
+  /// - Returns: at least one level.
+  func levels(of graph: ProjectedGraph, from initial: [Int], _ context: QueryContext)
+    throws(EngineError) -> [Level]
   {
-    let degrees = edges.map { $0.values.reduce(0, +) }
+    var (graph, communities) = (graph, initial)
+    // The node of the current level that each original node belongs to, and the reverse.
+    var (members, names) = (Array(0..<graph.count), Array(0..<graph.count))
+    var levels: [Level] = []
+    while levels.count < levelCountMax {
+      try context.poll(taking: graph.count * 64 + graph.neighbors.count * 32)
+      let modularity = try optimize(&communities, in: graph, context)
+      let used = Set(communities).sorted()
+      if used.count == graph.count, !levels.isEmpty { break }
+      let gain = levels.last.map { modularity - $0.modularity } ?? .infinity
+      levels.append(
+        Level(communities: members.map { names[communities[$0]] }, modularity: modularity))
+      guard gain > tolerance else { break }
+      var indexes = communities
+      for (index, community) in used.enumerated() { indexes[community] = index }
+      let next = communities.map { indexes[$0] }
+      graph = Self.condensed(graph, into: next, count: used.count)
+      (members, names) = (members.map { next[$0] }, used.map { names[$0] })
+      communities = Array(used.indices)
+    }
+    return levels
+  }
+
+  private static func condensed(_ graph: ProjectedGraph, into groups: [Int], count: Int)
+    -> ProjectedGraph
+  {
+    var offsets: [Int: Int] = [:]
+    var (links, weights): ([ProjectedGraph.Link], [Double]) = ([], [])
+    for node in 0..<graph.count {
+      for link in graph.links(of: node) {
+        let (start, end) = (groups[node], groups[graph.neighbor(at: link)])
+        if let offset = offsets[start * count + end] {
+          weights[offset] += graph.weight(at: link)
+        } else {
+          offsets[start * count + end] = links.count
+          links.append((Int32(start), Int32(end)))
+          weights.append(graph.weight(at: link))
+        }
+      }
+    }
+    return ProjectedGraph(count: count, links, weights: weights)
+  }
+
+  /// - Returns: the modularity afterward.
+  private func optimize(
+    _ communities: inout [Int], in graph: ProjectedGraph, _ context: QueryContext
+  ) throws(EngineError) -> Double {
+    let degrees = (0..<graph.count).map {
+      graph.links(of: $0).reduce(0) { $0 + graph.weight(at: $1) }
+    }
     let total = degrees.reduce(0, +)
-    var community = Array(edges.indices)
-    guard total > 0 else { return community }
-    var sums = degrees
-    for _ in 0..<10 {
-      var hasMoved = false
-      for node in edges.indices {
+    guard total != 0 else { return 0 }
+    var sums = [Double](repeating: 0, count: graph.count)
+    for node in 0..<graph.count { sums[communities[node]] += degrees[node] }
+    var modularity = Self.modularity(of: communities, in: graph, sums, total)
+    for _ in 0..<iterationCountMax {
+      for node in 0..<graph.count {
         try context.step()
         var links: [Int: Double] = [:]
-        for (neighbour, weight) in edges[node] where neighbour != node {
-          links[community[neighbour], default: 0] += weight
+        for link in graph.links(of: node) where graph.neighbor(at: link) != node {
+          links[communities[graph.neighbor(at: link)], default: 0] += graph.weight(at: link)
         }
-        let own = community[node]
-        sums[own] -= degrees[node]
+        sums[communities[node]] -= degrees[node]
         func gain(_ target: Int) -> Double {
           (links[target] ?? 0) - sums[target] * degrees[node] / total
         }
-        var best = (community: own, gain: gain(own))
-        for target in links.keys.sorted() where gain(target) > best.gain + 1e-12 {
-          best = (target, gain(target))
-        }
-        sums[best.community] += degrees[node]
-        if best.community != own {
-          community[node] = best.community
-          hasMoved = true
-        }
+        var best = communities[node]
+        for target in links.keys.sorted() where gain(target) > gain(best) + 1e-12 { best = target }
+        sums[best] += degrees[node]
+        communities[node] = best
       }
-      if !hasMoved { break }
+      let before = modularity
+      modularity = Self.modularity(of: communities, in: graph, sums, total)
+      guard modularity - before > tolerance else { break }
     }
-    return community
+    return modularity
+  }
+
+  private static func modularity(
+    of communities: [Int], in graph: ProjectedGraph, _ sums: [Double], _ total: Double
+  ) -> Double {
+    var inside = 0.0
+    for node in 0..<graph.count {
+      for link in graph.links(of: node)
+      where communities[graph.neighbor(at: link)] == communities[node] {
+        inside += graph.weight(at: link)
+      }
+    }
+    return inside / total - sums.reduce(0) { $0 + $1 * $1 } / (total * total)
   }
 }

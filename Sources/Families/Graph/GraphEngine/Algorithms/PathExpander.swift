@@ -5,7 +5,7 @@ import EngineAPI
 ///
 /// **Source:** APOC's documentation, "Expand paths with config".
 struct PathExpander {
-  enum Uniqueness: String {
+  enum Uniqueness: String, CaseIterable {
     case none = "NONE"
     case relationshipPath = "RELATIONSHIP_PATH"
     case nodePath = "NODE_PATH"
@@ -20,13 +20,14 @@ struct PathExpander {
     var goesIn: Bool
   }
 
+  /// Each entry is a set of labels that a node must all have; `*` is the empty set.
   private struct LabelRules {
-    var allowed: Set<UInt32> = []
-    var forbidden: Set<UInt32> = []
+    var allowed: [[UInt32]] = []
+    var forbidden: [[UInt32]] = []
     /// Paths end at these, and go no further.
-    var terminal: Set<UInt32> = []
+    var terminal: [[UInt32]] = []
     /// Paths end at these, and may go on.
-    var end: Set<UInt32> = []
+    var end: [[UInt32]] = []
   }
 
   /// A path by its last step; the others follow from it.
@@ -38,63 +39,77 @@ struct PathExpander {
   }
 
   var uniqueness = Uniqueness.relationshipPath
-  var isBreadthFirst = true
-  var minLevel = 0
-  var maxLevel = Int.max
-  var limit = Int.max
+  /// Whether a row with null stands in for an empty result.
+  private(set) var isOptional = false
+  private var isBreadthFirst = true
+  private var minLevel = 0
+  private var maxLevel = Int.max
+  private var limit = Int.max
+  /// The filters of each step; after the last one they repeat.
   private var links: [[LinkRule]] = []
   private var labels: [LabelRules] = []
+  private var hasEndLabels = false
   private var filtersStart = false
+  /// If false, the first relationship filter leads to the repeating sequence and is not part of it.
+  private var beginsSequenceAtStart = true
   private var endNodes: Set<UInt32> = []
   private var terminalNodes: Set<UInt32> = []
   private var allowedNodes: Set<UInt32> = []
   private var forbiddenNodes: Set<UInt32> = []
 
-  init(_ options: GraphMap, _ store: GraphStore) throws(EngineError) {
-    func level(_ name: String, _ usual: Int) -> Int {
-      guard case .integer(let value)? = options[name], value >= 0 else { return usual }
-      return Int(clamping: value)
+  init(_ configuration: GraphValue, of owner: String, _ context: QueryContext) throws(EngineError) {
+    try Options.readAPOC(configuration, of: owner, context) { (options) throws(EngineError) in
+      try readLimits(options)
+      try readFilters(options, context.store)
     }
-    func nodes(_ names: String...) -> Set<UInt32> {
-      var found: Set<UInt32> = []
-      for name in names {
-        guard case .list(let values)? = options[name] else { continue }
-        for case .node(let id) in values { found.insert(id.number) }
-      }
-      return found
-    }
-    minLevel = level("minLevel", 0)
-    maxLevel = level("maxLevel", .max)
-    limit = level("limit", .max)
-    if case .boolean(let value)? = options["bfs"] { isBreadthFirst = value }
-    if case .boolean(let value)? = options["filterStartNode"] { filtersStart = value }
-    if case .text(let name)? = options["uniqueness"] {
-      let name = String(decoding: name, as: UTF8.self)
-      guard let known = Uniqueness(rawValue: name) else {
-        throw .unsupported("path uniqueness \(name)")
-      }
-      uniqueness = known
-    }
-    endNodes = nodes("endNodes")
-    terminalNodes = nodes("terminatorNodes")
-    allowedNodes = nodes("allowlistNodes", "whitelistNodes")
-    forbiddenNodes = nodes("denylistNodes", "blacklistNodes")
-    links = Self.parts(of: options["relationshipFilter"]).map { part in
-      part.map { Self.rule(of: $0, store) }
-    }
-    labels = Self.parts(of: options["labelFilter"]).map { Self.rules(of: $0, store) }
   }
 
-  /// `A|B,C`: a list for each step, then from the beginning again.
-  private static func parts(of value: GraphValue?) -> [[Substring]] {
-    guard case .text(let text)? = value, !text.isEmpty else { return [] }
-    return String(decoding: text, as: UTF8.self).split(separator: ",")
-      .map { $0.split(separator: "|") }
+  private mutating func readLimits(_ options: Options) throws(EngineError) {
+    func limit(_ key: String) throws(EngineError) -> Int? {
+      try options.integer(key, in: -1 ... .max).flatMap { $0 < 0 ? nil : $0 }
+    }
+    func nodes(_ key: String) throws(EngineError) -> Set<UInt32> {
+      Set(try GraphProcedure.nodes(namedBy: options.value(key) ?? .null).map(\.number))
+    }
+    minLevel = try limit("minLevel") ?? 0
+    maxLevel = try limit("maxLevel") ?? .max
+    self.limit = try limit("limit") ?? .max
+    isBreadthFirst = try options.boolean("bfs") ?? true
+    isOptional = try options.boolean("optional") ?? false
+    filtersStart = try options.boolean("filterStartNode") ?? false
+    uniqueness = try options.choice("uniqueness", of: Uniqueness.self) ?? uniqueness
+    endNodes = try nodes("endNodes")
+    terminalNodes = try nodes("terminatorNodes")
+    allowedNodes = try nodes("allowlistNodes").union(try nodes("whitelistNodes"))
+    forbiddenNodes = try nodes("denylistNodes").union(try nodes("blacklistNodes"))
+  }
+
+  private mutating func readFilters(_ options: Options, _ store: GraphStore) throws(EngineError) {
+    func steps(_ key: String) throws(EngineError) -> [[Substring]] {
+      (try options.text(key) ?? "").split(separator: ",").map { step in
+        step.split(separator: "|").map { name in
+          let words = name.split(separator: " ")
+          return words.isEmpty ? "" : name[words[0].startIndex..<words[words.count - 1].endIndex]
+        }
+      }
+    }
+    beginsSequenceAtStart = try options.boolean("beginSequenceAtStart") ?? true
+    var (linkSteps, labelSteps) = (try steps("relationshipFilter"), try steps("labelFilter"))
+    // A sequence alternates between labels and types, and replaces both filters.
+    let sequence = Array(try steps("sequence").enumerated())
+    if !sequence.isEmpty {
+      let labelOffset = beginsSequenceAtStart ? 0 : 1
+      labelSteps = sequence.filter { $0.offset % 2 == labelOffset }.map(\.element)
+      linkSteps = sequence.filter { $0.offset % 2 != labelOffset }.map(\.element)
+    }
+    links = linkSteps.map { step in step.map { Self.rule(of: $0, store) } }
+    labels = labelSteps.map { Self.rules(of: $0, store) }
+    hasEndLabels = labels.contains { !$0.terminal.isEmpty || !$0.end.isEmpty }
   }
 
   private static func rule(of text: Substring, _ store: GraphStore) -> LinkRule {
-    let (pointsLeft, pointsRight) = (text.hasPrefix("<"), text.hasSuffix(">"))
-    let name = text.dropFirst(pointsLeft ? 1 : 0).dropLast(pointsRight ? 1 : 0)
+    let (pointsLeft, pointsRight) = (text.contains("<"), text.contains(">"))
+    let name = text.filter { !"<>:`".contains($0) }
     return LinkRule(
       type: name.isEmpty ? nil : store.types.number(of: String(name)) ?? .max,
       goesOut: pointsRight || !pointsLeft, goesIn: pointsLeft || !pointsRight)
@@ -104,13 +119,13 @@ struct PathExpander {
     var rules = LabelRules()
     for name in names {
       let mark = name.first.flatMap { "+-/>".contains($0) ? $0 : nil }
-      let label = String(name.dropFirst(mark == nil ? 0 : 1))
-      let number = store.labels.number(of: label) ?? .max
+      let numbers = name.dropFirst(mark == nil ? 0 : 1).split(separator: ":").filter { $0 != "*" }
+        .map { store.labels.number(of: String($0)) ?? .max }
       switch mark {
-      case "-": rules.forbidden.insert(number)
-      case "/": rules.terminal.insert(number)
-      case ">": rules.end.insert(number)
-      default: rules.allowed.insert(number)
+      case "-": rules.forbidden.append(numbers)
+      case "/": rules.terminal.append(numbers)
+      case ">": rules.end.append(numbers)
+      default: rules.allowed.append(numbers)
       }
     }
     return rules
@@ -118,55 +133,67 @@ struct PathExpander {
 
   // Nodes.
 
-  /// Whether a path may end at a node, and whether it may go on from there; nil if it may not be
-  /// there at all.
-  private func judge(_ node: UInt32, at depth: Int, _ store: GraphStore) -> (
-    ends: Bool, goesOn: Bool
-  )? {
-    let isStart = depth == 0
-    if forbiddenNodes.contains(node) { return nil }
-    let hasEnds = !endNodes.isEmpty || !terminalNodes.isEmpty
-    let isNamedEnd = endNodes.contains(node) || terminalNodes.contains(node)
-    if !allowedNodes.isEmpty, !isStart, !isNamedEnd, !allowedNodes.contains(node) { return nil }
-    let goesOn = !terminalNodes.contains(node)
-    guard !labels.isEmpty, !isStart || filtersStart else { return (!hasEnds || isNamedEnd, goesOn) }
-    let rules = labels[(filtersStart ? depth : depth - 1) % labels.count]
+  /// Whether a path may end at a node, and whether it may go on from there.
+  private typealias Verdict = (ends: Bool, goesOn: Bool)
+
+  private func judge(_ node: UInt32, at depth: Int, _ store: GraphStore) -> Verdict {
+    let (byID, byLabel) = (judgeID(node, at: depth), judgeLabels(node, at: depth, store))
+    return (
+      byID.ends && byLabel.ends && depth >= minLevel,
+      byID.goesOn && byLabel.goesOn && depth < maxLevel
+    )
+  }
+
+  private func judgeID(_ node: UInt32, at depth: Int) -> Verdict {
+    let endsAnywhere = endNodes.isEmpty && terminalNodes.isEmpty
+    guard depth > 0 || filtersStart else { return (endsAnywhere, true) }
+    let isEnd = endNodes.contains(node) || terminalNodes.contains(node)
+    guard !forbiddenNodes.contains(node),
+      allowedNodes.isEmpty || isEnd || allowedNodes.contains(node)
+    else { return (false, false) }
+    return (endsAnywhere || isEnd, depth < minLevel || !terminalNodes.contains(node))
+  }
+
+  private func judgeLabels(_ node: UInt32, at depth: Int, _ store: GraphStore) -> Verdict {
+    guard !labels.isEmpty, depth > 0 || filtersStart && beginsSequenceAtStart else {
+      return (!hasEndLabels, true)
+    }
+    let rules = labels[(beginsSequenceAtStart ? depth : depth - 1) % labels.count]
     let own = store.labelSets[Int(store.labelSetOfNode[Int(node)])]
-    if own.contains(where: rules.forbidden.contains) { return nil }
-    if own.contains(where: rules.terminal.contains) { return (true, false) }
-    if own.contains(where: rules.end.contains) { return (true, goesOn) }
-    if !rules.allowed.isEmpty, !own.contains(where: rules.allowed.contains) { return nil }
-    let needsEnd = hasEnds || !rules.terminal.isEmpty || !rules.end.isEmpty
-    return (!needsEnd || isNamedEnd, goesOn)
+    func matches(_ sets: [[UInt32]]) -> Bool { sets.contains { $0.allSatisfy(own.contains) } }
+    if matches(rules.forbidden) { return (false, false) }
+    if matches(rules.terminal) { return (true, depth < minLevel) }
+    if matches(rules.end) { return (true, true) }
+    return rules.allowed.isEmpty || matches(rules.allowed) ? (!hasEndLabels, true) : (false, false)
   }
 
   // Paths.
 
   /// Calls `body` with each path until it answers false.
   func expand(
-    from starts: [NodeID], _ frame: Frame, _ body: (GraphPath) throws(EngineError) -> Bool
+    from starts: GraphValue, _ frame: Frame, _ body: (GraphPath) throws(EngineError) -> Bool
   ) throws(EngineError) {
     let store = frame.store
     var places: [Place] = []
     var waiting: [Int] = []
     var (next, count) = (0, 0)
     var seen: Set<UInt32> = []
-    for start in starts where store.isThere(start) {
+    for start in try GraphProcedure.nodes(namedBy: starts) where store.isThere(start) {
+      if uniqueness == .nodeGlobal, !seen.insert(start.number).inserted { continue }
       waiting.append(places.count)
       places.append(Place(node: start.number, relationship: 0, before: -1, depth: 0))
-      if uniqueness == .nodeGlobal { seen.insert(start.number) }
     }
     while next < waiting.count, count < limit {
       let index = isBreadthFirst ? waiting[next] : waiting.removeLast()
       if isBreadthFirst { next += 1 }
       try frame.context.step()
       let place = places[index]
-      guard let verdict = judge(place.node, at: place.depth, store) else { continue }
-      if verdict.ends, place.depth >= minLevel {
+      let verdict = judge(place.node, at: place.depth, store)
+      if verdict.ends {
         count += 1
         guard try body(path(to: index, places)) else { return }
       }
-      guard verdict.goesOn, place.depth < maxLevel else { continue }
+      guard verdict.goesOn else { continue }
       var found: [Int] = []
       for link in self.links(of: place, store) {
         guard isFree(link, at: index, places, &seen) else { continue }
@@ -182,7 +209,11 @@ struct PathExpander {
   }
 
   private func links(of place: Place, _ store: GraphStore) -> [AdjacencyList.Link] {
-    let rules = links.isEmpty ? [] : links[place.depth % links.count]
+    let leadCount = beginsSequenceAtStart || links.count < 2 ? 0 : 1
+    let step =
+      place.depth < leadCount
+      ? 0 : leadCount + (place.depth - leadCount) % max(1, links.count - leadCount)
+    let rules = links.isEmpty ? [] : links[step]
     let node = Int(place.node)
     func takes(_ link: AdjacencyList.Link, out: Bool) -> Bool {
       rules.isEmpty

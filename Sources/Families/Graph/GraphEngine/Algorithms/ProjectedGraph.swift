@@ -1,101 +1,110 @@
-/// A part of the graph as algorithms walk it: nodes by place, and for each the places of its
-/// neighbours, one behind the other.
+import EngineAPI
+
+/// The part of a named graph that one algorithm reads, in compressed sparse row (CSR) form.
 struct ProjectedGraph {
-  enum Orientation: String {
+  enum Orientation: String, CaseIterable {
     case natural = "NATURAL"
     case reverse = "REVERSE"
     case undirected = "UNDIRECTED"
   }
 
-  /// What `gds.graph.project` was told.
-  struct Recipe: Sendable {
-    /// Empty for all.
-    var labels: [String]
-    var types: [String]
-    var orientation: String
-    /// The property that relationships weigh by; nil for one each.
-    var weight: String?
-    /// What algorithms have added (`mutate`): properties by node, and relationships by type.
-    var properties: [String: [UInt32: GraphValue]] = [:]
-    var links: [String: [Link]] = [:]
+  typealias Link = (start: Int32, end: Int32)
 
-    struct Link: Sendable {
-      var start: UInt32
-      var end: UInt32
-      var property: String
-      var weight: Double
-    }
-  }
-
+  /// The database's ID of each node, in ascending order.
   private(set) var nodes: [NodeID] = []
-  /// The neighbours of node `i` are at `starts[i] ..< starts[i + 1]`.
-  private(set) var starts: [Int] = [0]
-  private(set) var neighbours: [Int32] = []
-  /// Empty where each relationship counts the same.
-  private(set) var weights: [Double] = []
+  /// The links of node `i` are at `starts[i] ..< starts[i + 1]`.
+  private var starts: [Int]
+  private(set) var neighbors: [Int32]
+  /// Empty if the graph is unweighted.
+  private var weights: [Double]
+  /// Whether each relationship is present in both directions.
+  private(set) var isUndirected = false
+  private var projection = GraphProjection()
+  /// Each node's index in the projection.
+  private var origins: [Int] = []
 
-  var count: Int { nodes.count }
+  var count: Int { starts.count - 1 }
+  var isWeighted: Bool { !weights.isEmpty }
 
-  func neighbours(of node: Int) -> ArraySlice<Int32> { neighbours[starts[node]..<starts[node + 1]] }
+  func links(of node: Int) -> Range<Int> { starts[node]..<starts[node + 1] }
+  func neighbor(at link: Int) -> Int { Int(neighbors[link]) }
+  func weight(at link: Int) -> Double { weights.isEmpty ? 1 : weights[link] }
+  func neighbors(of node: Int) -> ArraySlice<Int32> { neighbors[links(of: node)] }
 
-  func degree(of node: Int) -> Int { starts[node + 1] - starts[node] }
+  /// The sum of the positive weights of a node's links.
+  func weightedDegree(of node: Int) -> Double {
+    links(of: node).reduce(0) { weight(at: $1) > 0 ? $0 + weight(at: $1) : $0 }
+  }
 
-  init(_ recipe: Recipe, in store: GraphStore, undirected: Bool = false) {
-    var places = [Int32](repeating: -1, count: store.nextNode)
-    let labels = recipe.labels.compactMap { store.labels.number(of: $0) }
-    for number in 0..<store.nextNode {
-      let id = NodeID(number: UInt32(number))
-      guard store.isThere(id),
-        recipe.labels.isEmpty || labels.contains(where: { store.hasLabel($0, id.number) })
-      else { continue }
-      places[number] = Int32(nodes.count)
-      nodes.append(id)
-    }
-    let types = recipe.types.compactMap { store.types.number(of: $0) }
-    let orientation =
-      undirected ? .undirected : Orientation(rawValue: recipe.orientation) ?? .natural
-    let key = recipe.weight.flatMap { store.keys.number(of: $0) }
-    let added = Self.added(recipe, orientation)
-    starts.reserveCapacity(nodes.count + 1)
-    for node in nodes {
-      let index = Int(node.number)
-      var lists: [AdjacencyList] = []
-      if orientation != .reverse { lists.append(store.outgoing[index]) }
-      if orientation != .natural { lists.append(store.incoming[index]) }
-      for list in lists {
-        for link in list.links
-        where (recipe.types.isEmpty || types.contains(link.type))
-          && places[Int(link.neighbour)] >= 0
-        {
-          neighbours.append(places[Int(link.neighbour)])
-          guard let key else { continue }
-          let value = store.value(of: key, RelationshipID(number: link.relationship))
-          weights.append(Arithmetic.number(value) ?? 1)
-        }
-      }
-      for link in added[node.number] ?? []
-      where Int(link.end) < places.count && places[Int(link.end)] >= 0 {
-        neighbours.append(places[Int(link.end)])
-        if key != nil { weights.append(link.weight) }
-      }
-      starts.append(neighbours.count)
+  init(count: Int, _ links: [Link], weights given: [Double]) {
+    starts = Array(repeating: 0, count: count + 1)
+    for link in links { starts[Int(link.start) + 1] += 1 }
+    for node in 0..<count { starts[node + 1] += starts[node] }
+    var next = starts
+    (neighbors, weights) = (Array(repeating: 0, count: links.count), given)
+    for (offset, link) in links.enumerated() {
+      neighbors[next[Int(link.start)]] = link.end
+      if !given.isEmpty { weights[next[Int(link.start)]] = given[offset] }
+      next[Int(link.start)] += 1
     }
   }
 
-  /// Relationships that algorithms have added, by the nodes that they lead on from.
-  private static func added(_ recipe: Recipe, _ orientation: Orientation) -> [UInt32: [Recipe.Link]]
+  init(_ projection: GraphProjection, labels: [String], types: [String], weight: String?)
+    throws(EngineError)
   {
-    var added: [UInt32: [Recipe.Link]] = [:]
-    for (_, links) in recipe.links.sorted(by: { $0.key < $1.key }) {
-      for link in links {
-        var turned = link
-        (turned.start, turned.end) = (link.end, link.start)
-        if orientation != .reverse { added[link.start, default: []].append(link) }
-        if orientation != .natural { added[turned.start, default: []].append(turned) }
+    let origins = try projection.indexes(labeled: labels)
+    let sets = try projection.relationships(typed: types)
+    var indexes = [Int32](repeating: -1, count: projection.nodes.count)
+    for (index, origin) in origins.enumerated() { indexes[origin] = Int32(index) }
+    var (links, weights): ([Link], [Double]) = ([], [])
+    for set in sets {
+      let values = try weight.map { (name) throws(EngineError) in try set.values(of: name) }
+      for (offset, link) in set.links.enumerated() {
+        let (start, end) = (indexes[Int(link.start)], indexes[Int(link.end)])
+        guard start >= 0, end >= 0 else { continue }
+        links.append((start, end))
+        if let values { weights.append(values[offset]) }
       }
     }
-    return added
+    self.init(count: origins.count, links, weights: weights)
+    (self.projection, self.origins) = (projection, origins)
+    nodes = origins.map { projection.nodes[$0] }
+    isUndirected = sets.allSatisfy(\.isUndirected)
   }
 
-  func weight(at place: Int) -> Double { weights.isEmpty ? 1 : weights[place] }
+  /// The same nodes with each link reversed, or with each link in both directions.
+  func oriented(_ orientation: Orientation) -> ProjectedGraph {
+    guard orientation != .natural else { return self }
+    let own = (0..<count).flatMap { node in neighbors(of: node).map { (Int32(node), $0) } }
+    let reversed = own.map { ($1, $0) }
+    var graph =
+      orientation == .reverse
+      ? ProjectedGraph(count: count, reversed, weights: weights)
+      : ProjectedGraph(count: count, own + reversed, weights: weights + weights)
+    (graph.nodes, graph.projection, graph.origins) = (nodes, projection, origins)
+    graph.isUndirected = isUndirected || orientation == .undirected
+    return graph
+  }
+
+  var undirected: ProjectedGraph { isUndirected ? self : oriented(.undirected) }
+
+  /// A scalar node property; nil where a node lacks it.
+  func numbers(of property: String) throws(EngineError) -> [Double?] {
+    let values = try projection.values(of: property)
+    return try origins.map { (origin) throws(EngineError) in
+      guard !values[origin].isContainer else {
+        throw .procedure("The node property `\(property)` must be a number, not a list")
+      }
+      return Arithmetic.number(values[origin])
+    }
+  }
+
+  /// The index of a node that an option names.
+  func index(of node: GraphValue, _ key: String) throws(EngineError) -> Int {
+    guard let index = nodes.index(of: node) else {
+      throw .procedure(
+        "\(key) nodes do not exist in the in-memory graph: [\(ValueText.excerpt(of: node))]")
+    }
+    return index
+  }
 }

@@ -102,6 +102,10 @@ extension QueryCompiler {
     case .project(let projection)? where !projection.isReturn:
       throw .syntax(
         "Query cannot conclude with WITH (must be RETURN or a clause that writes)", at: part.place)
+    case .call(let call)? where !call.isStandalone && call.yields?.isEmpty == false:
+      throw .syntax(
+        "Query cannot conclude with CALL together with YIELD", at: call.place,
+        hint: "Add a RETURN clause.")
     case .match?, .unwind?, .loadCSV?:
       throw .syntax(
         "Query cannot conclude with MATCH or UNWIND (must be RETURN or a clause that writes)",

@@ -72,6 +72,24 @@ extension EngineError {
       "AccessMode", .usage, "Writing in read access mode not allowed. Attempted write to neo4j")
   }
 
+  static func timedOut() -> EngineError {
+    EngineError(
+      "TransactionTimedOut", .interrupted,
+      "The transaction has been terminated. It has not completed within the specified timeout.")
+  }
+
+  static func terminated() -> EngineError {
+    EngineError(
+      "Terminated", .conflict,
+      "The transaction has been terminated. Retry your operation in a new transaction.")
+  }
+
+  static func mixedTransaction() -> EngineError {
+    EngineError(
+      "ForbiddenDueToTransactionType", .usage,
+      "Schema changes and writes can't be in one transaction", hint: ":commit first")
+  }
+
   static func databaseNotFound(_ name: String) -> EngineError {
     EngineError(
       "DatabaseNotFound", .reference,

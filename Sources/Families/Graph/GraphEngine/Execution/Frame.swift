@@ -42,14 +42,6 @@ final class QueryContext {
   let now: Int64
   var random: SeededRandom
   let projections: Projections
-  /// What the last algorithm that goes round by round has taken.
-  struct Rounds {
-    var count: Int
-    /// The last round changed next to nothing.
-    var hasConverged: Bool
-  }
-
-  var rounds: Rounds?
   /// What the engine has remarked.
   var notices: [String] = []
   /// Counts towards the next poll.
@@ -67,6 +59,8 @@ final class QueryContext {
   let files: StatementFiles
   /// What the servers of a cluster have reported, if the query reads that.
   var servers: [ServerStatus]?
+  /// The session that runs the statement, for SHOW and TERMINATE.
+  var session: GraphSession?
   /// How deep the statement has gone.
   let meter: StackMeter
 
@@ -88,9 +82,16 @@ final class QueryContext {
 
   /// What a query within this one may use.
   func nested(_ parameters: GraphMap) -> QueryContext {
-    QueryContext(
+    let context = QueryContext(
       store: store, parameters: parameters, transaction: transaction, projections: projections,
       budget: budget, now: now, random: random.split(), files: files, meter: meter)
+    context.session = session
+    return context
+  }
+
+  /// Adds a notice once, however many rows cause it.
+  func warn(_ message: String) {
+    if notices.count < 100, !notices.contains(message) { notices.append(message) }
   }
 
   /// Called once for each row that a scan or an expansion finds.
@@ -123,10 +124,7 @@ final class QueryContext {
   func poll(taking sizeBytes: Int = 4096) throws(EngineError) {
     switch budget.poll(taking: sizeBytes) {
     case nil: return
-    case .interrupted(.statementTimeout)?:
-      throw EngineError(
-        "TransactionTimedOut", .interrupted,
-        "The transaction has been terminated. It has not completed within the specified timeout.")
+    case .interrupted(.statementTimeout)?: throw .timedOut()
     case .interrupted?: throw .interrupted()
     case .memory(let wanted, let free)?:
       throw EngineError(

@@ -135,10 +135,11 @@ struct GraphWriter {
   private static let rowCountMax = 1000
 
   private mutating func writeCypher() {
-    for index in store.indexes.map(\.definition) where index.constraint == nil {
-      if let text = index.text { line(text + ";") }
+    for index in store.indexes.map(\.definition)
+    where index.constraint == nil && index.kind != .lookup {
+      line(index.createStatement + ";")
     }
-    for constraint in store.constraints { line(constraint.text + ";") }
+    for constraint in store.constraints { line(constraint.createStatement + ";") }
     line(
       "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.mark)) REQUIRE n.\(Self.key) IS UNIQUE;")
     let groups = Dictionary(grouping: nodes) { store.labelNames(of: $0) }
@@ -191,43 +192,11 @@ struct GraphWriter {
       // Cypher has no literal for a byte array.
       let escapes = bytes.map { ($0 < 16 ? "\\u000" : "\\u00") + String($0, radix: 16) }
       return "apoc.text.bytes('\(escapes.joined())', 'ISO-8859-1')"
+    case .map(let map):
+      let entries = map.entries.map { "\(ValueText.name($0.name)): \(literal($0.value))" }
+      return "{" + entries.joined(separator: ", ") + "}"
     case .list(let values): return "[" + values.map(literal).joined(separator: ", ") + "]"
     default: return ValueText.text(of: value)
     }
-  }
-}
-
-extension IndexDefinition {
-  /// The statement that makes it; nil for kinds that no statement makes.
-  var text: String? {
-    guard kind != .lookup else { return nil }
-    let names = labels.map(ValueText.name).joined(separator: "|")
-    let owner = isForRelationships ? "()-[n:\(names)]-()" : "(n:\(names))"
-    let list = keys.map { "n." + ValueText.name($0) }.joined(separator: ", ")
-    let word = kind == .range ? "" : kind.rawValue.uppercased() + " "
-    let settings = options.sorted { $0.key < $1.key }.map { name, value in
-      "`\(name)`: " + (Int(value) == nil ? "'\(value)'" : value)
-    }
-    return "CREATE \(word)INDEX \(ValueText.name(name)) FOR \(owner) ON "
-      + (kind == .fulltext ? "EACH [\(list)]" : "(\(list))")
-      + (settings.isEmpty
-        ? "" : " OPTIONS {indexConfig: {\(settings.joined(separator: ", "))}}")
-  }
-}
-
-extension ConstraintDefinition {
-  /// The statement that makes it.
-  var text: String {
-    let owner =
-      isForRelationships ? "()-[n:\(ValueText.name(label))]-()" : "(n:\(ValueText.name(label)))"
-    let list = keys.map { "n." + ValueText.name($0) }.joined(separator: ", ")
-    let rule =
-      switch kind {
-      case .isUnique: "IS UNIQUE"
-      case .exists: "IS NOT NULL"
-      case .isKey: isForRelationships ? "IS RELATIONSHIP KEY" : "IS NODE KEY"
-      case .hasType(let type): "IS :: \(type)"
-      }
-    return "CREATE CONSTRAINT \(ValueText.name(name)) FOR \(owner) REQUIRE (\(list)) \(rule)"
   }
 }

@@ -129,7 +129,8 @@ struct FileFinder {
     let address = address.replacing(known)
     // A replay has the files already, and looks for none: so nothing may be drawn for this.
     guard address.freeVariables.isEmpty,
-      case .text(let text)? = try? session.value(of: address, random: SeededRandom(seed: 0))
+      case .text(let text)? = try? session.value(
+        of: address, session.parameters, random: SeededRandom(seed: 0))
     else { return }
     let path = StatementFiles.path(of: String(decoding: text, as: UTF8.self))
     if !paths.contains(path) { paths.append(path) }

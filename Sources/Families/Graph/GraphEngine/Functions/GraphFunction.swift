@@ -56,7 +56,8 @@ struct GraphFunction: Sendable {
   private static let readers: Set = [
     "properties", "keys", "labels", "gds.util.asNode", "gds.util.nodeProperty", "db.import.node",
     "apoc.convert.toJson", "point", "apoc.create.virtual.fromNode", "apoc.create.vNode",
-    "apoc.create.vRelationship", "apoc.map.merge", "apoc.map.setKey", "apoc.map.removeKey",
+    "apoc.create.vRelationship", "apoc.any.property", "apoc.meta.cypher.types", "apoc.map.merge",
+    "apoc.map.setKey", "apoc.map.removeKey",
   ]
 
   /// How much of its arguments a function reads or copies.
@@ -91,6 +92,7 @@ struct GraphFunction: Sendable {
       entityFunctions + listFunctions + numberFunctions + textFunctions + conversionFunctions
       + csvFunctions + temporalFunctions + spatialFunctions + vectorFunctions
       + ImportedNodes.functions + apocFunctions + virtualFunctions + projectionFunctions
+      + metadataFunctions
     return Dictionary(list.map { ($0.name.lowercased(), $0) }) { first, _ in first }
   }()
 }

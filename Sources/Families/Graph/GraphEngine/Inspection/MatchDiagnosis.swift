@@ -188,9 +188,9 @@ struct MatchDiagnosis {
   func indexReason(for scan: PlanLine) -> String? {
     // The details read `(p:Person)` or `(p)`.
     let variable = String(scan.details.dropFirst().prefix { $0 != ":" && $0 != ")" })
-    for clauses in parts {
+    for clauses in parts.flatMap(Self.withSubqueries) {
       let later = Self.projectedConditions(on: variable, in: clauses)
-      for match in Self.matches(in: clauses) {
+      for match in Self.matches(in: clauses) + Self.merges(in: clauses) {
         for node in match.patterns.flatMap(Self.nodes)
         where node.variable == variable || node.variable == nil && node.properties != nil {
           let labels = node.labels?.required ?? []
@@ -199,18 +199,76 @@ struct MatchDiagnosis {
             parts.count == 1 || labels.isEmpty && !scan.details.contains(":")
               || labels.contains(where: { scan.details.hasSuffix(":\($0))") })
           else { continue }
-          for index in store.indexes.map(\.definition)
-          where !index.isForRelationships && index.kind == .range
-            && (labels.isEmpty || index.labels.contains(where: labels.contains))
-          {
-            guard let reason = obstacle(to: index, node, match, later) else { continue }
-            return "index \(index.name) was not used, because \(reason)"
-          }
+          if let reason = indexReason(node, match, later) { return reason }
         }
       }
     }
     return nil
   }
+
+  /// The clauses, and those of each subquery in them.
+  private static func withSubqueries(_ clauses: [Clause]) -> [[Clause]] {
+    func queries(in expression: Expression) -> [Query] {
+      if case .subquery(_, let query) = expression.kind { return [query] }
+      return expression.parts.flatMap(queries)
+    }
+    let inner = clauses.flatMap { clause -> [Query] in
+      switch clause {
+      case .subquery(let call): [call.query]
+      case .match(let match): match.condition.map(queries) ?? []
+      case .project(let projection): projection.items.map(\.expression).flatMap(queries)
+      default: []
+      }
+    }
+    return [clauses] + inner.flatMap(\.parts).map(\.clauses).flatMap(withSubqueries)
+  }
+
+  /// The search that each MERGE begins with.
+  private static func merges(in clauses: [Clause]) -> [Match] {
+    clauses.compactMap { clause in
+      guard case .merge(let merge) = clause else { return nil }
+      return Match(isOptional: false, patterns: [merge.pattern], place: merge.place)
+    }
+  }
+
+  /// Explains an existing index that was not used, or why a new one would not be used either.
+  private func indexReason(_ node: NodePattern, _ match: Match, _ later: [Expression]) -> String? {
+    let labels = node.labels?.required ?? []
+    let indexes = store.indexes.filter {
+      !$0.definition.isForRelationships
+        && (labels.isEmpty || $0.definition.labels.contains(where: labels.contains))
+    }
+    for index in indexes.filter(\.holdsValues).map(\.definition) {
+      guard let reason = obstacle(to: index, node, match, later) else { continue }
+      return "index \(index.name) was not used, because \(reason)"
+    }
+    let keys = Self.testedKeys(of: node, match, later)
+    let reasons = keys.map {
+      obstacle(to: IndexDefinition(name: "", labels: labels, keys: [$0]), node, match, later)
+    }
+    guard !labels.isEmpty, let reason = reasons.first ?? nil,
+      reasons.allSatisfy({ $0 != nil && $0 != Self.plannerChoice })
+    else { return nil }
+    let search = indexes.map(\.definition).first {
+      $0.kind == .fulltext && $0.keys.contains(keys[0])
+    }
+    return "an index would not avoid the scan, because \(reason)"
+      + (search.map { "; query the full-text index \($0.name) with db.index.fulltext.queryNodes" }
+        ?? "")
+  }
+
+  /// The node's properties that the pattern or a condition mentions.
+  private static func testedKeys(of node: NodePattern, _ match: Match, _ later: [Expression])
+    -> [String]
+  {
+    func keys(in expression: Expression) -> [String] {
+      key(of: expression, node.variable).map { [$0] } ?? expression.parts.flatMap(keys)
+    }
+    let inline = if case .map(let items)? = node.properties?.kind { items } else { [MapItem]() }
+    return inline.map(\.name) + (conditions(on: node, in: match) + later).flatMap(keys)
+  }
+
+  private static let plannerChoice = "the planner chose a scan for this condition"
 
   /// The conditions of `WITH … WHERE`, up to the clause that gives the variable a new value.
   private static func projectedConditions(on variable: String, in clauses: [Clause]) -> [Expression]
@@ -232,12 +290,9 @@ struct MatchDiagnosis {
     func mentions(_ expression: Expression) -> Bool {
       isIndexed(expression) || expression.parts.contains(where: mentions)
     }
-    func keys(in expression: Expression) -> [String] {
-      Self.key(of: expression, node.variable).map { [$0] } ?? expression.parts.flatMap(keys)
-    }
     let conditions = (Self.conditions(on: node, in: match) + later).filter(mentions)
     let condition = conditions.first { !$0.parts.contains(where: isIndexed) } ?? conditions.first
-    let tested = tests(on: node, in: match).map(\.key) + conditions.flatMap(keys)
+    let tested = Self.testedKeys(of: node, match, later)
     guard index.keys.contains(where: tested.contains) else { return nil }
     guard node.labels?.required.isEmpty == false else {
       let verb = node.labels == nil ? "specify" : "require"
@@ -258,10 +313,11 @@ struct MatchDiagnosis {
       }
       return "the filter uses the property inside an expression"
     case .binary(let operation, _, _) where [.contains, .endsWith, .matches].contains(operation):
-      return "a range index supports prefix searches (STARTS WITH), but not \(operation.rawValue)"
+      let subject = index.kind == .range ? "a range index" : "Loupe's \(index.kind.rawValue) index"
+      return "\(subject) supports prefix searches (STARTS WITH), but not \(operation.rawValue)"
     case .comparison(_, let others) where others.first?.operation == .unequal:
       return "an index seek does not support <>"
-    default: return "the planner chose a scan for this condition"
+    default: return Self.plannerChoice
     }
   }
 }

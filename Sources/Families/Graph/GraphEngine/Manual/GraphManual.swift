@@ -127,8 +127,10 @@ enum GraphManual {
         "[name] [IF NOT EXISTS] FOR (n:Label) REQUIRE n.key IS UNIQUE | IS NOT NULL | IS NODE KEY",
       summary: "Creates a constraint that every node with a label must satisfy."),
     ManualPage(
-      "SHOW INDEXES", group: "schema",
-      summary: "Lists indexes. SHOW also accepts CONSTRAINTS, PROCEDURES and FUNCTIONS."),
+      "SHOW INDEXES", group: "schema", syntax: "[YIELD * | column, …] [WHERE …] [RETURN …]",
+      summary:
+        "Lists indexes. SHOW also accepts CONSTRAINTS, PROCEDURES, FUNCTIONS, SETTINGS and "
+        + "TRANSACTIONS."),
   ]
 
   private static let session: [ManualPage] = [
@@ -136,8 +138,8 @@ enum GraphManual {
     ManualPage(":commit", group: "session", summary: "Commits the transaction."),
     ManualPage(":rollback", group: "session", summary: "Rolls back the transaction."),
     ManualPage(
-      ":param", group: "session", syntax: "name => expression",
-      summary: "Sets the parameter `$name`.",
+      ":param", group: "session", syntax: "name => expression | {name: expression, …}",
+      summary: "Sets the parameter `$name`, or one parameter for each entry of a map.",
       examples: [
         .init(":param age => 6 * 7", "OK"),
         .init("RETURN $age AS age;", " age\n-----\n  42\n(1 row)"),

@@ -14,8 +14,6 @@ struct CypherParser {
   private let dead = DeadEnds()
   /// Set within `[x IN list | x]`, where a `|` is none of labels.
   var barEndsExpression = false
-  /// Whether SHOW DATABASES and SHOW SERVERS describe a cluster.
-  var isInCluster = false
 
   init(_ text: [UInt8], _ meter: StackMeter) throws(EngineError) {
     self.text = text

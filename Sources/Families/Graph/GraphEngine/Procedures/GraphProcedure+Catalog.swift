@@ -33,7 +33,7 @@ extension GraphProcedure {
       name: "dbms.components", summary: "lists the server's name, version and edition",
       columns: [("name", .text), ("versions", .list), ("edition", .text)]
     ) { (_, _, emit) throws(EngineError) in
-      _ = try emit([.text("Neo4j Kernel"), .list([.text("5.0.0")]), .text("loupe")])
+      _ = try emit([.text("Neo4j Kernel"), .list([.text(cypherServerVersion)]), .text("loupe")])
     },
     GraphProcedure(
       name: "db.ping", summary: "checks that the database responds",
@@ -75,8 +75,18 @@ extension GraphProcedure {
     GraphProcedure(
       name: "db.awaitIndexes",
       summary: "returns immediately, because indexes are populated when they are created",
-      parameters: ["timeOutSeconds"], columns: []
+      parameters: [.init("timeOutSeconds", .integer, or: .integer(300))], columns: []
     ) { (_, _, _) throws(EngineError) in },
+    GraphProcedure(
+      name: "db.awaitIndex", summary: "checks that an index exists; it is always online",
+      parameters: [.text("indexName"), .init("timeOutSeconds", .integer, or: .integer(300))],
+      columns: []
+    ) { (arguments, frame, _) throws(EngineError) in
+      let name = ValueText.plain(arguments[0])
+      guard frame.store.indexes.contains(where: { $0.definition.name == name }) else {
+        throw .procedure("No such index '\(name)'")
+      }
+    },
   ]
 }
 
@@ -117,10 +127,7 @@ struct GraphShape {
         .add(store.relationshipProperties[number].properties, store)
     }
     return kinds.map { (type: store.types[$0.key], tally: $0.value) }.sorted { $0.type < $1.type }
-      .flatMap { type, tally in
-        let rows = tally.rows.isEmpty ? [[.null, .null, .boolean(false)]] : tally.rows
-        return rows.map { [.text(":`\(type)`")] + $0 }
-      }
+      .flatMap { type, tally in tally.rows.map { [.text(":`\(type)`")] + $0 } }
   }
 
   private static func links(in store: GraphStore) -> [Link] {
@@ -152,14 +159,26 @@ private struct PropertyTally {
   mutating func add(_ properties: [Property], _ store: GraphStore) {
     count += 1
     for property in properties {
-      known[store.keys[property.key], default: ([], 0)].types.insert(property.value.typeName)
+      known[store.keys[property.key], default: ([], 0)].types.insert(Self.type(of: property.value))
       known[store.keys[property.key], default: ([], 0)].count += 1
+    }
+  }
+
+  /// Neo4j 5 reports the types of its storage layer here.
+  private static func type(of value: GraphValue) -> String {
+    switch value {
+    case .integer: "Long"
+    case .float: "Double"
+    case .bytes: "ByteArray"
+    case .list(let values): (values.first.map(type) ?? "String") + "Array"
+    default: value.typeName
     }
   }
 
   /// Each property: its name, its types, whether all have it.
   var rows: [[GraphValue]] {
-    known.sorted { $0.key < $1.key }.map { name, of in
+    guard !known.isEmpty else { return [[.null, .null, .boolean(false)]] }
+    return known.sorted { $0.key < $1.key }.map { name, of in
       [.text(name), .list(of.types.sorted().map { .text($0) }), .boolean(of.count == count)]
     }
   }

@@ -19,12 +19,12 @@ extension GraphProcedure {
 
   /// A procedure that changes entities and gives them back.
   private static func changing(
-    _ name: String, _ summary: String, _ parameters: [String], _ column: (String, ValueType),
+    _ name: String, _ summary: String, _ parameters: [Parameter], _ column: (String, ValueType),
     _ change:
       @escaping @Sendable (GraphValue, [GraphValue], Frame) throws(EngineError) -> Void
   ) -> GraphProcedure {
     GraphProcedure(
-      name: name, summary: summary, parameters: parameters, requiredCount: parameters.count,
+      name: name, summary: summary, parameters: parameters,
       columns: [column], isWriting: true
     ) { (arguments, frame, emit) throws(EngineError) in
       for entity in try entities(arguments[0]) {
@@ -38,7 +38,7 @@ extension GraphProcedure {
     _ name: String, _ summary: String,
     _ change: @escaping @Sendable ([String], [String]) -> [String]
   ) -> GraphProcedure {
-    changing(name, summary, ["nodes", "labels"], ("node", .node)) {
+    changing(name, summary, [.any("nodes"), .any("labels")], ("node", .node)) {
       (entity, arguments, frame) throws(EngineError) in
       guard case .node(let id) = entity else { throw .type("Only nodes have labels") }
       let names = change(frame.store.labelNames(of: id), try labels(arguments[1]))
@@ -47,7 +47,10 @@ extension GraphProcedure {
   }
 
   private static func setOne(_ name: String, _ column: (String, ValueType)) -> GraphProcedure {
-    changing(name, "sets a property whose name is computed", ["entities", "key", "value"], column) {
+    changing(
+      name, "sets a property whose name is computed",
+      [.any("entities"), .text("key"), .any("value")], column
+    ) {
       (entity, arguments, frame) throws(EngineError) in
       try frame.context.transaction.set(
         frame.store.keys.intern(ValueText.plain(arguments[1])), of: entity,
@@ -57,7 +60,8 @@ extension GraphProcedure {
 
   private static func setSeveral(_ name: String, _ column: (String, ValueType)) -> GraphProcedure {
     changing(
-      name, "sets properties from lists of keys and values", ["entities", "keys", "values"], column
+      name, "sets properties from lists of keys and values",
+      [.any("entities"), .list("keys"), .list("values")], column
     ) {
       (entity, arguments, frame) throws(EngineError) in
       let (keys, values) = (
@@ -73,7 +77,7 @@ extension GraphProcedure {
 
   private static func removeSeveral(_ name: String, _ column: (String, ValueType)) -> GraphProcedure
   {
-    changing(name, "removes properties", ["entities", "keys"], column) {
+    changing(name, "removes properties", [.any("entities"), .list("keys")], column) {
       (entity, arguments, frame) throws(EngineError) in
       for key in try Lists.values(of: arguments[1]) ?? [] {
         try frame.context.transaction.set(
@@ -85,13 +89,13 @@ extension GraphProcedure {
   static let creatingProcedures: [GraphProcedure] = [
     GraphProcedure(
       name: "apoc.create.node", summary: "creates a node with dynamic labels",
-      parameters: ["labels", "props"], requiredCount: 2, columns: [("node", .node)], isWriting: true
+      parameters: [.any("labels"), .map("props")], columns: [("node", .node)], isWriting: true
     ) { (arguments, frame, emit) throws(EngineError) in
       _ = try emit([try node(arguments[0], arguments[1], frame)])
     },
     GraphProcedure(
       name: "apoc.create.nodes", summary: "creates nodes from a list of maps",
-      parameters: ["labels", "props"], requiredCount: 2, columns: [("node", .node)], isWriting: true
+      parameters: [.any("labels"), .list("props")], columns: [("node", .node)], isWriting: true
     ) { (arguments, frame, emit) throws(EngineError) in
       for map in try Lists.values(of: arguments[1]) ?? [] {
         guard try emit([try node(arguments[0], map, frame)]) else { return }
@@ -99,7 +103,7 @@ extension GraphProcedure {
     },
     GraphProcedure(
       name: "apoc.create.relationship", summary: "creates a relationship with a dynamic type",
-      parameters: ["from", "relType", "props", "to"], requiredCount: 4,
+      parameters: [.node("from"), .text("relType"), .map("props"), .node("to")],
       columns: [("rel", .relationship)],
       isWriting: true
     ) { (arguments, frame, emit) throws(EngineError) in
@@ -108,13 +112,12 @@ extension GraphProcedure {
       }
       let id = try frame.context.transaction.createRelationship(
         frame.store.types.intern(ValueText.plain(arguments[1])), from: start, to: end,
-        properties: arguments[2].isNull
-          ? [] : try QueryCompiler.properties(of: arguments[2], frame))
+        properties: try QueryCompiler.properties(of: arguments[2], frame))
       _ = try emit([.relationship(id)])
     },
     GraphProcedure(
-      name: "apoc.create.uuids", summary: "random identifiers", parameters: ["count"],
-      requiredCount: 1, columns: [("row", .integer), ("uuid", .text)]
+      name: "apoc.create.uuids", summary: "random identifiers",
+      parameters: [.init("count", .integer)], columns: [("row", .integer), ("uuid", .text)]
     ) { (arguments, frame, emit) throws(EngineError) in
       guard case .integer(let count) = arguments[0], let make = GraphFunction.all["randomuuid"],
         case .many(let uuid) = make.body
@@ -136,20 +139,6 @@ extension GraphProcedure {
     removeSeveral("apoc.create.removeProperties", ("node", .node)),
     removeSeveral("apoc.create.removeRelProperties", ("rel", .relationship)),
     mergeNode, mergeRelationship,
-    GraphProcedure(
-      name: "apoc.meta.stats", summary: "counts nodes, relationships, labels and types",
-      columns: [
-        ("labelCount", .integer), ("relTypeCount", .integer), ("nodeCount", .integer),
-        ("relCount", .integer),
-      ]
-    ) { (_, frame, emit) throws(EngineError) in
-      let store = frame.store
-      _ = try emit([
-        .integer(Int64(store.scans.count { $0.count > 0 })),
-        .integer(Int64(store.countOfType.count { $0 > 0 })), .integer(Int64(store.nodeCount)),
-        .integer(Int64(store.relationshipCount)),
-      ])
-    },
   ]
 
   private static func node(_ names: GraphValue, _ properties: GraphValue, _ frame: Frame)
@@ -164,53 +153,54 @@ extension GraphProcedure {
   // MERGE with computed names is a MERGE whose text is made.
 
   private static func map(_ value: GraphValue, as parameter: String) throws(EngineError) -> String {
-    guard case .map(let map) = value, !map.entries.isEmpty else { return "" }
+    guard case .map(let map) = value else {
+      throw .type("The identifying properties must be a Map, not \(value.typeNameWithArticle)")
+    }
+    guard !map.entries.isEmpty else { return "" }
     let parts = map.entries.map {
       "\(ValueText.name($0.name)): $\(parameter).\(ValueText.name($0.name))"
     }
     return " {" + parts.joined(separator: ", ") + "}"
   }
 
-  private static func run(_ text: String, _ parameters: [(String, GraphValue)], _ frame: Frame)
-    throws(EngineError) -> [[GraphValue]]
+  private static func merge(_ text: String, _ parameters: GraphMap, _ frame: Frame, _ emit: Emit)
+    throws(EngineError)
   {
-    try NestedQuery(.text(text), mayWrite: true, frame.context).rows(
-      GraphMap(
-        entries: parameters.map { name, value in
-          .init(name: name, value: value.isNull ? .map(GraphMap()) : value)
-        }),
-      frame.context)
+    let query = try NestedQuery(.text(text), mayWrite: true, frame.context)
+    for row in try query.rows(parameters, frame.context) { guard try emit(row) else { return } }
   }
 
   private static let mergeNode = GraphProcedure(
     name: "apoc.merge.node", summary: "MERGE with dynamic labels",
-    parameters: ["labels", "identProps", "onCreateProps", "onMatchProps"], requiredCount: 2,
-    columns: [("node", .node)], isWriting: true
+    parameters: [
+      .any("labels"), .init("identProps", .map), .map("onCreateProps"), .map("onMatchProps"),
+    ], columns: [("node", .node)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let names = try labels(arguments[0]).map { ":" + ValueText.name($0) }.joined()
-    let rows = try run(
-      "MERGE (n\(names)\(try map(arguments[1], as: "ident"))) ON CREATE SET n += $created "
-        + "ON MATCH SET n += $matched RETURN n",
-      [
-        ("ident", arguments[1]), ("created", arguments.count > 2 ? arguments[2] : .null),
-        ("matched", arguments.count > 3 ? arguments[3] : .null),
-      ], frame)
-    for row in rows { guard try emit(row) else { return } }
+    let identity = try map(arguments[1], as: "ident")
+    guard !identity.isEmpty else {
+      throw .argument("you need to supply at least one identifying property for a merge")
+    }
+    try merge(
+      "MERGE (n\(names)\(identity)) ON CREATE SET n += $created ON MATCH SET n += $matched "
+        + "RETURN n", ["ident": arguments[1], "created": arguments[2], "matched": arguments[3]],
+      frame, emit)
   }
 
   private static let mergeRelationship = GraphProcedure(
     name: "apoc.merge.relationship", summary: "MERGE with a dynamic type",
-    parameters: ["startNode", "relType", "identProps", "onCreateProps", "endNode", "onMatchProps"],
-    requiredCount: 5, columns: [("rel", .relationship)], isWriting: true
+    parameters: [
+      .node("startNode"), .text("relType"), .map("identProps"), .map("onCreateProps"),
+      .node("endNode"), .map("onMatchProps"),
+    ], columns: [("rel", .relationship)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let type = ValueText.name(ValueText.plain(arguments[1]))
-    let rows = try run(
+    try merge(
       "WITH $a AS a, $b AS b MERGE (a)-[r:\(type)\(try map(arguments[2], as: "ident"))]->(b) "
         + "ON CREATE SET r += $created ON MATCH SET r += $matched RETURN r",
       [
-        ("a", arguments[0]), ("b", arguments[4]), ("ident", arguments[2]),
-        ("created", arguments[3]), ("matched", arguments.count > 5 ? arguments[5] : .null),
-      ], frame)
-    for row in rows { guard try emit(row) else { return } }
+        "a": arguments[0], "b": arguments[4], "ident": arguments[2], "created": arguments[3],
+        "matched": arguments[5],
+      ], frame, emit)
   }
 }

@@ -23,13 +23,14 @@ extension GraphProcedure {
     while let mark = rest.popFirst() {
       let part = rest.prefix { $0 != "." && $0 != "[" }
       switch mark {
-      case "." where !part.isEmpty:
+      case "." where !part.isEmpty && part != "*":
         values = values.compactMap { $0[String(part)] }
         rest = rest.dropFirst(part.count)
       case "[":
         guard let end = rest.firstIndex(of: "]") else { fallthrough }
         let inner = rest[..<end].filter { $0 != "'" && $0 != "\"" }
         rest = rest[rest.index(after: end)...]
+        guard !inner.contains(where: { "?:,(".contains($0) }) else { fallthrough }
         values = values.flatMap { value -> [JSON] in
           guard case .array(let items) = value else { return value[inner].map { [$0] } ?? [] }
           if inner == "*" { return items }
@@ -45,18 +46,33 @@ extension GraphProcedure {
     [
       GraphProcedure(
         name: "apoc.load.json", summary: "the values of a JSON file",
-        parameters: ["urlOrKeyOrBinary", "path", "config"], requiredCount: 1,
+        parameters: [
+          .any("urlOrKeyOrBinary"), .init("path", .text, or: .text("")), .map("config"),
+        ],
         columns: [("value", .map)], readsGraph: false
       ) { (arguments, frame, emit) throws(EngineError) in
-        var values = try json(try frame.context.files.content(of: arguments[0]))
-        if arguments.count > 1, case .text(let path) = arguments[1], !path.isEmpty {
-          values = try select(String(decoding: path, as: UTF8.self), from: values)
+        try Options.readAPOC(arguments[2], of: "apoc.load.json", frame.context) {
+          (options) throws(EngineError) in
+          try readSource(options)
+          try options.refuse("pathOptions", "binary")
         }
+        let values = try select(
+          ValueText.plain(arguments[1]),
+          from: try json(try frame.context.files.content(of: arguments[0])))
         for value in values {
-          let items = if case .array(let items) = value { items } else { [value] }
+          var items = [value]
+          if case .array(let elements) = value,
+            elements.allSatisfy({ if case .object = $0 { true } else { false } })
+          {
+            items = elements
+          }
           for item in items {
             try frame.context.step()
-            guard try emit([GraphValue(item)]) else { return }
+            // APOC wraps a value that is not a map.
+            let value = GraphValue(item)
+            guard try emit([value.typeName == "Map" ? value : .map(["result": value])]) else {
+              return
+            }
           }
         }
       },
@@ -64,24 +80,24 @@ extension GraphProcedure {
     ]
     + GraphWriter.Form.allCases.filter { $0 != .gv }.flatMap { form in
       [
-        exporting(form, "all", "the whole graph", []) { (_, frame) throws(EngineError) in
+        exporting(form, "all", "the whole graph", []) { (_, _, frame) throws(EngineError) in
           GraphPart(all: frame.store)
         },
-        exporting(form, "query", "the result of a query", ["query"]) {
-          (arguments, frame) throws(EngineError) in
+        exporting(form, "query", "the result of a query", [.text("query")]) {
+          (arguments, parameters, frame) throws(EngineError) in
           var part = GraphPart()
           for row in try NestedQuery(arguments[0], mayWrite: false, frame.context)
-            .rows(GraphMap(), frame.context)
+            .rows(parameters, frame.context)
           {
             for value in row { part.add(value, frame.store) }
           }
           part.connect(frame.store)
           return part
         },
-        exporting(form, "data", "some nodes and relationships", ["nodes", "rels"]) {
-          (arguments, frame) throws(EngineError) in
+        exporting(form, "data", "some nodes and relationships", [.list("nodes"), .list("rels")]) {
+          (arguments, _, frame) throws(EngineError) in
           var part = GraphPart()
-          for value in arguments { part.add(value, frame.store) }
+          for value in arguments.prefix(2) { part.add(value, frame.store) }
           return part
         },
       ]
@@ -89,54 +105,59 @@ extension GraphProcedure {
 
   // In.
 
+  /// The options that all loading procedures have.
+  private static func readSource(_ options: Options) throws(EngineError) {
+    try options.accept("failOnError", onlyAs: true)
+    try options.refuse("compression", "charset", "headers")
+  }
+
   private static let loadCSV = GraphProcedure(
     name: "apoc.load.csv", summary: "the lines of a CSV file",
-    parameters: ["urlOrBinary", "config"], requiredCount: 1,
+    parameters: [.any("urlOrBinary"), .map("config")],
     columns: [("lineNo", .integer), ("list", .list), ("map", .map)], readsGraph: false
   ) { (arguments, frame, emit) throws(EngineError) in
-    let options = GraphMap(arguments.count > 1 ? arguments[1] : nil)
-    var separator = UInt8(ascii: ",")
-    if case .text(let text)? = options["sep"], let byte = text.first {
-      separator = text == Array("TAB".utf8) ? 9 : byte
+    let (separator, hasHeader, skip, limit, ignored, nulls) = try Options.readAPOC(
+      arguments[1], of: "apoc.load.csv", frame.context
+    ) { (options) throws(EngineError) in
+      try readSource(options)
+      try options.refuse(
+        "mapping", "results", "arraySep", "quoteChar", "escapeChar", "ignoreQuotations")
+      return (
+        try options.text("sep").map { Array(($0 == "TAB" ? "\t" : $0).utf8) } ?? Array(",".utf8),
+        try options.boolean("header") ?? true, try options.integer("skip", in: 0 ... .max) ?? 0,
+        try options.integer("limit", in: 0 ... .max) ?? .max, try options.texts("ignore") ?? [],
+        try options.texts("nullValues")?.map { Array($0.utf8) } ?? []
+      )
     }
-    func number(_ name: String, _ usual: Int) -> Int {
-      if case .integer(let value)? = options[name], value >= 0 {
-        Int(clamping: value)
-      } else {
-        usual
-      }
-    }
-    let hasHeader = if case .boolean(false)? = options["header"] { false } else { true }
+    guard separator.count == 1 else { throw .argument("`sep` must be one character or 'TAB'") }
     var reader = CSVReader(
-      try frame.context.files.content(of: arguments[0]), CSVDialect(delimiter: separator))
-    let names = hasHeader ? reader.names() : []
-    let (skip, limit) = (number("skip", 0), number("limit", .max))
+      try frame.context.files.content(of: arguments[0]), CSVDialect(delimiter: separator[0]))
+    let allNames = hasHeader ? reader.names() : []
+    let names = allNames.filter { !ignored.contains($0) }
     var line = 0
-    while line < limit, let fields = reader.next()?.map({ GraphValue.text($0.value) }) {
+    while line - skip < limit, let cells = reader.next() {
       try frame.context.step()
       defer { line += 1 }
       if line < skip { continue }
-      let map = GraphMap(
-        entries: zip(names, fields).map { .init(name: $0, value: $1) })
-      let row: [GraphValue] = [
-        .integer(Int64(line)), .list(fields), hasHeader ? .map(map) : .null,
-      ]
-      guard try emit(row) else { return }
+      let fields = cells.indices.filter { $0 >= allNames.count || !ignored.contains(allNames[$0]) }
+        .map { nulls.contains(cells[$0].value) ? GraphValue.null : .text(cells[$0].value) }
+      let map = GraphMap(pairs: Array(zip(names, fields)))
+      guard try emit([.count(line), .list(fields), hasHeader ? .map(map) : .null]) else { return }
     }
   }
 
   private static let loadXML = GraphProcedure(
     name: "apoc.load.xml", summary: "an XML file, or some of its elements, as maps",
-    parameters: ["urlOrBinary", "path", "config", "simple"], requiredCount: 1,
-    columns: [("value", .map)], readsGraph: false
+    parameters: [
+      .any("urlOrBinary"), .init("path", .text, or: .text("/")), .map("config"),
+      .init("simple", .boolean, or: .boolean(false)),
+    ], columns: [("value", .map)], readsGraph: false
   ) { (arguments, frame, emit) throws(EngineError) in
-    let content = try frame.context.files.content(of: arguments[0])
-    let path = arguments.count > 1 && !arguments[1].isNull ? ValueText.plain(arguments[1]) : "/"
-    let isSimple =
-      if arguments.count > 3, case .boolean(true) = arguments[3] { true } else { false }
-    let root = try XMLElement(parsing: content, frame.context)
-    for element in try XMLPath(path).elements(of: root, frame.context) {
-      guard try emit([element.value(isSimple: isSimple)]) else { return }
+    try Options.readAPOC(arguments[2], of: "apoc.load.xml", frame.context, readSource)
+    let root = try XMLElement(
+      parsing: try frame.context.files.content(of: arguments[0]), frame.context)
+    for element in try XMLPath(ValueText.plain(arguments[1])).elements(of: root, frame.context) {
+      guard try emit([element.value(isSimple: arguments[3].isTrue)]) else { return }
     }
   }
 
@@ -147,15 +168,20 @@ extension GraphProcedure {
 
   private static let importGraphML = GraphProcedure(
     name: "apoc.import.graphml", summary: "the nodes and relationships of a GraphML file",
-    parameters: ["urlOrBinaryFile", "config"], requiredCount: 1, columns: importColumns,
+    parameters: [.any("urlOrBinaryFile"), .map("config")], columns: importColumns,
     isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
-    let file = try GraphMLReader(try frame.context.files.content(of: arguments[0]))
-    let options = GraphMap(arguments.count > 1 ? arguments[1] : nil)
-    var usualType = "RELATED"
-    if case .text(let type)? = options["defaultRelationshipType"] {
-      usualType = String(decoding: type, as: UTF8.self)
+    let (usualType, readsLabels, storesIDs) = try Options.readAPOC(
+      arguments[1], of: "apoc.import.graphml", frame.context
+    ) { (options) throws(EngineError) in
+      try options.acceptWithoutEffect("batchSize", as: .integer)
+      try options.refuse("source", "target", "compression")
+      return (
+        try options.text("defaultRelationshipType") ?? "RELATED",
+        try options.boolean("readLabels") ?? true, try options.boolean("storeNodeIds")
+      )
     }
+    let file = try GraphMLReader(try frame.context.files.content(of: arguments[0]))
     let transaction = frame.context.transaction
     let before = transaction.counts.propertiesSet
     var nodes: [String: NodeID] = [:]
@@ -164,9 +190,9 @@ extension GraphProcedure {
       var properties = element.properties
       // A name that a program has given stands nowhere else; `n7` is a mere number.
       let isNumber = Int(element.id.drop { $0.isLetter }) != nil
-      if !isNumber, properties["id"] == nil { properties.set("id", .text(element.id)) }
+      if storesIDs ?? !isNumber, properties["id"] == nil { properties.set("id", .text(element.id)) }
       nodes[element.id] = try transaction.createNode(
-        labelSet: frame.store.labelSet(element.labels),
+        labelSet: frame.store.labelSet(readsLabels ? element.labels : []),
         properties: try QueryCompiler.properties(of: .map(properties), frame))
     }
     for element in file.edges {
@@ -188,7 +214,7 @@ extension GraphProcedure {
   /// Lines of two names, and maybe a weight; those that begin with `#` or `%` say something else.
   private static let importEdges = GraphProcedure(
     name: "db.import.edges", summary: "a relationship for each line of an edge list",
-    parameters: ["file", "label", "type"], requiredCount: 3, columns: importColumns,
+    parameters: [.text("file"), .text("label"), .text("type")], columns: importColumns,
     isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let content = try frame.context.files.content(of: arguments[0])
@@ -228,13 +254,30 @@ extension GraphProcedure {
 
   // Out.
 
+  /// - Returns: the parameters of the exported query.
+  private static func readExport(_ options: Options) throws(EngineError) -> GraphMap {
+    for key in ["stream", "streamStatements", "useTypes", "nodesOfRelationships"] {
+      try options.accept(key, onlyAs: true)
+    }
+    if let format = try options.text("format"), format != "plain" {
+      throw .unsupported("the format '\(format)' in \(options.owner)")
+    }
+    try options.acceptWithoutEffect("batchSize", "timeoutSeconds", as: .integer)
+    try options.refuse(
+      "cypherFormat", "useOptimizations", "separateFiles", "ifNotExists", "saveIndexNames",
+      "saveConstraintNames", "awaitForIndexes", "writeNodeProperties", "caption", "source",
+      "target", "storeNodeIds", "readLabels", "multipleRelationshipsWithType", "compression",
+      "charset", "sampling", "samplingConfig")
+    return try options.map("params") ?? [:]
+  }
+
   private static func exporting(
-    _ form: GraphWriter.Form, _ scope: String, _ what: String, _ parameters: [String],
-    _ part: @escaping @Sendable ([GraphValue], Frame) throws(EngineError) -> GraphPart
+    _ form: GraphWriter.Form, _ scope: String, _ what: String, _ parameters: [Parameter],
+    _ part: @escaping @Sendable ([GraphValue], GraphMap, Frame) throws(EngineError) -> GraphPart
   ) -> GraphProcedure {
     GraphProcedure(
       name: "apoc.export.\(form.rawValue).\(scope)", summary: "\(what) as .\(form.rawValue)",
-      parameters: parameters + ["file", "config"], requiredCount: parameters.count + 1,
+      parameters: parameters + [.init("file", .text, or: .null), .map("config")],
       columns: [
         ("file", .text), ("format", .text), ("nodes", .integer), ("relationships", .integer),
         ("data", .text),
@@ -246,7 +289,10 @@ extension GraphProcedure {
           hint: "\\export QUERY to graph.\(form.rawValue) writes one; with null in place of the "
             + "name, the column `data` has the text.")
       }
-      let part = try part(arguments, frame)
+      let queryParameters = try Options.readAPOC(
+        arguments[parameters.count + 1], of: "apoc.export.\(form.rawValue).\(scope)", frame.context,
+        readExport)
+      let part = try part(arguments, queryParameters, frame)
       var writer = GraphWriter(part, frame.store)
       _ = try emit([
         .null, .text(form.rawValue), .integer(Int64(part.nodes.count)),

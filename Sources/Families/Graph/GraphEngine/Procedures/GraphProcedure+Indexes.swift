@@ -25,32 +25,34 @@ extension GraphProcedure {
       ? .relationship(RelationshipID(number: number)) : .node(NodeID(number: number))
   }
 
-  private static func number(_ name: String, _ options: GraphMap) -> Int? {
-    if case .integer(let value)? = options[name] { max(0, Int(clamping: value)) } else { nil }
-  }
-
   // Words.
 
   private static func words(_ isForRelationships: Bool) -> GraphProcedure {
     GraphProcedure(
       name: "db.index.fulltext.query" + (isForRelationships ? "Relationships" : "Nodes"),
       summary: "queries a full-text index, best match first",
-      parameters: ["indexName", "queryString", "options"], requiredCount: 2,
+      parameters: [.text("indexName"), .text("queryString"), .map("options")],
       columns: [
         isForRelationships ? ("relationship", .relationship) : ("node", .node), ("score", .float),
       ]
     ) { (arguments, frame, emit) throws(EngineError) in
       let place = try index(
         arguments[0], .fulltext, isForRelationships: isForRelationships, frame.store)
-      guard case .text(let text) = arguments[1] else { throw .type("A query must be a String") }
-      let options = GraphMap(arguments.count > 2 ? arguments[2] : nil)
+      let (skip, limit) = try Options.read(arguments[2], of: "a full-text query") {
+        (options) throws(EngineError) in
+        try options.refuse("analyzer")
+        return (
+          try options.integer("skip", in: 0 ... .max) ?? 0,
+          try options.integer("limit", in: 0 ... .max) ?? .max
+        )
+      }
+      let text = Array(ValueText.plain(arguments[1]).utf8)
       let query = try WordQueryParser.parse(text, frame.context.meter)
       let names = frame.store.indexes[place].definition.keys
       let scores = query.scores(in: frame.store.words(of: place), names)
       let best = scores.sorted { $0.value == $1.value ? $0.key < $1.key : $0.value > $1.value }
-      let (skip, limit) = (number("skip", options) ?? 0, number("limit", options) ?? .max)
       for (found, score) in best.dropFirst(skip).prefix(limit) {
-        let row = [entity(found, isForRelationships: isForRelationships), .float(score)]
+        let row = [entity(found, isForRelationships: isForRelationships), .float(Double(score))]
         guard try emit(row) else { return }
       }
     }
@@ -62,7 +64,9 @@ extension GraphProcedure {
     GraphProcedure(
       name: "db.index.vector.query" + (isForRelationships ? "Relationships" : "Nodes"),
       summary: "queries a vector index, nearest neighbor first",
-      parameters: ["indexName", "numberOfNearestNeighbours", "query"], requiredCount: 3,
+      parameters: [
+        .text("indexName"), .init("numberOfNearestNeighbours", .integer), .list("query"),
+      ],
       columns: [
         isForRelationships ? ("relationship", .relationship) : ("node", .node), ("score", .float),
       ]
@@ -101,23 +105,29 @@ extension GraphProcedure {
     }
   }
 
-  static let indexProcedures: [GraphProcedure] = [
-    words(false), words(true), vectors(false), vectors(true),
+  private static func settingVector(_ kind: String, _ entity: Parameter) -> GraphProcedure {
     GraphProcedure(
-      name: "db.create.setNodeVectorProperty", summary: "sets a vector",
-      parameters: ["node", "key", "vector"], requiredCount: 3, columns: [], isWriting: true
+      name: "db.create.set\(kind)VectorProperty", summary: "sets a vector property",
+      parameters: [entity, .text("key"), .list("vector")], columns: [], isWriting: true
     ) { (arguments, frame, _) throws(EngineError) in
-      guard let numbers = try Vectors.numbers(arguments[2]) else { return }
+      guard !arguments[0].isNull, let numbers = try Vectors.numbers(arguments[2]) else {
+        throw .argument("'\(arguments[0].isNull ? entity.name : "vector")' must not be null")
+      }
       try frame.context.transaction.set(
         frame.store.keys.intern(ValueText.plain(arguments[1])), of: arguments[0],
         to: .list(numbers.map { .float($0) }))
-    },
+    }
+  }
+
+  static let indexProcedures: [GraphProcedure] = [
+    words(false), words(true), vectors(false), vectors(true), settingVector("Node", .node("node")),
+    settingVector("Relationship", .init("relationship", .relationship)),
     GraphProcedure(
       name: "db.index.fulltext.listAvailableAnalyzers", summary: "lists the full-text analyzers",
       columns: [("analyzer", .text), ("description", .text)]
     ) { (_, _, emit) throws(EngineError) in
-      for (name, summary) in FullTextIndex.analyzers {
-        guard try emit([.text(name), .text(summary)]) else { return }
+      for analyzer in FullTextAnalyzer.all {
+        guard try emit([.text(analyzer.name), .text(analyzer.summary)]) else { return }
       }
     },
   ]

@@ -1,118 +1,196 @@
 import EngineAPI
 
-/// What named graphs have of their own: properties and relationships that `mutate` has added.
+/// The GDS graph catalog.
 extension GraphProcedure {
-  private static func recipe(_ name: GraphValue, _ frame: Frame) throws(EngineError)
-    -> ProjectedGraph.Recipe
-  {
-    guard let recipe = frame.context.projections.recipes[ValueText.plain(name)] else {
-      throw .procedure("Graph with name `\(ValueText.plain(name))` does not exist")
+  static let projectionProcedures = [
+    project, drop, list, streaming(isSingle: true), streaming(isSingle: false), writeProperties,
+    writeRelationships,
+  ]
+
+  private static let project = GraphProcedure(
+    name: "gds.graph.project", summary: "projects a named graph for algorithms",
+    parameters: [
+      .text("graphName"), .any("nodeProjection"), .any("relationshipProjection"),
+      .map("configuration"),
+    ],
+    columns: [
+      ("nodeProjection", .map), ("relationshipProjection", .map), ("graphName", .text),
+      ("nodeCount", .integer), ("relationshipCount", .integer), ("projectMillis", .integer),
+    ]
+  ) { (arguments, frame, emit) throws(EngineError) in
+    let name = ValueText.plain(arguments[0])
+    guard frame.context.projections.graphs[name] == nil else {
+      throw .procedure(
+        "A graph with name '\(name)' already exists.",
+        hint: "CALL gds.graph.drop(\(ValueText.text(of: arguments[0]))) removes it.")
     }
-    return recipe
+    let projection = try NativeProjection(
+      nodes: arguments[1], relationships: arguments[2], arguments[3])
+    var graph = try projection.load(frame.context)
+    let literals = arguments.map(GraphWriter.literal).joined(separator: ", ")
+    graph.origin = ("CALL gds.graph.project(\(literals));", frame.store.version)
+    frame.context.projections.graphs[name] = graph
+    _ = try emit(
+      projection.description
+        + [arguments[0], .count(graph.nodes.count), .count(graph.relationshipCount), .integer(0)])
   }
 
-  /// Of a node in a named graph: what an algorithm has found, else what is stored.
-  fileprivate static func value(
-    of property: String, _ node: NodeID, in recipe: ProjectedGraph.Recipe, _ store: GraphStore
-  ) -> GraphValue {
-    if let own = recipe.properties[property] { return own[node.number] ?? .null }
-    guard store.isThere(node), let key = store.keys.number(of: property) else { return .null }
-    return store.value(of: key, node)
+  private static let graphColumns: [Column] = [
+    ("graphName", .text), ("database", .text), ("nodeCount", .integer),
+    ("relationshipCount", .integer), ("density", .float),
+  ]
+
+  private static func row(_ name: String, _ graph: GraphProjection) -> [GraphValue] {
+    let count = Double(graph.nodes.count)
+    return [
+      .text(name), .text("neo4j"), .count(graph.nodes.count), .count(graph.relationshipCount),
+      .float(count > 1 ? Double(graph.relationshipCount) / (count * (count - 1)) : 0),
+    ]
+  }
+
+  private static let drop = GraphProcedure(
+    name: "gds.graph.drop", summary: "drops a projected graph",
+    parameters: [.text("graphName"), .init("failIfMissing", .boolean, or: .boolean(true))],
+    columns: graphColumns
+  ) { (arguments, frame, emit) throws(EngineError) in
+    let (name, catalog) = (ValueText.plain(arguments[0]), frame.context.projections)
+    if arguments[1].isTrue { _ = try catalog.graph(named: arguments[0]) }
+    if let graph = catalog.graphs.removeValue(forKey: name) { _ = try emit(row(name, graph)) }
+  }
+
+  private static let list = GraphProcedure(
+    name: "gds.graph.list", summary: "lists the projected graphs",
+    parameters: [.init("graphName", .text, or: .null)], columns: graphColumns
+  ) { (arguments, frame, emit) throws(EngineError) in
+    for (name, graph) in frame.context.projections.graphs.sorted(by: { $0.key < $1.key })
+    where arguments[0].isNull || name == ValueText.plain(arguments[0]) {
+      guard try emit(row(name, graph)) else { return }
+    }
   }
 
   private static func names(_ value: GraphValue) throws(EngineError) -> [String] {
-    if case .text = value { return [ValueText.plain(value)] }
-    return (try Lists.values(of: value) ?? []).map(ValueText.plain)
+    guard let names = Options.texts(value) else {
+      throw .type("Expected a String or a List of Strings, not \(value.typeNameWithArticle)")
+    }
+    return names
   }
 
-  static let projectionProcedures: [GraphProcedure] = [
-    GraphProcedure(
-      name: "gds.graph.nodeProperty.stream", summary: "a property of the nodes of a named graph",
-      parameters: ["graphName", "nodeProperty", "nodeLabels"], requiredCount: 2,
-      columns: [("nodeId", .integer), ("propertyValue", .any)]
+  private static let nodeLabels = Parameter("nodeLabels", .any, or: .texts(["*"]))
+
+  private static func streaming(isSingle: Bool) -> GraphProcedure {
+    let name = "gds.graph.\(isSingle ? "nodeProperty" : "nodeProperties").stream"
+    return GraphProcedure(
+      name: name, summary: "streams projected node properties, one row for each value",
+      parameters: [
+        .text("graphName"), isSingle ? .text("nodeProperty") : .any("nodeProperties"), nodeLabels,
+        .map("configuration"),
+      ],
+      columns: [("nodeId", .integer)] + (isSingle ? [] : [("nodeProperty", .text)])
+        + [("propertyValue", .any), ("nodeLabels", .list)]
     ) { (arguments, frame, emit) throws(EngineError) in
-      let recipe = try recipe(arguments[0], frame)
-      for node in ProjectedGraph(recipe, in: frame.store).nodes {
-        try frame.context.step()
-        let value = value(of: ValueText.plain(arguments[1]), node, in: recipe, frame.store)
-        guard try emit([.integer(Int64(node.number)), value]) else { return }
+      let graph = try frame.context.projections.graph(named: arguments[0])
+      let listsLabels = try Options.readGDS(arguments[3], of: name) {
+        (options) throws(EngineError) in try options.boolean("listNodeLabels") ?? false
       }
-    },
-    GraphProcedure(
-      name: "gds.graph.nodeProperties.stream", summary: "streams node properties, one row for each",
-      parameters: ["graphName", "nodeProperties", "nodeLabels"], requiredCount: 2,
-      columns: [("nodeId", .integer), ("nodeProperty", .text), ("propertyValue", .any)]
-    ) { (arguments, frame, emit) throws(EngineError) in
-      let (recipe, names) = (try recipe(arguments[0], frame), try names(arguments[1]))
-      for node in ProjectedGraph(recipe, in: frame.store).nodes {
-        for name in names {
+      let keys = try names(arguments[1])
+      let columns = try keys.map { (key) throws(EngineError) in try graph.values(of: key) }
+      for index in try graph.indexes(labeled: try names(arguments[2])) {
+        let labels = graph.labels.filter { listsLabels && $0.members[index] }.map(\.name)
+        let id = GraphValue.integer(Int64(graph.nodes[index].number))
+        for (key, values) in zip(keys, columns) where !values[index].isNull {
           try frame.context.step()
-          let value = value(of: name, node, in: recipe, frame.store)
-          guard try emit([.integer(Int64(node.number)), .text(name), value]) else { return }
+          let row = [id] + (isSingle ? [] : [.text(key)]) + [values[index], .texts(labels)]
+          guard try emit(row) else { return }
         }
       }
-    },
-    GraphProcedure(
-      name: "gds.graph.nodeProperties.write",
-      summary: "writes projected node properties to the database",
-      parameters: ["graphName", "nodeProperties", "nodeLabels"], requiredCount: 2,
-      columns: [("graphName", .text), ("propertiesWritten", .integer)], isWriting: true
-    ) { (arguments, frame, emit) throws(EngineError) in
-      let recipe = try recipe(arguments[0], frame)
-      var count: Int64 = 0
-      for name in try names(arguments[1]) {
-        guard let values = recipe.properties[name] else {
-          throw .procedure("The graph has no node property `\(name)` of its own")
-        }
-        for (node, value) in values.sorted(by: { $0.key < $1.key })
-        where frame.store.isThere(NodeID(number: node)) {
-          try frame.context.transaction.set(
-            frame.store.keys.intern(name), of: .node(NodeID(number: node)), to: value)
-          count += 1
-        }
+    }
+  }
+
+  private static func checkWriting(_ configuration: GraphValue, of owner: String)
+    throws(EngineError)
+  {
+    try Options.readGDS(configuration, of: owner) { (options) throws(EngineError) in
+      try options.acceptWithoutEffect("writeConcurrency", as: .integer)
+    }
+  }
+
+  private static let writeProperties = GraphProcedure(
+    name: "gds.graph.nodeProperties.write",
+    summary: "writes projected node properties to the database",
+    parameters: [.text("graphName"), .any("nodeProperties"), nodeLabels, .map("configuration")],
+    columns: [
+      ("graphName", .text), ("nodeProperties", .list), ("propertiesWritten", .integer),
+      ("writeMillis", .integer),
+    ], isWriting: true
+  ) { (arguments, frame, emit) throws(EngineError) in
+    let graph = try frame.context.projections.graph(named: arguments[0])
+    try checkWriting(arguments[3], of: "gds.graph.nodeProperties.write")
+    let (keys, indexes) = (
+      try names(arguments[1]), try graph.indexes(labeled: try names(arguments[2]))
+    )
+    var count = 0
+    for name in keys {
+      let (values, key) = (try graph.values(of: name), frame.store.keys.intern(name))
+      for index in indexes where !values[index].isNull {
+        try frame.context.step()
+        try frame.context.transaction.set(key, of: .node(graph.nodes[index]), to: values[index])
+        count += 1
       }
-      _ = try emit([arguments[0], .integer(count)])
-    },
-    GraphProcedure(
-      name: "gds.graph.relationship.write",
-      summary: "writes projected relationships to the database",
-      parameters: ["graphName", "relationshipType", "relationshipProperty"], requiredCount: 2,
-      columns: [("graphName", .text), ("relationshipsWritten", .integer)], isWriting: true
-    ) { (arguments, frame, emit) throws(EngineError) in
-      let type = ValueText.plain(arguments[1])
-      guard let links = try recipe(arguments[0], frame).links[type] else {
-        throw .procedure("The graph has no relationships `\(type)` of its own")
-      }
-      for link in links {
-        let key = frame.store.keys.intern(link.property)
+    }
+    _ = try emit([arguments[0], .texts(keys), .count(count), .integer(0)])
+  }
+
+  private static let writeRelationships = GraphProcedure(
+    name: "gds.graph.relationship.write", summary: "writes projected relationships to the database",
+    parameters: [
+      .text("graphName"), .text("relationshipType"),
+      .init("relationshipProperty", .text, or: .text("")), .map("configuration"),
+    ],
+    columns: [
+      ("graphName", .text), ("relationshipType", .text), ("relationshipProperty", .text),
+      ("relationshipsWritten", .integer), ("propertiesWritten", .integer),
+      ("writeMillis", .integer),
+    ], isWriting: true
+  ) { (arguments, frame, emit) throws(EngineError) in
+    let graph = try frame.context.projections.graph(named: arguments[0])
+    try checkWriting(arguments[3], of: "gds.graph.relationship.write")
+    let name = ValueText.plain(arguments[2])
+    var count = 0
+    for set in try graph.relationships(typed: [ValueText.plain(arguments[1])]) {
+      let values = name.isEmpty ? nil : try set.values(of: name)
+      for (offset, link) in set.links.enumerated() {
+        try frame.context.step()
         _ = try frame.context.transaction.createRelationship(
-          frame.store.types.intern(type), from: NodeID(number: link.start),
-          to: NodeID(number: link.end),
-          properties: arguments.count > 2 ? [Property(key: key, value: .float(link.weight))] : [])
+          frame.store.types.intern(set.type), from: graph.nodes[Int(link.start)],
+          to: graph.nodes[Int(link.end)],
+          properties: values.map {
+            [Property(key: frame.store.keys.intern(name), value: .float($0[offset]))]
+          } ?? [])
       }
-      _ = try emit([arguments[0], .integer(Int64(links.count))])
-    },
-  ]
+      count += set.links.count
+    }
+    _ = try emit([
+      arguments[0], arguments[1], name.isEmpty ? .null : arguments[2], .count(count),
+      .count(name.isEmpty ? 0 : count), .integer(0),
+    ])
+  }
 }
 
 extension GraphFunction {
   static let projectionFunctions: [GraphFunction] = [
     .many("gds.util.nodeProperty", 3...4, .any) { (arguments, frame) throws(EngineError) in
-      let name = ValueText.plain(arguments[0])
-      guard let recipe = frame.context.projections.recipes[name] else {
-        throw .procedure("Graph with name `\(name)` does not exist")
+      let graph = try frame.context.projections.graph(named: arguments[0])
+      let values = try graph.values(of: ValueText.plain(arguments[2]))
+      guard let index = graph.nodes.index(of: arguments[1]) else {
+        throw .procedure("Node id \(ValueText.excerpt(of: arguments[1])) does not exist.")
       }
-      let node: NodeID
-      switch arguments[1] {
-      case .node(let id): node = id
-      case .integer(let number): node = NodeID(number: UInt32(clamping: number))
-      default: return .null
-      }
-      return GraphProcedure.value(
-        of: ValueText.plain(arguments[2]), node, in: recipe, frame.store)
+      guard arguments.count > 3, ValueText.plain(arguments[3]) != "*" else { return values[index] }
+      guard let label = graph.labels.first(where: { $0.name == ValueText.plain(arguments[3]) })
+      else { throw .procedure("The graph has no label \(ValueText.excerpt(of: arguments[3]))") }
+      return label.members[index] ? values[index] : .null
     },
     .many("gds.graph.exists", 1...1, .boolean) { (arguments, frame) throws(EngineError) in
-      .boolean(frame.context.projections.recipes[ValueText.plain(arguments[0])] != nil)
+      .boolean(frame.context.projections.graphs[ValueText.plain(arguments[0])] != nil)
     },
   ]
 }

@@ -7,28 +7,40 @@ import EngineAPI
 extension GraphProcedure {
   static func nodes(in value: GraphValue) throws(EngineError) -> [NodeID] {
     let values = if case .node = value { [value] } else { try Lists.values(of: value) ?? [] }
-    var nodes: [NodeID] = []
+    var nodes = NumberTable()
     for value in values where !value.isNull {
       guard case .node(let id) = value else {
         throw .type("Expected List<Node> but the list contains \(value.typeNameWithArticle)")
       }
-      if !nodes.contains(id) { nodes.append(id) }
+      _ = nodes.insert(id.number)
     }
-    return nodes
+    return nodes.numbers.map(NodeID.init)
+  }
+
+  /// The nodes that one value or a list names, each by itself or by its ID.
+  static func nodes(namedBy value: GraphValue) throws(EngineError) -> [NodeID] {
+    let values = if case .list(let values) = value { values } else { [value] }
+    return try values.filter { !$0.isNull }.map { (value) throws(EngineError) in
+      switch value {
+      case .node(let id): return id
+      case .integer(let number): return NodeID(number: UInt32(exactly: number) ?? .max)
+      default: throw .type("Expected a Node or its ID, not \(value.typeNameWithArticle)")
+      }
+    }
   }
 
   static func relationships(in value: GraphValue) throws(EngineError) -> [RelationshipID] {
     let values =
       if case .relationship = value { [value] } else { try Lists.values(of: value) ?? [] }
-    var found: [RelationshipID] = []
+    var found = NumberTable()
     for value in values where !value.isNull {
       guard case .relationship(let id) = value else {
         throw .type(
           "Expected List<Relationship> but the list contains \(value.typeNameWithArticle)")
       }
-      if !found.contains(id) { found.append(id) }
+      _ = found.insert(id.number)
     }
-    return found
+    return found.numbers.map(RelationshipID.init)
   }
 
   /// Puts a relationship into the place of another.
@@ -52,17 +64,25 @@ extension GraphProcedure {
   private static let mergeNodes = GraphProcedure(
     name: "apoc.refactor.mergeNodes",
     summary: "merges nodes into one, with their relationships",
-    parameters: ["nodes", "config"], requiredCount: 1, columns: [("node", .node)], isWriting: true
+    parameters: [.list("nodes"), .map("config")], columns: [("node", .node)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
-    let options = GraphMap(arguments.count > 1 ? arguments[1] : nil)
+    let (merge, mergesLinks, keepsLoops, keepsOldLoops) = try Options.readAPOC(
+      arguments[1], of: "apoc.refactor.mergeNodes", frame.context
+    ) { (options) throws(EngineError) in
+      (
+        try PropertyMerge(options), try options.boolean("mergeRels") ?? false,
+        try options.boolean("produceSelfRel") ?? true,
+        try options.boolean("preserveExistingSelfRels") ?? true
+      )
+    }
     let nodes = try nodes(in: arguments[0])
     guard let target = nodes.first else { return }
     let (store, transaction) = (frame.store, frame.context.transaction)
     for node in nodes where !store.isThere(node) { throw .deleted("Node with id \(node.number)") }
-    let properties = try PropertyMerge(options, usually: .overwrite)
-      .merged(nodes.map(store.properties(of:)), store)
+    let properties = try merge.merged(nodes.map(store.properties(of:)), usually: .overwrite, store)
     let labels = nodes.flatMap { store.labelNames(of: $0) }
-    let keepsLoops = if case .boolean(false)? = options["produceSelfRel"] { false } else { true }
+    let oldLoops = store.outgoing[Int(target.number)].links
+      .filter { keepsOldLoops && $0.neighbour == target.number }.map(\.relationship)
     for node in nodes.dropFirst() {
       for list in [store.outgoing[Int(node.number)], store.incoming[Int(node.number)]] {
         for id in list.links.map({ RelationshipID(number: $0.relationship) })
@@ -84,31 +104,41 @@ extension GraphProcedure {
     try transaction.setLabels(of: target, to: store.labelSet(labels))
     try transaction.setAll(
       of: .node(target), keepsOthers: false, properties.map { ($0.key, $0.value) })
-    if case .boolean(true)? = options["mergeRels"] {
-      try mergeLinks(of: target, PropertyMerge(options, usually: .combine), frame)
+    if mergesLinks {
+      try mergeLinks(of: target, except: Set(oldLoops), keepsLoops: keepsLoops, merge, frame)
     }
     _ = try emit([.node(target)])
   }
 
   /// Makes one of all relationships that have the same type and the same ends.
-  private static func mergeLinks(of node: NodeID, _ merge: PropertyMerge, _ frame: Frame)
+  private static func mergeLinks(
+    of node: NodeID, except kept: Set<UInt32>, keepsLoops: Bool, _ merge: PropertyMerge,
+    _ frame: Frame
+  )
     throws(EngineError)
   {
     struct Kind: Hashable { var type, start, end: UInt32 }
     let store = frame.store
     var groups: [Kind: [RelationshipID]] = [:]
     var order: [Kind] = []
+    var seen = kept
     for list in [store.outgoing[Int(node.number)], store.incoming[Int(node.number)]] {
-      for link in list.links {
+      for link in list.links where seen.insert(link.relationship).inserted {
         let relationship = store.relationships[Int(link.relationship)]
         let kind = Kind(
           type: relationship.type, start: relationship.start, end: relationship.end)
         let id = RelationshipID(number: link.relationship)
         if groups[kind] == nil { order.append(kind) }
-        if groups[kind]?.contains(id) != true { groups[kind, default: []].append(id) }
+        groups[kind, default: []].append(id)
       }
     }
-    for kind in order { _ = try self.merge(groups[kind] ?? [], merge, frame) }
+    for kind in order {
+      if kind.start == kind.end, !keepsLoops {
+        for id in groups[kind] ?? [] { try frame.context.transaction.delete(id) }
+      } else {
+        _ = try self.merge(groups[kind] ?? [], merge, frame)
+      }
+    }
   }
 
   /// The first of some relationships gets the properties of all; the others go.
@@ -119,7 +149,8 @@ extension GraphProcedure {
     for id in ids where !frame.store.isThere(id) {
       throw .deleted("Relationship with id \(id.number)")
     }
-    let properties = try merge.merged(ids.map { frame.store.properties(of: $0) }, frame.store)
+    let properties = try merge.merged(
+      ids.map { frame.store.properties(of: $0) }, usually: .combine, frame.store)
     try frame.context.transaction.setAll(
       of: .relationship(first), keepsOthers: false, properties.map { ($0.key, $0.value) })
     for id in ids.dropFirst() { try frame.context.transaction.delete(id) }
@@ -128,11 +159,11 @@ extension GraphProcedure {
 
   private static let mergeRelationships = GraphProcedure(
     name: "apoc.refactor.mergeRelationships", summary: "merges relationships into one",
-    parameters: ["rels", "config"], requiredCount: 1, columns: [("rel", .relationship)],
+    parameters: [.list("rels"), .map("config")], columns: [("rel", .relationship)],
     isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
-    let options = GraphMap(arguments.count > 1 ? arguments[1] : nil)
-    let merge = try PropertyMerge(options, usually: .overwrite)
+    let merge = try Options.readAPOC(
+      arguments[1], of: "apoc.refactor.mergeRelationships", frame.context, PropertyMerge.init)
     guard let first = try GraphProcedure.merge(relationships(in: arguments[0]), merge, frame) else {
       return
     }
@@ -142,13 +173,12 @@ extension GraphProcedure {
   // One relationship.
 
   private static func changing(
-    _ name: String, _ summary: String, _ parameters: [String],
+    _ name: String, _ summary: String, _ parameters: [Parameter],
     _ change:
       @escaping @Sendable (RelationshipID, GraphValue, Frame) throws(EngineError) -> RelationshipID
   ) -> GraphProcedure {
     GraphProcedure(
-      name: "apoc.refactor." + name, summary: summary, parameters: parameters,
-      requiredCount: parameters.count,
+      name: "apoc.refactor." + name, summary: summary, parameters: [.any("rel")] + parameters,
       columns: [("input", .integer), ("output", .relationship), ("error", .text)], isWriting: true
     ) { (arguments, frame, emit) throws(EngineError) in
       for id in try relationships(in: arguments[0]) {
@@ -166,19 +196,19 @@ extension GraphProcedure {
   static let refactoringProcedures: [GraphProcedure] =
     [
       mergeNodes, mergeRelationships,
-      changing("invert", "reverses a relationship", ["rel"]) {
+      changing("invert", "reverses a relationship", []) {
         (id, _, frame) throws(EngineError) in
         let ends = frame.store.ends(of: id)
         return try replace(id, from: ends.end, to: ends.start, frame)
       },
-      changing("setType", "changes the type of a relationship", ["rel", "newType"]) {
+      changing("setType", "changes the type of a relationship", [.text("newType")]) {
         (id, type, frame) throws(EngineError) in
         try replace(id, type: ValueText.plain(type), frame)
       },
-      changing("to", "changes the end node of a relationship", ["rel", "endNode"]) {
+      changing("to", "changes the end node of a relationship", [.node("endNode")]) {
         (id, end, frame) throws(EngineError) in try replace(id, to: try node(end), frame)
       },
-      changing("from", "changes the start node of a relationship", ["rel", "newNode"]) {
+      changing("from", "changes the start node of a relationship", [.node("newNode")]) {
         (id, start, frame) throws(EngineError) in try replace(id, from: try node(start), frame)
       },
       cloneNodes, extractNode, collapseNode, categorize, normalizeAsBoolean,

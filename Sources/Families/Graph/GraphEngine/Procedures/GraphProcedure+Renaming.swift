@@ -18,11 +18,20 @@ extension GraphProcedure {
   ) -> GraphProcedure {
     GraphProcedure(
       name: "apoc.refactor.rename." + name, summary: summary,
-      parameters: ["oldName", "newName", "entities", "config"], requiredCount: 2,
+      parameters: [
+        .text("oldName"), .text("newName"), .init("entities", .list, or: .list([])), .map("config"),
+      ],
       columns: tallyColumns, isWriting: true
     ) { (arguments, frame, emit) throws(EngineError) in
       let names = (ValueText.plain(arguments[0]), ValueText.plain(arguments[1]))
-      let given = arguments.count > 2 ? try Lists.values(of: arguments[2]) ?? [] : []
+      // The whole renaming is one batch.
+      try Options.readAPOC(arguments[3], of: "apoc.refactor.rename." + name, frame.context) {
+        (options) throws(EngineError) in
+        try options.acceptWithoutEffect("batchSize", "concurrency", "retries", as: .integer)
+        try options.acceptWithoutEffect("parallel", as: .boolean)
+        try options.acceptWithoutEffect("batchMode", as: .text)
+      }
+      let given = try Lists.values(of: arguments[2]) ?? []
       var count: Int64 = 0
       for entity in given.isEmpty ? all(frame.store) : given {
         try frame.context.step()

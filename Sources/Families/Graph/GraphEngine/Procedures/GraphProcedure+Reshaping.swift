@@ -8,23 +8,24 @@ extension GraphProcedure {
 
   static let cloneNodes = GraphProcedure(
     name: "apoc.refactor.cloneNodes", summary: "copies nodes, optionally with their relationships",
-    parameters: ["nodes", "withRelationships", "skipProperties"], requiredCount: 1,
+    parameters: [
+      .any("nodes"), .init("withRelationships", .boolean, or: .boolean(false)),
+      .init("skipProperties", .list, or: .list([])),
+    ],
     columns: outputColumns, isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let (store, transaction) = (frame.store, frame.context.transaction)
-    let takesLinks =
-      if arguments.count > 1, case .boolean(true) = arguments[1] { true } else { false }
-    let skipped = arguments.count > 2 ? try Lists.values(of: arguments[2]) ?? [] : []
+    let skipped = try Lists.values(of: arguments[2]) ?? []
     let keys = skipped.map { store.keys.intern(ValueText.plain($0)) }
     for node in try nodes(in: arguments[0]) {
       guard store.isThere(node) else { throw .deleted("Node with id \(node.number)") }
       let copy = try transaction.createNode(
         labelSet: store.labelSetOfNode[Int(node.number)],
         properties: store.properties(of: node).filter { !keys.contains($0.key) })
-      if takesLinks {
+      if arguments[1].isTrue {
         let out = store.outgoing[Int(node.number)].links.map(\.relationship)
-        let incoming = store.incoming[Int(node.number)].links.map(\.relationship)
-        for number in out + incoming.filter({ !out.contains($0) }) {
+        let incoming = store.incoming[Int(node.number)].links.filter { $0.neighbour != node.number }
+        for number in out + incoming.map(\.relationship) {
           try frame.context.step()
           let id = RelationshipID(number: number)
           let ends = store.ends(of: id)
@@ -40,7 +41,8 @@ extension GraphProcedure {
   /// `(a)-[r]->(b)` becomes `(a)-[:IN]->(r)-[:OUT]->(b)`.
   static let extractNode = GraphProcedure(
     name: "apoc.refactor.extractNode", summary: "replaces a relationship with a node",
-    parameters: ["rels", "labels", "outType", "inType"], requiredCount: 4, columns: outputColumns,
+    parameters: [.any("rels"), .list("labels"), .text("outType"), .text("inType")],
+    columns: outputColumns,
     isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let (store, transaction) = (frame.store, frame.context.transaction)
@@ -62,7 +64,7 @@ extension GraphProcedure {
   static let collapseNode = GraphProcedure(
     name: "apoc.refactor.collapseNode",
     summary: "collapses a node between two others into a relationship",
-    parameters: ["nodes", "relType"], requiredCount: 2,
+    parameters: [.any("nodes"), .text("relType")],
     columns: [("input", .integer), ("output", .relationship), ("error", .text)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let (store, transaction) = (frame.store, frame.context.transaction)
@@ -79,7 +81,14 @@ extension GraphProcedure {
         guard try emit([number, .null, text]) else { return }
         continue
       }
-      let properties = store.properties(of: node)
+      var properties: [Property] = []
+      let sources = [behind[0], before[0]].map {
+        store.properties(of: RelationshipID(number: $0.relationship))
+      }
+      for property in sources.joined() + store.properties(of: node) {
+        properties.removeAll { $0.key == property.key }
+        properties.append(property)
+      }
       let ends = (NodeID(number: before[0].neighbour), NodeID(number: behind[0].neighbour))
       try transaction.detach(node)
       let new = try transaction.createRelationship(
@@ -94,8 +103,9 @@ extension GraphProcedure {
     name: "apoc.refactor.categorize",
     summary: "creates a category node for each value of a property",
     parameters: [
-      "sourceKey", "type", "outgoing", "label", "targetKey", "copiedKeys", "batchSize",
-    ], requiredCount: 6, columns: [("count", .integer)], isWriting: true
+      .text("sourceKey"), .text("type"), .init("outgoing", .boolean), .text("label"),
+      .text("targetKey"), .list("copiedKeys"), .init("batchSize", .integer, or: .null),
+    ], columns: [("count", .integer)], isWriting: true
   ) { (arguments, frame, emit) throws(EngineError) in
     let names = arguments.map { ValueText.name(ValueText.plain($0)) }
     let copied = (try Lists.values(of: arguments[5]) ?? []).map {
@@ -117,7 +127,7 @@ extension GraphProcedure {
   static let normalizeAsBoolean = GraphProcedure(
     name: "apoc.refactor.normalizeAsBoolean",
     summary: "converts a property to a boolean, and removes values that match neither list",
-    parameters: ["entity", "propertyKey", "trueValues", "falseValues"], requiredCount: 4,
+    parameters: [.any("entity"), .text("propertyKey"), .list("trueValues"), .list("falseValues")],
     columns: [], isWriting: true
   ) { (arguments, frame, _) throws(EngineError) in
     let key = frame.store.keys.intern(ValueText.plain(arguments[1]))

@@ -45,13 +45,13 @@ extension GraphProcedure {
   static let virtualProcedures: [GraphProcedure] = [
     GraphProcedure(
       name: "apoc.create.vNode", summary: "returns a virtual node",
-      parameters: ["labels", "props"], requiredCount: 1, columns: [("node", .node)]
+      parameters: [.any("labels"), .map("props")], columns: [("node", .node)]
     ) { (arguments, frame, emit) throws(EngineError) in
-      _ = try emit([try node(arguments[0], arguments.count > 1 ? arguments[1] : .null, frame)])
+      _ = try emit([try node(arguments[0], arguments[1], frame)])
     },
     GraphProcedure(
       name: "apoc.create.vNodes", summary: "returns virtual nodes from a list of maps",
-      parameters: ["labels", "props"], requiredCount: 2, columns: [("node", .node)]
+      parameters: [.any("labels"), .list("props")], columns: [("node", .node)]
     ) { (arguments, frame, emit) throws(EngineError) in
       for map in try Lists.values(of: arguments[1]) ?? [] {
         guard try emit([try node(arguments[0], map, frame)]) else { return }
@@ -59,7 +59,7 @@ extension GraphProcedure {
     },
     GraphProcedure(
       name: "apoc.create.vRelationship", summary: "returns a virtual relationship",
-      parameters: ["from", "relType", "props", "to"], requiredCount: 4,
+      parameters: [.node("from"), .text("relType"), .map("props"), .node("to")],
       columns: [("rel", .relationship)]
     ) { (arguments, frame, emit) throws(EngineError) in
       _ = try emit([try relationship(arguments, frame)])
@@ -67,7 +67,7 @@ extension GraphProcedure {
     GraphProcedure(
       name: "apoc.create.vPattern",
       summary: "returns two virtual nodes and a relationship between them",
-      parameters: ["from", "relType", "props", "to"], requiredCount: 4,
+      parameters: [.map("from"), .text("relType"), .map("props"), .init("to", .map)],
       columns: [("from", .node), ("rel", .relationship), ("to", .node)]
     ) { (arguments, frame, emit) throws(EngineError) in
       let (from, to) = (try described(arguments[0], frame), try described(arguments[3], frame))

@@ -3,116 +3,91 @@ import EngineAPI
 /// A procedure that CALL runs: values in, rows out.
 struct GraphProcedure: Sendable {
   typealias Emit = ([GraphValue]) throws(EngineError) -> Bool
+  typealias Column = (name: String, type: ValueType)
 
   var name: String
   /// One line.
   var summary: String
-  /// Names of what it takes; those from ``requiredCount`` on may be left out.
-  var parameters: [String] = []
-  var requiredCount = 0
-  var columns: [(name: String, type: ValueType)]
+  var parameters: [Parameter] = []
+  var columns: [Column]
   var isWriting = false
-  /// False for what looks at files and arguments alone.
+  /// False for a procedure that reads only files and its arguments.
   var readsGraph = true
+  /// Gets one argument for each parameter, as ``arguments(from:)`` returns them.
   var run: @Sendable ([GraphValue], Frame, Emit) throws(EngineError) -> Void
 
   /// Every procedure, by its name.
   static let all: [String: GraphProcedure] = {
-    let list =
-      catalogProcedures + indexProcedures + algorithmProcedures + creatingProcedures
-      + runningProcedures + pathProcedures + fileProcedures + virtualProcedures
-      + refactoringProcedures + projectionProcedures
-    return Dictionary(list.map { ($0.name, $0) }) { first, _ in first }
+    let lists = [
+      catalogProcedures, metadataProcedures, indexProcedures, algorithmProcedures,
+      creatingProcedures, runningProcedures, pathProcedures, fileProcedures, virtualProcedures,
+      refactoringProcedures, projectionProcedures,
+    ]
+    return Dictionary(lists.joined().map { ($0.name, $0) }) { first, _ in first }
   }()
+
+  var requiredCount: Int { parameters.lastIndex { $0.defaultValue == nil }.map { $0 + 1 } ?? 0 }
+
+  /// Checks the types of the arguments, and puts defaults in place of omitted and null ones.
+  func arguments(from given: [GraphValue]) throws(EngineError) -> [GraphValue] {
+    try parameters.enumerated().map { (index, parameter) throws(EngineError) in
+      let value = index < given.count ? given[index] : .null
+      if value.isNull, let fallback = parameter.defaultValue { return fallback }
+      guard parameter.accepts(value) else {
+        throw .type(
+          "Type mismatch: expected \(parameter.type.name) but was \(value.typeName) for the "
+            + "argument `\(parameter.name)` of \(name)")
+      }
+      return value
+    }
+  }
+
+  /// `db.awaitIndex(indexName :: STRING, timeOutSeconds = 300 :: INTEGER)`
+  var signature: String {
+    let inputs = parameters.map { parameter in
+      parameter.name + (parameter.defaultValue.map { " = " + ValueText.text(of: $0) } ?? "")
+        + " :: " + parameter.type.signatureName
+    }
+    let outputs = columns.map { "\($0.name) :: \($0.type.signatureName)" }
+    return "\(name)(\(inputs.joined(separator: ", ")))"
+      + (outputs.isEmpty ? "" : " :: (\(outputs.joined(separator: ", ")))")
+  }
 }
 
-extension QueryCompiler {
-  /// `CALL name(…) YIELD …`
-  func call(_ call: ProcedureCall, in scope: Scope) throws(EngineError)
-    -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?)
-  {
-    guard let procedure = GraphProcedure.all[call.name] ?? clusterProcedure(call.name) else {
-      throw .procedure(
-        "There is no procedure with the name `\(call.name)` registered for this database instance",
-        at: call.place, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted()))
-    }
-    if let first = call.arguments?.first(where: \.hasAggregate) {
-      throw .syntax("Invalid use of aggregating function in this context", at: first.place)
-    }
-    let isAlone = scope.names.isEmpty && call.yields == nil
-    let arguments = try arguments(of: call, procedure, in: scope, isAlone)
-    var next = scope
-    var slots: [(column: Int, slot: Int)] = []
-    var columns: [CompiledQuery.Column] = []
-    let yields =
-      call.yields
-      ?? procedure.columns.map { .init(column: $0.name, variable: $0.name, place: call.place) }
-    for yield in yields {
-      guard let column = procedure.columns.firstIndex(where: { $0.name == yield.column }) else {
-        throw .syntax("Unknown procedure output: `\(yield.column)`", at: yield.place)
-      }
-      guard next[yield.variable] == nil else {
-        throw .syntax("Variable `\(yield.variable)` already declared", at: yield.place)
-      }
-      let slot = makeSlot()
-      next.add(yield.variable, slot: slot, type: procedure.columns[column].type)
-      slots.append((column, slot))
-      columns.append(.init(name: yield.variable, slot: slot))
-    }
-    let condition = try call.condition.map { (part) throws(EngineError) in
-      try filter(part, in: next)
-    }
-    addLine("ProcedureCall", call.name, 10)
-    let hasRows = !procedure.columns.isEmpty
-    let stage = rowStage { (frame, next) throws(EngineError) in
-      let values = try arguments.map { (argument) throws(EngineError) in
-        try frame.context.admit(try argument(frame))
-      }
-      var wantsMore = true
-      try procedure.run(values, frame) { (row) throws(EngineError) in
-        for (column, slot) in slots { frame.slots[slot] = row[column] }
-        if let condition, !(try condition(frame)) { return true }
-        wantsMore = try next(frame)
-        return wantsMore
-      }
-      // One that gives nothing leaves the rows as they are.
-      return hasRows ? wantsMore : try next(frame)
-    }
-    return ([stage], next, isAlone && hasRows ? columns : nil)
-  }
+extension GraphProcedure {
+  /// One input of a procedure.
+  struct Parameter: Sendable {
+    var name: String
+    var type: ValueType
+    /// Nil if the argument is required.
+    var defaultValue: GraphValue?
 
-  private func clusterProcedure(_ name: String) -> GraphProcedure? {
-    let all = GraphProcedure.routingProcedures + ClusterListing.all.map(\.procedure)
-    guard let procedure = all.first(where: { $0.name == name }) else { return nil }
-    readsServers = true
-    return procedure
-  }
+    init(_ name: String, _ type: ValueType, or defaultValue: GraphValue? = nil) {
+      (self.name, self.type, self.defaultValue) = (name, type, defaultValue)
+    }
 
-  private func arguments(
-    of call: ProcedureCall, _ procedure: GraphProcedure, in scope: Scope, _ isAlone: Bool
-  ) throws(EngineError) -> [Evaluator] {
-    guard let arguments = call.arguments else {
-      guard isAlone || procedure.parameters.isEmpty else {
-        throw .syntax(
-          "Procedure call inside a query does not support passing arguments implicitly",
-          at: call.place,
-          hint: "List the arguments in parentheses.")
+    static func any(_ name: String) -> Parameter { Parameter(name, .any) }
+    static func text(_ name: String) -> Parameter { Parameter(name, .text) }
+    static func list(_ name: String) -> Parameter { Parameter(name, .list) }
+    static func node(_ name: String) -> Parameter { Parameter(name, .node) }
+    static func map(_ name: String) -> Parameter { Parameter(name, .map, or: .map([:])) }
+
+    fileprivate func accepts(_ value: GraphValue) -> Bool {
+      switch (type, value) {
+      case (.text, .null), (.integer, .null): false
+      case (.any, _), (_, .null), (.boolean, .boolean), (.integer, .integer), (.text, .text),
+        (.list, .list), (.list, .bytes), (.map, .map), (.node, .node),
+        (.relationship, .relationship):
+        true
+      // Neo4j converts an entity to the map of its properties.
+      case (.map, .node), (.map, .relationship): name.lowercased().hasSuffix("props")
+      default: false
       }
-      return try procedure.parameters.map { (name) throws(EngineError) in
-        try compile(Expression(.parameter(name), at: call.place), in: scope).evaluate
-      }
-    }
-    guard
-      (procedure.requiredCount...max(procedure.requiredCount, procedure.parameters.count))
-        .contains(arguments.count)
-    else {
-      throw .syntax(
-        "Procedure call does not provide the required number of arguments: got \(arguments.count), "
-          + "expected \(procedure.requiredCount)", at: call.place,
-        hint: "\(procedure.name)(\(procedure.parameters.joined(separator: ", ")))")
-    }
-    return try arguments.map { (argument) throws(EngineError) in
-      try compile(argument, in: scope).evaluate
     }
   }
+}
+
+extension ValueType {
+  /// The type as signatures write it.
+  var signatureName: String { self == .temporal ? "ANY" : name.uppercased() }
 }

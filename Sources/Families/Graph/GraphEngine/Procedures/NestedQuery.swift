@@ -36,6 +36,12 @@ struct NestedQuery {
     }
   }
 
+  /// A WITH clause that makes variables of parameters or map entries: `WITH $a AS a `.
+  static func binding(_ names: [String], from prefix: String) -> String {
+    let items = names.map(ValueText.name).map { "\(prefix)\($0) AS \($0)" }
+    return items.isEmpty ? "" : "WITH \(items.joined(separator: ", ")) "
+  }
+
   /// All rows that it returns.
   func rows(_ parameters: GraphMap, _ context: QueryContext) throws(EngineError) -> [[GraphValue]] {
     let inner = context.nested(parameters)
@@ -55,7 +61,7 @@ struct NestedQuery {
     let frame = Frame(slotCount: slotCount, inner)
     _ = try flow.push(frame)
     try flow.finish(frame)
-    context.notices += inner.notices
+    for notice in inner.notices { context.warn(notice) }
     return rows
   }
 

@@ -16,19 +16,22 @@ struct PropertyMerge {
   }
 
   private var rules: [(name: String, way: Way)] = []
-  private var usual: Way
+  /// The rule for all other names; nil if no rules were given.
+  private var fallback: Way?
+  private let keepsSingleElementLists: Bool
   private let patterns = PatternCache()
 
-  init(_ options: GraphMap, usually usual: Way) throws(EngineError) {
-    self.usual = usual
-    switch options["properties"] {
-    case .text(let name)?: self.usual = try Self.way(ValueText.plain(.text(name)))
+  init(_ options: Options) throws(EngineError) {
+    keepsSingleElementLists = try options.boolean("singleElementAsArray") ?? false
+    switch options.value("properties") {
+    case nil: break
     case .map(let map)?:
-      self.usual = .overwrite
+      fallback = .overwrite
       for entry in map.entries {
-        rules.append((entry.name, try Self.way(ValueText.plain(entry.value))))
+        let way = try Self.way(ValueText.plain(entry.value))
+        if entry.name == ".*" { fallback = way } else { rules.append((entry.name, way)) }
       }
-    default: break
+    case let name?: fallback = try Self.way(ValueText.plain(name))
     }
   }
 
@@ -39,33 +42,35 @@ struct PropertyMerge {
     return way
   }
 
-  private func way(of name: String) throws(EngineError) -> Way {
+  private func way(of name: String) throws(EngineError) -> Way? {
     if let rule = rules.first(where: { $0.name == name }) { return rule.way }
     for rule in rules where try patterns.matches(Array(name.utf8), Array(rule.name.utf8), nil) {
       return rule.way
     }
-    return usual
+    return fallback
   }
 
   /// The properties of several entities as those of one, by the order in which they come.
-  func merged(_ lists: [[Property]], _ store: GraphStore) throws(EngineError) -> [Property] {
+  func merged(_ lists: [[Property]], usually usual: Way, _ store: GraphStore) throws(EngineError)
+    -> [Property]
+  {
     var merged: [Property] = []
     for property in lists.joined() {
       guard let place = merged.firstIndex(where: { $0.key == property.key }) else {
         merged.append(property)
         continue
       }
-      switch try way(of: store.keys[property.key]) {
+      switch try way(of: store.keys[property.key]) ?? usual {
       case .discard: break
       case .overwrite, .override: merged[place].value = property.value
-      case .combine: merged[place].value = Self.combined(merged[place].value, property.value)
+      case .combine: merged[place].value = combined(merged[place].value, property.value)
       }
     }
     return merged
   }
 
   /// Each value once; those of different kinds become texts, as a list has one kind.
-  private static func combined(_ first: GraphValue, _ second: GraphValue) -> GraphValue {
+  private func combined(_ first: GraphValue, _ second: GraphValue) -> GraphValue {
     var values: [GraphValue] = []
     for value in [first, second] {
       let parts = if case .list(let parts) = value { parts } else { [value] }
@@ -73,7 +78,7 @@ struct PropertyMerge {
         values.append(part)
       }
     }
-    if values.count == 1 { return values[0] }
+    if values.count == 1, !keepsSingleElementLists { return values[0] }
     guard Set(values.map(\.typeName)).count > 1 else { return .list(values) }
     return .list(values.map { .text(ValueText.plain($0)) })
   }

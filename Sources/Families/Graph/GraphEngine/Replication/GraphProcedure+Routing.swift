@@ -12,18 +12,13 @@ extension GraphProcedure {
   private static func routingProcedure(named name: String) -> GraphProcedure {
     GraphProcedure(
       name: name, summary: "lists the servers that accept writes, reads and routing requests",
-      parameters: ["context", "database"], requiredCount: 1,
+      parameters: [.init("context", .map), .init("database", .text, or: .text("neo4j"))],
       columns: [("ttl", .integer), ("servers", .list)]
     ) { (arguments, frame, emit) throws(EngineError) in
-      guard case .map(let context) = arguments[0] else {
-        throw .type("Expected a Map as the routing context")
-      }
-      if context["policy"] != nil { throw .unsupported("a routing policy") }
-      if let database = arguments.dropFirst().first, !database.isNull,
-        !["neo4j", "system"].contains(ValueText.plain(database))
-      {
-        throw .databaseNotFound(ValueText.plain(database))
-      }
+      // A routing context may hold any key; only the policy affects the table.
+      if GraphMap(arguments[0])["policy"] != nil { throw .unsupported("a routing policy") }
+      let database = ValueText.plain(arguments[1])
+      guard ["neo4j", "system"].contains(database) else { throw .databaseNotFound(database) }
       let servers = try frame.context.clusterServers(for: name).filter(\.isAvailable)
       _ = try emit([.integer(routingTableSeconds), .list(routingTable(of: servers))])
     }

@@ -1,5 +1,4 @@
 import EngineAPI
-import TextAnalysis
 
 /// The words of some properties, each with the entities that have it: what a full-text index is.
 ///
@@ -27,24 +26,19 @@ struct FullTextIndex {
     }
   }
 
-  private static let saturation = 1.2
-  private static let lengthWeight = 0.75
+  private static let saturation: Float = 1.2
+  private static let lengthWeight: Float = 0.75
 
-  /// By the name that an index is given in its options, with what they do.
-  static let analyzers =
-    [("standard-no-stop-words", "lowercase words")]
-    + Language.allCases.map { ($0.rawValue, "stemmed words, without stop words") }
-
-  let analyzer: TextAnalyzer
+  let analyze: ([UInt8]) -> [FullTextAnalyzer.Term]
   private(set) var fields: [Field]
 
-  /// - Parameter analyzer: `english` and its like; anything else keeps all words as they are.
+  /// - Parameter analyzer: earlier releases stored any name, and an unknown one means the default.
   init(fieldCount: Int, analyzer: String?) {
-    self.analyzer = TextAnalyzer(language: analyzer.flatMap(Language.init(named:)))
+    analyze = (analyzer.flatMap(FullTextAnalyzer.named) ?? .standard).make()
     fields = Array(repeating: Field(), count: fieldCount)
   }
 
-  private func terms(of value: StoredValue) -> [TextAnalyzer.Term] {
+  private func terms(of value: StoredValue) -> [FullTextAnalyzer.Term] {
     let texts: [[UInt8]] =
       switch value.value {
       case .text(let text): [text]
@@ -52,15 +46,11 @@ struct FullTextIndex {
         values.compactMap { if case .text(let text) = $0 { text } else { nil } }
       default: []
       }
-    var terms: [TextAnalyzer.Term] = []
+    var terms: [FullTextAnalyzer.Term] = []
     for text in texts {
       // Values of a list are no neighbours.
       let start = terms.last.map { $0.position + 100 } ?? 0
-      terms += analyzer.terms(in: text.span).map {
-        var term = $0
-        term.position += start
-        return term
-      }
+      terms += analyze(text).map { ($0.bytes, $0.position + start) }
     }
     return terms
   }
@@ -105,17 +95,23 @@ struct FullTextIndex {
     return postings.partitionPoint { $0.entity < entity }
   }
 
-  /// How well entities match something that they have a number of times.
-  func scores(_ postings: [(entity: UInt32, count: Int)], in field: Int) -> [UInt32: Double] {
-    let lengths = fields[field].lengths
-    let (total, found) = (Double(lengths.count), Double(postings.count))
-    let rarity = Math.log(1 + (total - found + 0.5) / (found + 0.5))
-    let average = Double(fields[field].wordCount) / max(1, total)
-    var scores: [UInt32: Double] = [:]
+  /// The BM25 scores of entities in which a term or a phrase occurs `count` times. They have single
+  /// precision, as in Lucene.
+  func scores(_ postings: [(entity: UInt32, count: Int)], of terms: [[UInt8]], in field: Int)
+    -> [UInt32: Float]
+  {
+    let field = fields[field]
+    let total = Double(field.lengths.count)
+    let rarity = terms.reduce(Float(0)) { sum, term in
+      let found = Double(field.postings[term]?.count ?? 0)
+      return sum + Float(Math.log(1 + (total - found + 0.5) / (found + 0.5)))
+    }
+    let average = Float(Double(field.wordCount) / max(1, total))
+    var scores: [UInt32: Float] = [:]
     for (entity, count) in postings {
-      let length = Double(lengths[entity] ?? 0) / max(1, average)
-      let weight = Self.saturation * (1 - Self.lengthWeight + Self.lengthWeight * length)
-      scores[entity] = rarity * Double(count) / (Double(count) + weight)
+      let length = Self.lengthWeight * Float(field.lengths[entity] ?? 0) / average
+      let inverseNorm = 1 / (Self.saturation * (1 - Self.lengthWeight + length))
+      scores[entity] = rarity - rarity / (1 + Float(count) * inverseNorm)
     }
     return scores
   }

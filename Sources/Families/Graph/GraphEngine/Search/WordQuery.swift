@@ -18,15 +18,14 @@ indirect enum WordQuery {
   case several([(need: Need, query: WordQuery)])
 
   /// Entities with their scores.
-  func scores(in index: FullTextIndex, _ names: [String], _ fields: [Int]? = nil) -> [UInt32:
-    Double]
+  func scores(in index: FullTextIndex, _ names: [String], _ fields: [Int]? = nil) -> [UInt32: Float]
   {
     let fields = fields ?? Array(names.indices)
-    func sum(_ found: (Int) -> [UInt32: Double]) -> [UInt32: Double] {
+    func sum(_ found: (Int) -> [UInt32: Float]) -> [UInt32: Float] {
       fields.reduce(into: [:]) { $0.merge(found($1), uniquingKeysWith: +) }
     }
-    func same(_ words: [[UInt8]], _ field: Int) -> [UInt32: Double] {
-      var scores: [UInt32: Double] = [:]
+    func same(_ words: [[UInt8]], _ field: Int) -> [UInt32: Float] {
+      var scores: [UInt32: Float] = [:]
       for word in words {
         for posting in index.fields[field].postings[word] ?? [] { scores[posting.entity] = 1 }
       }
@@ -35,16 +34,18 @@ indirect enum WordQuery {
     switch self {
     case .everything: return sum { index.fields[$0].lengths.mapValues { _ in 1 } }
     case .word(let word):
-      let terms = index.analyzer.terms(in: word.span).map(\.bytes)
+      let terms = index.analyze(word).map(\.bytes)
       return sum { field in
         terms.reduce(into: [:]) { scores, term in
           let postings = index.fields[field].postings[term] ?? []
-          let found = index.scores(postings.map { ($0.entity, $0.positions.count) }, in: field)
+          let found = index.scores(
+            postings.map { ($0.entity, $0.positions.count) }, of: [term], in: field)
           scores.merge(found, uniquingKeysWith: +)
         }
       }
     case .phrase(let text, let slop):
-      return sum { index.scores(Self.places(of: text, slop, in: index, $0), in: $0) }
+      let terms = index.analyze(text).map(\.bytes)
+      return sum { index.scores(Self.places(of: text, slop, in: index, $0), of: terms, in: $0) }
     case .pattern(let pattern):
       return sum { field in
         same(index.fields[field].words { Self.matches($0[...], pattern[...]) }, field)
@@ -69,15 +70,15 @@ indirect enum WordQuery {
     case .field(let name, let query):
       return names.firstIndex(of: name).map { query.scores(in: index, names, [$0]) } ?? [:]
     case .boosted(let query, let factor):
-      return query.scores(in: index, names, fields).mapValues { $0 * factor }
+      return query.scores(in: index, names, fields).mapValues { $0 * Float(factor) }
     case .several(let parts): return Self.joined(parts) { $0.scores(in: index, names, fields) }
     }
   }
 
   private static func joined(
-    _ parts: [(need: Need, query: WordQuery)], _ scores: (WordQuery) -> [UInt32: Double]
-  ) -> [UInt32: Double] {
-    var total: [UInt32: Double] = [:]
+    _ parts: [(need: Need, query: WordQuery)], _ scores: (WordQuery) -> [UInt32: Float]
+  ) -> [UInt32: Float] {
+    var total: [UInt32: Float] = [:]
     let needed = parts.filter { $0.need == .must }.map { scores($0.query) }
     for found in needed { total.merge(found, uniquingKeysWith: +) }
     for part in parts where part.need == .should {
@@ -93,7 +94,7 @@ indirect enum WordQuery {
   private static func places(of text: [UInt8], _ slop: Int, in index: FullTextIndex, _ field: Int)
     -> [(entity: UInt32, count: Int)]
   {
-    let terms = index.analyzer.terms(in: text.span)
+    let terms = index.analyze(text)
     guard let first = terms.first else { return [] }
     let others = terms.dropFirst().map { term in
       let postings = index.fields[field].postings[term.bytes] ?? []

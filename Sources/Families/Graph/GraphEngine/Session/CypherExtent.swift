@@ -12,7 +12,10 @@ enum CypherExtent {
         index += 1
       } else if isBlank, byte == UInt8(ascii: ":") {
         // `:auto` stands before a statement, and means nothing here.
-        guard isAuto(text, index) else { return .line(of: text, isAtEnd) }
+        if isAt(":param", text, index) { return parameterCommand(in: text, from: index, isAtEnd) }
+        guard isAt(":auto", text, index), ASCII.isSpace(text[index + 5]) else {
+          return .line(of: text, isAtEnd)
+        }
         (index, isBlank) = (index + 5, false)
       } else if let end = commentEnd(text, index) {
         index = end
@@ -28,12 +31,26 @@ enum CypherExtent {
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
 
-  private static func isAuto(_ text: Span<UInt8>, _ start: Int) -> Bool {
-    let word: StaticString = ":auto"
+  /// `:param` ends with the first line at whose end no bracket or quote is open.
+  private static func parameterCommand(in text: Span<UInt8>, from start: Int, _ isAtEnd: Bool)
+    -> StatementExtent
+  {
+    var (index, depth) = (start, 0)
+    while index < text.count {
+      if text[index] == 0x0A, depth <= 0 { return .statement(byteCount: index + 1) }
+      if "{[(".utf8.contains(text[index]) { depth += 1 }
+      if "}])".utf8.contains(text[index]) { depth -= 1 }
+      index = commentEnd(text, index) ?? skipQuoted(text, index)
+    }
+    return isAtEnd ? .statement(byteCount: text.count) : .incomplete
+  }
+
+  /// Whether a command and at least one more byte start here.
+  private static func isAt(_ word: StaticString, _ text: Span<UInt8>, _ start: Int) -> Bool {
     guard start + word.utf8CodeUnitCount < text.count else { return false }
     for offset in 1..<word.utf8CodeUnitCount
     where text[start + offset] | 0x20 != word.utf8Start[offset] { return false }
-    return ASCII.isSpace(text[start + word.utf8CodeUnitCount])
+    return true
   }
 
   private static func commentEnd(_ text: Span<UInt8>, _ start: Int) -> Int? {

@@ -7,7 +7,7 @@ struct GraphAnswer {
   let counts: GraphTransaction.Counts
   /// The rows in place of `batch`, for a driver.
   let packedRows: [UInt8]
-  private let notices: [String]
+  let notices: [String]
   /// Nodes, relationships and paths among the values, for a drawing.
   private let entities: [GraphValue]
   private let store: GraphStore

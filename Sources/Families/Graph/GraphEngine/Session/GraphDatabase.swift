@@ -13,6 +13,10 @@ final class GraphDatabase {
   private(set) weak var writer: GraphSession?
   /// Statements that wait for the writer, first come first served.
   private var waits: [Wait] = []
+  /// The sessions with an open transaction, oldest first.
+  private var openSessions: [WeakSession] = []
+  /// The sessions whose transactions the running TERMINATE has named.
+  private(set) var markedSessions: [GraphSession] = []
   let projections = Projections()
   /// How the planner goes; set by tests.
   var choices = PlannerChoices()
@@ -26,7 +30,10 @@ final class GraphDatabase {
     let session: GraphSession
     let statement: [UInt8]
     let parameters: GraphMap
+    let startMilliseconds: Int64
   }
+
+  private struct WeakSession { weak var session: GraphSession? }
 
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -67,6 +74,35 @@ final class GraphDatabase {
 
   func release(_ session: GraphSession) {
     if writer === session { writer = nil }
+    openSessions.removeAll { $0.session == nil || $0.session === session }
+  }
+
+  func noteBegin(of session: GraphSession) { openSessions.append(WeakSession(session: session)) }
+
+  /// The sessions that have an open transaction or a waiting statement.
+  var activeSessions: [GraphSession] {
+    openSessions.compactMap(\.session) + waits.map(\.session).filter { $0.transaction == nil }
+  }
+
+  func waitStart(of session: GraphSession) -> Int64? {
+    waits.first { $0.session === session }?.startMilliseconds
+  }
+
+  /// The rollback follows after the statement, during which the writer's changes are set aside.
+  func markForTermination(_ session: GraphSession) {
+    if !session.isMarkedForTermination { markedSessions.append(session) }
+  }
+
+  func terminateMarkedSessions() {
+    while let session = markedSessions.popLast() {
+      if isWaiting(session) {
+        session.cancelWait()
+        events.append(FinishedWait(session: session.name, result: .failure(.terminated())))
+      } else if session.transaction != nil {
+        session.pendingError = .terminated()
+      }
+      session.abort()
+    }
   }
 
   func wait(_ wait: Wait) { waits.append(wait) }
@@ -135,24 +171,7 @@ final class GraphDatabase {
 extension GraphDatabase: Engine {
   func openSession(named name: String) -> any Session { GraphSession(name: name, self) }
 
-  /// Named parts of the graph are kept in memory only.
-  var preamble: [String]? {
-    // What algorithms have added to them, no statement brings back.
-    if projections.recipes.values.contains(where: { !$0.properties.isEmpty || !$0.links.isEmpty }) {
-      return nil
-    }
-    return projections.recipes.sorted { $0.key < $1.key }.map { name, recipe in
-      func list(_ names: [String]) -> String {
-        names.isEmpty ? "'*'" : ValueText.text(of: .list(names.map { .text($0) }))
-      }
-      let types = recipe.types.map {
-        "\(ValueText.name($0)): {orientation: '\(recipe.orientation)'}"
-      }
-      let options = recipe.weight.map { ", {relationshipProperties: '\($0)'}" } ?? ""
-      return "CALL gds.graph.project(\(ValueText.text(of: .text(name))), \(list(recipe.labels)), "
-        + (types.isEmpty ? "'*'" : "{" + types.joined(separator: ", ") + "}") + options + ");"
-    }
-  }
+  var preamble: [String]? { projections.statements(atStoreVersion: store.version) }
 
   var recovery: any Snapshot { log.recovery }
 

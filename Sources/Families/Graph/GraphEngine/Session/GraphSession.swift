@@ -20,6 +20,18 @@ final class GraphSession: Session {
   var isInReadMode = false
   /// In a cluster, the last transaction that this session has committed or seen.
   var bookmark = Bookmark(transactionID: 0)
+  /// The schema changes of the open transaction. They take effect when it commits.
+  private var schemaChanges: [GraphChange] = []
+  /// When the open transaction began, or else the last statement.
+  private(set) var startMilliseconds: Int64 = 0
+  /// What a driver has attached to the transaction.
+  var metadata = GraphMap()
+  /// When the timeout that a driver set for the open transaction expires.
+  var deadlineMilliseconds: Int64?
+  /// The severities and categories of the notifications that a driver does not want.
+  var hiddenNotifications: [String] = []
+  /// The error for the next statement, after the transaction was rolled back from outside.
+  var pendingError: EngineError?
   /// For `\why`.
   private(set) var last: LastStatement?
 
@@ -37,6 +49,7 @@ final class GraphSession: Session {
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     try checkFree()
     (packedForm, isReadOnly) = (nil, isInReadMode)
+    if transaction == nil { metadata = GraphMap() }
     var text = statement.withUnsafeBufferPointer { Array($0) }
     files = StatementFiles(takenFrom: &text)
     defer {
@@ -68,7 +81,18 @@ final class GraphSession: Session {
 
   func run(_ text: [UInt8], _ parameters: GraphMap) throws(EngineError) -> Outcome {
     last = LastStatement(text: text, parameters: parameters)
-    do throws(EngineError) { return try dispatch(text, parameters) } catch {
+    do throws(EngineError) {
+      let now = database.environment.time.nowMilliseconds
+      if transaction == nil { startMilliseconds = now }
+      if let deadlineMilliseconds, now >= deadlineMilliseconds {
+        abort()
+        pendingError = .timedOut()
+      }
+      guard let error = pendingError else { return try dispatch(text, parameters) }
+      pendingError = nil
+      guard ReplicaSession.isRollback(text) else { throw error }
+      return .tag("ROLLBACK", notices: [])
+    } catch {
       last?.error = error
       throw error
     }
@@ -81,7 +105,6 @@ final class GraphSession: Session {
     }
     var parser = try CypherParser(
       text, StackMeter(sizeBytes: database.environment.stackSizeBytes))
-    parser.isInCluster = database.replication != nil
     let statement = try parser.statement()
     if packedForm != nil, [.begin, .commit, .rollBack].contains(statement) {
       throw .syntax(
@@ -92,8 +115,7 @@ final class GraphSession: Session {
     case .begin: return try begin()
     case .commit: return try commit()
     case .rollBack: return try rollBack()
-    case .show(let listing): return outcome(of: Listings.table(listing, database))
-    case let schema: return try change(schema, text, parameters)
+    case .schema(let command, let mode): return try change(command, mode, text, parameters)
     }
   }
 
@@ -104,6 +126,8 @@ final class GraphSession: Session {
       throw EngineError("TransactionStartFailed", .usage, "There is already an open transaction")
     }
     transaction = GraphTransaction(database.store)
+    startMilliseconds = database.environment.time.nowMilliseconds
+    database.noteBegin(of: self)
     return .tag("BEGIN", notices: [])
   }
 
@@ -120,6 +144,7 @@ final class GraphSession: Session {
     defer { end(transaction) }
     do throws(EngineError) {
       try database.commit(transaction)
+      if !schemaChanges.isEmpty { try database.commit(schemaChanges) }
     } catch {
       transaction.rollBack()
       throw error
@@ -142,7 +167,7 @@ final class GraphSession: Session {
   }
 
   private func end(_ transaction: GraphTransaction) {
-    self.transaction = nil
+    (self.transaction, schemaChanges, deadlineMilliseconds) = (nil, [], nil)
     database.release(self)
     database.shortenLog()
   }
@@ -173,6 +198,7 @@ final class GraphSession: Session {
   ) throws(EngineError) -> Outcome {
     if plan.query.isWriting {
       if isReadOnly { throw .writeInReadMode() }
+      guard schemaChanges.isEmpty else { throw .mixedTransaction() }
       if let wait = try waitToWrite(text, parameters) { return wait }
     }
     if plan.readsServers, let replication = database.replication, replication.servers == nil {
@@ -181,16 +207,19 @@ final class GraphSession: Session {
     let answer: GraphAnswer
     work = []
     let remarks = packedForm == nil ? [] : plan.remarks.filter { $0.applies(to: database.store) }
+    defer { database.terminateMarkedSessions() }
     answer = try database.asOthersSee(self) { () throws(EngineError) in
       try perform(plan, parameters)
     }
+    if transaction == nil, isMarkedForTermination { throw .terminated() }
     last?.plan = plan.snapshot
     last?.plan?.scans = scans
     if answer.counts == GraphTransaction.Counts() { last?.storeVersion = database.store.version }
     let profile = mode == .profile ? last?.plan?.with(work) : nil
     if packedForm != nil {
       return answer.packed(
-        plan.query, remarks.map { $0.notification(in: text) }, plan: profile)
+        plan.query, remarks.map { $0.notification(in: text) }, hiding: hiddenNotifications,
+        plan: profile)
     }
     if let profile { return .plan(profile.figure()) }
     return answer.outcome
@@ -207,7 +236,10 @@ final class GraphSession: Session {
     last?.isBlocked = true
     // A cluster runs the statement again itself, because the leader can change in the meantime.
     if database.replication == nil {
-      database.wait(.init(session: self, statement: text, parameters: parameters))
+      database.wait(
+        .init(
+          session: self, statement: text, parameters: parameters,
+          startMilliseconds: database.environment.time.nowMilliseconds))
     }
     return .blocked(waitsFor: writer)
   }
@@ -216,12 +248,14 @@ final class GraphSession: Session {
   func makeContext(
     _ parameters: GraphMap, _ transaction: GraphTransaction, random: SeededRandom? = nil
   ) -> QueryContext {
-    QueryContext(
+    let context = QueryContext(
       store: database.store, parameters: parameters, transaction: transaction,
       projections: database.projections, budget: database.environment.budget,
       now: database.environment.time.nowMilliseconds, random: random ?? database.makeRandom(),
       files: files,
       meter: StackMeter(sizeBytes: database.environment.stackSizeBytes))
+    context.session = self
+    return context
   }
 
   /// Runs a query in the open transaction, or in one of its own.
@@ -264,17 +298,37 @@ final class GraphSession: Session {
 
   // The schema.
 
-  private func change(_ statement: GraphStatement, _ text: [UInt8], _ parameters: GraphMap)
-    throws(EngineError) -> Outcome
-  {
-    if isInReadMode { throw .writeInReadMode() }
+  var schema: Schema { Schema(database.store, with: schemaChanges) }
+
+  private func change(
+    _ command: SchemaCommand, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap
+  ) throws(EngineError) -> Outcome {
+    let plan = PlanSnapshot(
+      lines: [PlanLine(operation: command.operation, details: "", estimatedRows: 1)],
+      query: Excerpt.line(of: text[...], lengthMax: 300))
+    if mode == .explain { return outcome(of: plan) }
+    if isReadOnly { throw .writeInReadMode() }
     if let wait = try waitToWrite(text, parameters) { return wait }
-    guard transaction?.hasChanges != true else {
-      throw EngineError(
-        "ForbiddenDueToTransactionType", .usage,
-        "Schema changes and writes can't be in one transaction", hint: ":commit first")
+    guard transaction?.hasChanges != true else { throw .mixedTransaction() }
+    let name = try command.name.map { (name) throws(EngineError) in
+      guard let text = Options.text(try value(of: name, parameters)), !text.isEmpty else {
+        throw .type("The name of an index or a constraint must be a String that is not empty")
+      }
+      return text
     }
-    return outcome(of: try SchemaChange(database).run(statement))
+    let options = try command.options.map { (map) throws(EngineError) in
+      try value(of: map, parameters)
+    }
+    let (changes, effect) = try SchemaChange(
+      store: database.store, schema: schema, command: command, name: name, options: options
+    ).result()
+    if !changes.isEmpty, transaction == nil {
+      try database.commit(changes)
+    } else if !changes.isEmpty {
+      schemaChanges += changes
+      database.hold(for: self)
+    }
+    return outcome(of: effect, plan: mode == .profile ? plan.with([]) : nil)
   }
 
   // The frame.
@@ -294,10 +348,20 @@ final class GraphSession: Session {
   }
 
   var preamble: [String]? {
-    guard transaction == nil else { return nil }
+    guard transaction == nil, pendingError == nil else { return nil }
     let settings = parameters.entries.map {
-      ":param \(ValueText.name($0.name)) => \(ValueText.text(of: $0.value))"
+      ":param \(ValueText.name($0.name)) => \(GraphWriter.literal($0.value))"
     }
     return isInReadMode ? settings + [":access-mode read"] : settings
   }
+}
+
+extension GraphSession {
+  /// It is computed instead of counted, so that a replay gives the same IDs.
+  var transactionID: String {
+    let hash = StableHash.hash(name, seed: UInt64(truncatingIfNeeded: startMilliseconds))
+    return "neo4j-transaction-\(hash % 100_000_000)"
+  }
+
+  var isMarkedForTermination: Bool { database.markedSessions.contains { $0 === self } }
 }

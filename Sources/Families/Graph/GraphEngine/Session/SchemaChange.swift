@@ -1,11 +1,13 @@
 import EngineAPI
 
-/// `CREATE INDEX`, `DROP CONSTRAINT` and their like.
+/// Checks a schema command against the schema and the data, and computes its changes.
 struct SchemaChange {
-  private let database: GraphDatabase
-  private var store: GraphStore { database.store }
-
-  init(_ database: GraphDatabase) { self.database = database }
+  let store: GraphStore
+  let schema: Schema
+  let command: SchemaCommand
+  /// The values of the command's expressions.
+  let name: String?
+  let options: GraphValue?
 
   /// What came of a statement.
   enum Effect {
@@ -33,83 +35,150 @@ struct SchemaChange {
     }
   }
 
-  func run(_ statement: GraphStatement) throws(EngineError) -> Effect {
-    switch statement {
-    case .createIndex(let index, let toleratesExisting): return try add(index, toleratesExisting)
-    case .createConstraint(let constraint, let toleratesExisting):
-      return try add(constraint, toleratesExisting)
-    case .dropIndex(let name, let toleratesMissing): return try dropIndex(name, toleratesMissing)
-    case .dropConstraint(let name, let toleratesMissing):
-      return try dropConstraint(name, toleratesMissing)
-    case .dropConstraintLike(let constraint):
-      let name = store.constraints.first { $0.says(constraint) }?.name ?? constraint.name
-      return try dropConstraint(name, false)
-    default: preconditionFailure("the session has looked at the statement")
+  typealias Result = (changes: [GraphChange], effect: Effect)
+
+  func result() throws(EngineError) -> Result {
+    switch command.action {
+    case .createIndex(let index): return try add(index)
+    case .createConstraint(let constraint): return try add(constraint)
+    case .dropIndex(let like):
+      let found = schema.indexes.first { like?.covers(sameAs: $0) ?? ($0.name == name) }
+      guard let found else { return try missing("index", schema.indexes.map(\.name)) }
+      if let constraint = found.constraint {
+        throw EngineError(
+          "IndexBelongsToConstraint", .conflict,
+          "Unable to drop index: Index belongs to constraint: '\(constraint)'",
+          hint: "DROP CONSTRAINT \(ValueText.name(constraint));")
+      }
+      return ([.indexGone(found.name)], .indexRemoved)
+    case .dropConstraint(let like):
+      guard let found = schema.constraints.first(where: { like?.says($0) ?? ($0.name == name) })
+      else { return try missing("constraint", schema.constraints.map(\.name)) }
+      let owned = schema.indexes.filter { $0.constraint == found.name }
+      return ([.constraintGone(found.name)] + owned.map { .indexGone($0.name) }, .constraintRemoved)
     }
   }
 
-  private func apply(_ changes: [GraphChange], _ effect: Effect) throws(EngineError) -> Effect {
-    try database.commit(changes)
-    return effect
+  private func missing(_ what: String, _ known: [String]) throws(EngineError) -> Result {
+    if command.isIdempotent { return ([], .none) }
+    throw EngineError(
+      "SchemaRuleNotFound", .reference, "No such \(what)\(name.map { " '\($0)'" } ?? "").",
+      hint: name.flatMap { NearestName.hint($0, among: known) })
   }
 
-  private func refuse(_ message: String, _ isTolerated: Bool, code: String) throws(EngineError)
-    -> Effect
-  {
-    guard isTolerated else {
-      throw EngineError(code, .conflict, message, hint: "Add IF NOT EXISTS to ignore this error.")
-    }
-    return .none
+  /// The result when the rule or its name exists already.
+  private func duplicate(_ code: String, _ message: String) throws(EngineError) -> Result {
+    if command.isIdempotent { return ([], .none) }
+    throw EngineError(code, .conflict, message, hint: "Add IF NOT EXISTS to ignore this error.")
   }
 
-  private func add(_ index: IndexDefinition, _ isTolerated: Bool) throws(EngineError) -> Effect {
-    let known = store.indexes.map(\.definition)
-    if known.contains(where: { $0.name == index.name }) {
-      return try refuse(
-        "There already exists an index called '\(index.name)'.", isTolerated,
-        code: "EquivalentSchemaRuleAlreadyExists")
+  /// A name made of the labels and keys, with a number if it is taken.
+  private func generatedName(_ prefix: String, _ parts: [String]) -> String {
+    let base = prefix + "_" + parts.joined(separator: "_").lowercased()
+    let taken = Set(schema.indexes.map(\.name) + schema.constraints.map(\.name))
+    var (name, number) = (base, 1)
+    while taken.contains(name) {
+      number += 1
+      name = "\(base)_\(number)"
     }
-    let isSame: (IndexDefinition) -> Bool = {
-      $0.labels == index.labels && $0.keys == index.keys && $0.kind == index.kind
-        && $0.isForRelationships == index.isForRelationships
-    }
-    if let other = known.first(where: isSame) {
-      return try refuse(
-        "There already exists an index "
-          + "(:\(index.labels[0]) {\(index.keys.joined(separator: ", "))}): "
-          + "'\(other.name)'.", isTolerated, code: "EquivalentSchemaRuleAlreadyExists")
-    }
-    return try apply([.index(index)], .indexAdded)
+    return name
   }
 
-  private func add(_ constraint: ConstraintDefinition, _ isTolerated: Bool) throws(EngineError)
-    -> Effect
-  {
-    if let other = store.constraints.first(where: {
-      $0.name == constraint.name || $0.says(constraint)
-    }) {
-      return try refuse(
-        "Constraint already exists: '\(other.name)'.", isTolerated,
-        code: "EquivalentSchemaRuleAlreadyExists")
+  private func add(_ given: IndexDefinition) throws(EngineError) -> Result {
+    var index = given
+    index.name = name ?? generatedName("index", index.labels + index.keys)
+    try index.configure(with: options)
+    guard index.kind != .lookup else {
+      return try duplicate(
+        "IndexAlreadyExists", "Labels and types can always be looked up, without a lookup index.")
     }
-    var changes: [GraphChange] = [.constraint(constraint)]
-    let needsIndex = constraint.kind == .isUnique || constraint.kind == .isKey
-    if needsIndex {
-      changes.insert(
-        .index(
-          IndexDefinition(
-            name: constraint.name, isForRelationships: constraint.isForRelationships,
-            labels: [constraint.label], keys: constraint.keys, constraint: constraint.name)), at: 0)
+    if let other = schema.indexes.first(where: index.covers) {
+      guard other.constraint == nil else {
+        return try duplicate(
+          "ConstraintAlreadyExists",
+          "There is a uniqueness constraint on \(index.schemaText), so an index is already "
+            + "created that matches this.")
+      }
+      return try duplicate(
+        name == nil || other.name == name
+          ? "EquivalentSchemaRuleAlreadyExists" : "IndexAlreadyExists",
+        "There already exists an index \(index.schemaText): '\(other.name)'.")
     }
-    try check(constraint, changes)
-    return try apply(changes, .constraintAdded)
+    if schema.indexes.contains(where: { $0.name == name && $0.constraint == nil }) {
+      return try duplicate(
+        "IndexWithNameAlreadyExists", "There already exists an index called '\(index.name)'.")
+    }
+    guard !schema.constraints.contains(where: { $0.name == name }) else {
+      throw EngineError(
+        "ConstraintWithNameAlreadyExists", .conflict,
+        "There already exists a constraint called '\(index.name)'.")
+    }
+    return ([.index(index)], .indexAdded)
   }
 
-  /// What is there already must keep the rule, too.
-  private func check(_ constraint: ConstraintDefinition, _ changes: [GraphChange])
+  private func add(_ given: ConstraintDefinition) throws(EngineError) -> Result {
+    var constraint = given
+    constraint.name = name ?? generatedName("constraint", [constraint.label] + constraint.keys)
+    var index = IndexDefinition(
+      name: constraint.name, isForRelationships: constraint.isForRelationships,
+      labels: [constraint.label], keys: constraint.keys, constraint: constraint.name)
+    try index.configure(with: options)
+    if !constraint.kind.needsIndex, !GraphMap(options).entries.isEmpty {
+      throw .argument("Only uniqueness and key constraints have OPTIONS")
+    }
+    if let other = schema.constraints.first(where: constraint.says) {
+      return try duplicate(
+        name == nil || other.name == name
+          ? "EquivalentSchemaRuleAlreadyExists" : "ConstraintAlreadyExists",
+        "Constraint already exists: '\(other.name)'.")
+    }
+    if schema.constraints.contains(where: { $0.name == name }) {
+      return try duplicate(
+        "ConstraintWithNameAlreadyExists",
+        "There already exists a constraint called '\(constraint.name)'.")
+    }
+    try checkConflicts(of: constraint, index)
+    try checkData(constraint, index)
+    let indexes: [GraphChange] = constraint.kind.needsIndex ? [.index(index)] : []
+    return (indexes + [.constraint(constraint)], .constraintAdded)
+  }
+
+  /// The conflicts that IF NOT EXISTS does not excuse.
+  private func checkConflicts(of constraint: ConstraintDefinition, _ index: IndexDefinition)
     throws(EngineError)
   {
-    if case .index(let index)? = changes.first { store.add(index) }
+    if schema.indexes.contains(where: { $0.name == constraint.name }) {
+      throw EngineError(
+        "IndexWithNameAlreadyExists", .conflict,
+        "There already exists an index called '\(constraint.name)'.")
+    }
+    for var other in schema.constraints
+    where other.kind.name == constraint.kind.name
+      || other.kind.needsIndex && constraint.kind.needsIndex
+    {
+      other.kind = constraint.kind
+      guard other.says(constraint) else { continue }
+      throw EngineError(
+        "ConstraintAlreadyExists", .conflict,
+        "Conflicting constraint already exists: '\(other.name)'.")
+    }
+    if constraint.kind.needsIndex, let other = schema.indexes.first(where: index.covers) {
+      throw EngineError(
+        "IndexAlreadyExists", .conflict,
+        "There already exists an index \(index.schemaText). A constraint cannot be created until "
+          + "the index has been dropped.", hint: "DROP INDEX \(ValueText.name(other.name));")
+    }
+  }
+
+  /// The existing data must satisfy the constraint, too.
+  private func checkData(_ given: ConstraintDefinition, _ owned: IndexDefinition)
+    throws(EngineError)
+  {
+    // The store may still hold a constraint of this name that the transaction has dropped.
+    var (constraint, index) = (given, owned)
+    constraint.name = "\u{0}"
+    (index.name, index.constraint) = (constraint.name, constraint.name)
+    if constraint.kind.needsIndex { store.add(index) }
     defer { store.indexes.removeAll { $0.definition.constraint == constraint.name } }
     if constraint.isForRelationships {
       for number in 0..<store.nextRelationship {
@@ -127,37 +196,18 @@ struct SchemaChange {
       }
     }
   }
+}
 
-  private func dropIndex(_ name: String, _ isTolerated: Bool) throws(EngineError) -> Effect {
-    guard let index = store.indexes.first(where: { $0.definition.name == name }) else {
-      return try missing("index", name, store.indexes.map(\.definition.name), isTolerated)
-    }
-    if let constraint = index.definition.constraint {
-      throw EngineError(
-        "IndexBelongsToConstraint", .conflict,
-        "Unable to drop index: Index belongs to constraint: '\(constraint)'",
-        hint: "DROP CONSTRAINT \(ValueText.name(constraint));")
-    }
-    return try apply([.indexGone(name)], .indexRemoved)
+extension IndexDefinition {
+  /// Whether both are of the same kind and on the same labels and keys.
+  fileprivate func covers(sameAs other: IndexDefinition) -> Bool {
+    labels == other.labels && keys == other.keys && kind == other.kind
+      && isForRelationships == other.isForRelationships
   }
 
-  private func dropConstraint(_ name: String, _ isTolerated: Bool) throws(EngineError) -> Effect {
-    guard store.constraints.contains(where: { $0.name == name }) else {
-      return try missing("constraint", name, store.constraints.map(\.name), isTolerated)
-    }
-    var changes: [GraphChange] = [.constraintGone(name)]
-    if store.indexes.contains(where: { $0.definition.constraint == name }) {
-      changes.append(.indexGone(name))
-    }
-    return try apply(changes, .constraintRemoved)
-  }
-
-  private func missing(_ what: String, _ name: String, _ known: [String], _ isTolerated: Bool)
-    throws(EngineError) -> Effect
-  {
-    if isTolerated { return .none }
-    throw EngineError(
-      "SchemaRuleNotFound", .reference, "No such \(what) '\(name)'.",
-      hint: NearestName.hint(name, among: known))
+  /// `(:Book {title})`
+  fileprivate var schemaText: String {
+    let text = ":\(labels.joined(separator: "|")) {\(keys.joined(separator: ", "))}"
+    return isForRelationships ? "()-[\(text)]-()" : "(\(text))"
   }
 }

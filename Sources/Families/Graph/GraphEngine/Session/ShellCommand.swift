@@ -4,10 +4,11 @@ import EngineAPI
 enum ShellCommand {
   case begin, commit, rollBack
   case schema
-  case parameters
+  /// Lists one parameter, or all.
+  case parameters(named: String?)
   case clearParameters
-  /// `:param name => expression`
-  case setParameter(String, [UInt8])
+  /// `:param name => expression`, or `:param {a: 1, b: 2}` without a name.
+  case setParameter(String?, [UInt8])
   case use(String)
   /// `:access-mode [read | write]`
   case accessMode(String)
@@ -21,19 +22,19 @@ enum ShellCommand {
   /// - Returns: nil if the text is no such command.
   init?(_ text: [UInt8]) {
     guard text.first(where: { !ASCII.isSpace($0) }) == UInt8(ascii: ":") else { return nil }
-    let line = String(decoding: text, as: UTF8.self).split(separator: "\n").joined(separator: " ")
-    let trimmed = line.drop { $0.isWhitespace }
-    guard trimmed.first == ":" else { return nil }
-    var words = trimmed.dropFirst().split(separator: " ", maxSplits: 1).map(String.init)
-    if words.count > 1, words[1].hasSuffix(";") { words[1].removeLast() }
-    let name = words.first.map { $0.hasSuffix(";") ? String($0.dropLast()) : $0 }?.lowercased()
-    let rest = words.count > 1 ? words[1] : ""
+    var line = Texts.trim(text, left: true, right: true).dropFirst()
+    while let last = line.last, last == UInt8(ascii: ";") || ASCII.isSpace(last) {
+      line.removeLast()
+    }
+    let word = line.prefix { !ASCII.isSpace($0) && $0 != UInt8(ascii: "{") }
+    let name = String(decoding: word, as: UTF8.self).lowercased()
+    let rest = String(decoding: line[word.endIndex...].drop(while: ASCII.isSpace), as: UTF8.self)
     switch name {
     case "auto": return nil
-    case "begin": self = .begin
-    case "commit": self = .commit
-    case "rollback": self = .rollBack
-    case "schema": self = .schema
+    case "begin" where rest.isEmpty: self = .begin
+    case "commit" where rest.isEmpty: self = .commit
+    case "rollback" where rest.isEmpty: self = .rollBack
+    case "schema" where rest.isEmpty: self = .schema
     case "params", "param", "set":
       self = Self.parameter(rest)
     case "access-mode": self = .accessMode(rest.lowercased().filter { !$0.isWhitespace })
@@ -49,17 +50,19 @@ enum ShellCommand {
   }
 
   private static func parameter(_ text: String) -> ShellCommand {
-    if text.isEmpty || text == "list" { return .parameters }
+    if text.isEmpty || text == "list" { return .parameters(named: nil) }
     if text == "clear" || text == "{}" { return .clearParameters }
-    for arrow in ["=>", ":", " "] {
-      guard let place = try? Texts.find(Array(arrow.utf8), in: Array(text.utf8), nil) else {
-        continue
-      }
-      let name = Texts.trim(Array(text.utf8.prefix(place)), left: true, right: true)
-      let value = Array(text.utf8.dropFirst(place + arrow.utf8.count))
-      return .setParameter(CypherText.name(name[...]), value)
+    let bytes = Array(text.utf8)
+    if bytes[0] == UInt8(ascii: "{") { return .setParameter(nil, bytes) }
+    let end = CypherLexer.tokensSoFar(of: bytes).first?.end ?? 0
+    guard end > 0 else { return .help }
+    let name = CypherText.name(bytes[..<end])
+    var value = bytes[end...].drop(while: ASCII.isSpace)
+    if value.isEmpty { return .parameters(named: name) }
+    if let arrow = ["=>", ":"].first(where: { value.starts(with: $0.utf8) }) {
+      value = value.dropFirst(arrow.count)
     }
-    return .parameters
+    return .setParameter(name, Array(value))
   }
 }
 
@@ -69,17 +72,23 @@ extension GraphSession {
     case .begin: return try begin()
     case .commit: return try commit()
     case .rollBack: return try rollBack()
-    case .schema: return .rows(Listings.schema(database))
-    case .parameters:
-      let entries = parameters.entries.map { [$0.name, ValueText.text(of: $0.value)] }
-      return .rows(Listings.rows(["name", "value"], entries))
+    case .schema: return Self.rows(["kind", "name", "on"], schemaRows)
+    case .parameters(let name):
+      if let name, parameters[name] == nil { throw .missingParameter(name) }
+      let entries = parameters.entries.filter { name == nil || $0.name == name }
+      return Self.rows(["name", "value"], entries.map { [$0.name, ValueText.text(of: $0.value)] })
     case .clearParameters:
       parameters = GraphMap()
       return .tag("OK", notices: [])
     case .setParameter(let name, let text):
       let value = try value(of: text)
       guard !value.isNested(deeperThan: Lists.depthMax) else { throw .tooDeep() }
-      parameters.set(name, value)
+      guard name != nil || value.typeName == "Map" else {
+        throw .type("Expected a Map of parameters, not \(value.typeNameWithArticle)")
+      }
+      for entry in (name.map { [$0: value] } ?? GraphMap(value)).entries {
+        parameters.set(entry.name, entry.value)
+      }
       return .tag("OK", notices: [])
     case .accessMode(let mode): return try changeAccessMode(to: mode)
     case .bookmark(let text): return try changeBookmark(to: text)
@@ -98,10 +107,27 @@ extension GraphSession {
     case .export(let form, let text): return try export(text, as: form)
     case .help:
       throw EngineError(
-        "UnknownCommand", .usage, "there is no such command",
+        "UnknownCommand", .usage, "there is no such command, or it takes other arguments",
         hint: "There are :begin, :commit, :rollback, :param, :params, :schema, :use, :play, "
           + ":access-mode, :bookmark.")
     }
+  }
+
+  private static func rows(_ names: [String], _ rows: [[String]]) -> Outcome {
+    var batch = RowBatch(columnCount: names.count)
+    for row in rows { for cell in row { batch.append(cell) } }
+    return .rows(RowList(columns: names.map { Column($0, type: "", kind: .other) }, batch: batch))
+  }
+
+  /// Indexes and constraints, as `:schema` of Neo4j Browser lists them.
+  private var schemaRows: [[String]] {
+    func row(_ kind: String, _ name: String, _ labels: [String], _ keys: [String]) -> [String] {
+      [kind, name, ":\(labels.joined(separator: "|"))(\(keys.joined(separator: ", ")))"]
+    }
+    let indexes = schema.indexes.filter { $0.constraint == nil }
+      .map { row("INDEX", $0.name, $0.labels, $0.keys) }
+    let constraints = schema.constraints.map { row($0.kind.name, $0.name, [$0.label], $0.keys) }
+    return (indexes + constraints).sorted { $0[1] < $1[1] }
   }
 
   private func changeAccessMode(to mode: String) throws(EngineError) -> Outcome {
@@ -138,10 +164,11 @@ extension GraphSession {
     var parser = try CypherParser(text, meter)
     let expression = try parser.expression()
     guard parser.isAtEnd else { throw parser.unexpected("the end of the value") }
-    return try value(of: expression)
+    return try value(of: expression, parameters)
   }
 
-  func value(of expression: Expression, random: SeededRandom? = nil) throws(EngineError)
+  func value(of expression: Expression, _ parameters: GraphMap, random: SeededRandom? = nil)
+    throws(EngineError)
     -> GraphValue
   {
     let meter = StackMeter(sizeBytes: database.environment.stackSizeBytes)

@@ -24,6 +24,8 @@ struct ConstraintDefinition: Equatable, Sendable {
     case isKey
     case hasType(String)
 
+    var needsIndex: Bool { self == .isUnique || self == .isKey }
+
     var name: String {
       switch self {
       case .isUnique: "UNIQUENESS"
@@ -40,9 +42,34 @@ struct ConstraintDefinition: Equatable, Sendable {
   var label: String
   var keys: [String]
 
+  /// Its type as SHOW CONSTRAINTS reports it.
+  var typeName: String {
+    (isForRelationships ? "RELATIONSHIP_" : kind == .isUnique ? "" : "NODE_") + kind.name
+  }
+
   /// Whether both hold the same, whatever their names are.
   func says(_ other: ConstraintDefinition) -> Bool {
     kind == other.kind && isForRelationships == other.isForRelationships && label == other.label
       && keys == other.keys
+  }
+}
+
+/// The indexes and constraints that a transaction sees.
+struct Schema {
+  private(set) var indexes: [IndexDefinition]
+  private(set) var constraints: [ConstraintDefinition]
+
+  /// - Parameter changes: the transaction's own, which are not committed yet.
+  init(_ store: GraphStore, with changes: [GraphChange] = []) {
+    (indexes, constraints) = (store.indexes.map(\.definition), store.constraints)
+    for change in changes {
+      switch change {
+      case .index(let index): indexes.append(index)
+      case .constraint(let constraint): constraints.append(constraint)
+      case .indexGone(let name): indexes.removeAll { $0.name == name }
+      case .constraintGone(let name): constraints.removeAll { $0.name == name }
+      default: break
+      }
+    }
   }
 }

@@ -127,6 +127,8 @@ struct ProcedureCall: Equatable, Sendable {
   /// Nil for all columns of a call that stands alone.
   var yields: [Yield]?
   var condition: Expression?
+  /// The call is the whole statement, and returns the columns that it yields.
+  var isStandalone = false
   var isOptional = false
   var place: Place
 }

@@ -151,6 +151,12 @@ final class Options {
     for key in keys where value(key) != nil { throw .unsupported("`\(key)` in \(owner)") }
   }
 
+  /// Reads a switch of which Loupe implements one position, and refuses the other.
+  func accept(_ key: String, onlyAs supported: Bool) throws(EngineError) {
+    guard try boolean(key) == !supported else { return }
+    throw .unsupported("`\(key): \(!supported)` in \(owner)")
+  }
+
   /// Consumes the remaining entries. Use it only where Neo4j itself accepts any key.
   func remainder() -> [GraphMap.Entry] {
     defer { unread = [] }
@@ -173,5 +179,23 @@ final class Options {
     .argument(
       "Value for `\(key)` was `\(value)`, but must be within the range "
         + "[\(range.lowerBound), \(range.upperBound)].")
+  }
+}
+
+extension Options {
+  /// Reads the configuration of an APOC procedure. APOC accepts keys that it does not know, so
+  /// these cause a warning. `body` must read or refuse every key that APOC documents.
+  static func readAPOC<Result>(
+    _ value: GraphValue, of owner: String, _ context: QueryContext,
+    _ body: (Options) throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
+    try read(value, of: owner) { (options) throws(EngineError) in
+      let result = try body(options)
+      for entry in options.remainder() {
+        let hint = NearestName.hint(entry.name, among: options.requested).map { " " + $0 } ?? ""
+        context.warn("\(owner) ignores the unknown configuration key `\(entry.name)`.\(hint)")
+      }
+      return result
+    }
   }
 }

@@ -14,11 +14,44 @@ package struct CypherRequest: Request {
     /// In a cluster, the transaction that the server must have applied before the request runs.
     package var requiredTransactionID = 0
 
-    package init() {}
+    /// For SHOW TRANSACTIONS.
+    var metadata = GraphMap()
+    /// From Bolt 5.2 on, HELLO sets these for the connection, and BEGIN or RUN may replace them.
+    var hiddenSeverities: [String] = []
+    var hiddenCategories: [String] = []
 
-    package init(isLegacy: Bool, usesUTC: Bool, isReadOnly: Bool, timeout: Value?) {
-      (self.isLegacy, self.usesUTC, self.isReadOnly) = (isLegacy, usesUTC, isReadOnly)
-      if case .int64(let limit)? = timeout, limit > 0 { timeoutMilliseconds = limit }
+    var hiddenNotifications: [String] { hiddenSeverities + hiddenCategories }
+
+    /// Whether a BEGIN with these options does more than the statement `BEGIN`.
+    package var affectsTransaction: Bool { timeoutMilliseconds != nil || !metadata.entries.isEmpty }
+
+    package init(isLegacy: Bool = false, usesUTC: Bool = false) {
+      (self.isLegacy, self.usesUTC) = (isLegacy, usesUTC)
+    }
+
+    /// Reads the `extra` map of HELLO, BEGIN or RUN. The caller handles `db` and `bookmarks`.
+    package mutating func read(_ extra: Value) throws(EngineError) {
+      enum Mode: String, CaseIterable { case r, w }
+      enum Severity: String, CaseIterable { case information, warning, off }
+      var reader = PackStreamReader(PackStreamWriter.encoded(extra))
+      try GraphEngine.Options.read(try reader.value(), of: "a Bolt message") {
+        (options) throws(EngineError) in
+        _ = (try options.text("db"), try options.list("bookmarks"))
+        isReadOnly = try options.choice("mode", of: Mode.self) == .r
+        timeoutMilliseconds = try options.integer("tx_timeout").flatMap { $0 > 0 ? Int64($0) : nil }
+        metadata = try options.map("tx_metadata") ?? [:]
+        if try options.text("imp_user") != nil { throw .unsupported("impersonation (`imp_user`)") }
+        switch try options.choice("notifications_minimum_severity", of: Severity.self) {
+        case .information?: hiddenSeverities = []
+        case .warning?: hiddenSeverities = ["INFORMATION"]
+        case .off?: hiddenSeverities = ["INFORMATION", "WARNING"]
+        case nil: break
+        }
+        hiddenCategories =
+          try options.texts("notifications_disabled_categories") ?? hiddenCategories
+        // Neo4j accepts any other key, so that newer drivers can add some.
+        _ = options.remainder()
+      }
     }
   }
 
@@ -54,12 +87,16 @@ package struct CypherRequest: Request {
     var reader = PackStreamReader(words.count > 1 ? words[1] : [])
     try self.init(query: query, &reader)
     reader = PackStreamReader(words.count > 2 ? words[2] : [])
-    let stored = try reader.metadata()
-    options = Options(
-      isLegacy: stored["legacy"] == true, usesUTC: stored["utc"] == true,
-      isReadOnly: stored["read"] == true, timeout: stored["timeout"])
-    if case .int64(let id)? = stored["after"] { options.requiredTransactionID = Int(id) }
-    beginsTransaction = stored["begin"] == true
+    let stored = try reader.map().map
+    func flag(_ name: String) -> Bool { stored[name]?.isTrue ?? false }
+    options = Options(isLegacy: flag("legacy"), usesUTC: flag("utc"))
+    (options.isReadOnly, beginsTransaction) = (flag("read"), flag("begin"))
+    if case .integer(let limit)? = stored["timeout"], limit > 0 {
+      options.timeoutMilliseconds = limit
+    }
+    if case .integer(let id)? = stored["after"] { options.requiredTransactionID = Int(id) }
+    options.metadata = GraphMap(stored["metadata"])
+    options.hiddenCategories = stored["hidden"].flatMap(GraphEngine.Options.texts) ?? []
   }
 
   private init(query: [UInt8], _ reader: inout PackStreamReader) throws(EngineError) {
@@ -81,12 +118,18 @@ package struct CypherRequest: Request {
       ("legacy", options.isLegacy), ("utc", options.usesUTC), ("read", options.isReadOnly),
       ("begin", beginsTransaction),
     ]
-    var fields = flags.filter(\.1).map { Value.Field($0.0, true) }
-    if let limit = options.timeoutMilliseconds { fields.append(.init("timeout", .int64(limit))) }
+    var fields = GraphMap(pairs: flags.filter(\.1).map { ($0.0, .boolean(true)) })
+    if let limit = options.timeoutMilliseconds { fields.set("timeout", .integer(limit)) }
     if options.requiredTransactionID > 0 {
-      fields.append(.init("after", .int64(Int64(options.requiredTransactionID))))
+      fields.set("after", .count(options.requiredTransactionID))
     }
-    return [query, encodedParameters, PackStreamWriter.encoded(.document(fields))]
+    if !options.metadata.entries.isEmpty { fields.set("metadata", .map(options.metadata)) }
+    if !options.hiddenNotifications.isEmpty {
+      fields.set("hidden", .texts(options.hiddenNotifications))
+    }
+    var writer = PackStreamWriter(nil, .init())
+    writer.write(.map(fields))
+    return [query, encodedParameters, writer.bytes]
   }
 }
 

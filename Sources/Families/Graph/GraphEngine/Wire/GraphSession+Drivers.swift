@@ -12,12 +12,19 @@ extension GraphSession {
       return try execute(words: request.storedWords)
     }
     try checkFree()
-    if request.beginsTransaction { return try begin() }
-    let options = request.options
+    let (options, now) = (request.options, database.environment.time.nowMilliseconds)
+    if transaction == nil { metadata = options.metadata }
+    if request.beginsTransaction {
+      let outcome = try begin()
+      pendingError = nil
+      deadlineMilliseconds = options.timeoutMilliseconds.map { now + min($0, 1 << 50) }
+      return outcome
+    }
+    hiddenNotifications = options.hiddenNotifications
     isReadOnly = options.isReadOnly
     packedForm = .init(
       hasElementIDs: !options.isLegacy, usesUTC: !options.isLegacy || options.usesUTC)
-    if let limit = options.timeoutMilliseconds {
+    if let limit = deadlineMilliseconds.map({ $0 - now }) ?? options.timeoutMilliseconds {
       database.environment.budget.startTimer(milliseconds: limit)
     }
     defer {
@@ -27,36 +34,39 @@ extension GraphSession {
     return try run(request.query, request.parameters)
   }
 
-  /// What SHOW lists, for whoever has asked.
-  func outcome(of table: Listings.Table) -> Outcome {
-    guard let packedForm else { return .rows(table.rows) }
-    var writer = PackStreamWriter(database.store, packedForm)
-    for row in table.values {
-      let start = writer.begin()
-      writer.write(.list(row))
-      writer.end(start)
-    }
-    return PackStreamResult(columns: table.names, rows: writer.bytes).outcome
-  }
-
   /// How a query would run.
   func outcome(of plan: PlanSnapshot) -> Outcome {
     packedForm == nil ? .plan(plan.figure()) : PackStreamResult(plan: plan).outcome
   }
 
-  func outcome(of effect: SchemaChange.Effect) -> Outcome {
-    guard packedForm != nil else { return .tag(effect.words, notices: []) }
-    return PackStreamResult(kind: .schema, counts: effect.count.map { [($0, 1)] } ?? []).outcome
+  func outcome(of effect: SchemaChange.Effect, plan: PlanSnapshot?) -> Outcome {
+    guard packedForm != nil else {
+      return plan.map { .plan($0.figure()) } ?? .tag(effect.words, notices: [])
+    }
+    let counts = effect.count.map { [($0, 1)] } ?? []
+    return PackStreamResult(kind: .schema, counts: counts, plan: plan).outcome
   }
 }
 
 extension GraphAnswer {
   /// The answer with what is remarked of its query, and the plan if that was asked for.
   func packed(
-    _ query: CompiledQuery, _ notifications: [GraphValue], plan: PlanSnapshot?
+    _ query: CompiledQuery, _ remarks: [GraphValue], hiding hidden: [String], plan: PlanSnapshot?
   ) -> Outcome {
     let kind: PackStreamResult.Kind =
       !query.isWriting ? .reading : query.columns == nil ? .writing : .readingAndWriting
+    let warnings = notices.map { notice -> GraphValue in
+      .map([
+        "code": .text("Neo.ClientNotification.Procedure.ProcedureWarning"),
+        "title": .text("The query used a procedure that generated a warning."),
+        "description": .text(notice), "severity": .text("WARNING"), "category": .text("GENERIC"),
+      ])
+    }
+    let notifications = (remarks + warnings).filter { notification in
+      !["severity", "category"].contains {
+        hidden.contains(ValueText.plain(GraphMap(notification)[$0] ?? .null))
+      }
+    }
     return PackStreamResult(
       columns: query.columns?.map(\.name) ?? [], rows: packedRows, kind: kind, counts: counts.named,
       notifications: notifications, plan: plan

@@ -1,0 +1,107 @@
+import EngineAPI
+
+/// A named graph of the Graph Data Science (GDS) library: a copy of some nodes, relationships and
+/// numeric properties. Later changes of the database do not affect it.
+///
+/// A node is identified by its index in ``nodes``.
+struct GraphProjection {
+  struct Label {
+    var name: String
+    /// By node.
+    var members: [Bool]
+  }
+
+  struct RelationshipSet {
+    var type: String
+    /// Each relationship is then present in both directions.
+    var isUndirected = false
+    var links: [ProjectedGraph.Link] = []
+    /// One value for each link.
+    var properties: [(name: String, values: [Double])] = []
+
+    func values(of name: String) throws(EngineError) -> [Double] {
+      guard let property = properties.first(where: { $0.name == name }) else {
+        throw .procedure(
+          "Relationship property `\(name)` not found in relationship types ['\(type)']. "
+            + "Properties existing on the type: \(ValueText.text(of: .texts(properties.map(\.name))))",
+          hint: "List it under relationshipProperties when you project the graph.")
+      }
+      return property.values
+    }
+  }
+
+  /// In ascending order.
+  var nodes: [NodeID] = []
+  var labels: [Label] = []
+  /// One value for each node; null where it has none.
+  var properties: [(name: String, values: [GraphValue])] = []
+  var relationships: [RelationshipSet] = []
+  /// The statement that projected it, and the store's version then; nil after a mutation.
+  var origin: (statement: String, storeVersion: Int)?
+
+  var relationshipCount: Int { relationships.reduce(0) { $0 + $1.links.count } }
+
+  func values(of name: String) throws(EngineError) -> [GraphValue] {
+    guard let property = properties.first(where: { $0.name == name }) else {
+      throw .procedure(
+        "Node property `\(name)` not found in graph with node properties: "
+          + ValueText.text(of: .texts(properties.map(\.name))),
+        hint: "List it under nodeProperties when you project the graph.")
+    }
+    return property.values
+  }
+
+  /// The nodes that have one of the labels; `*` matches all.
+  func indexes(labeled names: [String]) throws(EngineError) -> [Int] {
+    if names.contains("*") { return Array(nodes.indices) }
+    let chosen = try Self.select(names, from: labels, \.name, "nodeLabels", "labels")
+    return nodes.indices.filter { index in chosen.contains { $0.members[index] } }
+  }
+
+  func relationships(typed names: [String]) throws(EngineError) -> [RelationshipSet] {
+    names.contains("*")
+      ? relationships
+      : try Self.select(names, from: relationships, \.type, "relationshipTypes", "types")
+  }
+
+  private static func select<Item>(
+    _ names: [String], from items: [Item], _ name: (Item) -> String, _ key: String, _ noun: String
+  ) throws(EngineError) -> [Item] {
+    if let missing = names.first(where: { !items.map(name).contains($0) }) {
+      throw .procedure(
+        "Could not find the specified `\(key)` of ['\(missing)']. Available \(noun) are "
+          + ValueText.text(of: .texts(items.map(name))) + ".")
+    }
+    return items.filter { names.contains(name($0)) }
+  }
+}
+
+/// The catalog of named graphs. It is kept in memory only.
+final class Projections {
+  var graphs: [String: GraphProjection] = [:]
+
+  func graph(named name: GraphValue) throws(EngineError) -> GraphProjection {
+    guard let graph = graphs[ValueText.plain(name)] else {
+      throw .procedure(
+        "Graph with name `\(ValueText.plain(name))` does not exist",
+        hint: "CALL gds.graph.project('name', 'Label', 'TYPE') creates it.")
+    }
+    return graph
+  }
+
+  /// The statements that project the same graphs again; nil if that is no longer possible.
+  func statements(atStoreVersion version: Int) -> [String]? {
+    let origins = graphs.sorted { $0.key < $1.key }.map(\.value.origin)
+    guard origins.allSatisfy({ $0?.storeVersion == version }) else { return nil }
+    return origins.compactMap { $0?.statement }
+  }
+}
+
+extension [NodeID] {
+  /// The index of a node, given as a node or an ID, in an ascending list.
+  func index(of value: GraphValue) -> Int? {
+    guard let node = try? GraphProcedure.nodes(namedBy: value).first else { return nil }
+    let index = partitionPoint { $0 < node }
+    return index < count && self[index] == node ? index : nil
+  }
+}

@@ -1,0 +1,92 @@
+import EngineAPI
+
+/// The open transactions, the waiting statements, and the statement that lists them.
+extension Listing {
+  private struct Activity {
+    let session: GraphSession
+    let isCurrent: Bool
+
+    var isBlocked: Bool { session.database.isWaiting(session) }
+    /// Nil while the transaction is idle.
+    var statement: LastStatement? { isCurrent || isBlocked ? session.last : nil }
+
+    func time(since start: Int64) -> GraphValue {
+      let milliseconds = Int(max(0, session.database.environment.time.nowMilliseconds - start))
+      let duration = Duration(
+        months: 0, days: 0, seconds: milliseconds / 1000,
+        nanoseconds: milliseconds % 1000 * 1_000_000)
+      return .temporal(.duration(duration))
+    }
+
+    var status: String {
+      if session.isMarkedForTermination { return "Terminated" }
+      guard isBlocked, let writer = session.database.writer else { return "Running" }
+      return "Blocked by: [\(writer.transactionID)]"
+    }
+  }
+
+  private static func activities(_ context: QueryContext) -> [Activity] {
+    guard let current = context.session else { return [] }
+    let others = current.database.activeSessions.filter { $0 !== current }
+    return (others + [current]).map { Activity(session: $0, isCurrent: $0 === current) }
+  }
+
+  static let transactions = Listing(
+    "SHOW TRANSACTIONS", .names,
+    columns: [
+      Column<Activity>("database") { _ in .text("neo4j") },
+      Column("transactionId") { .text($0.session.transactionID) },
+      Column("currentQueryId") { _ in .null },
+      Column("connectionId") { .text($0.session.name) },
+      Column("clientAddress") { _ in .text("") },
+      // Neo4j, too, has no user name while authentication is off.
+      Column("username") { _ in .text("") },
+      Column("currentQuery") {
+        .text(Texts.trim($0.statement?.text ?? [], left: true, right: true))
+      },
+      Column("startTime") {
+        let start = Int($0.session.startMilliseconds)
+        return .text(
+          Temporal.dateTime(
+            unixSeconds: start / 1000, nanoseconds: start % 1000 * 1_000_000, zone: .utc
+          ).text)
+      },
+      Column("status") { .text($0.status) },
+      Column("elapsedTime") { $0.time(since: $0.session.startMilliseconds) },
+      Column("metaData", isDefault: false) { .map($0.session.metadata) },
+      Column("parameters", isDefault: false) { .map($0.statement?.parameters ?? [:]) },
+      Column("currentQueryStatus", isDefault: false) {
+        .text($0.isBlocked ? "waiting" : $0.isCurrent ? "running" : "")
+      },
+      Column("activeLockCount", isDefault: false) {
+        .count($0.session.database.writer === $0.session ? 1 : 0)
+      },
+      Column("waitTime", isDefault: false) {
+        $0.time(since: $0.session.database.waitStart(of: $0.session) ?? .max)
+      },
+    ]
+  ) { (argument, context) throws(EngineError) in
+    let ids = try names(in: argument)
+    return activities(context).filter { ids?.contains($0.session.transactionID) ?? true }
+  }
+
+  static let termination = Listing(
+    "TERMINATE TRANSACTIONS", .names,
+    columns: [
+      Column<(id: String, isFound: Bool)>("transactionId") { .text($0.id) },
+      Column("username") { $0.isFound ? .text("") : .null },
+      Column("message") {
+        .text($0.isFound ? "Transaction terminated." : "Transaction not found.")
+      },
+    ]
+  ) { (argument, context) throws(EngineError) in
+    guard context.session?.database.replication == nil else {
+      throw .unsupported("TERMINATE TRANSACTIONS in a cluster")
+    }
+    return (try names(in: argument) ?? []).map { id in
+      let session = activities(context).map(\.session).first { $0.transactionID == id }
+      if let session { session.database.markForTermination(session) }
+      return (id, session != nil)
+    }
+  }
+}

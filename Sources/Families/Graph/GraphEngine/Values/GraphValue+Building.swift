@@ -1,0 +1,18 @@
+/// Short forms for the values that procedures return.
+extension GraphValue {
+  static func count(_ count: Int) -> GraphValue { .integer(Int64(count)) }
+
+  static func texts(_ texts: [String]) -> GraphValue { .list(texts.map { .text($0) }) }
+
+  /// False for null and for every value that is not a Boolean.
+  var isTrue: Bool { if case .boolean(true) = self { true } else { false } }
+}
+
+extension GraphMap: ExpressibleByDictionaryLiteral {
+  init(dictionaryLiteral entries: (String, GraphValue)...) { self.init(pairs: entries) }
+
+  /// - Precondition: the names are distinct.
+  init(pairs: [(String, GraphValue)]) {
+    self.init(entries: pairs.map { Entry(name: $0, value: $1) })
+  }
+}
