@@ -39,6 +39,9 @@ final class DocumentEngine {
   var logicalSessions: [[UInt8]: LogicalSession] = [:]
   var profiler = Profiler()
   var events = EventQueue()
+  var waits: [TransactionWait] = []
+  /// The open transaction that made the last command fail, if that command can wait for it.
+  var blockingTransaction: Transaction?
   /// Changes to documents and definitions.
   private(set) var changeCounter = 0
   /// When documents with a time to live are looked for next.

@@ -59,7 +59,7 @@ private final class LegacyFolder {
     let (collection, record) = (try collection, try #require(records[id]))
     let old = try #require(collection.records.document(record))
     try BSONDocument(copying: old).setting(name, value).withView { new in
-      try log { $0.update(record, from: old, to: new.start, in: collection, isReplacement: false) }
+      try log { $0.update(record, from: old, to: new.start, in: collection, .computed) }
       collection.records.put(new.start, at: record)
     }
   }

@@ -7,38 +7,42 @@ import EngineAPI
 ///
 /// **Source:** MongoDB 7.0 manual, "Change Events".
 final class ChangeStream: BatchSource {
-  private let engine: DocumentEngine
-  private let namespace: Namespace
-  private let scope: Scope
-  private let stages: [BSONValue]
-  private let parser: PipelineParser
-  private let fullDocument: String
-  private let fullDocumentBefore: String
-  private var position: BSONTimestamp
-  private var isInvalidated = false
+  enum Scope { case collection, database, all }
 
-  private enum Scope { case collection, database, all }
+  private static let allowedStages = [
+    "$match", "$project", "$addFields", "$set", "$unset", "$replaceRoot", "$replaceWith", "$redact",
+  ]
+
+  let engine: DocumentEngine
+  private let namespace: Namespace
+  /// The stages after `$changeStream`; nil if there are none.
+  private let first: (any Stage)?
+  private let results = ResultList()
+  private(set) var scope = Scope.collection
+  private(set) var fullDocument = "default"
+  private(set) var fullDocumentBefore = "off"
+  private(set) var showsExpandedEvents = false
+  private var position: BSONTimestamp
+  /// The watched collection or database is gone.
+  var isInvalidated = false
 
   init(_ stages: [BSONValue], _ parser: PipelineParser, _ command: Command) throws(EngineError) {
     engine = command.engine
     namespace = parser.namespace
-    self.parser = parser
-    self.stages = Array(stages.dropFirst())
-    _ = try parser.build(self.stages, into: ResultList())
-    let options = stages.first?.document?["$changeStream"]?.document ?? [:]
-    let isDatabase = namespace.collection.hasPrefix("$cmd")
-    scope = options["allChangesForCluster"] == true ? .all : isDatabase ? .database : .collection
-    fullDocument = options["fullDocument"]?.text ?? "default"
-    fullDocumentBefore = options["fullDocumentBeforeChange"]?.text ?? "off"
+    first = stages.count > 1 ? try parser.build(Array(stages.dropFirst()), into: results) : nil
     position = engine.operations.last
-    if let token = (options["resumeAfter"] ?? options["startAfter"])?.document?["_data"]?.text {
-      guard let word = UInt64(token, radix: 16) else {
-        throw .server(.failedToParse, "Bad resume token: \(token)")
-      }
-      position = BSONTimestamp(word)
-    } else if case .timestamp(let start)? = options["startAtOperationTime"] {
-      position = BSONTimestamp(start.word &- 1)
+    for name in stages.dropFirst().compactMap(\.document?.firstName)
+    where !Self.allowedStages.contains(name) {
+      throw .server(.illegalOperation, "\(name) is not permitted in a $changeStream pipeline")
     }
+    if let collection = command.catalog.collection(namespace),
+      collection.isView || collection.timeSeries != nil
+    {
+      throw .server(
+        .commandNotSupportedOnView, "a view or time series has no change stream: \(namespace.text)")
+    }
+    try Options.read(
+      value: stages[0].document?["$changeStream"] ?? .null, of: "$changeStream", read)
     guard position >= engine.operations.forgotten || position == engine.operations.last else {
       throw .server(
         .changeStreamHistoryLost,
@@ -47,105 +51,102 @@ final class ChangeStream: BatchSource {
     }
   }
 
+  private func read(_ options: Options) throws(EngineError) {
+    if namespace.collection.hasPrefix("$cmd") { scope = .database }
+    if try options.bool("allChangesForCluster") == true {
+      guard scope == .database, namespace.database == "admin" else {
+        throw .server(
+          .invalidOptions,
+          "A $changeStream with 'allChangesForCluster:true' may only be opened on the 'admin'"
+            + " database, and with no collection name")
+      }
+      scope = .all
+    }
+    let images = ["whenAvailable", "required"]
+    fullDocument =
+      try options.choice("fullDocument", among: ["default", "updateLookup"] + images) ?? "default"
+    fullDocumentBefore =
+      try options.choice("fullDocumentBeforeChange", among: ["off"] + images) ?? "off"
+    showsExpandedEvents = try options.bool("showExpandedEvents") ?? false
+    try options.refuse("showSystemEvents", unless: false)
+    let (resumed, started) = (
+      try options.document("resumeAfter"), try options.document("startAfter")
+    )
+    let time = try options.timestamp("startAtOperationTime")
+    guard [resumed != nil, started != nil, time != nil].count(where: { $0 }) <= 1 else {
+      throw .server(
+        time == nil ? 50865 : 40674,
+        "Specify only one of 'resumeAfter', 'startAfter' and 'startAtOperationTime'")
+    }
+    if let time { position = BSONTimestamp(max(time.word, 1) - 1) }
+    guard let token = resumed ?? started else { return }
+    guard let text = token["_data"]?.text else {
+      throw .server(40647, "Bad resume token: _data of missing or of wrong type")
+    }
+    let isInvalidation = text.count == 18 && text.hasSuffix(Self.invalidationSuffix)
+    guard let word = UInt64(text.dropLast(isInvalidation ? 2 : 0), radix: 16) else {
+      throw .server(.failedToParse, "Bad resume token: \(text)")
+    }
+    guard !isInvalidation || resumed == nil else {
+      throw .server(
+        .invalidResumeToken,
+        "Attempting to resume a change stream using 'resumeAfter' is not allowed from an invalidate"
+          + " notification", hint: "Use 'startAfter'.")
+    }
+    position = BSONTimestamp(word)
+  }
+
   var isExhausted: Bool { isInvalidated }
 
-  var resumeToken: BSONDocument? { Self.token(position) }
+  var resumeToken: BSONDocument? { Self.token(position, isInvalidation: isInvalidated) }
 
-  private static func token(_ position: BSONTimestamp) -> BSONDocument {
-    ["_data": .string(Hexadecimal.text(of: position.word))]
-  }
+  private static let invalidationSuffix = "01"
 
-  func next(countMax: Int) throws(EngineError) -> [BSONDocument] {
-    var events: [BSONDocument] = []
-    for entry in engine.operations.entries(after: position) {
-      if events.count >= countMax { break }
-      // An event that could still be rolled back is not reported yet.
-      if let replica = engine.replica, entry.timestamp > replica.commitPoint.timestamp { break }
-      OperationLog.visit(entry) { operation, reader, timestamp in
-        guard timestamp > position, !isInvalidated else { return }
-        position = timestamp
-        if let event = event(operation, reader, timestamp) { events.append(event) }
-        if isInvalidated { events.append(head("invalidate", reader, timestamp)) }
-      }
-    }
-    let results = ResultList()
-    return try DocumentStream(
-      ListProducer(events), try parser.build(stages, into: results), results
-    ).all()
-  }
-
-  private func isWatched(_ name: String) -> Bool {
-    switch scope {
-    case .all: true
-    case .database: name.hasPrefix(namespace.database + ".")
-    case .collection: name == namespace.text
-    }
-  }
-
-  private static func parts(_ name: String) -> BSONValue {
-    let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
-    return ["db": .string(parts[0]), "coll": .string(parts.count > 1 ? parts[1] : "")]
-  }
-
-  private func head(_ type: String, _ reader: OperationReader, _ timestamp: BSONTimestamp)
-    -> BSONDocument
-  {
+  static func token(_ position: BSONTimestamp, isInvalidation: Bool) -> BSONDocument {
     [
-      "_id": .document(Self.token(timestamp)), "operationType": .string(type),
-      "clusterTime": .timestamp(timestamp), "wallTime": .date(reader.milliseconds),
+      "_data": .string(
+        Hexadecimal.text(of: position.word) + (isInvalidation ? invalidationSuffix : ""))
     ]
   }
 
-  private func event(
-    _ operation: Operation, _ reader: OperationReader, _ timestamp: BSONTimestamp
-  ) -> BSONDocument? {
-    func head(_ type: String, _ name: String) -> BSONDocument {
-      var event = self.head(type, reader, timestamp)
-      event.append("ns", Self.parts(name))
-      return event
-    }
-    if case .command(let database, let command) = operation {
-      guard let (word, value) = command.first(where: { _ in true }),
-        ["drop", "renameCollection", "dropDatabase"].contains(word)
-      else { return nil }
-      let name = database + "." + (value.text ?? "")
-      guard
-        word == "dropDatabase"
-          ? scope != .collection || database == namespace.database
-          : isWatched(name)
-      else { return nil }
-      isInvalidated = scope == .collection || scope == .database && word == "dropDatabase"
-      return head(word == "renameCollection" ? "rename" : word, name)
-    }
-    guard isWatched(reader.namespace) else { return nil }
-    switch operation {
-    case .insert(_, let document):
-      var event = head("insert", reader.namespace)
-      event.append("documentKey", ["_id": document["_id"] ?? .null])
-      event.append("fullDocument", .document(document))
-      return event
-    case .update(let record, let key, let change, let isDiff, let before):
-      var event = head(isDiff ? "update" : "replace", reader.namespace)
-      event.append("documentKey", .document(key))
-      if isDiff { event.append("updateDescription", .document(DocumentDiff.description(change))) }
-      if !isDiff || fullDocument != "default" {
-        let current = engine.catalog.collection(id: reader.collection)?.records.document(record)
-        let whole = isDiff ? current.map { BSONDocument(copying: $0) } : change
-        event.append("fullDocument", whole.map { .document($0) } ?? .null)
+  /// Returns the events of whole journal records, so a batch can exceed `countMax`.
+  func next(countMax: Int) throws(EngineError) -> [BSONDocument] {
+    var events: [BSONDocument] = []
+    for entry in engine.operations.entries(after: position) {
+      if events.count >= countMax || isInvalidated { break }
+      // An event that could still be rolled back is not reported yet.
+      if let replica = engine.replica, entry.timestamp > replica.commitPoint.timestamp { break }
+      var changes: [Change] = []
+      OperationLog.visit(entry) { changes.append(Change(operation: $0, reader: $1, timestamp: $2)) }
+      for change in changes where change.timestamp > position && !isInvalidated {
+        if let event = try event(change) { events += try transformed(event) }
+        if isInvalidated { events += try transformed(head("invalidate", change)) }
+        position = change.timestamp
       }
-      append(before, to: &event)
-      return event
-    case .delete(_, let key, let before):
-      var event = head("delete", reader.namespace)
-      event.append("documentKey", .document(key))
-      append(before, to: &event)
-      return event
-    case .command: return nil
     }
+    return events
   }
 
-  private func append(_ before: BSONDocument?, to event: inout BSONDocument) {
-    guard fullDocumentBefore != "off" else { return }
-    event.append("fullDocumentBeforeChange", before.map { .document($0) } ?? .null)
+  /// Runs the rest of the pipeline over one event.
+  private func transformed(_ event: BSONDocument) throws(EngineError) -> [BSONDocument] {
+    guard let first else { return [event] }
+    _ = try first.take(event)
+    let found = results.takeBatch(countMax: .max)
+    guard found.allSatisfy({ $0["_id"] == event["_id"] }) else {
+      throw .server(
+        .changeStreamFatalError,
+        "Encountered an event whose _id field, which contains the resume token, was modified by the"
+          + " pipeline.")
+    }
+    return found
+  }
+
+  /// - Parameter source: without a collection for an operation on a whole database.
+  func isWatched(_ source: Namespace) -> Bool {
+    if scope == .collection { return source == namespace }
+    guard !source.collection.hasPrefix("system.") else { return false }
+    return scope == .all
+      ? !["admin", "config", "local"].contains(source.database)
+      : source.database == namespace.database
   }
 }

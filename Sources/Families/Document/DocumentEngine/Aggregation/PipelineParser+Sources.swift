@@ -41,7 +41,7 @@ extension PipelineParser {
     }
     // The stages behind are read first: a mistake in them is one, whatever the collection holds.
     let query = try PreparedQuery(
-      collection, filter, sort: sort, hint: command?["hint"],
+      collection, filter, sort: sort, hint: command?.hint,
       neededPaths: needed(stages, from: used),
       context, (expressions, scope))
     for case .script in query.filter.conjuncts {
@@ -67,6 +67,7 @@ extension PipelineParser {
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
     try context.checkDepth()
+    if !context.parsesStoredDefinition { try view.checkCollation(context.collation) }
     let source = Namespace(
       database: view.namespace.database, collection: view.options["viewOn"]?.text ?? "")
     let inner = PipelineParser(context, (expressions, scope), writer: writer, source)
@@ -98,7 +99,11 @@ extension PipelineParser {
       return (context.catalog.collection(namespace)?.indexes ?? []).map { index in
         [
           "name": .string(index.name), "key": .document(index.definition.key),
-          "spec": .document(index.definition.document),
+          "host": "loupe:27017",
+          "accesses": [
+            "ops": .int64(Int64(index.definition.useCount)),
+            "since": .date(index.definition.loadedMilliseconds),
+          ], "spec": .document(index.definition.document),
         ]
       }
     case "$collStats":

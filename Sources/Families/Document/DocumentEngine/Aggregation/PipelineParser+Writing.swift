@@ -112,6 +112,9 @@ private struct Output {
 
   private func collection() throws(EngineError) -> Collection {
     if context.catalog.collection(namespace) == nil {
+      guard !Defining.isReserved(namespace) else {
+        throw .server(17385, "Can't write to special collection: \(namespace.collection)")
+      }
       try writer.define(
         Defining.creation(of: namespace, options: [:], engine), in: namespace.database)
     }
@@ -188,7 +191,13 @@ private struct Output {
       if !context.bypassesValidation {
         try DocumentRules.validate(new, collection, context, old: old)
       }
-      try writer.replace(record, old, with: new, in: collection, isReplacement: false)
+      let kind: UpdateKind =
+        switch merge.matched {
+        case .replace: .replacement
+        case .merge: .paths(ready.names.map { UpdateKind.Path(parts: [.name($0)]) })
+        default: .computed
+        }
+      try writer.replace(record, old, with: new, in: collection, kind)
     }
   }
 

@@ -43,6 +43,9 @@ final class IndexDefinition {
   /// Documents go so long after the time in their field; nil for never.
   let expireAfterSeconds: Int?
   let collation: Collation?
+  /// For `$indexStats`: how many operations have used the index since it was created or loaded.
+  var useCount = 0
+  var loadedMilliseconds: Int64 = 0
   /// Of `text` indexes: how much a field counts.
   let weights: [(path: String, weight: Double)]
 

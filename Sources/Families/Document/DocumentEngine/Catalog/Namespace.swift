@@ -9,6 +9,12 @@ package struct Namespace: Hashable, Comparable {
     (self.database, self.collection) = (database, collection)
   }
 
+  /// Reads `test.users`; nil without a dot.
+  package init?(text: String) {
+    guard let dot = text.firstIndex(of: ".") else { return nil }
+    self.init(database: String(text[..<dot]), collection: String(text[dot...].dropFirst()))
+  }
+
   package var text: String { database + "." + collection }
 
   package static func < (a: Namespace, b: Namespace) -> Bool { a.text < b.text }

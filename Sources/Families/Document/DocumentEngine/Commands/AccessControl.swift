@@ -27,7 +27,11 @@ enum AccessControl {
   static let table: [String: CommandTable.Handler] = {
     var table: [String: CommandTable.Handler] = [:]
     func add(_ name: String, _ handler: @escaping CommandTable.Handler) {
-      table.updateValue(handler, forKey: name)
+      let checked: CommandTable.Handler = { (command) throws(EngineError) in
+        try command.read { (options) throws(EngineError) in try check(options, of: name) }
+        return try handler(command)
+      }
+      table.updateValue(checked, forKey: name)
     }
     for (kind, word) in [(user, "User"), (role, "Role")] {
       add("create" + word) { (command) throws(EngineError) in try create(kind, command) }
@@ -46,7 +50,7 @@ enum AccessControl {
       add("revokeRolesFrom" + word) { (command) throws(EngineError) in
         try change(kind, command) { remove(roles(of: command), from: "roles", of: &$0) }
       }
-      add(kind.field + "sInfo") { (command) throws(EngineError) in info(kind, command) }
+      add(kind.field + "sInfo") { (command) throws(EngineError) in try info(kind, command) }
     }
     for name in ["saslStart", "saslContinue"] {
       add(name) { (_) throws(EngineError) in
@@ -66,6 +70,29 @@ enum AccessControl {
     }
     return table
   }()
+
+  private static func check(_ options: Options, of name: String) throws(EngineError) {
+    if name.hasPrefix("sasl") { return _ = options.remainder() }
+    if name.hasPrefix("grant") || name.hasPrefix("revoke") {
+      _ = try options.requiredArray(name.contains("Privileges") ? "privileges" : "roles")
+    }
+    if name.hasSuffix("Info") {
+      _ = try options.document("filter")
+      _ = try options.flag("showCustomData")
+      // Stored privileges and restrictions are always shown, and no credentials are stored.
+      for hint in ["showPrivileges", "showAuthenticationRestrictions", "showCredentials"] {
+        try options.ignoreHint(hint, .any)
+      }
+      try options.refuse("showBuiltinRoles", unless: false)
+    }
+    guard name.hasPrefix("create") || name.hasPrefix("update") else { return }
+    _ = (try options.array("roles"), try options.array("authenticationRestrictions"))
+    guard name.hasSuffix("User") else { return _ = try options.array("privileges") }
+    _ = try options.document("customData")
+    try options.ignoreHint("pwd", .string)
+    try options.ignoreHint("mechanisms", .any)
+    try options.ignoreHint("digestPassword", .flag)
+  }
 
   // MARK: - Documents
 
@@ -152,9 +179,6 @@ enum AccessControl {
   private static func change(
     _ kind: Kind, _ command: Command, _ body: (inout BSONDocument) -> Void
   ) throws(EngineError) -> BSONDocument {
-    for field in ["roles", "privileges"] where command[field] != nil {
-      guard command[field]?.type == .array else { throw .server(.typeMismatch, "not an array") }
-    }
     let name = command[command.name]?.text ?? ""
     guard let collection = command.catalog.collection(namespace(kind)),
       case let record?? = command.lookUp(["_id": .string(key(name, command))], collection),
@@ -164,7 +188,7 @@ enum AccessControl {
     var new = old
     body(&new)
     if new != old {
-      try command.writer.replace(record, old, with: new, in: collection, isReplacement: false)
+      try command.writer.replace(record, old, with: new, in: collection, .computed)
     }
     return reply(to: command)
   }
@@ -189,7 +213,9 @@ enum AccessControl {
   }
 
   /// `{usersInfo: 1}`, a name, or `{user: …, db: …}`.
-  private static func info(_ kind: Kind, _ command: Command) -> BSONDocument {
+  private static func info(_ kind: Kind, _ command: Command) throws(EngineError) -> BSONDocument {
+    let filter = try FilterParser(command.context).parse(command["filter"]?.document ?? [:])
+    let test = FilterCompiler(command.context).compile(filter)
     let wanted = command[command.name] ?? 1
     let asked = wanted.array ?? [wanted]
     func matches(_ document: BSONDocument) -> Bool {
@@ -209,7 +235,9 @@ enum AccessControl {
     while let (record, start) = collection?.records.next(from: next) {
       next = record + 1
       let document = BSONDocument(copying: start)
-      if matches(document) { found.append(.document(document)) }
+      guard matches(document), try test(start) else { continue }
+      let hidesData = command["showCustomData"]?.isTrue == false
+      found.append(.document(hidesData ? document.removing("customData") : document))
     }
     return [kind.field + "s": .array(found)]
   }

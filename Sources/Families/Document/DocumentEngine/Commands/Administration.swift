@@ -10,11 +10,12 @@ enum Administration {
 
   static let table: [String: CommandTable.Handler] = [
     "hello": hello, "isMaster": hello, "ismaster": hello, "buildInfo": buildInfo,
-    "buildinfo": buildInfo, "profile": profile, "currentOp": currentOperation,
+    "buildinfo": buildInfo, "profile": Profiler.configure, "currentOp": currentOperation,
     "killOp": killOperation, "replSetGetStatus": replicaStatus,
     "replSetGetConfig": replicaConfiguration, "connectionStatus": connectionStatus,
     "getParameter": parameter, "listCommands": listCommands,
-    "fsync": synchronize,
+    "fsync": synchronize, "setParameter": setParameter, "killAllSessions": killAllSessions,
+    "setFeatureCompatibilityVersion": setVersion,
   ]
 
   /// Commands whose answer never changes. For most there is nobody to refuse, and nothing to do.
@@ -26,8 +27,7 @@ enum Administration {
       "hostInfo": ["system": ["hostname": "loupe"], "os": [:], "extra": [:]],
     ]
     for name in [
-      "ping", "endSessions", "refreshSessions", "killSessions", "killAllSessions", "setParameter",
-      "setFeatureCompatibilityVersion", "replSetInitiate", "planCacheClear",
+      "ping", "endSessions", "refreshSessions", "killSessions", "replSetInitiate", "planCacheClear",
       "logRotate",
       "authenticate", "logout", "compact", "enableSharding",
     ] { answers[name] = [:] }
@@ -36,24 +36,73 @@ enum Administration {
 
   @Sendable
   static func answer(_ command: Command) throws(EngineError) -> BSONDocument {
-    answers[command.name] ?? [:]
+    try command.read { (options) throws(EngineError) in
+      for name in idleOptions[command.name] ?? [] { try options.ignoreHint(name, .any) }
+    }
+    return answers[command.name] ?? [:]
+  }
+
+  /// The options of the commands that have nothing to do.
+  private static let idleOptions = [
+    "planCacheClear": ["query", "sort", "projection", "collation"], "compact": ["force"],
+    "authenticate": ["mechanism", "user"], "enableSharding": ["primaryShard"],
+  ]
+
+  @Sendable
+  private static func setParameter(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.requireAdminDatabase()
+    let unknown = try command.readData { (options) throws(EngineError) in
+      // Loupe has no server log, and its transactions never wait for a lock.
+      for name in [
+        "logLevel", "logComponentVerbosity", "quiet", "maxTransactionLockRequestTimeoutMillis",
+      ] {
+        try options.ignoreHint(name, .any)
+      }
+    }
+    guard let name = unknown.firstName else { return [:] }
+    throw .server(.invalidOptions, "attempted to set unrecognized parameter [\(name)]")
+  }
+
+  @Sendable
+  private static func setVersion(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.read { (options) throws(EngineError) in
+      try options.refuse(command.name, unless: "7.0", hint: "The only version is 7.0.")
+      try options.ignoreHint("confirm", .flag)
+    }
+    return [:]
+  }
+
+  @Sendable
+  private static func killAllSessions(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.read { (options) throws(EngineError) in
+      try options.refuse(command.name, unless: [], hint: "Sessions have no users; pass [].")
+    }
+    for client in command.engine.clients { client.abortTransaction() }
+    return [:]
   }
 
   @Sendable
   private static func listCommands(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.readNoOptions()
     let names = CommandTable.entries.keys.sorted()
     return ["commands": .document(BSONDocument(names.map { ($0, [:]) }))]
   }
 
   @Sendable
   private static func synchronize(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.read { (options) throws(EngineError) in
+      try options.ignoreHint("async", .flag)
+      if try options.flag("lock") == true { try options.refuse("lock") }
+    }
     try command.engine.checkpoint()
     return ["numFiles": 1]
   }
 
   @Sendable
   private static func hello(_ command: Command) throws(EngineError) -> BSONDocument {
-    [
+    // Drivers add fields to the handshake that older servers must accept.
+    _ = try command.readData { _ in }
+    return [
       "isWritablePrimary": true, "ismaster": true, "setName": "rs0", "hosts": ["loupe:27017"],
       "primary": "loupe:27017", "me": "loupe:27017", "secondary": false,
       "maxBsonObjectSize": .integer(BSONDocument.sizeBytesMax), "maxMessageSizeBytes": 48_000_000,
@@ -65,7 +114,8 @@ enum Administration {
 
   @Sendable
   private static func buildInfo(_ command: Command) throws(EngineError) -> BSONDocument {
-    [
+    try command.readNoOptions()
+    return [
       "version": .string(version), "gitVersion": "loupe", "modules": [],
       "versionArray": [7, 0, 0, 0],
       "bits": 64, "debug": false, "maxBsonObjectSize": .integer(BSONDocument.sizeBytesMax),
@@ -74,21 +124,16 @@ enum Administration {
   }
 
   @Sendable
-  private static func profile(_ command: Command) throws(EngineError) -> BSONDocument {
-    let (level, slowMilliseconds) = try command.read { (options) throws(EngineError) in
-      (try options.requiredInteger("profile"), try options.integer("slowms"))
-    }
-    guard (-1...2).contains(level) else {
-      throw .server(.badValue, "the profiling level must be 0, 1 or 2, not \(level)")
-    }
-    return command.engine.profiler.set(
-      command.database, level: level < 0 ? nil : level,
-      slowMilliseconds: slowMilliseconds)
-  }
-
-  @Sendable
   private static func currentOperation(_ command: Command) throws(EngineError) -> BSONDocument {
-    ["inprog": .array(command.engine.currentOperations.map { .document($0) })]
+    let filter = try command.readData { (options) throws(EngineError) in
+      for name in ["$all", "$ownOps"] { try options.ignoreHint(name, .flag) }
+    }
+    let test = FilterCompiler(command.context).compile(
+      try FilterParser(command.context).parse(filter))
+    let found = command.engine.currentOperations.filter {
+      $0.withView { (try? test($0.start)) == true }
+    }
+    return ["inprog": .array(found.map { .document($0) })]
   }
 
   @Sendable
@@ -97,8 +142,7 @@ enum Administration {
       try options.requiredInteger("op", missing: 4)
     }
     if let client = command.engine.clients.first(where: { $0.id == number }) {
-      client.abortedNumber = client.transaction?.number
-      client.transaction = nil
+      client.abortTransaction()
       command.engine.cursors.removeAll(of: client)
     }
     return ["info": "attempting to kill op"]
@@ -106,6 +150,8 @@ enum Administration {
 
   @Sendable
   private static func replicaStatus(_ command: Command) throws(EngineError) -> BSONDocument {
+    try command.read { (options) throws(EngineError) in try options.ignoreHint("initialSync", .flag)
+    }
     let last = command.engine.operations.last
     let optime: BSONValue = ["ts": .timestamp(last), "t": .int64(1)]
     return [
@@ -125,7 +171,8 @@ enum Administration {
 
   @Sendable
   private static func replicaConfiguration(_ command: Command) throws(EngineError) -> BSONDocument {
-    [
+    try command.readNoOptions()
+    return [
       "config": [
         "_id": "rs0", "version": 1, "term": 1,
         "members": [["_id": 0, "host": "loupe:27017", "priority": 1, "votes": 1]],
@@ -135,7 +182,10 @@ enum Administration {
 
   @Sendable
   private static func connectionStatus(_ command: Command) throws(EngineError) -> BSONDocument {
-    ["authInfo": ["authenticatedUsers": [], "authenticatedUserRoles": []]]
+    try command.read { (options) throws(EngineError) in
+      try options.ignoreHint("showPrivileges", .flag)
+    }
+    return ["authInfo": ["authenticatedUsers": [], "authenticatedUserRoles": []]]
   }
 
   @Sendable
@@ -143,11 +193,12 @@ enum Administration {
     let all: [(name: String, value: BSONValue)] = [
       ("enableTestCommands", false), ("featureCompatibilityVersion", ["version": "7.0"]),
     ]
-    var asked: BSONDocument = [:]
-    for (name, value) in all where command[name] != nil || command["getParameter"] == "*" {
-      asked.append(name, value)
-    }
-    return asked
+    let names = try command.readData { _ in }
+    let isAll =
+      command[command.name] == "*" || command[command.name]?.document?["allParameters"] == true
+    let asked = all.filter { isAll || names[$0.name] != nil }
+    guard !asked.isEmpty else { throw .server(.invalidOptions, "no option found to get") }
+    return BSONDocument(asked)
   }
 
   // MARK: - Transactions

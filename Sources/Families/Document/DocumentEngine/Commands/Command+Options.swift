@@ -16,6 +16,17 @@ extension Command {
     }
   }
 
+  /// For a command whose remaining fields are data, such as the filter of `currentOp`.
+  /// - Returns: the fields that neither `body` has read nor are generic arguments.
+  func readData(_ body: (Options) throws(EngineError) -> Void) throws(EngineError) -> BSONDocument {
+    try Options.read(document, of: name) { (options) throws(EngineError) in
+      options.withField(name) { _ in }
+      try body(options)
+      try readGenericArguments(options)
+      return options.remainder()
+    }
+  }
+
   /// For a command without options.
   func readNoOptions() throws(EngineError) { try read { _ in } }
 

@@ -12,6 +12,8 @@ final class Command {
   var trace = CommandTrace()
   /// The `hint` of `aggregate`, for the query that feeds its pipeline.
   var hint: BSONValue?
+  /// The number of documents in the reply's cursor batch.
+  var batchCount: Int?
 
   init(
     _ engine: DocumentEngine, _ client: ClientSession, name: String, _ document: BSONDocument,

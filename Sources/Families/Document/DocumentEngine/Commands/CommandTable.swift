@@ -30,6 +30,7 @@ enum CommandTable {
     for name in Administration.answers.keys {
       entries[name] = Entry(handler: Administration.answer)
     }
+    for name in ["mapReduce", "mapreduce"] { entries[name] = Entry(handler: MapReduce.run) }
     entries["count"] = Entry(handler: Reading.count)
     entries["explain"] = Entry(handler: Explaining.explain)
     return entries

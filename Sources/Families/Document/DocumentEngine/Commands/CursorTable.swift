@@ -82,6 +82,7 @@ extension Command {
     _ batch: [BSONDocument], _ field: String, _ id: Int64, _ namespace: Namespace,
     _ resumeToken: BSONDocument?
   ) -> BSONDocument {
+    batchCount = batch.count
     guard client.takesBatches else {
       return Self.cursorReply(batch, field, id, namespace, resumeToken)
     }

@@ -24,6 +24,7 @@ extension DocumentEngine {
     let context = context(for: "admin", catalog)
     // An interrupt is meant for a statement, and would leave deletes out of the journal.
     context.isInterruptible = false
+    context.countsIndexUse = false
     let wasIdle = expiryIdleUntil != nil
     let writer = DocumentWriter(self, nil, context)
     for collection in catalog.sorted {
@@ -57,21 +58,22 @@ extension DocumentEngine {
       let condition: BSONValue = ["$lte": .date(time - Int64(seconds) * 1000)]
       return BSONDocument([(path, condition)])
     }
-    var filters: [BSONDocument] = []
+    var filters: [(BSONDocument, Collation?)] = []
     for definition in collection.indexes.map(\.definition) {
       guard let seconds = definition.expireAfterSeconds else { continue }
       var due = filter(definition.fields[0].path, seconds)
       // A partial index expires only the documents that are in it.
       if let partial = definition.partialFilter { due.append("$and", [.document(partial)]) }
-      filters.append(due)
+      filters.append((due, definition.collation))
     }
     if let field = collection.timeSeries?["timeField"]?.text,
       let seconds = collection.options["expireAfterSeconds"]?.integer
     {
-      filters.append(filter(field, min(max(seconds, 0), Int(Int32.max))))
+      filters.append((filter(field, min(max(seconds, 0), Int(Int32.max))), nil))
     }
     var records: [Int] = []
-    for filter in filters {
+    for (filter, collation) in filters {
+      context.collation = collation
       let query = try PreparedQuery(
         collection, filter, sort: [:], hint: nil, context, try Query.scope([:], context))
       records += try query.records(limit: limit)

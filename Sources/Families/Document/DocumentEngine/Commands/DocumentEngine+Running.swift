@@ -73,7 +73,7 @@ extension DocumentEngine {
   private func perform<Result>(
     _ command: Command, isInside: Bool, _ body: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
-    let started = profiler.isOn ? environment.time.monotonicNanoseconds : 0
+    let started = profilerTime
     let result: Result
     do throws(EngineError) {
       result = try body()
@@ -81,10 +81,12 @@ extension DocumentEngine {
     } catch {
       command.client.lastCommand = .failed(error)
       lastClient = command.client
+      command.profile(error, since: started)
       try fail(command, error, isInside: isInside)
       throw error
     }
-    note(command, started)
+    note(command)
+    command.profile(nil, since: started)
     command.client.note(
       concernsOf: command.document, hasWritten: command.writer.changeCount > 0)
     return result
@@ -92,12 +94,9 @@ extension DocumentEngine {
 
   /// Leaves nothing half done behind a command that failed.
   private func fail(_ command: Command, _ error: EngineError, isInside: Bool) throws(EngineError) {
-    if isInside, let transaction = command.client.transaction {
-      // An error ends a transaction.
-      command.client.abortedNumber = transaction.number
-      command.client.transaction = nil
-      return
-    }
+    // An error ends a transaction.
+    if isInside, command.client.transaction != nil { return command.client.abortTransaction() }
+    if error.code == ErrorCode.writeConflict.name { return command.writer.abandon() }
     guard command.writer.changeCount > 0, walFailure == nil else { return }
     if error.category == .interrupted {
       // How far it came can't be repeated, so it has not begun. Rereading the disk drops what is
@@ -112,7 +111,7 @@ extension DocumentEngine {
     }
   }
 
-  private func note(_ command: Command, _ started: UInt64) {
+  private func note(_ command: Command) {
     command.trace.command = command.name
     let isAboutData = !command.trace.namespace.isEmpty
     lastClient = command.client
@@ -127,9 +126,6 @@ extension DocumentEngine {
       command.client.lastCommand = .other(
         name: command.name, database: command.database, collection: command[command.name]?.text)
     }
-    guard profiler.isOn else { return }
-    let elapsed = environment.time.monotonicNanoseconds &- started
-    profiler.note(command, nanoseconds: elapsed, now: environment.time.nowMilliseconds)
   }
 
   /// Begins a transaction where the command says so, and checks that there is one where it must be.

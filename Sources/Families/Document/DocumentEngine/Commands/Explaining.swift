@@ -13,6 +13,7 @@ enum Explaining {
       try options.choice(
         "verbosity", among: ["queryPlanner", "executionStats", "allPlansExecution"])
     }
+    command.context.countsIndexUse = false
     let told = Command(command.engine, command.client, name: name, inner, command.context)
     let runs = verbosity != "queryPlanner"
     defer { command.trace.isPlanOnly = !runs }

@@ -19,7 +19,9 @@ extension Command {
   static func find(_ filter: BSONView, _ collection: Collection, _ collation: Collation?) -> Int?? {
     var elements = filter.elements
     guard let field = elements.next(), field.isID, elements.next() == nil else { return nil }
-    return collection.record(withID: field.view, collation)
+    guard let found = collection.record(withID: field.view, collation) else { return nil }
+    collection.indexes[0].definition.useCount += 1
+    return .some(found)
   }
 }
 

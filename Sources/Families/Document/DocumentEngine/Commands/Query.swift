@@ -26,6 +26,21 @@ struct Query {
   }
 }
 
+extension Collection {
+  fileprivate func countUse(of path: AccessPath) {
+    for (position, index) in indexes.enumerated() {
+      let isUsed =
+        switch path {
+        case .identity: index.definition.isID
+        case .text: index.definition.isText
+        case .near(_, let name): index.name == name
+        default: path.scans.contains { $0.index == position }
+        }
+      if isUsed { index.definition.useCount += 1 }
+    }
+  }
+}
+
 /// A query that is ready to run, with the plan that was chosen.
 struct PreparedQuery {
   let collection: Collection?
@@ -59,6 +74,7 @@ struct PreparedQuery {
     } else {
       plan = QueryPlan(path: .nothing, needsSort: false)
     }
+    if context.countsIndexUse { collection?.countUse(of: plan.path) }
     if document.isEmpty || plan.isIdentity {
       test = nil
     } else {

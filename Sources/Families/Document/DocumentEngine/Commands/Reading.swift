@@ -128,6 +128,7 @@ enum Reading {
     }
     if request.isExplained {
       command.trace.isPlanOnly = true
+      command.context.countsIndexUse = false
       return try Explaining.aggregate(request, command)
     }
     if command.client.transaction != nil, command["autocommit"] != nil,

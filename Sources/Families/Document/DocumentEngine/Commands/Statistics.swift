@@ -87,10 +87,7 @@ enum Statistics {
       try options.ignoreHint("estimate", .flag)
       return try options.requiredString("dataSize")
     }
-    let parts = text.split(separator: ".", maxSplits: 1).map(String.init)
-    let found =
-      parts.count == 2
-      ? command.catalog.collection(Namespace(database: parts[0], collection: parts[1])) : nil
+    let found = Namespace(text: text).flatMap(command.catalog.collection)
     return [
       "size": .integer(found?.records.sizeBytes ?? 0),
       "numObjects": .integer(found?.records.count ?? 0), "millis": 0,
@@ -100,7 +97,7 @@ enum Statistics {
   @Sendable
   private static func server(_ command: Command) throws(EngineError) -> BSONDocument {
     // MongoDB takes any field as the name of a section, and omits it if its value is false.
-    let sections = try command.read { $0.remainder() }
+    let sections = try command.readData { _ in }
     let engine = command.engine
     let uptime = command.context.nowMilliseconds - engine.openedMilliseconds
     let counts = engine.commandCounts

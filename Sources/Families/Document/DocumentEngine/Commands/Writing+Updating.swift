@@ -10,7 +10,7 @@ extension Writing {
     var upserted: [BSONValue] = []
     let errors = try forEachStatement(of: request, collection, command) {
       (statement, index, lets) throws(EngineError) in
-      guard let plan = try plan(statement, lets: lets, command) else { return }
+      guard let plan = try plan(statement, lets: lets, command) else { return Outcome() }
       let result = try update(
         Update(
           filter: statement.filter, plan: plan, isMulti: statement.isMulti,
@@ -21,6 +21,7 @@ extension Writing {
         matched += 1
         upserted.append(["index": .integer(index), "_id": id])
       }
+      return result
     }
     var reply: BSONDocument = ["n": .integer(matched)]
     if !upserted.isEmpty { reply.append("upserted", .array(upserted)) }
@@ -126,7 +127,8 @@ extension Writing {
       if case .path(let path, _) = $0 { isMeta(path) } else { false }
     }
     guard update.isMulti, !update.isUpsert, selectsMeta,
-      update.plan.changedPaths?.allSatisfy(isMeta) == true
+      case .paths(let paths) = update.plan.updateKind,
+      paths.allSatisfy({ $0.parts.first == meta.map { .name($0) } })
     else {
       throw .server(
         .invalidOptions,
@@ -182,7 +184,7 @@ extension Writing {
     }
     try command.engine.updateCheck?(old, new)
     try command.writer.replace(
-      record, old, with: new, in: collection, isReplacement: plan.isReplacement)
+      record, old, with: new, in: collection, plan.updateKind)
     return (old, new, true)
   }
 

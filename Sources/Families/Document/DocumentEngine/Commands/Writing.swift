@@ -52,14 +52,13 @@ enum Writing {
   /// and what would not happen again is told by an error of the whole.
   static func isSingle(_ error: EngineError, _ command: Command) -> Bool {
     error.category != .interrupted && error.category != .device
-      && (command.client.transaction == nil || error.category != .conflict)
+      && error.category != .conflict
   }
 
   /// Whether the writes behind one that failed are left out.
   static func ends(_ command: Command, isOrdered: Bool) -> Bool {
-    guard let transaction = command.client.transaction else { return isOrdered }
-    command.client.abortedNumber = transaction.number
-    command.client.transaction = nil
+    guard command.client.transaction != nil else { return isOrdered }
+    command.client.abortTransaction()
     return true
   }
 
@@ -157,10 +156,12 @@ enum Writing {
     var count = 0
     let errors = try forEachStatement(of: request, collection, command) {
       (statement, _, lets) throws(EngineError) in
-      count += try delete(
+      let deleted = try delete(
         statement.filter, hint: statement.hint, isSingle: !statement.isMulti, lets: lets,
         collection,
         command)
+      count += deleted
+      return Outcome(matched: deleted)
     }
     var reply: BSONDocument = ["n": .integer(count)]
     errors.append(to: &reply)
@@ -170,12 +171,15 @@ enum Writing {
   /// Runs the statements of a batch, passing each with its index and its variables.
   static func forEachStatement(
     of request: WriteRequest, _ collection: Collection?, _ command: Command,
-    _ body: (WriteRequest.Statement, Int, BSONDocument) throws(EngineError) -> Void
+    _ body: (WriteRequest.Statement, Int, BSONDocument) throws(EngineError) -> Outcome
   ) throws(EngineError) -> Errors {
     var errors = Errors()
     for (index, statement) in request.statements.enumerated() {
       do throws(EngineError) {
-        try body(statement, index, try begin(statement, of: request, collection, command))
+        let started = command.engine.profilerTime
+        let outcome = try body(
+          statement, index, try begin(statement, of: request, collection, command))
+        command.profile(statement, outcome, since: started)
       } catch {
         guard isSingle(error, command) else { throw error }
         errors.add(error, at: index)

@@ -65,9 +65,9 @@ enum Defining {
   static func checkFree(_ collection: Collection, _ engine: DocumentEngine)
     throws(EngineError)
   {
-    guard engine.openTransactions.contains(where: { $0.written[collection.id] != nil }) else {
-      return
-    }
+    guard let holder = engine.openTransactions.first(where: { $0.written[collection.id] != nil })
+    else { return }
+    engine.blockingTransaction = holder
     throw .server(
       .lockTimeout,
       "Unable to acquire X lock on '\(collection.namespace.text)': a transaction has"
@@ -97,6 +97,11 @@ enum Defining {
     let collections = command.catalog.collections(of: command.database)
     for collection in collections { try checkFree(collection, command.engine) }
     guard !collections.isEmpty else { return [:] }
+    // Each drop is logged, so that change streams report it.
+    for collection in collections {
+      try command.writer.define(
+        ["drop": .string(collection.namespace.collection)], in: command.database)
+    }
     try command.writer.define(["dropDatabase": 1], in: command.database)
     return ["dropped": .string(command.database)]
   }
@@ -104,11 +109,10 @@ enum Defining {
   @Sendable
   private static func rename(_ command: Command) throws(EngineError) -> BSONDocument {
     func namespace(_ text: String) throws(EngineError) -> Namespace {
-      let parts = text.split(separator: ".", maxSplits: 1).map(String.init)
-      guard parts.count == 2 else {
+      guard let found = Namespace(text: text) else {
         throw .server(.invalidNamespace, "Invalid namespace specified '\(text)'")
       }
-      return Namespace(database: parts[0], collection: parts[1])
+      return found
     }
     try command.requireAdminDatabase()
     let (source, destination, dropsTarget) = try command.read { (options) throws(EngineError) in

@@ -81,6 +81,7 @@ struct Definitions {
   func index(_ document: BSONDocument) throws(EngineError) -> Index {
     let definition = try IndexDefinition(document)
     let context = engine.context(for: "admin", catalog)
+    definition.loadedMilliseconds = context.nowMilliseconds
     // Keys are made in the middle of a write, and during recovery.
     context.isInterruptible = false
     context.collation = definition.collation

@@ -24,6 +24,8 @@ final class CommandContext {
   var collation: Collation?
   /// `bypassDocumentValidation`, for `$out` and `$merge`.
   var bypassesValidation = false
+  /// False for `explain` and the TTL monitor, which `$indexStats` does not count.
+  var countsIndexUse = true
   /// False for work that must not stop halfway, such as making index keys.
   var isInterruptible = true
   /// True inside ``parsingStoredDefinition(_:)``.

@@ -8,6 +8,7 @@ extension DocumentEngine {
     if walFailure == nil, wal?.isSyncDue(at: now) == true {
       do throws(StorageError) { try syncWAL() } catch { takeBack(after: error) }
     }
+    resumeWaits()
     guard now >= nextExpiryMilliseconds else { return }
     nextExpiryMilliseconds = Self.nextMinute(now)
     if let idleUntil = expiryIdleUntil, now < idleUntil { return }
@@ -20,7 +21,8 @@ extension DocumentEngine {
         || collection.options["expireAfterSeconds"] != nil
     }
     let expiry = max(nextExpiryMilliseconds, expiryIdleUntil ?? .min)
-    return [hasExpiry ? expiry : nil, wal?.nextSyncMilliseconds].compactMap { $0 }.min()
+    return [hasExpiry ? expiry : nil, wal?.nextSyncMilliseconds, nextWaitDeadlineMilliseconds]
+      .compactMap { $0 }.min()
   }
 
   func settle() throws(EngineError) {

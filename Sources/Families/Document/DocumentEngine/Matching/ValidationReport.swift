@@ -8,190 +8,144 @@ import EngineAPI
 struct ValidationReport {
   let context: CommandContext
 
-  private static let reasons = [
-    "bsonType": "type did not match", "type": "type did not match",
-    "minimum": "comparison failed", "maximum": "comparison failed",
-    "enum": "value was not found in enum", "pattern": "regular expression did not match",
-    "minLength": "specified string length was not satisfied",
-    "maxLength": "specified string length was not satisfied",
-    "minItems": "array did not match specified length",
-    "maxItems": "array did not match specified length",
-    "multipleOf": "considered value is not a multiple of the specified value",
-    "uniqueItems": "found a duplicate item", "$type": "type did not match",
-    "$in": "no matching value found in array", "$nin": "matching value found in array",
-    "$regex": "regular expression did not match", "$ne": "comparison succeeded",
-    "$size": "array length was not equal to given size",
+  /// For each operator, the reason if it did not match, and if it did although it is negated.
+  private static let reasons: [String: (failure: String, success: String)] = [
+    "$in": ("no matching value found in array", "matching value found in array"),
+    "$nin": ("matching value found in array", "no matching value found in array"),
+    "$ne": ("comparison succeeded", "comparison failed"),
+    "$type": ("type did not match", "type did match"),
+    "$regex": ("regular expression did not match", "regular expression did match"),
+    "$size": ("array length was not equal to given size", "array length was equal to given size"),
+    "$all": (
+      "array did not contain all specified values", "array did contain all specified values"
+    ),
+    "$elemMatch": (
+      "array did not satisfy the child predicate", "array did satisfy the child predicate"
+    ),
+    "$mod": (
+      "$mod did not evaluate to expected remainder", "$mod did evaluate to expected remainder"
+    ),
+    "$bits": ("bitwise operator failed to match", "bitwise operator matched successfully"),
   ]
 
-  /// Keywords whose meaning depends on others in the same schema.
-  private static let companions = [
-    "minimum": ["exclusiveMinimum"], "maximum": ["exclusiveMaximum"],
+  private static let expectedTypes = [
+    "$size": ["array"], "$elemMatch": ["array"], "$regex": ["regex", "string", "symbol"],
+    "$mod": ["decimal", "double", "int", "long"],
+    "$bits": ["binData", "decimal", "double", "int", "long"],
   ]
 
-  // MARK: - Query operators
-
-  func details(of validator: BSONDocument, _ document: BSONDocument) -> BSONDocument {
-    guard validator.count == 1, let name = validator.firstName, let operand = validator[name] else {
-      return clauses("$and", validator.map { [$0.name: $0.value] }, document)
+  /// - Parameter isNegated: the filter matched, although it must not.
+  func details(of filter: BSONDocument, _ document: BSONDocument, isNegated: Bool = false)
+    -> BSONDocument
+  {
+    let parts = Self.parts(of: filter)
+    guard parts.count == 1, let name = parts[0].firstName, let operand = parts[0][name] else {
+      return clauses("$and", parts, document, isNegated: isNegated)
     }
-    if name == "$jsonSchema", let schema = operand.document {
-      var details: BSONDocument = ["operatorName": "$jsonSchema"]
-      Self.annotate(&details, from: schema)
-      details.append("schemaRulesNotSatisfied", .array(violations(of: schema, .document(document))))
-      return details
-    }
-    if name == "$and" || name == "$or" {
-      return clauses(name, operand.array?.compactMap(\.document) ?? [], document)
-    }
-    guard !name.hasPrefix("$") else {
-      return [
-        "operatorName": .string(name), "specifiedAs": .document(validator),
-        "reason": "expression did not match",
-      ]
-    }
-    var operation = operand.type == .regex ? "$regex" : "$eq"
-    if let operators = operand.document, let first = operators.firstName, first.hasPrefix("$") {
-      if operators.count > 1, operators["$regex"] == nil {
-        return clauses("$and", operators.map { [name: [$0.name: $0.value]] }, document)
+    var details: BSONDocument = ["operatorName": .string(name)]
+    switch name {
+    case "$jsonSchema" where isNegated: return details.setting("reason", "schema matched")
+    case "$jsonSchema":
+      return report(details, operand, .document(document), as: "schemaRulesNotSatisfied")
+    case "$and", "$or", "$nor":
+      let filters = operand.array?.compactMap(\.document) ?? []
+      return clauses(name, filters, document, isNegated: isNegated != (name == "$nor"))
+    case _ where name.hasPrefix("$"):
+      details.append("specifiedAs", .document(parts[0]))
+      details.append("reason", isNegated ? "expression did match" : "expression did not match")
+      guard name == "$expr", let expression = try? ExpressionParser(context).parse(operand) else {
+        return details
       }
-      operation = first
+      let scope = ExpressionScope(context)
+      let result = document.withView { view -> BSONValue? in
+        scope.enter(view.start)
+        return try? expression.evaluate(scope)
+      }
+      return result.map { details.setting("expressionResult", $0) } ?? details
+    default:
+      guard let inner = operand.document?["$not"] else {
+        return condition(name, operand, document, isNegated: isNegated)
+      }
+      let negated = self.details(of: [name: inner], document, isNegated: !isNegated)
+      return ["operatorName": "$not", "details": .document(negated)]
     }
-    let value = document.value(at: name)
-    let reason =
-      operation == "$exists"
-      ? (value == nil ? "path does not exist" : "path does exist")
-      : value == nil ? "field was missing" : Self.reasons[operation] ?? "comparison failed"
-    var details: BSONDocument = [
-      "operatorName": .string(operation), "specifiedAs": .document(validator),
-      "reason": .string(reason),
-    ]
-    if let value, operation != "$exists" { details.append("consideredValue", value) }
-    if let value, operation == "$type" {
-      details.append("consideredType", .string(value.type.name))
+  }
+
+  /// Splits a filter into filters with one operator each.
+  private static func parts(of filter: BSONDocument) -> [BSONDocument] {
+    filter.filter { $0.name != "$comment" }.flatMap { name, operand -> [BSONDocument] in
+      guard !name.hasPrefix("$"), let operators = operand.document,
+        operators.firstName?.hasPrefix("$") == true
+      else { return [[name: operand]] }
+      return operators.filter { $0.name != "$options" }.map {
+        var part: BSONDocument = [$0.name: $0.value]
+        if $0.name == "$regex", let flags = operators["$options"] { part.append("$options", flags) }
+        return [name: .document(part)]
+      }
     }
+  }
+
+  private func clauses(
+    _ name: String, _ clauses: [BSONDocument], _ document: BSONDocument, isNegated: Bool
+  ) -> BSONDocument {
+    let failed = clauses.enumerated().filter { matches($1, document) == isNegated }.map {
+      index, clause -> BSONValue in
+      let details = details(of: clause, document, isNegated: isNegated)
+      return ["index": .integer(index), "details": .document(details)]
+    }
+    let list = isNegated ? "clausesSatisfied" : "clausesNotSatisfied"
+    return ["operatorName": .string(name), list: .array(failed)]
+  }
+
+  private func condition(
+    _ path: String, _ operand: BSONValue, _ document: BSONDocument, isNegated: Bool
+  ) -> BSONDocument {
+    let first = operand.document?.firstName ?? ""
+    let name = first.hasPrefix("$") ? first : operand.type == .regex ? "$regex" : "$eq"
+    let kind = name.hasPrefix("$bits") ? "$bits" : name
+    var details: BSONDocument = ["operatorName": .string(name), "specifiedAs": [path: operand]]
+    let found = Self.values(at: path.split(separator: ".")[...], in: .document(document))
+    if name == "$exists" {
+      return details.setting("reason", found.isEmpty ? "path does not exist" : "path does exist")
+    }
+    guard !found.isEmpty else { return details.setting("reason", "field was missing") }
+    let isWhole = ["$size", "$all", "$elemMatch"].contains(name)
+    let values = isWhole ? found : found.flatMap { $0.array ?? [$0] }
+    let types = Set(values.map(\.type.name)).sorted()
+    func append(_ noun: String, _ list: [BSONValue]) {
+      details.append(list.count == 1 ? noun : noun + "s", list.count == 1 ? list[0] : .array(list))
+    }
+    if let expected = Self.expectedTypes[kind], !types.isEmpty,
+      !types.contains(where: expected.contains)
+    {
+      details.append("reason", "type did not match")
+      append("consideredType", types.map { .string($0) })
+      append("expectedType", expected.map { .string($0) })
+    } else {
+      let reasons = Self.reasons[kind] ?? ("comparison failed", "comparison succeeded")
+      details.append("reason", .string(isNegated ? reasons.success : reasons.failure))
+    }
+    append("consideredValue", values)
+    if name == "$type" { append("consideredType", types.map { .string($0) }) }
     return details
   }
 
-  private func clauses(_ name: String, _ clauses: [BSONDocument], _ document: BSONDocument)
-    -> BSONDocument
-  {
-    var failed: [BSONValue] = []
-    for (index, clause) in clauses.enumerated() where !matches(clause, document) {
-      failed.append(["index": .integer(index), "details": .document(details(of: clause, document))])
+  /// The values at the end of a path that may lead through arrays.
+  private static func values(at path: ArraySlice<Substring>, in value: BSONValue) -> [BSONValue] {
+    guard let name = path.first else { return [value] }
+    guard let elements = value.array else {
+      return value.document?[String(name)].map { values(at: path.dropFirst(), in: $0) } ?? []
     }
-    return ["operatorName": .string(name), "clausesNotSatisfied": .array(failed)]
+    return elements.enumerated().flatMap { index, element in
+      (Int(name) == index ? values(at: path.dropFirst(), in: element) : [])
+        + (element.type == .document ? values(at: path, in: element) : [])
+    }
   }
 
-  private func matches(_ clause: BSONDocument, _ document: BSONDocument) -> Bool {
+  func matches(_ clause: BSONDocument, _ document: BSONDocument) -> Bool {
     guard let filter = try? FilterParser(context).parse(clause) else { return true }
     let test = FilterCompiler(context).compile(filter)
     return document.withView { (try? test($0.start)) ?? false }
-  }
-
-  // MARK: - JSON Schema
-
-  private static func annotate(_ entry: inout BSONDocument, from schema: BSONDocument) {
-    for name in ["title", "description"] {
-      if let text = schema[name] { entry.append(name, text) }
-    }
-  }
-
-  private func accepts(_ schema: BSONDocument, _ value: BSONValue) -> Bool {
-    matches(["$jsonSchema": ["properties": ["value": .document(schema)]]], ["value": value])
-  }
-
-  private func violations(of schema: BSONDocument, _ value: BSONValue) -> [BSONValue] {
-    var found: [BSONValue] = []
-    // MongoDB lists these keywords last, in this order.
-    let last = ["properties", "additionalProperties", "required"]
-    for keyword in schema.names.filter({ !last.contains($0) }) + last {
-      guard let operand = schema[keyword] else { continue }
-      var rule: BSONDocument = [keyword: operand]
-      for name in Self.companions[keyword] ?? [] {
-        if let other = schema[name] { rule.append(name, other) }
-      }
-      // These two apply to whatever the rest of the schema does not describe.
-      var tested = rule
-      if keyword == "additionalItems", let items = schema["items"]?.array {
-        tested.append("items", .array(items.map { _ in .document([:]) }))
-      }
-      if keyword == "additionalProperties" { tested = Self.addingNames(of: schema, to: rule) }
-      guard !accepts(tested, value) else { continue }
-      var entry: BSONDocument = ["operatorName": .string(keyword)]
-      for (name, part) in explanation(keyword, rule, tested, value) { entry.append(name, part) }
-      found.append(.document(entry))
-    }
-    return found
-  }
-
-  /// The rule with the schema's property names, but without their own rules.
-  private static func addingNames(of schema: BSONDocument, to rule: BSONDocument) -> BSONDocument {
-    var rule = rule
-    for keyword in ["properties", "patternProperties"] {
-      guard let names = schema[keyword]?.document?.names else { continue }
-      rule.append(keyword, .document(BSONDocument(names.map { ($0, .document([:])) })))
-    }
-    return rule
-  }
-
-  private func explanation(
-    _ keyword: String, _ rule: BSONDocument, _ tested: BSONDocument, _ value: BSONValue
-  ) -> BSONDocument {
-    let (operand, fields) = (rule[keyword] ?? .null, value.document ?? [:])
-    var entry: BSONDocument = ["specifiedAs": .document(rule)]
-    switch keyword {
-    case "properties":
-      return ["propertiesNotSatisfied": .array(properties(operand.document ?? [:], fields))]
-    case "required":
-      let missing = (operand.array ?? []).filter { fields[$0.text ?? ""] == nil }
-      entry.append("missingProperties", .array(missing))
-    case "additionalProperties":
-      let extra = fields.filter { !accepts(tested, [$0.name: $0.value]) }
-      entry.append("additionalProperties", .array(extra.map { .string($0.name) }))
-    case "items" where operand.document != nil:
-      let (schema, items) = (operand.document ?? [:], value.array ?? [])
-      guard let index = items.firstIndex(where: { !accepts(schema, $0) }) else { break }
-      return [
-        "reason": "At least one item did not match the sub-schema", "itemIndex": .integer(index),
-        "details": .array(violations(of: schema, items[index])),
-      ]
-    case "allOf", "anyOf", "oneOf":
-      let schemas = operand.array?.compactMap(\.document) ?? []
-      let matching = schemas.indices.filter { accepts(schemas[$0], value) }
-      guard keyword == "allOf" || matching.isEmpty else {
-        return [
-          "reason": "more than one subschema matched",
-          "matchingSchemaIndexes": .array(matching.map { .integer($0) }),
-        ]
-      }
-      let failed = schemas.indices.filter { !matching.contains($0) }.map { index -> BSONValue in
-        ["index": .integer(index), "details": .array(violations(of: schemas[index], value))]
-      }
-      return ["schemasNotSatisfied": .array(failed)]
-    case "not": return ["reason": "child expression matched"]
-    default:
-      entry.append("reason", .string(Self.reasons[keyword] ?? "value did not match"))
-      entry.append("consideredValue", value)
-      if keyword == "minItems" || keyword == "maxItems" {
-        entry.append("numberOfItems", .integer(value.array?.count ?? 0))
-      }
-      if keyword == "bsonType" || keyword == "type" {
-        entry.append("consideredType", .string(value.type.name))
-      }
-    }
-    return entry
-  }
-
-  private func properties(_ schemas: BSONDocument, _ fields: BSONDocument) -> [BSONValue] {
-    schemas.compactMap { name, schema in
-      guard let schema = schema.document, let value = fields[name], !accepts(schema, value) else {
-        return nil
-      }
-      var entry: BSONDocument = ["propertyName": .string(name)]
-      Self.annotate(&entry, from: schema)
-      entry.append("details", .array(violations(of: schema, value)))
-      return .document(entry)
-    }
   }
 
   // MARK: - Summary
@@ -199,7 +153,9 @@ struct ValidationReport {
   /// The first violated rule of `errInfo.details`, in one sentence.
   static func summary(of details: BSONDocument, at path: [String] = []) -> String? {
     var path = path
-    if let name = details["propertyName"]?.text { path.append(name) }
+    if let name = (details["propertyName"] ?? details["failingProperty"])?.text {
+      path.append(name)
+    }
     if let index = details["itemIndex"]?.integer { path.append("\(index)") }
     func quoted(_ names: [String]) -> String { "'\(names.joined(separator: "."))'" }
     if let name = details["missingProperties"]?.array?.first?.text {
@@ -210,10 +166,12 @@ struct ValidationReport {
     }
     let subject = path.isEmpty ? "the document" : quoted(path)
     let name = details["operatorName"]?.text ?? ""
-    if ["anyOf", "oneOf", "not", "$or"].contains(name) { return "\(subject) violates \(name)" }
+    if ["anyOf", "oneOf", "not", "$or", "$nor", "$not"].contains(name) {
+      return "\(subject) violates \(name)"
+    }
     for list in [
       "schemaRulesNotSatisfied", "propertiesNotSatisfied", "clausesNotSatisfied",
-      "schemasNotSatisfied", "details",
+      "schemasNotSatisfied", "failingDependencies", "details",
     ] {
       guard let inner = details[list]?.document ?? details[list]?.array?.first?.document else {
         continue
@@ -221,7 +179,7 @@ struct ValidationReport {
       return summary(of: inner, at: path)
     }
     guard let rule = details["specifiedAs"] else { return nil }
-    let found = details["consideredValue"].map {
+    let found = (details["consideredValue"] ?? details["consideredValues"]).map {
       "; found \($0.type.name) \(Excerpt.of(ExtendedJSONWriter.text(of: $0)))"
     }
     return "\(subject) violates \(Excerpt.of(ExtendedJSONWriter.text(of: rule)))\(found ?? "")"

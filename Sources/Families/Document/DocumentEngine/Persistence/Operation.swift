@@ -106,10 +106,10 @@ struct OperationBatch {
 
   mutating func update(
     _ record: Int, from old: UnsafeRawPointer, to new: UnsafeRawPointer, in target: Collection,
-    isReplacement: Bool
+    _ kind: UpdateKind
   ) {
     noteBefore(old, target)
-    let diff = isReplacement ? nil : DocumentDiff.make(old, new)
+    let diff = DocumentDiff.make(old, new, kind)
     begin(diff == nil ? .replace : .change, target, record)
     appendKey(new)
     if let diff { bytes.append(sized: diff.bytes) } else { append(new) }

@@ -10,7 +10,7 @@ extension BSONDocument {
   private static let reads: Set<String> = [
     "find", "aggregate", "count", "distinct", "explain", "listCollections", "listIndexes",
     "listDatabases", "collStats", "collstats", "dbStats", "dbstats", "dataSize", "usersInfo",
-    "rolesInfo",
+    "rolesInfo", "mapReduce", "mapreduce",
   ]
 
   /// Whether the command changes collections or indexes.
@@ -21,6 +21,7 @@ extension BSONDocument {
     let name = firstName ?? ""
     if Self.documentWrites.contains(name) || Self.definitions.contains(name) { return true }
     if AccessControl.table[name] != nil { return !name.hasSuffix("Info") }
+    if name == "mapReduce" || name == "mapreduce" { return self["out"]?.document?["inline"] == nil }
     let pipeline = (self["explain"]?.document ?? self)["pipeline"]
     return pipeline?.stages.contains { $0.name == "$out" || $0.name == "$merge" } == true
   }

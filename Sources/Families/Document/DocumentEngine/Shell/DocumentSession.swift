@@ -26,7 +26,18 @@ final class DocumentSession: Session {
   }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
+    defer { engine.resumeWaits() }
+    return try attempt(statement, parameters)
+  }
+
+  /// Runs a statement. A single call that conflicts with another session's transaction waits for
+  /// it. A script cannot be suspended, so it gets the conflict as an error.
+  private func attempt(_ statement: Span<UInt8>, _ parameters: Parameters) throws(EngineError)
+    -> Outcome
+  {
     let state = stateToRepeat(statement)
+    let changeCount = engine.changeCounter
+    engine.blockingTransaction = nil
     let client = shell.connection.client
     client.lastCommand = .script
     engine.lastClient = nil
@@ -39,7 +50,18 @@ final class DocumentSession: Session {
       client.lastCommand = .failed(error)
       explainedClient = nil
       takeBack(to: state)
-      throw error
+      guard let holder = engine.blockingTransaction, engine.changeCounter == changeCount,
+        !shell.sessions.contains(where: { $0.client.transaction === holder })
+      else { throw error }
+      let text = statement.withUnsafeBufferPointer { Array($0) }
+      let reader = StatementReader()
+      guard text.withUnsafeBufferPointer({ reader.extent(of: $0, isAtEnd: true) }) != nil,
+        reader.isSingleCall, text.starts(with: "db.".utf8)
+      else { throw error }
+      return engine.wait(
+        TransactionWait(session: self, holder: holder) { () throws(EngineError) in
+          try self.attempt(text.span, parameters)
+        })
     }
   }
 
@@ -115,7 +137,11 @@ final class DocumentSession: Session {
     }
   }
 
+  func cancelWait() { engine.waits.removeAll { $0.session === self } }
+
   func close() {
+    cancelWait()
+    defer { engine.resumeWaits() }
     engine.endLogicalSessions(of: name)
     shell.close()
   }

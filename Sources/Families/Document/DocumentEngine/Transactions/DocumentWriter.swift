@@ -4,11 +4,13 @@ import EngineAPI
 ///
 /// Within a transaction it changes the transaction's copies, and remembers what it did.
 final class DocumentWriter {
-  private let engine: DocumentEngine
-  private let transaction: Transaction?
+  let engine: DocumentEngine
+  let transaction: Transaction?
   private let context: CommandContext
   private var batch = OperationBatch()
   private var timestamp = BSONTimestamp(0)
+  /// Undoes the changes to a collection that an open transaction has also written to.
+  var rollBack: (() -> Void)?
   /// Changes made so far.
   private(set) var changeCount = 0
 
@@ -27,23 +29,10 @@ final class DocumentWriter {
       term: engine.replica?.primaryTerm)
   }
 
-  static let conflict = EngineError.server(
-    .writeConflict,
-    "Caused by :: Write conflict during plan execution and yielding is disabled. :: Please retry"
-      + " your operation or multi-document transaction.",
-    hint: "another transaction has changed the document: retry after it commits or aborts")
-
-  /// - Throws: `WriteConflict` if somebody else has written the document, or is about to.
-  private func checkConflict(_ record: Int, _ collection: Collection) throws(EngineError) {
-    for other in engine.openTransactions where other !== transaction {
-      if other.hasWritten(record, collection.id) { throw Self.conflict }
-    }
-    guard let transaction, !transaction.hasWritten(record, collection.id) else { return }
-    let current = engine.catalog.collection(id: collection.id)?.records.document(record)
-    let seen = collection.records.document(record)
-    guard let current, let seen,
-      BSONOrder.compare(BSONView(.document, current).bytes, BSONView(.document, seen).bytes) == 0
-    else { throw Self.conflict }
+  /// Undoes the command's changes, so that it can run again after a write conflict.
+  func abandon() {
+    rollBack?()
+    (batch, changeCount, rollBack) = (OperationBatch(), 0, nil)
   }
 
   /// Hears of documents that are about to be inserted.
@@ -52,18 +41,18 @@ final class DocumentWriter {
   }
 
   func insert(_ document: UnsafeRawPointer, into collection: Collection) throws(EngineError) {
+    try checkConflicts(nil, document, in: collection)
     let record: Int
     if let transaction {
       // Numbers come from the collection that all see, so that they never meet.
       let main = engine.catalog.collection(id: collection.id)
       record = main?.records.takeRecord() ?? collection.records.takeRecord()
       try collection.insert(document, at: record)
-      if let main, try main.hasConflict(document, with: transaction) { throw Self.conflict }
       transaction.note(record, collection.id)
       transaction.changes.append(
         .put(
           collection: collection.id, record: record, BSONDocument(copying: document),
-          isReplacement: false))
+          .replacement))
       changeCount += 1
     } else {
       record = collection.records.nextRecord
@@ -76,24 +65,20 @@ final class DocumentWriter {
     }
   }
 
-  /// - Parameters:
-  ///   - old: a copy of the document that is there.
-  ///   - isReplacement: the whole document was given, not what changes in it.
+  /// - Parameter old: a copy of the document that is there.
   func replace(
     _ record: Int, _ old: BSONDocument, with document: BSONDocument, in collection: Collection,
-    isReplacement: Bool
+    _ kind: UpdateKind
   ) throws(EngineError) {
-    if transaction != nil || !engine.openTransactions.isEmpty {
-      try checkConflict(record, collection)
-    }
     try document.withView { (view) throws(EngineError) in
+      try checkConflicts(record, view.start, in: collection)
       try collection.replace(record, with: view.start)
     }
     if let transaction {
       transaction.note(record, collection.id)
       transaction.changes.append(
         .put(
-          collection: collection.id, record: record, document, isReplacement: isReplacement))
+          collection: collection.id, record: record, document, kind))
       changeCount += 1
       return
     }
@@ -101,15 +86,13 @@ final class DocumentWriter {
     old.withView { old in
       document.withView { new in
         batch.update(
-          record, from: old.start, to: new.start, in: collection, isReplacement: isReplacement)
+          record, from: old.start, to: new.start, in: collection, kind)
       }
     }
   }
 
   func remove(_ record: Int, from collection: Collection) throws(EngineError) {
-    if transaction != nil || !engine.openTransactions.isEmpty {
-      try checkConflict(record, collection)
-    }
+    try checkConflicts(record, nil, in: collection)
     guard let old = collection.records.document(record) else { return }
     if let transaction {
       try collection.remove(record)
@@ -219,7 +202,7 @@ final class DocumentWriter {
       undo.append(.definition(rollBack: engine.catalog.savepoint(of: namespace)))
       try Definitions(engine, engine.catalog).apply(command, in: database, context)
       batch.command(command, in: database)
-    case .put(let id, let record, let document, let isReplacement):
+    case .put(let id, let record, let document, let kind):
       guard let collection = engine.catalog.collection(id: id) else { throw Self.conflict }
       let old = collection.records.document(record).map { BSONDocument(copying: $0) }
       try document.withView { (view) throws(EngineError) in
@@ -230,7 +213,7 @@ final class DocumentWriter {
         try collection.replace(record, with: view.start)
         old.withView {
           batch.update(
-            record, from: $0.start, to: view.start, in: collection, isReplacement: isReplacement)
+            record, from: $0.start, to: view.start, in: collection, kind)
         }
       }
       undo.append(.document(collection, record: record, old: old))
@@ -241,22 +224,5 @@ final class DocumentWriter {
       batch.delete(record, old, from: collection)
       try collection.remove(record)
     }
-  }
-}
-
-extension Collection {
-  /// Whether a unique index has a key of a document already, from a document that a transaction
-  /// has not written itself: what it has removed is in its way no more.
-  func hasConflict(_ document: UnsafeRawPointer, with transaction: Transaction)
-    throws(EngineError) -> Bool
-  {
-    var list = KeyList()
-    for index in indexes where index.isUnique {
-      try index.keys.make(document, into: &list)
-      if let other = index.conflict(list, record: -1), !transaction.hasWritten(other, id) {
-        return true
-      }
-    }
-    return false
   }
 }

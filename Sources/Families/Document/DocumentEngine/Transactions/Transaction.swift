@@ -18,7 +18,7 @@ final class Transaction {
 
   /// One write, to be done again in the collections that all see.
   enum Change {
-    case put(collection: Int, record: Int, BSONDocument, isReplacement: Bool)
+    case put(collection: Int, record: Int, BSONDocument, UpdateKind)
     case remove(collection: Int, record: Int)
     case define(BSONDocument, database: String)
   }
@@ -62,5 +62,10 @@ final class ClientSession {
   init(name: String, id: Int) {
     self.name = name
     self.id = id
+  }
+
+  func abortTransaction() {
+    abortedNumber = transaction?.number ?? abortedNumber
+    transaction = nil
   }
 }

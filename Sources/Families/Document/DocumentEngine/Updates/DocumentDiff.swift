@@ -11,8 +11,21 @@
 ///
 /// **Source:** MongoDB 7.0, db/update/document_diff_serialization.h.
 enum DocumentDiff {
-  static func make(_ old: UnsafeRawPointer, _ new: UnsafeRawPointer) -> BSONDocument {
-    fields(BSONView(.document, old), BSONView(.document, new))
+  /// An oplog entry needs this much more room for a diff than for a whole document.
+  private static let overheadBytes = 15
+
+  /// - Returns: nil if the whole new document is logged.
+  static func make(_ old: UnsafeRawPointer, _ new: UnsafeRawPointer, _ kind: UpdateKind)
+    -> BSONDocument?
+  {
+    let (old, new) = (BSONView(.document, old), BSONView(.document, new))
+    switch kind {
+    case .replacement: return nil
+    case .paths(let paths): return fields(old, new, paths)
+    case .computed:
+      let diff = fields(old, new, nil)
+      return diff.sizeBytes + overheadBytes < new.sizeBytes ? diff : nil
+    }
   }
 
   private static func isSame(_ a: BSONView, _ b: BSONView) -> Bool {
@@ -20,7 +33,9 @@ enum DocumentDiff {
     return BSONOrder.compare(a.bytes, b.bytes) == 0
   }
 
-  private static func fields(_ old: BSONView, _ new: BSONView) -> BSONDocument {
+  private static func fields(_ old: BSONView, _ new: BSONView, _ paths: [UpdateKind.Path]?)
+    -> BSONDocument
+  {
     var (before, after) = skipSame(old, new)
     // Most updates change fields in their place.
     var writer = BSONWriter()
@@ -38,7 +53,7 @@ enum DocumentDiff {
       }
       next = after.next()
       if isSame(element.view, found.view) { continue }
-      if let diff = inside(element.view, found.view) {
+      if let diff = inside(element, found.view, paths) {
         inner.append(("s" + element.name, diff))
       } else {
         if counts.updated == 0 { writer.begin("u", .document) }
@@ -82,19 +97,29 @@ enum DocumentDiff {
     return (BSONElements(at: place), BSONElements(at: new.start + (place - old.start)))
   }
 
-  /// What changed inside a field; nil if it is shorter to write it anew.
-  private static func inside(_ old: BSONView, _ new: BSONView) -> BSONDocument? {
-    guard old.type == new.type else { return nil }
-    let diff: BSONDocument
-    switch old.type {
-    case .document: diff = fields(old, new)
-    case .array: diff = elements(old, new)
-    default: return nil
+  /// What changed inside a field; nil if its whole value is logged.
+  /// - Parameter outer: the operators' paths from the field's parent on; nil for a pipeline.
+  private static func inside(_ field: BSONElement, _ new: BSONView, _ outer: [UpdateKind.Path]?)
+    -> BSONDocument?
+  {
+    let old = field.view
+    guard old.type == new.type, old.type == .document || old.type == .array else { return nil }
+    let paths = outer?.below(field.name)
+    if let last = paths?.first(where: \.parts.isEmpty) {
+      // The elements of both arrays, without the size and the final zero.
+      let (before, after) = (old.bytes.dropFirst(4).dropLast(), new.bytes.dropFirst(4))
+      return last.isPush && !before.isEmpty && after.starts(with: before)
+        ? elements(old, new, nil) : nil
     }
-    return diff.sizeBytes < new.sizeBytes ? diff : nil
+    let diff = old.type == .document ? fields(old, new, paths) : elements(old, new, paths)
+    guard let paths else { return diff.sizeBytes < new.sizeBytes ? diff : nil }
+    let isForEach = paths.contains { $0.parts[$0.parts.startIndex].isName == false }
+    return old.type == .array && isForEach && diff.count > 2 ? nil : diff
   }
 
-  private static func elements(_ old: BSONView, _ new: BSONView) -> BSONDocument {
+  private static func elements(_ old: BSONView, _ new: BSONView, _ paths: [UpdateKind.Path]?)
+    -> BSONDocument
+  {
     var (before, after) = (old.elements, new.elements)
     var writer = BSONWriter()
     writer.append("a", .bool(true))
@@ -106,7 +131,12 @@ enum DocumentDiff {
       let index = newCount
       newCount += 1
       if let previous, isSame(previous.view, element.view) { continue }
-      if let previous, let diff = inside(previous.view, element.view) {
+      // Nulls that pad an array up to a position are implied.
+      let isPadding =
+        previous == nil && element.view.type == .null
+        && element.view.start + 1 < new.start + new.sizeBytes
+      if isPadding, paths?.below(element.name).isEmpty == true { continue }
+      if let previous, let diff = inside(previous, element.view, paths) {
         changes.append(("s\(index)", .document(diff)))
       } else {
         changes.append(("u\(index)", element.view.value))
@@ -184,47 +214,60 @@ enum DocumentDiff {
         }
       } else if let element {
         writer.append(name, element.view)
+      } else {
+        writer.append(name, BSONValue.null)
       }
       index += 1
     }
   }
 
   /// As change streams tell it: which paths have new values, and which are gone.
-  static func description(_ diff: BSONDocument) -> BSONDocument {
-    var updated: [(String, BSONValue)] = []
-    var removed: [BSONValue] = []
-    var truncated: [BSONValue] = []
-    func collect(_ diff: BSONDocument, _ path: String) {
+  /// - Parameter disambiguates: also lists the parts of paths with a dot or a number in a name.
+  static func description(_ diff: BSONDocument, disambiguates: Bool) -> BSONDocument {
+    var (updated, ambiguous) = (BSONDocument(), BSONDocument())
+    var (removed, truncated): ([BSONValue], [BSONValue]) = ([], [])
+    func text(_ path: [BSONValue]) -> String {
+      let text = path.map { $0.text ?? String($0.integer ?? 0) }.joined(separator: ".")
+      let names = path.compactMap(\.text)
+      if names.contains(where: { $0.contains(".") })
+        || names.dropFirst().contains(where: { UInt($0) != nil })
+      {
+        ambiguous.append(text, .array(path))
+      }
+      return text
+    }
+    func collect(_ diff: BSONDocument, _ path: [BSONValue]) {
       let isArray = diff["a"] == true
       let inserted = Set(diff["i"]?.document?.names ?? [])
       for (name, value) in diff {
         switch name {
         case "a" where isArray: break
-        case "l" where isArray: truncated.append(["field": .string(path), "newSize": value])
+        case "l" where isArray: truncated.append(["field": .string(text(path)), "newSize": value])
         case "d" where !isArray:
           for field in value.document?.names ?? [] where !inserted.contains(field) {
-            removed.append(.string(join(path, field)))
+            removed.append(.string(text(path + [.string(field)])))
           }
         case "u" where !isArray, "i" where !isArray:
-          for (field, value) in value.document ?? [:] { updated.append((join(path, field), value)) }
+          for (field, value) in value.document ?? [:] {
+            updated.append(text(path + [.string(field)]), value)
+          }
         default:
-          let inner = join(path, String(name.dropFirst()))
+          let field = String(name.dropFirst())
+          let inner = path + [isArray ? .integer(Int(field) ?? 0) : .string(field)]
           if name.hasPrefix("s"), let diff = value.document {
             collect(diff, inner)
           } else {
-            updated.append((inner, value))
+            updated.append(text(inner), value)
           }
         }
       }
     }
-    collect(diff, "")
-    return [
-      "updatedFields": .document(BSONDocument(updated)), "removedFields": .array(removed),
+    collect(diff, [])
+    let description: BSONDocument = [
+      "updatedFields": .document(updated), "removedFields": .array(removed),
       "truncatedArrays": .array(truncated),
     ]
-  }
-
-  private static func join(_ path: String, _ name: String) -> String {
-    path.isEmpty ? name : path + "." + name
+    return disambiguates
+      ? description.setting("disambiguatedPaths", .document(ambiguous)) : description
   }
 }

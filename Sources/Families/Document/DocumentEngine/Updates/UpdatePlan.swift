@@ -28,11 +28,20 @@ final class UpdatePlan {
 
   var isReplacement: Bool { if case .replacement = kind { true } else { false } }
 
-  /// The paths that the operators change; nil for a replacement or a pipeline.
-  var changedPaths: [String]? {
-    guard case .steps(let steps, let renames) = kind else { return nil }
-    return steps.map(\.path) + renames.flatMap { [$0.from, $0.to] }
-  }
+  private(set) lazy var updateKind: UpdateKind = {
+    guard case .steps(let steps, let renames) = kind else {
+      return isReplacement ? .replacement : .computed
+    }
+    let renamed = renames.flatMap { [$0.from, $0.to] }.map { path in
+      UpdateKind.Path(parts: path.split(separator: ".").map { .name(String($0)) }[...])
+    }
+    return .paths(
+      renamed
+        + steps.map { step in
+          let isPush = if case .push = step.action { true } else { false }
+          return UpdateKind.Path(parts: step.parts[...], isPush: isPush)
+        })
+  }()
 
   init(
     _ update: BSONValue, arrayFilters: [BSONValue], lets: BSONDocument, _ context: CommandContext

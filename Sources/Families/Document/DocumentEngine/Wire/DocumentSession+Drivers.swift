@@ -17,9 +17,26 @@ extension DocumentSession {
     guard let request = request as? DocumentRequest else {
       return try execute(words: request.storedWords)
     }
+    defer { engine.resumeWaits() }
+    return try attempt(request)
+  }
+
+  private func attempt(_ request: DocumentRequest) throws(EngineError) -> Outcome {
+    func refusal(_ error: EngineError) -> Outcome {
+      .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
+    }
+    engine.blockingTransaction = nil
     do throws(EngineError) { return .reply(.bulk(try answer(request).bytes)) } catch {
       if error.category == .interrupted || error.category == .device { throw error }
-      return .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
+      guard let holder = engine.blockingTransaction else { return refusal(error) }
+      var wait = TransactionWait(session: self, holder: holder) { () throws(EngineError) in
+        try self.attempt(request)
+      }
+      if let limit = request.command["maxTimeMS"]?.integer, limit > 0 {
+        wait.deadlineMilliseconds = engine.environment.time.nowMilliseconds + Int64(limit)
+        wait.expiry = .success(refusal(.stopped(.interrupted(.statementTimeout))))
+      }
+      return engine.wait(wait)
     }
   }
 

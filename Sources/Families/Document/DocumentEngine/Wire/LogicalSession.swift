@@ -28,11 +28,6 @@ final class LogicalSession {
   }
 
   init(id: [UInt8], _ client: ClientSession) { (self.id, self.client) = (id, client) }
-
-  func endTransaction() {
-    client.abortedNumber = client.transaction?.number ?? client.abortedNumber
-    client.transaction = nil
-  }
 }
 
 extension DocumentEngine {
@@ -61,7 +56,7 @@ extension DocumentEngine {
       if session.connections.contains(connection) {
         session.connections.removeAll { $0 == connection }
         session.leftMilliseconds = now
-        if session.connections.isEmpty { session.endTransaction() }
+        if session.connections.isEmpty { session.client.abortTransaction() }
       }
       let isLeft = session.connections.isEmpty
       let isIdle = now - session.leftMilliseconds >= LogicalSession.idleMillisecondsMax

@@ -46,7 +46,7 @@ struct CommandRouter {
 
   private var routeOfCollectionCommand: ((ShardKeyPattern) throws(EngineError) -> BSONDocument)? {
     switch command.name {
-    case "find", "aggregate", "count", "distinct", "explain": read
+    case "find", "aggregate", "count", "distinct", "explain", "mapReduce", "mapreduce": read
     case "insert": insert
     case "update", "delete": writeBatch
     case "findAndModify", "findandmodify": findAndModify
@@ -66,6 +66,9 @@ struct CommandRouter {
       throw ShardingErrors.profiling
     }
     if command["tailable"]?.isTrue == true { throw ShardingErrors.unsupported("a tailable cursor") }
+    if command.name.lowercased() == "mapreduce", command.document.isWriteCommand {
+      throw ShardingErrors.unsupported("mapReduce into a collection")
+    }
     guard command.name == "aggregate" || command.name == "explain" else { return }
     let pipeline = (command["explain"]?.document ?? command.document)["pipeline"]
     for (name, _) in pipeline?.stages ?? []

@@ -136,8 +136,12 @@ final class CollectionObject: HostObject {
         try shell.add(call[2], to: &command)
         return try shell.script(try collection.run(command)["values"] ?? .array([]))
       },
-      "mapReduce": { call throws(ScriptFault) in
-        try MapReduce(try this(call), call[0], call[1], call[2]).run()
+      "mapReduce": command("mapReduce") { call, shell, command throws(ScriptFault) in
+        command.append("map", try shell.bson(call[0]))
+        command.append("reduce", try shell.bson(call[1]))
+        if let name = call[2].string { command.append("out", .string(name)) }
+        try shell.add(call[2], to: &command)
+        guard command["out"] != nil else { throw shell.invalid("Missing 'out' option") }
       },
       "explain": { call throws(ScriptFault) in
         let collection = try this(call)

@@ -1,0 +1,136 @@
+import EngineAPI
+
+/// Turns logged operations into change events.
+extension ChangeStream {
+  /// One operation of the log.
+  struct Change {
+    let operation: Operation
+    let reader: OperationReader
+    let timestamp: BSONTimestamp
+  }
+
+  private static func describe(_ namespace: Namespace) -> BSONValue {
+    namespace.collection.isEmpty
+      ? ["db": .string(namespace.database)]
+      : ["db": .string(namespace.database), "coll": .string(namespace.collection)]
+  }
+
+  func head(_ type: String, _ change: Change, uuid: [UInt8]? = nil) -> BSONDocument {
+    var event: BSONDocument = [
+      "_id": .document(Self.token(change.timestamp, isInvalidation: type == "invalidate")),
+      "operationType": .string(type), "clusterTime": .timestamp(change.timestamp),
+    ]
+    if showsExpandedEvents, let uuid { event.append("collectionUUID", .binary(uuid, subtype: 4)) }
+    event.append("wallTime", .date(change.reader.milliseconds))
+    return event
+  }
+
+  /// - Returns: nil for an operation that the stream does not report.
+  func event(_ change: Change) throws(EngineError) -> BSONDocument? {
+    if case .command(let database, let command) = change.operation {
+      return definitionEvent(of: command, in: database, change)
+    }
+    guard let source = Namespace(text: change.reader.namespace), isWatched(source) else {
+      return nil
+    }
+    func event(_ type: String, _ key: BSONValue, full: BSONValue?) -> BSONDocument {
+      var event = head(type, change, uuid: change.reader.uuid)
+      if let full { event.append("fullDocument", full) }
+      event.append("ns", Self.describe(source))
+      event.append("documentKey", key)
+      return event
+    }
+    switch change.operation {
+    case .insert(_, let document):
+      return event("insert", ["_id": document["_id"] ?? .null], full: .document(document))
+    case .update(_, let key, let document, false, let before):
+      return try adding(before, to: event("replace", .document(key), full: .document(document)))
+    case .update(_, let key, let diff, true, let before):
+      let full = try postImage(of: key, in: source, diff, before)
+      let description = DocumentDiff.description(diff, disambiguates: showsExpandedEvents)
+      let event = event("update", .document(key), full: full)
+      return try adding(before, to: event.setting("updateDescription", .document(description)))
+    case .delete(_, let key, let before):
+      return try adding(before, to: event("delete", .document(key), full: nil))
+    case .command: return nil
+    }
+  }
+
+  /// `updateLookup` reads the current document; the other modes give it as the update left it.
+  private func postImage(
+    of key: BSONDocument, in source: Namespace, _ diff: BSONDocument, _ before: BSONDocument?
+  ) throws(EngineError) -> BSONValue? {
+    guard fullDocument != "default" else { return nil }
+    guard fullDocument == "updateLookup" else {
+      let after = before?.withView { DocumentDiff.apply(diff, to: $0.start) }
+      return try image(after, isRequired: fullDocument == "required", "post-image")
+    }
+    guard let collection = engine.catalog.collection(source) else { return .null }
+    let context = engine.context(for: source.database, engine.catalog)
+    context.collation = collection.indexes.first?.definition.collation
+    let query = try PreparedQuery(
+      collection, ["_id": ["$eq": key["_id"] ?? .null]], sort: [:], hint: nil, context,
+      try Query.scope([:], context))
+    let found = try query.records(limit: 1).first.flatMap { collection.records.document($0) }
+    return found.map { .document(BSONDocument(copying: $0)) } ?? .null
+  }
+
+  private func adding(_ before: BSONDocument?, to event: BSONDocument) throws(EngineError)
+    -> BSONDocument
+  {
+    guard fullDocumentBefore != "off" else { return event }
+    let image = try image(before, isRequired: fullDocumentBefore == "required", "pre-image")
+    return event.setting("fullDocumentBeforeChange", image)
+  }
+
+  private func image(_ document: BSONDocument?, isRequired: Bool, _ name: String)
+    throws(EngineError) -> BSONValue
+  {
+    if let document { return .document(document) }
+    guard isRequired else { return .null }
+    throw .server(
+      .noMatchingDocument,
+      "Change stream was configured to require a \(name), but it was not found",
+      hint: "Enable changeStreamPreAndPostImages on the collection.")
+  }
+
+  private func definitionEvent(of command: BSONDocument, in database: String, _ change: Change)
+    -> BSONDocument?
+  {
+    let name = command.firstName ?? ""
+    let source = Namespace(database: database, collection: command[name]?.text ?? "")
+    let target = command["to"]?.text.map {
+      Namespace(database: command["database"]?.text ?? database, collection: $0)
+    }
+    guard isWatched(source) || target.map(isWatched) == true else { return nil }
+    let (type, description): (String, BSONValue?)
+    switch name {
+    case "drop", "dropDatabase": (type, description) = (name, nil)
+    case "renameCollection":
+      (type, description) = ("rename", target.map { ["to": Self.describe($0)] })
+    case _ where !showsExpandedEvents: return nil
+    case "create":
+      let options = command["options"]?.document ?? [:]
+      let idIndex = command["idIndex"] ?? .document(IndexDefinition.id)
+      let hasIndex = options["viewOn"] == nil && options["timeseries"] == nil
+      (type, description) = (
+        name, .document(hasIndex ? options.setting("idIndex", idIndex) : options)
+      )
+    case "createIndexes": (type, description) = (name, ["indexes": command["indexes"] ?? []])
+    case "dropIndexes":
+      let indexes = (command["index"]?.array ?? []).map { ["name": $0] as BSONValue }
+      (type, description) = (name, ["indexes": .array(indexes)])
+    case "collMod":
+      (type, description) = ("modify", command["index"].map { ["index": $0] } ?? command["options"])
+    default: return nil
+    }
+    if scope == .collection, ["drop", "rename"].contains(type) { isInvalidated = true }
+    if scope == .database, type == "dropDatabase" { isInvalidated = true }
+    let uuid = command["uuid"]?.binary ?? engine.catalog.collection(target ?? source)?.uuid
+    var event = head(type, change, uuid: uuid)
+    event.append("ns", Self.describe(source))
+    if let target { event.append("to", Self.describe(target)) }
+    if showsExpandedEvents, let description { event.append("operationDescription", description) }
+    return event
+  }
+}
