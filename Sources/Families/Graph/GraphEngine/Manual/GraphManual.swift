@@ -55,6 +55,10 @@ enum GraphManual {
       "CALL", group: "reading", syntax: "procedure(arguments) [YIELD column, …] | { subquery }",
       summary: "Calls a procedure, or runs a subquery for each input row."),
     ManualPage(
+      "OPTIONAL CALL", group: "reading",
+      syntax: "procedure(arguments) YIELD column, … | (variable, …) { subquery }",
+      summary: "Like CALL, but keeps an input row for which there is no result, with null columns."),
+    ManualPage(
       "LOAD CSV", group: "reading",
       syntax: "[WITH HEADERS] FROM 'file:///people.csv' AS row [FIELDTERMINATOR ';']",
       summary:
@@ -75,10 +79,10 @@ enum GraphManual {
         .init("MERGE (:Tag {name: 'new'});", "OK"),
       ]),
     ManualPage(
-      "SET", group: "writing", syntax: "n.key = value | n += map | n:Label [, …]",
+      "SET", group: "writing", syntax: "n.key = value | n += map | n:Label | n:$(expression) [, …]",
       summary: "Changes properties and labels."),
     ManualPage(
-      "REMOVE", group: "writing", syntax: "n.key | n:Label [, …]",
+      "REMOVE", group: "writing", syntax: "n.key | n[expression] | n:Label | n:$(expression) [, …]",
       summary: "Removes properties and labels."),
     ManualPage(
       "DELETE", group: "writing", syntax: "n [, …]",

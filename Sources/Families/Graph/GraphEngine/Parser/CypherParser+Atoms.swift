@@ -219,16 +219,24 @@ extension CypherParser {
         accumulator: accumulator, initial: initial, variable: variable, list: list, result: result))
   }
 
+  /// Whether an operand follows the current word, which is then a keyword and not a variable.
+  private var isAtModifier: Bool {
+    let operators: [StaticString] = ["IS", "IN", "AND", "OR", "XOR", "CONTAINS", "STARTS", "ENDS"]
+    let next = token(ahead: 1)
+    guard next.kind == .symbol else { return !operators.contains { isWord(next, $0) } }
+    // `all(x IN list WHERE …)` is a predicate.
+    return isAtSymbol("(", ahead: 1) && !isWord(token(ahead: 3), "IN")
+  }
+
   /// `trim(text)`, and `trim(LEADING 'x' FROM text)`, which is `ltrim(text, 'x')`.
   private mutating func trim() throws(EngineError) -> Expression.Kind {
     index += 2
     let sides: [(StaticString, String)] = [
       ("BOTH", "btrim"), ("LEADING", "ltrim"), ("TRAILING", "rtrim"),
     ]
-    let isVariable = isAtSymbol(")", ahead: 1) || isAtSymbol(".", ahead: 1)
-    let side = isVariable ? nil : sides.first { isAt($0.0) }?.1
+    let side = isAtModifier ? sides.first { isAt($0.0) }?.1 : nil
     if side != nil { index += 1 }
-    var arguments = isAt("FROM") && (side != nil || !isVariable) ? [] : [try inBrackets()]
+    var arguments = isAt("FROM") && (side != nil || isAtModifier) ? [] : [try inBrackets()]
     if side != nil || isAt("FROM") {
       try expect("FROM")
       arguments.insert(try inBrackets(), at: 0)
@@ -253,7 +261,7 @@ extension CypherParser {
     index += 1
     let isDistinct = take("DISTINCT")
     // `count(ALL x)` spells out the default.
-    if !isDistinct, token(ahead: 1).kind != .symbol { _ = take("ALL") }
+    if !isDistinct, isAtModifier, isAt("ALL") { index += 1 }
     var arguments: [Expression] = []
     if !isAtSymbol(")") {
       arguments = try list { (parser) throws(EngineError) in try parser.inBrackets() }

@@ -99,7 +99,9 @@ extension CypherParser {
   mutating func caseCondition() throws(EngineError) -> Expression {
     let start = index
     let subject = Expression(.variable(Choice.subjectName), at: token.place)
-    if let test = try predicate(on: subject, from: start) { return test }
+    if !isWord(token(ahead: 1), "THEN"), let test = try predicate(on: subject, from: start) {
+      return test
+    }
     let operation = Self.comparisons.first { isAtSymbol($0.0) }?.1
     if operation != nil { index += 1 }
     let comparison = Comparison(operation: operation ?? .equal, right: try inBrackets())

@@ -103,7 +103,13 @@ extension CypherParser {
     index += 1
     let variable = isAtSymbol("(") ? nil : try expectName()
     if variable != nil { index += 1 }
-    var pattern = try chain()
+    let start = index
+    var pattern: PathPattern
+    do throws(EngineError) { pattern = try chain() } catch {
+      // Otherwise each of n nested parentheses of an expression would try all inner ones again.
+      markDeadEnd(start)
+      throw error
+    }
     if variable != nil, pattern.variable != nil {
       throw .unsupported("a path with two variables", at: pattern.place)
     }

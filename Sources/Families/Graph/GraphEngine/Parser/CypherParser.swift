@@ -108,6 +108,9 @@ struct CypherParser {
     var places: Set<Int> = []
   }
 
+  /// Records that no pattern starts at a token.
+  func markDeadEnd(_ start: Int) { dead.places.insert(start) }
+
   /// A pattern with a relationship at least, and what must follow it; else nothing is taken.
   mutating func attemptPattern(before isFollowed: (CypherParser) -> Bool = { _ in true })
     -> PathPattern?
