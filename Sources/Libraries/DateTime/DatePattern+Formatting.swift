@@ -48,6 +48,7 @@ extension DatePattern {
         output += name(Calendar.monthNames[time.month - 1], count).utf8
       case "d": number(time.day)
       case "D": number(Calendar.dayOfYear(year: time.year, month: time.month, day: time.day))
+      case "e" where count < 3: number((Calendar.weekday(julianDay: julianDay) + 6) % 7 + 1)
       case "E", "e":
         output += name(Calendar.dayNames[Calendar.weekday(julianDay: julianDay)], count).utf8
       case "a": output += (time.hour < 12 ? "AM" : "PM").utf8

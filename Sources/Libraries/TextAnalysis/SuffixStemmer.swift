@@ -1,14 +1,11 @@
-/// Takes endings off words by lists: for languages that Snowball does not know, and where less is
-/// to
-/// be taken off than it does.
+/// Removes endings by lists, for languages that Snowball does not have.
 ///
 ///     Czech   volnem ── case ──► voln        Latvian   tirgiem ── case ──► tirg
 ///
 /// A list has steps. Of each step the first ending that fits is taken off or replaced, if the word
 /// is longer than the number before it: `6 ovi ové 4 em` takes `em` off words of five letters.
 ///
-/// **Source:** Dolamic, Savoy, "Indexing and stemming approaches for the Czech language"; Savoy,
-/// "Light stemming approaches for the French, Portuguese, German and Hungarian languages"; Nakov,
+/// **Source:** Dolamic, Savoy, "Indexing and stemming approaches for the Czech language"; Nakov,
 /// "BulStem"; Kreslins, "A stemming algorithm for Latvian". **Differs:** rules that look at more
 /// than the end of a word are left out.
 struct SuffixStemmer: Sendable {
@@ -20,11 +17,8 @@ struct SuffixStemmer: Sendable {
   }
 
   private let steps: [[Rule]]
-  /// Whether accents and doubled letters go, too.
-  private let isPlain: Bool
 
-  private init(_ steps: [String], isPlain: Bool = false) {
-    self.isPlain = isPlain
+  private init(_ steps: [String]) {
     self.steps = steps.map { text in
       var length = 0
       var rules: [Rule] = []
@@ -57,18 +51,7 @@ struct SuffixStemmer: Sendable {
         break
       }
     }
-    guard isPlain, letters.count > 4 else { return Self.bytes(letters) }
-    var plain: [Unicode.Scalar] = []
-    for letter in String(decoding: Folding.withoutDiacritics(Self.bytes(letters)), as: UTF8.self)
-      .unicodeScalars where plain.last != letter
-    {
-      plain.append(letter)
-    }
-    return Self.bytes(plain)
-  }
-
-  private static func bytes(_ letters: [Unicode.Scalar]) -> [UInt8] {
-    Array(String(String.UnicodeScalarView(letters)).utf8)
+    return Array(String(String.UnicodeScalarView(letters)).utf8)
   }
 
   private static let all: [String: SuffixStemmer] = [
@@ -109,28 +92,5 @@ struct SuffixStemmer: Sendable {
       7 یەکی ەکان یانی یانە 6 ێکی یەک ەکە کان انی یان انە 5 ێک کە ان ایە>ا ەیە>ە 4 ە ی
       """,
     ]),
-    "light_french": SuffixStemmer(
-      [
-        "5 aux>al 3 x s",
-        """
-        9 issement>ir 8 issant>ir 6 ivement>if ement>e 9 ficatrice>fier 8 ficateur>fier
-        isation 8 ation ition 7 atrice>er ateur>er 6 teuse>ter teur>ter 5 euse>eu ière>ier
-        ième 7 ive>if 8 nnelle>n nnel>n 8 ique 7 esse
-        """, "4 e é i r",
-      ], isPlain: true),
-    "light_italian": SuffixStemmer([
-      "5 ie he ii hi ia io 5 e i a o", "0 à>a á>a è>e é>e ì>i í>i ò>o ó>o ù>u ú>u",
-    ]),
-    "light_portuguese": SuffixStemmer(
-      [
-        """
-        4 res>r ses>s les>l zes>z 3 ns>m 4 eis>el éis>el ais>al óis>ol is>il 3 ões>ão ães>ão
-        6 mente 3 s
-        """,
-        """
-        7 inha>inho iaca>iaco eira>eiro 6 ona>ão ora>or esa>es osa>oso ica>ico ida>ido ada>ado
-        iva>ivo ama>amo na>no
-        """, "4 e a o",
-      ], isPlain: true),
   ]
 }

@@ -12,6 +12,20 @@ struct AggregationLevel {
 
   subscript(name: String) -> Entry? { aggregations.first { $0.definition.name == name } }
 
+  /// Follows a path through bucket aggregations, each of which must have the next one inside.
+  private func check(_ path: BucketPath) throws(SearchFault) {
+    var level = self
+    for step in path.steps where !step.hasPrefix("'") {
+      guard let definition = level[step]?.definition else {
+        if step.hasPrefix("_") || level.pipelines.contains(where: { $0.name == step }) { return }
+        if step == path.first { return }
+        throw .validation("No aggregation [\(step)] found for path [\(path.text)]")
+      }
+      if AggregationKind.all[definition.type]?.shape == .metric { return }
+      level = definition.inner
+    }
+  }
+
   /// Adds pipelines in the order of their dependencies.
   /// - Throws: if a path names no aggregation of this level, or the paths form a cycle.
   mutating func add(_ unordered: [PipelineAggregation], _ budget: StatementBudget)
@@ -22,8 +36,11 @@ struct AggregationLevel {
     let known = ready.union(unordered.map(\.name))
     for pipeline in unordered {
       try pipeline.check(in: self)
-      for path in pipeline.paths where !known.contains(path.first) {
-        throw .illegalArgument("No aggregation found for path [\(path.text)]")
+      for path in pipeline.paths {
+        guard known.contains(path.first) else {
+          throw .validation("No aggregation found for path [\(path.text)]")
+        }
+        try check(path)
       }
     }
     var waiting = unordered

@@ -57,6 +57,10 @@ extension Aggregator {
   func cardinality(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
   {
     let source = try ValueSource(options, ValueSource.Kind.allCases, for: definition.type, self)
+    if options.has("format"), let fault = options.owner.unknown([.init("format", .null)], known: [])
+    {
+      throw fault
+    }
     // The count is exact at any size.
     guard try options.long("precision_threshold") ?? 0 >= 0 else {
       throw options.fault("precisionThreshold", "must be greater than or equal to 0")

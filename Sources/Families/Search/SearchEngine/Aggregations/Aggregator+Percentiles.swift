@@ -35,14 +35,11 @@ extension Aggregator {
   {
     let source = try numberSource(definition, options)
     let isRank = definition.type == "percentile_ranks"
-    let wanted = (try isRank ? Percentiles.values(options) : Percentiles.percents(options)).sorted()
-    if !isRank, let twice = zip(wanted, wanted.dropFirst()).first(where: { $0 == $1 }) {
-      throw options.fault(
-        "percents", "percent [\(JavaNumber.text(twice.0))] has been specified twice")
-    }
+    let wanted = Set(try isRank ? Percentiles.values(options) : Percentiles.percents(options))
+      .sorted()
     let isKeyed = try options.flag("keyed") ?? true
     guard !options.has("hdr") || !options.has("tdigest") else {
-      throw .illegalArgument("Only one percentiles method should be declared.")
+      throw options.fault("hdr", "Only one percentiles method should be declared.")
     }
     try options.nested("tdigest") { (options) throws(SearchFault) in
       try Self.checkCompression(options, definition.name)
@@ -50,8 +47,7 @@ extension Aggregator {
     let digits = try options.nested("hdr") { (options) throws(SearchFault) in
       let digits = try options.int("number_of_significant_value_digits") ?? 3
       guard 0...5 ~= digits else {
-        throw .illegalArgument(
-          "[numberOfSignificantValueDigits] must be between 0 and 5: [\(definition.name)]")
+        throw options.fault("number_of_significant_value_digits", "must be between 0 and 5")
       }
       return digits
     }

@@ -104,7 +104,11 @@ extension Aggregator {
 
   func ipRange(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
     let source = try ValueSource(options, [.ip], for: definition.type, self)
-    func bound(_ json: JSON) throws(SearchFault) -> BucketKey { try source.key(of: json, now: 0) }
+    func bound(_ json: JSON) throws(SearchFault) -> BucketKey {
+      do throws(SearchFault) { return try source.key(of: json, now: 0) } catch {
+        throw options.fault("ranges", error.reason)
+      }
+    }
     let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
       let (from, to) = (try options.json("from").map(bound), try options.json("to").map(bound))
       guard let mask = try options.text("mask") else { return KeyRange(from: from, to: to) }
@@ -118,7 +122,11 @@ extension Aggregator {
         name: mask, from: first.contains { $0 > 0 } ? .term(first) : nil,
         to: next.map(BucketKey.term))
     }
-    return try computation(ranges, source, definition, options) { name, key in
+    let sorted = ranges.sorted { a, b in
+      guard a.from == b.from else { return b.from.map { a.from ?? .int(0) < $0 } ?? false }
+      return a.to.map { end in b.to.map { end < $0 } ?? true } ?? false
+    }
+    return try computation(sorted, source, definition, options) { name, key in
       [.init(name, key.json(.ip))]
     }
   }
@@ -147,7 +155,7 @@ extension Aggregator {
       return .double(
         (isPlane ? point.planeDistance(to: origin) : point.distance(to: origin)) / unit)
     }
-    return try computation(Self.sorted(ranges), source, definition, options, value: distance) {
+    return try computation(ranges, source, definition, options, value: distance) {
       ValueFormat.raw.members($0, $1.number ?? 0)
     }
   }

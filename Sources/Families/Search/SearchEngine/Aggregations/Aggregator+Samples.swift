@@ -18,7 +18,9 @@ extension Aggregator {
       var counts: [Int: Int] = [:]
       var countsByValue: [Int: [BucketKey?: Int]] = [:]
       for entry in try ranked(parts) {
-        let (target, value) = (parts[entry.part].target, values[entry.part][entry.document])
+        let target = parts[entry.part].target
+        // Elasticsearch counts a missing number as zero.
+        let value = values[entry.part][entry.document] ?? source?.normalized(.int(0))
         guard counts[target, default: 0] < size, countsByValue[target]?[value] ?? 0 < countMax
         else { continue }
         countsByValue[target, default: [:]][value, default: 0] += 1

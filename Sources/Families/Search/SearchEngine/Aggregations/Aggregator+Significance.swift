@@ -10,6 +10,7 @@ extension Aggregator {
     let significance: Significance
     /// Nil for all documents.
     let background: [FoundDocuments]?
+    let backgroundSize: Int
 
     init(_ options: Options, _ name: String, _ aggregator: Aggregator) throws(SearchFault) {
       limits = try TermLimits(options, name: name, countMin: 3) { 2 * ($0 + $0 / 2 + 10) }
@@ -17,6 +18,9 @@ extension Aggregator {
       background = try options.object("background_filter").map { (query) throws(SearchFault) in
         try aggregator.found(by: query, in: aggregator.allDocuments())
       }
+      // As in Lucene, nested objects count as documents.
+      let all = if let background { background } else { try aggregator.allObjects() }
+      backgroundSize = all.documentCount
     }
   }
 
@@ -80,14 +84,10 @@ extension Aggregator {
     }
   }
 
-  private func backgroundSize(_ shared: SignificanceOptions) -> Int {
-    shared.background?.documentCount ?? runner.targets.reduce(0) { $0 + $1.index.visibleCount }
-  }
-
   private func sizes(_ found: [FoundDocuments], _ shared: SignificanceOptions) -> [JSON.Member] {
     [
       .init("doc_count", .int(found.documentCount)),
-      .init("bg_count", .int(backgroundSize(shared))),
+      .init("bg_count", .int(shared.backgroundSize)),
     ]
   }
 
@@ -95,7 +95,7 @@ extension Aggregator {
     _ counts: Counts, _ found: [FoundDocuments], _ shared: SignificanceOptions,
     background: (BucketKey) -> Int
   ) -> [Bucket] {
-    let (size, total, limits) = (found.documentCount, backgroundSize(shared), shared.limits)
+    let (size, total, limits) = (found.documentCount, shared.backgroundSize, shared.limits)
     let scored = counts.filter { $1 >= limits.shardCountMin }.map { key, count in
       let frequency = background(key)
       let score = shared.significance.score(count, of: size, background: frequency, of: total)

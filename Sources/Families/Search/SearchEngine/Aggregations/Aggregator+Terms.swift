@@ -102,12 +102,13 @@ extension Aggregator {
       var counts = try counts(source, found, selection)
       allKeys?.forEach { counts[$0, default: 0] += 0 }
       var buckets = counts.filter { $1 >= limits.shardCountMin }.map { Bucket($0, count: $1) }
+      let total = buckets.reduce(0) { $0 + $1.count }
       if order.needsDocuments { try collect(&buckets, source, found) }
       buckets = try order.sorted(buckets, countMax: limits.shardSize)
       // Terms that `min_doc_count` removes are not counted among the others.
       let rare = buckets.filter { $0.count < limits.countMin }
       buckets = Array(buckets.filter { $0.count >= limits.countMin }.prefix(limits.size))
-      let otherCount = (rare + buckets).reduce(counts.values.reduce(0, +)) { $0 - $1.count }
+      let otherCount = (rare + buckets).reduce(total) { $0 - $1.count }
       if !order.needsDocuments, !definition.inner.isEmpty { try collect(&buckets, source, found) }
       let error = JSON.Member("doc_count_error_upper_bound", 0)
       for index in buckets.indices {

@@ -105,19 +105,20 @@ struct DecimalPattern {
 
   private func scientific(_ magnitude: Double, _ digitCount: Int) -> String {
     let step = integerDigits.upperBound
-    var exponent = 0
+    var (exponent, decimals) = (0, fractionDigits.upperBound)
     if magnitude > 0 {
       let leading = Int((Math.log(magnitude) / Math.log(10) + 1e-12).rounded(.down))
       // With optional integer digits, the exponent is a multiple of their number.
       let isEngineering = step > max(1, integerDigits.lowerBound)
       exponent =
         isEngineering
-        ? leading - (leading % step + step) % step : leading + 1 - max(min(1, step), step)
+        ? leading - (leading % step + step) % step : leading + 1 - step
+      if isEngineering { decimals += step - (leading - exponent + 1) }
     }
     let half = exponent / 2
     let mantissa = magnitude / Math.pow(10, Double(half)) / Math.pow(10, Double(exponent - half))
     let power = String(exponent.magnitude)
-    return digits(Math.format(mantissa, decimals: fractionDigits.upperBound))
+    return digits(Math.format(mantissa, decimals: decimals))
       + (exponent < 0 ? "E-" : "E") + Self.zeros(digitCount - power.count) + power
   }
 

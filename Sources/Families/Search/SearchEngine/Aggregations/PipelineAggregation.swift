@@ -39,7 +39,9 @@ struct PipelineAggregation {
       throw .parsing("Aggregation [\(definition.name)] cannot define sub-aggregations")
     }
     self.definition = definition
-    let isObject = ["bucket_script", "bucket_sort", "moving_fn", "percentiles_bucket"].contains(
+    let isObject = [
+      "bucket_script", "bucket_sort", "cumulative_sum", "moving_fn", "percentiles_bucket",
+    ].contains(
       definition.type)
     let owner: Options.Owner = isObject ? .object(definition.type) : .keys(in: definition.name)
     (action, paths) = try Options.read(definition.options, of: owner) {

@@ -48,7 +48,14 @@ struct SummaryStatistics {
       named.map { .init($0, count == 0 && $0 != "sum" ? .null : .nonFinite($1)) }
     }
     func texts(_ named: Named) -> [JSON.Member] {
-      count == 0 ? [] : named.flatMap { format.textMembers($0, $1) }
+      guard count > 0 else { return [] }
+      return named.flatMap { name, value -> [JSON.Member] in
+        // Elasticsearch writes these as JSON booleans, unlike those of `min` and `max`.
+        guard case .boolean = format, !name.hasPrefix("std_") else {
+          return format.textMembers(name, value)
+        }
+        return [.init(name + "_as_string", .bool(value != 0))]
+      }
     }
     var members = [.init("count", .int(count))] + numbers(basic) + texts(basic)
     if !spread.isEmpty {

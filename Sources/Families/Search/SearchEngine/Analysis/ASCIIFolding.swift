@@ -13,8 +13,9 @@ enum ASCIIFolding {
 
   private static let common = table(0xAB...0xBB, 0xC0...0x24F)
   private static let rare = table(
-    0x250...0x2AF, 0x1D00...0x1D9A, 0x1E00...0x1EFF, 0x2010...0x2053, 0x2070...0x2094,
-    0x2460...0x24FF, 0x2C60...0x2C7F, 0xFB00...0xFB06, 0xFF01...0xFF5E)
+    0x250...0x2AF, 0x1D00...0x1D22, 0x1D62...0x1D9A, 0x1E00...0x1EFF, 0x2010...0x2053,
+    0x2070...0x2094,
+    0x2460...0x24FF, 0x275B...0x2793, 0x2C60...0x2C7F, 0xFB00...0xFB06, 0xFF01...0xFF5E)
 
   private static func table(_ ranges: ClosedRange<UInt32>...) -> [Unicode.Scalar: [UInt8]] {
     var table: [Unicode.Scalar: [UInt8]] = [:]
@@ -28,7 +29,8 @@ enum ASCIIFolding {
   private static let exceptions: [Unicode.Scalar: String] = {
     let groups = """
       ß:ss ẞ:SS æǣǽ:ae ÆǢǼ:AE œ:oe Œ:OE ð:d Ð:D þ:th Þ:TH ŋ:n Ŋ:N ĸ:q ŉ:n əɘɛɜɝɞʚ:e ə:a Ə:A ǝ:e Ǝ:E
-      «»“”„″‶:" ‘’‚‛′‵‹›:' ‐‑‒–—⁻₋:- ⁄:/ ⁎:* ⁓:~ ⁒:% ⁅:[ ⁆:] ‸:^ ⁏:; ƿ:w Ƿ:W ȝ:z Ȝ:Z ƕ:hv Ƕ:HV
+      «»“”„″‶❝❞❮❯:" ‘’‚‛′‵‹›❛❜:' ❨❪:( ❩❫:) ❬❰:< ❭❱:> ❲:[ ❳:] ❴:{ ❵:}
+      ‐‑‒–—⁻₋:- ⁄:/ ⁎:* ⁓:~ ⁒:% ⁅:[ ⁆:] ‸:^ ⁏:; ƿ:w Ƿ:W ȝ:z Ȝ:Z ƕ:hv Ƕ:HV
       """
     var table: [Unicode.Scalar: String] = [:]
     for group in groups.unicodeScalars.split(whereSeparator: \.properties.isWhitespace) {
@@ -47,6 +49,7 @@ enum ASCIIFolding {
     let decomposed = NormalizationForm.nfkd.normalize([scalar].utf8Bytes).scalars
     let plain = decomposed.filter { !isLetter || $0.properties.generalCategory != .nonspacingMark }
     if plain.allSatisfy({ $0.isASCII && $0 != " " }) { return plain.utf8Bytes }
+    if let number = scalar.properties.numericValue { return Array(String(Int(number)).utf8) }
     // In a name such as LATIN SMALL LETTER L WITH STROKE, the last word before WITH is the letter.
     let words = (scalar.properties.name ?? "").split(separator: " ").prefix { $0 != "WITH" }
     guard words.first == "LATIN",

@@ -75,12 +75,14 @@ struct AddressTokens {
 
   /// The end of the longest host name.
   private func hostEnd(from start: Int, _ limit: Int, needsKnownDomain: Bool) -> Int? {
-    var (offset, best): (Int, Int?) = (start, nil)
+    var (offset, best, octetCount): (Int, Int?, Int) = (start, nil, 0)
     while offset < limit, Self.isAlphanumeric(text[offset]) {
       var end = skip(offset, limit) { Self.isAlphanumeric($0) || $0 == 0x2D }
       while text[end - 1] == 0x2D { end -= 1 }
       let name = String(decoding: text[offset..<end], as: UTF8.self).lowercased()
       if !needsKnownDomain || offset > start && Self.domains.contains(name[...]) { best = end }
+      octetCount = UInt8(name) == nil ? .min : octetCount + 1
+      if octetCount == 4 { best = end }
       guard has(".", at: end, limit) else { break }
       offset = end + 1
     }
@@ -106,10 +108,19 @@ struct AddressTokens {
     {
       offset = min(end, offset + 6)
     }
+    guard scheme != "ftp://" || has("/", at: offset, limit) else { return nil }
     for mark in ["/", "?", "#"] where has(mark, at: offset, limit) {
-      offset = skip(offset + 1, limit) {
-        Self.isAlphanumeric($0) || "-$_.+!*'(),%;:@&=/~".utf8.contains($0)
-          || mark != "/" && $0 == 0x3F
+      offset += 1
+      let marks = mark == "/" ? "-_.~;:@&=/" : "-_.~;:@&=/?$+!*'(),"
+      while offset < limit {
+        let isEscape =
+          text[offset] == 0x25 && offset + 2 < limit
+          && text[offset + 1...offset + 2].allSatisfy {
+            Unicode.Scalar($0).properties.isASCIIHexDigit
+          }
+        guard isEscape || Self.isAlphanumeric(text[offset]) || marks.utf8.contains(text[offset])
+        else { break }
+        offset += 1
       }
     }
     return offset

@@ -63,7 +63,9 @@ final class AnalysisRegistry {
     let definition = settings["analyzer"]?[name]
     let analyzer = try readingSettings { () throws(SearchFault) in
       try Options.read(definition, of: .component(name)) { (options) throws(SearchFault) in
-        let type = try options.text("type") ?? (definition == nil ? name : "custom")
+        let type =
+          try options.text("type")
+          ?? (definition != nil ? "custom" : name == "default" ? "standard" : name)
         if type == "custom", definition != nil { return try custom(name, options) }
         guard let analyzer = try BuiltInAnalyzers.make(name, type: type, options) else {
           throw Self.unknown("analyzer", name, type, isDefined: definition != nil)
@@ -89,6 +91,7 @@ final class AnalysisRegistry {
   }
 
   private func custom(_ name: String, _ options: Options) throws(SearchFault) -> Analyzer {
+    try options.unsupported("offset_gap")
     guard let tokenizer = options.json("tokenizer") else {
       throw .illegalArgument(
         "analyzer [\(name)] must specify either an analyzer type, or a tokenizer")
@@ -96,15 +99,14 @@ final class AnalysisRegistry {
     return try analyzer(
       name, tokenizer, filters: Self.list("filter", options),
       characterFilters: Self.list("char_filter", options),
-      positionGap: options.int("position_increment_gap", from: 0),
-      offsetGap: options.int("offset_gap", from: 0))
+      positionGap: options.int("position_increment_gap", from: 0))
   }
 
   /// An analyzer of components, each a name or a definition.
   /// - Parameter tokenizer: nil for a normalizer, which keeps a value whole.
   func analyzer(
     _ name: String, _ tokenizer: JSON?, filters: [JSON], characterFilters: [JSON],
-    positionGap: Int? = nil, offsetGap: Int? = nil
+    positionGap: Int? = nil
   ) throws(SearchFault) -> Analyzer {
     if tokenizer == nil {
       for json in filters where !TokenFilters.isNormalizing(part(json, "filter").type) {
@@ -112,16 +114,12 @@ final class AnalysisRegistry {
           .illegalArgument(
             "Custom normalizer may not use filter [\(json["type"]?.text ?? json.javaText)]"))
       }
-      for json in characterFilters where part(json, "char_filter").type == "html_strip" {
-        try Options.reject(
-          .illegalArgument("Custom normalizer may not use char filter [html_strip]"))
-      }
     }
     let characters = try characterFilters.map(characterFilter)
     let start = Analyzer(name, characters, try self.tokenizer(tokenizer ?? "keyword"))
     return Analyzer(
       name, characters, start.tokenizer, try chain(filters, after: start), isCustom: true,
-      positionGap: positionGap ?? Analyzer.valueGap, offsetGap: offsetGap ?? 1)
+      positionGap: min(positionGap ?? Analyzer.valueGap, 1 << 20))
   }
 
   func normalizer(_ name: String) throws(SearchFault) -> Analyzer {

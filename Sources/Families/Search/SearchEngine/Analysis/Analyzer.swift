@@ -13,30 +13,32 @@ final class Analyzer {
   let isCustom: Bool
   /// The positions between the values of a field, unless its mapping says otherwise.
   let positionGap: Int
-  /// The offsets between them.
-  let offsetGap: Int
+
   /// The default of `position_increment_gap`.
   static let valueGap = 100
 
   init(
     _ name: String, _ characterFilters: [CharacterFilter] = [], _ tokenizer: Tokenizer,
-    _ filters: [TokenFilter] = [], isCustom: Bool = false, positionGap: Int = valueGap,
-    offsetGap: Int = 1
+    _ filters: [TokenFilter] = [], isCustom: Bool = false, positionGap: Int = valueGap
   ) {
     (self.name, self.characterFilters, self.tokenizer) = (name, characterFilters, tokenizer)
     (self.filters, self.isCustom) = (filters, isCustom)
-    (self.positionGap, self.offsetGap) = (positionGap, offsetGap)
+    self.positionGap = positionGap
     let changes = filters.compactMap(\.applyToWord)
     wordFilters =
       characterFilters.isEmpty && tokenizer.rule != nil && changes.count == filters.count
       ? changes : nil
   }
 
+  /// The positions between the values of a field that has this analyzer.
+  func positionGap(in field: Field) -> Int {
+    field.parameters["position_increment_gap"] == nil ? positionGap : field.positionGap
+  }
+
   /// The same analyzer with another filter at its end.
   func appending(_ filter: TokenFilter) -> Analyzer {
     Analyzer(
-      name, characterFilters, tokenizer, filters + [filter], positionGap: positionGap,
-      offsetGap: offsetGap)
+      name, characterFilters, tokenizer, filters + [filter], positionGap: positionGap)
   }
 
   func tokens(in text: String, _ budget: StatementBudget) throws(SearchFault) -> [AnalyzedToken] {

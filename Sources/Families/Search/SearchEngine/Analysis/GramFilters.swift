@@ -8,7 +8,7 @@ enum GramFilters {
   {
     switch type {
     case "ngram", "nGram", "edge_ngram", "edgeNGram":
-      return try grams(isEdge: type.hasPrefix("edge"), options)
+      return try grams(isEdge: type.hasPrefix("edge"), options, isBuiltIn)
     case "shingle": return try Shingles(options).filter
     case "fingerprint": return try fingerprint(options)
     case "common_grams": return try commonGrams(options, isBuiltIn)
@@ -24,8 +24,10 @@ enum GramFilters {
     }
   }
 
-  private static func grams(isEdge: Bool, _ options: Options) throws(SearchFault) -> TokenFilter {
-    let sizes = try GramSizes(options, isEdge: isEdge, of: "NGram Tokenizer")
+  private static func grams(isEdge: Bool, _ options: Options, _ isBuiltIn: Bool) throws(SearchFault)
+    -> TokenFilter
+  {
+    let sizes = try GramSizes(options, isEdge: isEdge, defaultMax: isEdge && isBuiltIn ? 1 : 2)
     let keepsOriginal = try options.flag("preserve_original") ?? false
     let isBack = isEdge ? try options.choice("side", ["front", "back"]) == "back" : false
     func oriented(_ word: [UInt8]) -> [UInt8] { isBack ? word.scalars.reversed().utf8Bytes : word }

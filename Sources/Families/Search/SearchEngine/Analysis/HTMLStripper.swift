@@ -78,6 +78,7 @@ struct HTMLStripper {
       let close = finder.end(of: "</" + name, from: end)
       return (close.flatMap { finder.end(of: ">", from: $0) } ?? bytes.count, [0x0A])
     }
+    if bytes[end - 1] != UInt8(ascii: ">") { return (end, []) }
     return (end, Self.inlineTags.contains(name[...]) ? [] : [0x0A])
   }
 
@@ -94,16 +95,17 @@ struct HTMLStripper {
       }
       if !ASCII.isSpace(byte) { isValue = byte == UInt8(ascii: "=") }
     }
-    return nil
+    return offset
   }
 
-  /// `&amp;`, `&#233;`, `&#xE9;`. The semicolon is optional before a space, a tag or the end.
+  /// `&amp;`, `&#233;`, `&#xE9;`. After a number, the semicolon is optional before a space or a tag.
   private static func reference(at start: Int, _ bytes: [UInt8]) -> (end: Int, bytes: [UInt8]?)? {
     let letters = bytes[(start + 1)...].prefix(10).prefix {
       ASCII.isLetter($0) || ASCII.isDigit($0) || $0 == UInt8(ascii: "#")
     }
     let next = letters.endIndex < bytes.count ? bytes[letters.endIndex] : 0x20
-    guard next == UInt8(ascii: ";") || next == UInt8(ascii: "<") || ASCII.isSpace(next) else {
+    let isLoose = letters.first == UInt8(ascii: "#") && (next == 0x3C || ASCII.isSpace(next))
+    guard next == UInt8(ascii: ";") || isLoose else {
       return nil
     }
     let name = String(decoding: letters, as: UTF8.self)

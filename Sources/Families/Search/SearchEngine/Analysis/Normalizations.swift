@@ -166,7 +166,9 @@ enum LetterCase {
   static func upper(_ word: [UInt8]) -> [UInt8] {
     word.scalars.map { scalar in
       let mapped = Array(scalar.properties.uppercaseMapping.unicodeScalars)
-      return mapped.count == 1 ? mapped[0] : scalar
+      if mapped.count == 1 { return mapped[0] }
+      let title = Array(scalar.properties.titlecaseMapping.unicodeScalars)
+      return title.count == 1 ? title[0] : scalar
     }.utf8Bytes
   }
 

@@ -17,7 +17,8 @@ enum Stemmers {
       return try filter(algorithm)
     case "porter_stem": return try filter("porter")
     case "kstem": return try filter("kstem")
-    case "arabic_stem", "brazilian_stem", "czech_stem", "dutch_stem", "french_stem", "german_stem",
+    case "german_stem": return .each(skipsKeywords: true, CaumannsStemmer.stem)
+    case "arabic_stem", "brazilian_stem", "czech_stem", "dutch_stem", "french_stem",
       "russian_stem":
       return try filter(String(type.dropLast(5)))
     case "stemmer_override":
@@ -46,7 +47,8 @@ enum Stemmers {
   private static let unsupported = [
     "kstem", "light_english", "lovins", "dutch_kp", "kp", "german2", "light_finnish",
     "light_hungarian", "light_norwegian", "minimal_norwegian", "light_nynorsk", "minimal_nynorsk",
-    "light_russian", "minimal_galician", "minimal_portuguese", "portuguese_rslp", "plural_english",
+    "light_russian", "galician", "minimal_galician", "minimal_portuguese", "portuguese_rslp",
+    "plural_english",
   ]
 
   /// A stemmer by its name in the `stemmer` filter.
@@ -56,12 +58,13 @@ enum Stemmers {
     var algorithm =
       [
         "english": "porter", "porter2": "english", "english2": "english",
-        "brazilian": "portuguese", "galician": "portuguese",
+        "brazilian": "portuguese",
       ][name] ?? name
     if unsupported.contains(name) {
       try Options.reject(.unsupported("the stemmer [\(name)]"))
       // An existing index keeps the Snowball stemmer that earlier releases used for it.
-      algorithm = name == "kstem" ? "english" : String(name.split(separator: "_").last ?? "")
+      let language = String(name.split(separator: "_").last ?? "")
+      algorithm = ["kstem": "english", "galician": "portuguese"][language] ?? language
     }
     guard let stem = snowball(algorithm) else {
       throw .illegalArgument("Invalid stemmer class specified: \(name)")

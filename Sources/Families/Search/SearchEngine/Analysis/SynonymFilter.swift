@@ -183,6 +183,8 @@ struct SynonymFilter {
         index += 1
         continue
       }
+      // As in Lucene, a match closes the gap before it.
+      first.position -= max(0, stream.increment(at: index) - 1)
       let matched = Array(stream.tokens[index..<index + count])
       var paths: [[AnalyzedToken]] = []
       for output in rule.outputs where meter.take(256 * output.count) {

@@ -88,7 +88,7 @@ enum StandardWords {
     }
     var (start, offset) = (0, 0)
     while offset < text.count {
-      guard text[offset] >= 0xC2, let end = emojiEnd(in: text, at: offset) else {
+      guard text[offset] >= 0xC2, let end = sequenceEnd(in: text, at: offset) else {
         offset += 1
         continue
       }
@@ -135,9 +135,16 @@ enum StandardWords {
     }
   }
 
-  /// The end of the emoji sequence that starts at an offset, if one does.
-  private static func emojiEnd(in text: UnsafeBufferPointer<UInt8>, at start: Int) -> Int? {
+  /// The end of a sequence that ``Words`` would split: an emoji, or halfwidth Katakana with
+  /// voicing marks.
+  private static func sequenceEnd(in text: UnsafeBufferPointer<UInt8>, at start: Int) -> Int? {
     var (previous, offset) = text.scalar(at: start)
+    if 0xFF66...0xFF9D ~= previous.value {
+      while offset < text.count, 0xFF66...0xFF9F ~= text.scalar(at: offset).scalar.value {
+        offset += 3
+      }
+      return offset
+    }
     guard isEmoji(previous) else { return nil }
     let flagLetters: ClosedRange<UInt32> = 0x1F1E6...0x1F1FF
     if flagLetters ~= previous.value {

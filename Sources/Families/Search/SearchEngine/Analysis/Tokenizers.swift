@@ -142,7 +142,7 @@ enum Tokenizers {
   }
 
   private static func grams(isEdge: Bool, _ options: Options) throws(SearchFault) -> Tokenizer {
-    let sizes = try GramSizes(options, isEdge: isEdge, of: "NGram Tokenizer")
+    let sizes = try GramSizes(options, isEdge: isEdge)
     let names = try options.names("token_chars") ?? []
     let kept = try CharacterClasses(names, custom: options.text("custom_token_chars") ?? "")
     return .slicing { text, meter, add in
@@ -236,9 +236,9 @@ struct GramSizes {
   let max: Int
   let isEdge: Bool
 
-  init(_ options: Options, isEdge: Bool, of owner: String) throws(SearchFault) {
+  init(_ options: Options, isEdge: Bool, defaultMax: Int = 2) throws(SearchFault) {
     min = try options.int("min_gram", from: 1) ?? 1
-    let max = try options.int("max_gram", from: 1) ?? 2
+    let max = try options.int("max_gram", from: 1) ?? defaultMax
     if min > max {
       try Options.reject(.illegalArgument("minGram must not be greater than maxGram"))
     }
@@ -247,8 +247,8 @@ struct GramSizes {
     if !isEdge, max - min > limit {
       try Options.reject(
         .illegalArgument(
-          "The difference between max_gram and min_gram in \(owner) must be less than or equal "
-            + "to: [\(limit)] but was [\(max - min)]. This limit can be set by changing the "
+          "The difference between max_gram and min_gram in NGram Tokenizer must be less than or "
+            + "equal to: [\(limit)] but was [\(max - min)]. This limit can be set by changing the "
             + "[index.max_ngram_diff] index level setting."))
     }
   }

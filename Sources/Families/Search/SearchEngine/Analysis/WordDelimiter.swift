@@ -142,6 +142,8 @@ struct WordDelimiter {
     }
     func close(_ joined: inout Part?) {
       guard var part = joined.take() else { return }
+      // Outside a graph, a concatenation without subwords shares the position before it.
+      if !isGraph, node == part.nodes.lowerBound, !parts.isEmpty { part.nodes = node - 1..<node }
       node = max(node, part.nodes.lowerBound + 1)
       (part.nodes, lastCount) = (part.nodes.lowerBound..<node, part.subwordCount)
       if part.subwordCount > 1 || generated.isDisjoint(with: part.kind) { parts.append(part) }
@@ -208,7 +210,7 @@ struct WordDelimiter {
         if isGraph, let last = result.last { piece.start = max(piece.start, last.start) }
         piece.end = max(piece.end, piece.start)
         let isFirst = !isGraph && !keepsOriginal && part.range == parts[0].range
-        let step = increment + part.nodes.lowerBound - node
+        let step = max(0, increment + part.nodes.lowerBound - node)
         meter.add(piece, increment: isFirst ? max(1, step) : step, to: &result)
         (increment, node) = (0, part.nodes.lowerBound)
       }

@@ -42,7 +42,7 @@ private struct AnalyzeRequest {
     attributes = (try options.texts("attributes") ?? []).map { $0.lowercased() }
     analyzer = try Self.analyzer(options, registry, index)
     // Built-in analyzers get their gap from an index.
-    positionGap = index != nil || analyzer.isCustom ? analyzer.positionGap : 0
+    positionGap = index != nil || analyzer.isCustom && !explains ? analyzer.positionGap : 0
     meter = AnalysisMeter(budget)
   }
 
@@ -124,7 +124,7 @@ private struct AnalyzeRequest {
         }
         stages[index].position += stream.endPosition + positionGap
       }
-      offset += text.utf16.count + analyzer.offsetGap
+      offset += text.utf16.count + 1
     }
     guard explains else { return ["tokens": .array(stages[0].tokens)] }
     let names =

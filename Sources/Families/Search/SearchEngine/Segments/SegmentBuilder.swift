@@ -189,7 +189,8 @@ struct SegmentBuilder {
     case .text:
       guard builder.analyzer != nil else { return }
       builder.add(words, range, of: document)
-      builder.position = min(builder.position + length + builder.field.positionGap, 1 << 31)
+      let gap = builder.analyzer?.positionGap(in: builder.field) ?? 0
+      builder.position = min(builder.position + length + gap, 1 << 31)
       builder.lengths[builder.lengths.count - 1].count += range.count
       if builder.field.type == .tokenCount {
         let countsGaps = builder.field.parameters["enable_position_increments"]?.bool ?? true
