@@ -205,7 +205,9 @@ struct ValueSource {
     var values = [value]
     if case .list(let list) = value { values = list.values }
     return try values.gathered { (value) throws(SearchFault) -> BucketKey? in
-      if isNumeric, case .date(let moment) = value { return normalized(.int(moment.milliseconds)) }
+      if isNumeric, case .date(let moment) = value.plain {
+        return normalized(.int(moment.milliseconds))
+      }
       if isNumeric, case .double(let number) = value { return normalized(.double(number)) }
       let json = try value.json()
       guard json != .null else { return nil }

@@ -20,7 +20,19 @@ enum DocumentValues {
                   ? Instant(milliseconds: $0) : Instant(nanosecondCount: $0))
             }))
       }
-      return .list(ScriptList(values(name, segment, document).map { ScriptValue($0) }))
+      guard let numbers = index.numbers?[document], index.field.type != .boolean else {
+        return .list(ScriptList(values(name, segment, document).map { ScriptValue($0) }))
+      }
+      let field = index.field
+      return .list(
+        ScriptList(
+          numbers.map { stored in
+            guard field.type == .geoPoint else {
+              return field.type.isFloating ? .double(field.double(of: stored)) : .long(stored)
+            }
+            let point = GeoPoint(stored: stored)
+            return .object(.point(latitude: point.latitude, longitude: point.longitude))
+          }))
     }
     return ["doc": .map(map)]
   }

@@ -9,6 +9,7 @@ final class Script {
   private let stepCountMax: Int
   private let parameters: ScriptValue
   private let node: ScriptNode
+  private let functions: [String: ScriptFunction]
   private let patterns = ScriptPatterns()
   private var runCount = 0
 
@@ -20,10 +21,12 @@ final class Script {
     stored: (String) -> JSON? = { _ in nil }
   ) throws(SearchFault) {
     (self.budget, self.stepCountMax) = (budget, stepCountMax)
-    let known = ["source", "inline", "id", "lang", "params", "options"]
-    if let unknown = json.members.first(where: { !known.contains($0.name) }) {
-      throw SearchFault(
-        "x_content_parse_exception", "[1:1] [script] unknown field [\(unknown.name)]")
+    if json.isObject {
+      try Options.read(json, of: .object("script")) { (options) throws(SearchFault) in
+        for name in ["source", "inline", "id", "lang"] { _ = try options.text(name) }
+        _ = try options.object("params")
+        try options.hint(.object, "options")
+      }
     }
     var json = json
     if let id = json["id"]?.text {
@@ -53,6 +56,7 @@ final class Script {
     parameters = ScriptValue(json["params"] ?? .object([]))
     var parser = try ScriptParser(source)
     node = try parser.script()
+    functions = parser.functions
   }
 
   /// - Parameters:
@@ -72,8 +76,10 @@ final class Script {
       variables["params"] = .map(ScriptMap(own.entries + more.entries))
     }
     var runner = ScriptRunner(
-      source: source, variables: variables, patterns: patterns, emitted: emitted, budget: budget,
+      source: source, variables: variables, patterns: patterns, functions: functions,
+      emitted: emitted, budget: budget,
       stepCountMax: stepCountMax)
-    return try runner.run(node)
+    let result = try runner.run(node)
+    return result.plainNumber
   }
 }

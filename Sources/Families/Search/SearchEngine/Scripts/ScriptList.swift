@@ -13,8 +13,11 @@ final class ScriptList {
     case hashSet
     case linkedSet
     case treeSet
-    /// `keySet()` and `values()`: removing an element removes the map's entry.
-    case keys, values
+    /// Views of a map: removing an element removes the map's entry.
+    case keys, values, entries
+    /// Other objects that hold values. An entry has a key and a value, and an iterator has a
+    /// collection and an index.
+    case stream, optional, entry, iterator
   }
 
   var values: [ScriptValue]
@@ -23,10 +26,10 @@ final class ScriptList {
   var viewed: ScriptMap?
   private var bucketCount = 16
 
-  init(_ values: [ScriptValue] = []) {
-    self.values = values
-    kind = .list
-  }
+  init(_ values: [ScriptValue] = []) { (kind, self.values) = (.list, values) }
+
+  /// - Parameter kind: not that of a set.
+  init(_ kind: Kind, values: [ScriptValue]) { (self.kind, self.values) = (kind, values) }
 
   /// - Parameter expectedCount: of a collection that is about to be copied.
   init(_ kind: Kind, expectedCount: Int = 0) {
@@ -49,17 +52,25 @@ final class ScriptList {
     release.run()
   }
 
-  var isSet: Bool { kind != .list && kind != .values }
+  var isCollection: Bool {
+    kind != .stream && kind != .optional && kind != .entry && kind != .iterator
+  }
+  var isSet: Bool { kind != .list && kind != .values && isCollection }
 
   /// Makes a view show what its map holds now.
   func update() {
-    guard let viewed else { return }
-    values = viewed.entries.map { kind == .keys ? .string($0.name) : $0.value }
+    guard let viewed, kind != .entry else { return }
+    values = viewed.entries.map { name, value in
+      guard kind == .entries else { return kind == .keys ? .string(name) : value }
+      let entry = ScriptList(.entry, values: [.string(name), value])
+      entry.viewed = viewed
+      return .list(entry)
+    }
   }
 
   /// In a set, `1` and `1.0` are two elements.
   private func isSame(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
-    switch (a, b) {
+    switch (a.plain, b.plain) {
     case (.int, .double), (.double, .int): !isSet && a == b
     case (.bool(let x), .bool(let y)): x == y
     case (.bool, _), (_, .bool): false
@@ -90,7 +101,8 @@ final class ScriptList {
   func add(_ value: ScriptValue, _ poll: () throws(SearchFault) -> Void) throws(SearchFault) -> Bool
   {
     switch kind {
-    case .keys, .values: throw .illegalArgument("cannot add to a view of a map")
+    case .keys, .values, .entries, .stream, .optional, .entry, .iterator:
+      throw .illegalArgument("cannot add to a view of a map")
     case .list: values.append(value)
     case .treeSet:
       guard Self.precedes(value, values.first ?? value) != nil else {
@@ -124,14 +136,7 @@ final class ScriptList {
 
   /// - Returns: nil for values that have no common order.
   private static func precedes(_ a: ScriptValue, _ b: ScriptValue) -> Bool? {
-    switch (a, b) {
-    case (.int(let x), .int(let y)): x < y
-    case (.double(let x), .double(let y)): x < y
-    case (.date(let x), .date(let y)): x < y
-    case (.bool(let x), .bool(let y)): !x && y
-    case (.string(let x), .string(let y)): x.utf16.lexicographicallyPrecedes(y.utf16)
-    default: nil
-    }
+    ScriptValue.compare(a, b).map { $0 < 0 }
   }
 
   /// **Source:** `hashCode` of Java's strings, numbers and booleans, and `HashMap.hash`.
@@ -141,7 +146,7 @@ final class ScriptList {
     let hash: UInt32 =
       switch value {
       case .string(let text): text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
-      case .int(let number):
+      case .int(let number), .long(let number):
         Int32(exactly: number).map { UInt32(bitPattern: $0) } ?? folded(UInt64(bitPattern: number))
       case .double(let number): folded(number.bitPattern)
       case .bool(let flag): flag ? 1231 : 1237

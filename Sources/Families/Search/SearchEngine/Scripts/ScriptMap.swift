@@ -20,6 +20,11 @@ final class ScriptMap {
     release.run()
   }
 
+  /// The value of a key, or `null`. In `doc`, a field without values is an empty list.
+  func value(_ name: String) -> ScriptValue {
+    self[name] ?? (find == nil ? .null : .list(ScriptList()))
+  }
+
   subscript(name: String) -> ScriptValue? {
     get {
       if let entry = entries.first(where: { $0.name == name }) { return entry.value }

@@ -26,17 +26,25 @@ enum ScriptMethods {
       ("Integer", "valueOf", 1...2), ("Long", "valueOf", 1...2):
       guard case .int(let radix) = arguments.count > 1 ? arguments[1] : .int(10), 2...36 ~= radix
       else { return nil }
-      return Int64(first.text, radix: Int(radix)).map { .int($0) }
-    case ("Double", "parseDouble", 1), ("Double", "valueOf", 1):
-      return Double(first.text).map { .double($0) }
+      guard let number = Int64(first.text, radix: Int(radix)) else { return nil }
+      return type == "Long" ? .long(number) : Int32(exactly: number).map { .int(Int64($0)) }
+    case ("Double", "parseDouble", 1), ("Double", "valueOf", 1), ("Float", "parseFloat", 1):
+      return Double(first.text.trimmed).map { .double($0) }
     case ("String", "valueOf", 1), ("Integer", "toString", 1), ("Long", "toString", 1):
       return .string(first.text)
     case ("Double", "toString", 1): return first.number.map { .string(JavaNumber.text($0)) }
+    case ("Boolean", "parseBoolean", 1), ("Boolean", "valueOf", 1):
+      return .bool(first.text.lowercased() == "true")
+    case ("Integer", "compare", 2), ("Long", "compare", 2), ("Double", "compare", 2):
+      return ScriptValue.compare(first, arguments[1]).map { .int(Int64($0)) }
+    case ("Double", "isFinite", 1): return first.number.map { .bool($0.isFinite) }
+    case ("Double", "isInfinite", 1): return first.number.map { .bool($0.isInfinite) }
     case ("Double", "isNaN", 1): return first.number.map { .bool($0.isNaN) }
     case ("Integer", "max", 2), ("Long", "max", 2), ("Integer", "min", 2), ("Long", "min", 2):
       guard case .int(let x) = first, case .int(let y) = arguments[1] else { return nil }
-      return .int(name == "max" ? max(x, y) : min(x, y))
-    default: return ScriptDates.call(name, ofClass: type, arguments)
+      return ScriptValue.int(name == "max" ? max(x, y) : min(x, y)).cast(
+        to: type == "Long" ? "long" : "int")
+    default: return ScriptTime.call(name, ofClass: type, arguments)
     }
   }
 
@@ -53,7 +61,15 @@ enum ScriptMethods {
     case ("pow", 2): return .double(Math.pow(x, y))
     case ("floor", 1): return .double(x.rounded(.down))
     case ("ceil", 1): return .double(x.rounded(.up))
-    case ("round", 1): return .int(Int64(clampedTo: (x + 0.5).rounded(.down)))
+    case ("cbrt", 1): return .double(Math.cubeRoot(x))
+    case ("log1p", 1): return .double(Math.log(1 + x))
+    case ("sin", 1): return .double(Math.sin(x))
+    case ("cos", 1): return .double(Math.cos(x))
+    case ("tan", 1): return .double(Math.tan(x))
+    case ("toRadians", 1): return .double(x / 180 * .pi)
+    case ("signum", 1): return .double(x > 0 ? 1 : x < 0 ? -1 : x)
+    case ("rint", 1): return .double(x.rounded(.toNearestOrEven))
+    case ("round", 1): return .long(Int64(clampedTo: (x + 0.5).rounded(.down)))
     default: return nil
     }
   }
@@ -67,13 +83,20 @@ enum ScriptMethods {
     case ("startsWith", 1): return .bool(text.hasPrefix(first))
     case ("endsWith", 1): return .bool(text.hasSuffix(first))
     case ("toLowerCase", 0...1), ("toUpperCase", 0...1):
-      guard arguments.isEmpty || ScriptDates.englishLocales.contains(first) else { return nil }
+      guard arguments.isEmpty || ScriptTime.englishLocales.contains(first) else { return nil }
       return .string(name == "toLowerCase" ? text.lowercased() : text.uppercased())
     case ("trim", 0): return .string(text.trimmed)
     case ("equalsIgnoreCase", 1): return .bool(text.lowercased() == first.lowercased())
     case ("replace", 2):
       return .string(text.components(separatedBy: first).joined(separator: arguments[1].text))
-    case ("compareTo", 1): return .int(text == first ? 0 : text < first ? -1 : 1)
+    case ("concat", 1): return .string(text + first)
+    case ("hashCode", 0): return .int(Int64(text.utf16.reduce(Int32(0)) { $0 &* 31 &+ Int32($1) }))
+    case ("toCharArray", 0):
+      return .list(ScriptList(text.unicodeScalars.map { .string(String($0)) }))
+    case ("lastIndexOf", 1):
+      let parts = String(text.reversed()).components(separatedBy: String(first.reversed()))
+      let distance = first.isEmpty ? 0 : parts[0].utf16.count + first.utf16.count
+      return .int(parts.count > 1 || first.isEmpty ? Int64(text.utf16.count - distance) : -1)
     default: return callWithPositions(name, on: text, arguments)
     }
   }
@@ -110,13 +133,16 @@ enum ScriptMethods {
       if first.isEmpty { return .int(Int64(start)) }
       let parts = suffix(from: start).components(separatedBy: first)
       return .int(parts.count > 1 ? Int64(start + parts[0].utf16.count) : -1)
+    case ("charAt", 1):
+      guard let index = integer(0, or: 0), 0..<text.utf16.count ~= index else { return nil }
+      return .string(String(decoding: text.utf16.dropFirst(index).prefix(1), as: UTF16.self))
     case ("substring", 1...2):
       guard let start = integer(0, or: 0), let end = integer(1, or: text.utf16.count),
         0 <= start, start <= end, end <= text.utf16.count
       else { return nil }
       return .string(
         String(decoding: text.utf16.dropFirst(start).prefix(end - start), as: UTF16.self))
-    default: return ScriptDates.call(name, ofName: text, arguments)
+    default: return ScriptTime.call(name, onConstant: text, arguments)
     }
   }
 }

@@ -16,6 +16,9 @@ extension ScriptRunner {
   mutating func construct(_ type: String, _ argument: ScriptValue?) throws(SearchFault)
     -> ScriptValue
   {
+    if type.hasSuffix("Exception") {
+      return .object(.exception(type: Self.errorType(of: type), message: argument?.text))
+    }
     var argument = argument
     if case .int(let capacity)? = argument, !type.hasPrefix("Tree"), type != "LinkedList" {
       guard capacity >= 0 else { throw fault("Illegal Capacity: \(capacity)") }
@@ -42,7 +45,7 @@ extension ScriptRunner {
     return .list(list)
   }
 
-  private func elements(_ value: ScriptValue, _ name: String) throws(SearchFault) -> [ScriptValue] {
+  func elements(_ value: ScriptValue, _ name: String) throws(SearchFault) -> [ScriptValue] {
     guard case .list(let list) = value else { throw fault("[\(name)] takes a collection") }
     list.update()
     return list.values
@@ -98,11 +101,11 @@ extension ScriptRunner {
   private func position(_ value: ScriptValue, in list: ScriptList, below end: Int)
     throws(SearchFault) -> Int
   {
-    guard list.kind == .list, case .int(let index) = value else {
+    guard list.kind == .list, let index = value.integer else {
       throw fault("only a list can be indexed, and the index must be an integer")
     }
     guard 0..<Int64(end) ~= index else {
-      throw fault("Index \(index) out of bounds for length \(list.values.count)")
+      throw fault("Index \(index) out of bounds for length \(list.values.count)", .indexOutOfBounds)
     }
     return Int(index)
   }
@@ -111,6 +114,9 @@ extension ScriptRunner {
   mutating func call(_ name: String, on list: ScriptList, _ arguments: [ScriptValue])
     throws(SearchFault) -> ScriptValue?
   {
+    if list.kind == .stream { return try iterate(name, list, arguments) }
+    guard list.isCollection else { return try call(name, onWrapper: list, arguments) }
+    if let result = try call(name, onValues: list, arguments) { return result }
     list.update()
     let (first, count) = (arguments.first ?? .null, list.values.count)
     switch (name, arguments.count) {
@@ -129,6 +135,15 @@ extension ScriptRunner {
       try reserve(added.count, in: list)
       list.values.insert(contentsOf: added, at: index)
       return name == "add" ? .null : .bool(!added.isEmpty)
+    case ("set", 2):
+      let index = try position(first, in: list, below: count)
+      defer { list.values[index] = arguments[1] }
+      return list.values[index]
+    case ("subList", 2):
+      let end = try position(arguments[1], in: list, below: count + 1)
+      try take(sizeBytes: end * MemoryLayout<ScriptValue>.stride)
+      return .list(
+        ScriptList(Array(list.values[try position(first, in: list, below: end + 1)..<end])))
     case ("clear", 0):
       list.values = []
       list.viewed?.entries = []
@@ -140,7 +155,7 @@ extension ScriptRunner {
       guard let index = try list.firstIndex(of: first, poll) else { return .bool(false) }
       list.remove(at: index)
       return .bool(true)
-    default: return nil
+    default: return try iterate(name, list, arguments)
     }
   }
 
@@ -151,13 +166,26 @@ extension ScriptRunner {
       try putAll(arguments[0], into: map, name)
       return .null
     }
+    if case .object? = arguments.first, arguments.count == 1,
+      let result = try iterate(name, map, "", arguments)
+    {
+      return result
+    }
     let key =
       try arguments.first.map { (value) throws(SearchFault) in try self.key(value, in: map) } ?? ""
     switch (name, arguments.count) {
     case ("size", 0): return .int(Int64(map.entries.count))
     case ("isEmpty", 0): return .bool(map.entries.isEmpty)
     case ("containsKey", 1): return .bool(map[key] != nil)
-    case ("get", 1): return map[key] ?? .null
+    case ("containsValue", 1): return .bool(map.entries.contains { $0.value == arguments[0] })
+    case ("get", 1): return map.value(key)
+    case ("putIfAbsent", 2):
+      let old = map[key] ?? .null
+      if old.isNull { map[key] = arguments[1] }
+      return old
+    case ("clear", 0):
+      map.entries = []
+      return .null
     case ("getOrDefault", 2): return map[key] ?? arguments[1]
     case ("put", 2), ("remove", 1):
       let old = map[key] ?? .null
@@ -167,10 +195,15 @@ extension ScriptRunner {
       guard let old = map[key], old == arguments[1] else { return .bool(false) }
       map[key] = nil
       return .bool(true)
-    case ("keySet", 0), ("values", 0):
+    case ("keySet", 0), ("values", 0), ("entrySet", 0):
       try take(sizeBytes: map.entries.count * MemoryLayout<ScriptValue>.stride)
-      return .list(ScriptList(name == "keySet" ? .keys : .values, of: map))
-    default: return nil
+      return .list(
+        ScriptList(name == "keySet" ? .keys : name == "values" ? .values : .entries, of: map))
+    case (_, 0):
+      // Objects such as `token` are maps here, and have getters there.
+      let field = name.dropFirst(name.hasPrefix("get") ? 3 : name.hasPrefix("is") ? 2 : name.count)
+      return field.isEmpty ? nil : map[field.prefix(1).lowercased() + field.dropFirst()]
+    default: return try iterate(name, map, key, arguments)
     }
   }
 

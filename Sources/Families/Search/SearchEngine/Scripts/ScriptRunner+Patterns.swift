@@ -4,6 +4,17 @@ import EngineAPI
 final class ScriptPatterns {
   fileprivate var groks: [String: GrokPattern] = [:]
   fileprivate var dissections: [String: DissectPattern] = [:]
+  private var expressions: [String: Pattern] = [:]
+
+  func pattern(_ source: String, _ flags: String, matchesWhole: Bool = false) throws(SearchFault)
+    -> Pattern
+  {
+    let key = "\(matchesWhole) \(flags) \(source)"
+    if let known = expressions[key] { return known }
+    let pattern = try Pattern(source, flags: flags, matchesWhole: matchesWhole)
+    expressions[key] = pattern
+    return pattern
+  }
 }
 
 extension ScriptRunner {
@@ -12,7 +23,8 @@ extension ScriptRunner {
   mutating func extraction(_ owner: ScriptNode, _ name: String, _ arguments: [ScriptValue])
     throws(SearchFault) -> ScriptValue?
   {
-    guard name == "extract", case .call(nil, let kind, let nodes) = owner, let node = nodes.first,
+    guard name == "extract", case .call(nil, let kind, let nodes, _) = owner,
+      let node = nodes.first,
       kind == "grok" || kind == "dissect"
     else { return nil }
     let source = try run(node).text

@@ -2,35 +2,38 @@ import EngineAPI
 
 /// Runs a script's statements.
 struct ScriptRunner {
-  private static let classes: Set<String> = [
-    "Math", "Integer", "Long", "Double", "String", "MovingFunctions",
-  ]
-
-  private enum Leaving { case none, answer, loop, round }
+  enum Leaving { case none, answer, loop, round }
 
   let source: String
   var variables: [String: ScriptValue]
   let patterns: ScriptPatterns
-  private let emitted: ScriptList?
+  let functions: [String: ScriptFunction]
+  let emitted: ScriptList?
   let budget: StatementBudget?
   private let stepCountMax: Int
-  private var leaving = Leaving.none
+  var leaving = Leaving.none
   private var steps = 0
+  private var depth = 0
 
   init(
     source: String, variables: [String: ScriptValue], patterns: ScriptPatterns,
-    emitted: ScriptList?, budget: StatementBudget?, stepCountMax: Int
+    functions: [String: ScriptFunction], emitted: ScriptList?, budget: StatementBudget?,
+    stepCountMax: Int
   ) {
-    (self.patterns, self.emitted) = (patterns, emitted)
+    (self.patterns, self.functions, self.emitted) = (patterns, functions, emitted)
     self.source = source
     self.variables = variables
     self.budget = budget
     self.stepCountMax = stepCountMax
   }
 
-  func fault(_ reason: String) -> SearchFault {
+  func fault(_ reason: String, _ failure: Failure = .illegalArgument) -> SearchFault {
+    fault(SearchFault(failure.rawValue, reason))
+  }
+
+  private func fault(_ cause: SearchFault) -> SearchFault {
     SearchFault(
-      "script_exception", "runtime error", cause: .illegalArgument(reason),
+      "script_exception", "runtime error", cause: cause,
       details: [.init("script", .string(source)), .init("lang", "painless")])
   }
 
@@ -39,7 +42,7 @@ struct ScriptRunner {
     steps += 1 + sizeBytes / 256
     guard steps < stepCountMax else {
       throw fault(
-        "The maximum number of statements that can be executed in a loop has been reached.")
+        "The maximum number of statements that can be executed in a loop has been reached.", .limit)
     }
     try poll(taking: 64 + 2 * sizeBytes)
   }
@@ -55,10 +58,14 @@ struct ScriptRunner {
     value.isContainer ? try value.json(budget).javaText : value.text
   }
 
-  /// The last value counts where nothing is returned.
+  /// Without a `return`, the result is the value of the last statement.
   mutating func run(_ node: ScriptNode) throws(SearchFault) -> ScriptValue {
     try take()
+    depth += 1
+    defer { depth -= 1 }
+    guard depth < 700 else { throw fault("calls are nested too deeply", .limit) }
     switch node {
+    case .value(let value): return value
     case .block(let statements):
       var last = ScriptValue.null
       for statement in statements {
@@ -66,39 +73,60 @@ struct ScriptRunner {
         if leaving != .none { break }
       }
       return last
+    case .binary(let sign, let left, let right): return try binary(sign, left, right)
+    case .declare, .condition, .loop, .repeated, .each, .answer, .leave, .attempt, .raise:
+      return try execute(node)
+    default: return try evaluate(node)
+    }
+  }
+
+  private mutating func run(optional node: ScriptNode?) throws(SearchFault) -> ScriptValue {
+    if let node { try run(node) } else { .null }
+  }
+
+  private mutating func execute(_ node: ScriptNode) throws(SearchFault) -> ScriptValue {
+    switch node {
     case .declare(let name, let value):
-      let value = try value.map { (node) throws(SearchFault) in try run(node) } ?? .null
+      let value = try run(optional: value)
       variables[name] = value
       return value
     case .condition(let condition, let yes, let no):
-      if try run(condition).isTrue { return try run(yes) }
-      return try no.map { (node) throws(SearchFault) in try run(node) } ?? .null
+      return try run(optional: truth(run(condition)) ? yes : no)
     case .loop(let start, let condition, let step, let body):
-      if let start { _ = try run(start) }
-      while try condition.map({ (node) throws(SearchFault) in try run(node).isTrue }) ?? true {
+      _ = try run(optional: start)
+      while try truth(run(condition ?? .value(.bool(true)))) {
         let value = try run(body)
         if leaving == .answer { return value }
         if leaves() { break }
-        if let step { _ = try run(step) }
+        _ = try run(optional: step)
       }
-      return .null
-    case .each(let name, let values, let body):
+    case .repeated(let body, let condition):
+      repeat {
+        let value = try run(body)
+        if leaving == .answer { return value }
+        if leaves() { break }
+      } while try truth(run(condition))
+    case .each(let name, let type, let values, let body):
       for value in try elements(of: try run(values)) {
-        variables[name] = value
+        variables[name] = type.map(value.cast) ?? value
         let answer = try run(body)
         if leaving == .answer { return answer }
         if leaves() { break }
       }
-      return .null
     case .answer(let value):
-      let value = try value.map { (node) throws(SearchFault) in try run(node) } ?? .null
+      let value = try run(optional: value)
       leaving = .answer
       return value
-    case .leave(let isWhole):
-      leaving = isWhole ? .loop : .round
-      return .null
-    default: return try evaluate(node)
+    case .leave(let isWhole): leaving = isWhole ? .loop : .round
+    case .attempt(let body, let handlers): return try attempt(body, handlers)
+    case .raise(let node):
+      guard case .object(.exception(let type, let message)) = try run(node) else {
+        throw fault("only an exception can be thrown", .classCast)
+      }
+      throw fault(SearchFault(type, message ?? ""))
+    default: break
     }
+    return .null
   }
 
   private mutating func leaves() -> Bool {
@@ -116,13 +144,18 @@ struct ScriptRunner {
     }
   }
 
+  /// A name that is no variable is a class. A field may well hold the string "Math".
+  private func className(_ node: ScriptNode) -> String? {
+    guard case .variable(let name) = node, name.first?.isUppercase == true, variables[name] == nil
+    else { return nil }
+    return name
+  }
+
   private mutating func evaluate(_ node: ScriptNode) throws(SearchFault) -> ScriptValue {
     switch node {
-    case .value(let value): return value
     case .variable(let name):
-      if let value = variables[name] { return value }
-      if Self.classes.contains(name) || ScriptDates.classes.contains(name) { return .string(name) }
-      throw fault("cannot resolve symbol [\(name)]")
+      guard let value = variables[name] else { throw fault("cannot resolve symbol [\(name)]") }
+      return value
     case .list(let nodes):
       return .list(ScriptList(try nodes.map { (node) throws(SearchFault) in try run(node) }))
     case .map(let entries):
@@ -130,174 +163,91 @@ struct ScriptRunner {
       for (key, value) in entries { map[try text(of: try run(key))] = try run(value) }
       return .map(map)
     case .member(let owner, let name, let isSafe):
+      if let type = className(owner) { return try constant(name, ofClass: type) }
       let owner = try run(owner)
-      if isSafe, owner.isNull { return .null }
-      return try member(name, of: owner)
+      return isSafe && owner.isNull ? .null : try member(name, of: owner)
     case .index(let owner, let index): return try element(of: try run(owner), try run(index))
     case .unary(let sign, let operand): return try unary(sign, try run(operand))
-    case .binary(let sign, let left, let right): return try binary(sign, left, right)
     case .match(let subject, let pattern):
       return .bool(try pattern.hasMatch(in: Array(try run(subject).text.utf8), budget))
-    case .choice(let condition, let yes, let no):
-      return try run(condition).isTrue ? try run(yes) : try run(no)
-    case .assign(let target, let sign, let value): return try assign(target, sign, value).new
-    case .step(let target, let sign): return try assign(target, sign, .value(.int(1))).old
-    case .cast(let type, let operand): return Self.cast(try run(operand), to: type)
+    case .isInstance(let subject, let type):
+      let value = try run(subject)
+      return .bool(type == "Object" || type == "def" ? !value.isNull : value.classes.contains(type))
+    case .choice(let condition, let yes, let no): return try run(truth(run(condition)) ? yes : no)
+    case .assign(let target, let sign, let value, let type):
+      return try assign(target, sign, value, as: type).new
+    case .step(let target, let sign): return try assign(target, sign, .value(.int(1)), as: nil).old
+    case .cast(let type, let operand): return try run(operand).cast(to: type)
     case .construct(let type, let argument):
       return try construct(type, try argument.map { (node) throws(SearchFault) in try run(node) })
-    case .call(let owner, let name, let arguments):
-      let values = try arguments.map { (node) throws(SearchFault) in try run(node) }
-      guard let owner else { return try callFunction(name, values) }
-      if let found = try extraction(owner, name, values) { return found }
-      return try callMethod(name, on: owner, values)
-    default: return try run(node)
+    case .array(let count, let value):
+      guard let count = try run(count).integer, 0...Int64(Int32.max) ~= count else {
+        throw fault("the size of an array must be an int that is not negative")
+      }
+      try take(sizeBytes: Int(count) * MemoryLayout<ScriptValue>.stride)
+      return .list(ScriptList(Array(repeating: value, count: Int(count))))
+    case .call(let owner, let name, let arguments, let isSafe):
+      return try call(owner, name, arguments, isSafe: isSafe)
+    default: return .null
     }
   }
 
-  private static func cast(_ value: ScriptValue, to type: String) -> ScriptValue {
-    guard let number = value.number else { return value }
-    switch (type, value) {
-    // A double would lose digits of a large integer.
-    case ("long", .int): return value
-    case ("long", _): return .int(Int64(clampedTo: number))
-    case ("int", .int(let whole)): return .int(Int64(Int32(truncatingIfNeeded: whole)))
-    case ("int", _): return .int(Int64(Int32(clamping: Int64(clampedTo: number))))
-    case ("short", _): return .int(Int64(Int16(truncatingIfNeeded: Int64(clampedTo: number))))
-    case ("byte", _): return .int(Int64(Int8(truncatingIfNeeded: Int64(clampedTo: number))))
-    case ("double", _), ("float", _): return .double(number)
-    default: return value
-    }
-  }
-
-  private mutating func callFunction(_ name: String, _ values: [ScriptValue]) throws(SearchFault)
-    -> ScriptValue
-  {
-    if name == "emit", let emitted {
-      // Two numbers are a place on the earth.
-      emitted.values +=
-        values.count == 2 ? [.string("\(values[0].text),\(values[1].text)")] : values
-      return .null
-    }
-    if let value = try vectorFunction(name, values) { return value }
-    throw fault("Unknown call [\(name)] with [\(values.count)] arguments.")
-  }
-
-  private mutating func callMethod(_ name: String, on owner: ScriptNode, _ values: [ScriptValue])
+  private mutating func call(
+    _ owner: ScriptNode?, _ name: String, _ arguments: [ScriptNode], isSafe: Bool
+  )
     throws(SearchFault) -> ScriptValue
   {
-    let target = try run(owner)
-    let result: ScriptValue?
-    // A class is known by its name in the script: a field may hold the string "Math".
-    if case .variable(let type) = owner, variables[type] == nil {
-      result = try callStatic(name, ofClass: type, values)
-    } else if name == "equals", values.count == 1 {
-      result = .bool(target == values[0])
-    } else if name == "toString", values.isEmpty {
-      result = .string(try text(of: target))
-    } else {
-      switch target {
-      case .list(let list): result = try call(name, on: list, values)
-      case .map(let map): result = try call(name, on: map, values)
-      case .builder(let builder): result = try call(name, on: builder, values)
-      case .date(let moment): result = ScriptDates.call(name, on: moment, values)
-      case .string(let text):
-        let plain = try values.map { (value) throws(SearchFault) -> ScriptValue in
-          value.isContainer ? .string(try self.text(of: value)) : value
-        }
-        try take(sizeBytes: ScriptMethods.size(of: name, on: text, plain))
-        // Parts of a string take more memory than the string.
-        if ["split", "splitOnToken", "indexOf", "replace"].contains(name) {
-          try poll(taking: 64 * text.utf8.count)
-        }
-        result = ScriptMethods.call(name, on: text, plain)
-      default: result = nil
-      }
-    }
-    guard let result else {
-      let excerpt = try text(of: target).prefix(200)
-      throw fault("dynamic method [\(name)/\(values.count)] not found on [\(excerpt)]")
+    var target: ScriptValue?
+    if let owner, className(owner) == nil, name != "extract" { target = try run(owner) }
+    if isSafe, target?.isNull == true { return .null }
+    let values = try arguments.map { (node) throws(SearchFault) in try run(node) }
+    if let target { return try callMethod(name, on: target, values) }
+    guard let owner else { return try callFunction(name, values) }
+    if let found = try extraction(owner, name, values) { return found }
+    let type = className(owner) ?? ""
+    guard let result = try callStatic(name, ofClass: type, values) else {
+      throw fault("static method [\(type), \(name)/\(values.count)] not found")
     }
     return result
   }
 
-  private mutating func callStatic(_ name: String, ofClass type: String, _ values: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
-  {
-    guard type == "String" else { return ScriptMethods.call(name, ofClass: type, values) }
-    if name == "valueOf", values.count == 1 { return .string(try text(of: values[0])) }
-    guard name == "join", values.count == 2, case .string(let separator) = values[0],
-      case .list(let list) = values[1]
-    else { return nil }
-    list.update()
-    var parts: [String] = []
-    for value in list.values {
-      parts.append(try text(of: value))
-      try take(sizeBytes: separator.utf8.count + parts[parts.count - 1].utf8.count)
+  /// A negative index counts from the end.
+  private func position(_ index: ScriptValue, in list: ScriptList) throws(SearchFault) -> Int {
+    guard list.kind == .list, let number = index.integer.map(Int.init) else {
+      throw fault("Attempting to address a non-array-like type")
     }
-    try poll(taking: 2 * parts.reduce(0) { $0 + separator.utf8.count + $1.utf8.count })
-    return .string(parts.joined(separator: separator))
-  }
-
-  private func member(_ name: String, of owner: ScriptValue) throws(SearchFault) -> ScriptValue {
-    switch owner {
-    case .map(let map): return map[name] ?? .null
-    case .list(let list):
-      list.update()
-      switch name {
-      case "length": return .int(Int64(list.values.count))
-      case "empty": return .bool(list.values.isEmpty)
-      case "value":
-        guard let first = list.values.first else {
-          throw fault(
-            "A document doesn't have a value for a field! Use doc[<field>].size()==0 to "
-              + "check if a document is missing a field!")
-        }
-        return first
-      case "values": return owner
-      default: throw fault("member [\(name)] not found")
-      }
-    case .date(let moment):
-      guard let part = ScriptDates.part(name, of: moment) else {
-        throw fault("member [\(name)] not found")
-      }
-      return part
-    case .string(let type) where ScriptDates.classes.contains(type): return .string(name)
-    case .string("Double") where name == "NaN": return .double(.nan)
-    case .string("Double") where name == "MAX_VALUE": return .double(.greatestFiniteMagnitude)
-    case .string("Long") where name == "MAX_VALUE": return .int(.max)
-    case .string("Long") where name == "MIN_VALUE": return .int(.min)
-    case .string("Integer") where name == "MAX_VALUE": return .int(Int64(Int32.max))
-    case .string("Integer") where name == "MIN_VALUE": return .int(Int64(Int32.min))
-    case .string("Math") where name == "PI": return .double(.pi)
-    case .string("Math") where name == "E": return .double(2.718281828459045)
-    case .null: throw fault("cannot access method/field [\(name)] from a null def reference")
-    default: throw fault("member [\(name)] not found")
+    let count = list.values.count
+    guard -count..<count ~= number else {
+      throw fault("Index \(number) out of bounds for length \(count)", .indexOutOfBounds)
     }
+    return number < 0 ? number + count : number
   }
 
   private func element(of owner: ScriptValue, _ index: ScriptValue) throws(SearchFault)
     -> ScriptValue
   {
-    switch (owner, index) {
-    case (.map(let map), _): return map[try text(of: index)] ?? .null
-    case (.list(let list), .int(let place)):
-      guard list.values.indices.contains(Int(place)) else {
-        throw fault("Index \(place) out of bounds for length \(list.values.count)")
-      }
-      return list.values[Int(place)]
-    default: throw fault("Attempting to address a non-array-like type")
+    switch owner {
+    case .map(let map): return map.value(try text(of: index))
+    case .list(let list): return list.values[try position(index, in: list)]
+    default:
+      throw fault(
+        "Attempting to address a non-array-like type",
+        owner.isNull ? .nullPointer : .illegalArgument)
     }
   }
 
   /// The target's owner and index are evaluated once, and before the value.
-  private mutating func assign(_ target: ScriptNode, _ sign: String, _ value: ScriptNode)
+  private mutating func assign(
+    _ target: ScriptNode, _ sign: String, _ value: ScriptNode, as type: String?
+  )
     throws(SearchFault) -> (old: ScriptValue, new: ScriptValue)
   {
     let (owner, index): (ScriptValue, ScriptValue)
     switch target {
     case .variable(let name):
       let old = sign.isEmpty ? .null : try run(target)
-      let new = sign.isEmpty ? try run(value) : try arithmetic(sign, old, try run(value))
+      var new = sign.isEmpty ? try run(value) : try arithmetic(sign, old, try run(value))
+      if let type { new = new.cast(to: type) }
       variables[name] = new
       return (old, new)
     case .member(let node, let name, _): (owner, index) = (try run(node), .string(name))
@@ -305,83 +255,18 @@ struct ScriptRunner {
     default: throw fault("invalid assignment")
     }
     let old = sign.isEmpty ? .null : try element(of: owner, index)
-    let new = sign.isEmpty ? try run(value) : try arithmetic(sign, old, try run(value))
-    switch (owner, index) {
-    case (.map(let map), _): map[try key(index, in: map)] = new
-    case (.list(let list), .int(let place)) where list.kind == .list:
-      guard list.values.indices.contains(Int(place)) else { throw fault("index out of bounds") }
-      list.values[Int(place)] = new
-    default: throw fault("cannot set [\(try text(of: index))]")
+    var new = sign.isEmpty ? try run(value) : try arithmetic(sign, old, try run(value))
+    // A compound assignment keeps the type of an integer.
+    if old.integer != nil, case .double = new { new = new.cast(to: old.isLong ? "long" : "int") }
+    switch owner {
+    case .map(let map): map[try key(index, in: map)] = new
+    case .list(let list):
+      let position = try position(index, in: list)
+      list.values[position] = new
+    default:
+      throw fault(
+        "cannot set [\(try text(of: index))]", owner.isNull ? .nullPointer : .illegalArgument)
     }
     return (old, new)
-  }
-
-  private func unary(_ sign: String, _ value: ScriptValue) throws(SearchFault) -> ScriptValue {
-    switch (sign, value) {
-    case ("!", .bool(let flag)): return .bool(!flag)
-    case ("-", .int(let number)): return .int(0 &- number)
-    case ("-", .double(let number)): return .double(-number)
-    case ("+", _): return value
-    default: throw fault("Cannot apply [\(sign)] operation to [\(value.text)]")
-    }
-  }
-
-  private mutating func binary(_ sign: String, _ left: ScriptNode, _ right: ScriptNode)
-    throws(SearchFault) -> ScriptValue
-  {
-    let first = try run(left)
-    switch sign {
-    case "&&": return .bool(first.isTrue ? try run(right).isTrue : false)
-    case "||": return .bool(first.isTrue ? true : try run(right).isTrue)
-    case "?:": return first.isNull ? try run(right) : first
-    default: break
-    }
-    let second = try run(right)
-    switch sign {
-    case "==", "===": return .bool(first == second)
-    case "!=", "!==": return .bool(!(first == second))
-    case "<", ">", "<=", ">=":
-      if case .int(let a) = first, case .int(let b) = second {
-        return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)
-      }
-      guard let a = first.number, let b = second.number else {
-        throw fault("Cannot apply [\(sign)] operation to [\(first.text)] and [\(second.text)]")
-      }
-      return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)
-    default: return try arithmetic(sign, first, second)
-    }
-  }
-
-  private mutating func arithmetic(_ sign: String, _ a: ScriptValue, _ b: ScriptValue)
-    throws(SearchFault) -> ScriptValue
-  {
-    if sign == "+", a.isString || b.isString {
-      let (first, second) = (try text(of: a), try text(of: b))
-      try take(sizeBytes: first.utf8.count + second.utf8.count)
-      return .string(first + second)
-    }
-    if case .int(let x) = a, case .int(let y) = b {
-      switch sign {
-      case "+": return .int(x &+ y)
-      case "-": return .int(x &- y)
-      case "*": return .int(x &* y)
-      default:
-        guard y != 0 else { throw fault("/ by zero") }
-        return .int(
-          sign == "/"
-            ? x.dividedReportingOverflow(by: y).partialValue
-            : x.remainderReportingOverflow(dividingBy: y).partialValue)
-      }
-    }
-    guard let x = a.number, let y = b.number else {
-      throw fault("Cannot apply [\(sign)] operation to [\(a.text)] and [\(b.text)]")
-    }
-    switch sign {
-    case "+": return .double(x + y)
-    case "-": return .double(x - y)
-    case "*": return .double(x * y)
-    case "/": return .double(x / y)
-    default: return .double(x.truncatingRemainder(dividingBy: y))
-    }
   }
 }

@@ -1,16 +1,16 @@
 /// Cuts a script into names, numbers, texts and signs.
 struct ScriptScanner {
   private static let signs = [
-    "===", "==~", "=~", "!==", "&&", "||", "==", "!=", "<=", ">=", "+=", "-=", "*=", "/=", "%=",
-    "++", "--",
-    "?:", "?.", "->",
+    ">>>=", ">>>", "<<=", ">>=", "===", "==~", "=~", "!==", "&&", "||", "==", "!=", "<=", ">=",
+    "+=",
+    "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<", ">>", "++", "--", "?:", "?.", "->", "::",
   ]
 
   private let source: String
   private let text: [Unicode.Scalar]
   private var place = 0
-  /// After `=~` and `==~`, a slash begins a pattern.
-  private var expectsPattern = false
+  /// A slash begins a pattern unless it follows an operand.
+  private var expectsPattern = true
 
   init(_ source: String) {
     self.source = source
@@ -22,14 +22,19 @@ struct ScriptScanner {
     Self.skipBlanks(in: text, at: &place)
     guard place < text.count else { return nil }
     let first = text[place]
-    if expectsPattern { return try pattern() }
+    if expectsPattern, first == "/" { return try pattern() }
+    expectsPattern = false
     if first == "'" || first == "\"" { return .text(try quoted(first)) }
     if Self.isDigit(first) { return .number(number()) }
-    if Self.isLetter(first) { return .name(take { Self.isLetter($0) || Self.isDigit($0) }) }
+    if Self.isLetter(first) {
+      let name = take { Self.isLetter($0) || Self.isDigit($0) }
+      expectsPattern = name == "return"
+      return .name(name)
+    }
     let sign =
       Self.signs.first { text[place...].starts(with: $0.unicodeScalars) } ?? String(first)
     place += sign.unicodeScalars.count
-    expectsPattern = sign.hasSuffix("=~")
+    expectsPattern = ![")", "]", "++", "--"].contains(sign)
     return .sign(sign)
   }
 
@@ -100,13 +105,25 @@ struct ScriptScanner {
 
   private mutating func number() -> String {
     var digits = take(while: Self.isDigit)
+    if digits == "0", place < text.count, text[place] == "x" || text[place] == "X" {
+      place += 1
+      digits = String(
+        Int64(bitPattern: UInt64(take { $0.properties.isASCIIHexDigit }, radix: 16) ?? 0))
+    }
     if place + 1 < text.count, text[place] == ".", Self.isDigit(text[place + 1]) {
       place += 1
       digits += "." + take(while: Self.isDigit)
     }
+    let exponent = text[place...].dropFirst().prefix(2).drop { $0 == "-" || $0 == "+" }
+    if let digit = exponent.first, Self.isDigit(digit), text[place] == "e" || text[place] == "E" {
+      digits += String(String.UnicodeScalarView(text[place..<exponent.startIndex]))
+      place = exponent.startIndex
+      digits += take(while: Self.isDigit)
+    }
     // `10L`
     if place < text.count, "LlDdFf".unicodeScalars.contains(text[place]) {
-      if "DdFf".unicodeScalars.contains(text[place]), !digits.contains(".") { digits += ".0" }
+      if "DdFf".unicodeScalars.contains(text[place]), Int64(digits) != nil { digits += ".0" }
+      if "Ll".unicodeScalars.contains(text[place]) { digits += "L" }
       place += 1
     }
     return digits

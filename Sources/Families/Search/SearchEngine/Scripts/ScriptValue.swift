@@ -1,11 +1,15 @@
 import DataFormats
+import DateTime
 import EngineAPI
 
 /// A value of a script. Lists and maps are shared, so that a script can change a document.
 enum ScriptValue {
   case null
   case bool(Bool)
+  /// Java's `int` if it fits 32 bits, and otherwise a `long`.
   case int(Int64)
+  /// A `long` of any size, whose arithmetic does not wrap at 32 bits.
+  case long(Int64)
   case double(Double)
   /// A number that neither of them holds, as it was written.
   case large(String)
@@ -14,6 +18,7 @@ enum ScriptValue {
   case list(ScriptList)
   case map(ScriptMap)
   case builder(ScriptText)
+  case object(ScriptObject)
 
   init(_ json: JSON) {
     switch json {
@@ -58,13 +63,27 @@ enum ScriptValue {
     case .null: return .null
     case .builder: throw .illegalArgument("cannot write a StringBuilder: call toString() on it")
     case .bool(let value): return .bool(value)
-    case .int(let value): return .int(value)
+    case .int(let value), .long(let value): return .int(value)
+    case .object(.point(let latitude, let longitude)):
+      return ["lat": .double(latitude), "lon": .double(longitude)]
+    case .object(.time(let time)):
+      let isLocal = time.kind == .date || time.kind == .dateTime
+      return .string(isLocal ? time.text : DateFormat.standard.text(time.moment, in: time.zone))
+    case .object: throw .illegalArgument("cannot write this kind of object as JSON")
     case .double(let value): return .double(value)
     case .large(let digits): return .number(digits)
     case .string(let text): return .string(text)
     case .date(let moment): return .string(DateFormat.standard.text(moment))
     case .list(let list):
       list.update()
+      if list.kind == .entry {
+        return .object([
+          .init(list.values[0].text, try list.values[1].json(depth: depth + 1, &left))
+        ])
+      }
+      guard list.isCollection else {
+        throw .illegalArgument("cannot write a stream, an optional or an iterator as JSON")
+      }
       return .array(
         try list.values.map { (value) throws(SearchFault) in
           try value.json(depth: depth + 1, &left)
@@ -85,7 +104,7 @@ enum ScriptValue {
 
   var number: Double? {
     switch self {
-    case .int(let value): Double(value)
+    case .int(let value), .long(let value): Double(value)
     case .double(let value): value
     case .large(let digits): Double(digits)
     case .bool(let value): value ? 1 : 0
@@ -99,6 +118,9 @@ enum ScriptValue {
     case .string(let text): text
     case .double(let value): JavaNumber.text(value)
     case .builder(let builder): builder.text
+    case .object(.time(let time)): time.text
+    case .object(.point(let latitude, let longitude)): "\(latitude), \(longitude)"
+    case .object(.exception(let type, let message)): type + (message.map { ": " + $0 } ?? "")
     default: (try? json())?.javaText ?? "(this Collection)"
     }
   }
@@ -121,9 +143,10 @@ enum ScriptValue {
   {
     left -= 1
     guard depth < 200, left > 0 else { return false }
+    if let x = a.integer, let y = b.integer { return x == y }
+    if let x = a.time, let y = b.time { return x.moment == y.moment && x.zone == y.zone }
     switch (a, b) {
     case (.null, .null): return true
-    case (.int(let x), .int(let y)): return x == y
     case (.string(let x), .string(let y)), (.large(let x), .large(let y)): return x == y
     case (.builder(let x), .builder(let y)): return x === y
     case (.list(let x), .list(let y)):
@@ -142,7 +165,7 @@ enum ScriptValue {
         && x.entries.allSatisfy { entry in
           y[entry.name].map { equal(entry.value, $0, depth: depth + 1, &left) } ?? false
         }
-    case (.date, .date), (.date, .string), (.string, .date): return a.text == b.text
+    case (.date, .string), (.string, .date): return a.text == b.text
     default:
       guard let x = a.number, let y = b.number else { return false }
       return x == y

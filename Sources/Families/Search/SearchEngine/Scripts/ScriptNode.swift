@@ -1,0 +1,62 @@
+/// An expression or a statement of a script.
+indirect enum ScriptNode {
+  case value(ScriptValue)
+  case variable(String)
+  case list([ScriptNode])
+  case map([(ScriptNode, ScriptNode)])
+  case member(ScriptNode, String, isSafe: Bool)
+  case index(ScriptNode, ScriptNode)
+  case call(ScriptNode?, String, [ScriptNode], isSafe: Bool)
+  case unary(String, ScriptNode)
+  case binary(String, ScriptNode, ScriptNode)
+  /// `=~` and `==~`.
+  case match(ScriptNode, Pattern)
+  case isInstance(ScriptNode, String)
+  case choice(ScriptNode, ScriptNode, ScriptNode)
+  /// With the operator before `=`, empty for none, and the numeric type of a variable.
+  case assign(ScriptNode, String, ScriptNode, type: String?)
+  case cast(String, ScriptNode)
+  /// `i++`, whose value is the one from before.
+  case step(ScriptNode, String)
+  case construct(String, ScriptNode?)
+  /// `new int[3]`, with the value of its elements.
+  case array(count: ScriptNode, ScriptValue)
+  // Statements.
+  case declare(String, ScriptNode?)
+  case block([ScriptNode])
+  case condition(ScriptNode, ScriptNode, ScriptNode?)
+  case loop(start: ScriptNode?, condition: ScriptNode?, step: ScriptNode?, ScriptNode)
+  /// `do … while`
+  case repeated(ScriptNode, condition: ScriptNode)
+  case each(String, type: String?, ScriptNode, ScriptNode)
+  case answer(ScriptNode?)
+  case leave(isWhole: Bool)
+  case attempt(ScriptNode, [(type: String, name: String, body: ScriptNode)])
+  case raise(ScriptNode)
+}
+
+/// A function that a script declares, or a lambda.
+struct ScriptFunction {
+  /// With the types that arguments are converted to.
+  let parameters: [(name: String, type: String?)]
+  let body: ScriptNode
+  var resultType: String?
+}
+
+/// An object of a script that contains no list or map.
+indirect enum ScriptObject {
+  /// It sees the variables of the code that calls it, since Painless cannot return a lambda.
+  case lambda(ScriptFunction)
+  /// `String::length`, `this::twice`
+  case reference(type: String, name: String)
+  /// Compares by keys in turn. Without a function, the key is the value itself.
+  case comparator([(key: ScriptObject?, isDescending: Bool)])
+  /// `Collectors.toList()`, with the arguments of `joining`, or the function of `groupingBy`.
+  case collector(String, [String], [ScriptObject])
+  case pattern(String, flags: String)
+  case matcher(ScriptMatcher)
+  case exception(type: String, message: String?)
+  case time(ScriptTime)
+  case duration(milliseconds: Int64)
+  case point(latitude: Double, longitude: Double)
+}

@@ -1,0 +1,212 @@
+/// Expressions, from the loosest operators to the tightest.
+extension ScriptParser {
+  private static let assignments = [
+    "=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>=", ">>>=",
+  ]
+  private static let levels = [
+    ["||"], ["&&"], ["|"], ["^"], ["&"], ["==", "!=", "===", "!=="],
+    ["<", ">", "<=", ">=", "instanceof"], ["<<", ">>", ">>>"], ["=~", "==~"], ["+", "-"],
+    ["*", "/", "%"],
+  ]
+
+  mutating func expression() throws(SearchFault) -> ScriptNode {
+    depth += 1
+    defer { depth -= 1 }
+    guard depth < 60 else { throw fault("nested deeper than 60") }
+    if let lambda = try lambda() { return .value(.object(.lambda(lambda))) }
+    let left = try binary(0)
+    if skip("?") {
+      let yes = try expression()
+      try expect(":")
+      return .choice(left, yes, try expression())
+    }
+    if skip("?:") { return .binary("?:", left, try expression()) }
+    guard case .sign(let sign) = peek, Self.assignments.contains(sign) else { return left }
+    place += 1
+    var type: String?
+    if case .variable(let name) = left { type = numericTypes[name] }
+    return .assign(left, String(sign.dropLast()), try expression(), type: type)
+  }
+
+  /// `x -> …`, `(a, b) -> …` or `(int a) -> { … }`
+  private mutating func lambda() throws(SearchFault) -> ScriptFunction? {
+    var end = place
+    if peek == .sign("(") {
+      end += 1
+      while token(at: end).isName || token(at: end) == .sign(",") { end += 1 }
+      guard token(at: end) == .sign(")") else { return nil }
+    }
+    guard token(at: end + 1) == .sign("->") else { return nil }
+    let outer = numericTypes
+    defer { numericTypes = outer }
+    let parameters = skip("(") ? try parameters() : [(try declare(nil), nil)]
+    try expect("->")
+    return ScriptFunction(
+      parameters: parameters, body: peek == .sign("{") ? try statement() : try expression())
+  }
+
+  /// Precedence climbing: reads the operators of a level and of all tighter ones.
+  private mutating func binary(_ lowest: Int) throws(SearchFault) -> ScriptNode {
+    var left = try unary()
+    while true {
+      var sign = "instanceof"
+      if case .sign(let own) = peek { sign = own } else if peek != .name(sign) { return left }
+      guard let level = Self.levels.firstIndex(where: { $0.contains(sign) }), level >= lowest else {
+        return left
+      }
+      place += 1
+      try link()
+      if sign == "instanceof" {
+        let type = try name()
+        guard Self.types.contains(type) else { throw fault("not a type [\(type)].") }
+        left = .isInstance(left, type)
+      } else if sign.hasSuffix("=~") {
+        guard case .pattern(let text, let flags) = peek else {
+          throw fault("expected a pattern such as /a+/")
+        }
+        place += 1
+        left = .match(left, try Pattern(text, flags: flags, matchesWhole: sign == "==~"))
+      } else {
+        left = .binary(sign, left, try binary(level + 1))
+      }
+    }
+  }
+
+  private mutating func unary() throws(SearchFault) -> ScriptNode {
+    for sign in ["!", "-", "+", "~"] where skip(sign) {
+      try link()
+      return .unary(sign, try unary())
+    }
+    for sign in ["++", "--"] where skip(sign) {
+      try link()
+      return .assign(try unary(), String(sign.prefix(1)), .value(.int(1)), type: nil)
+    }
+    if peek == .sign("("), case .name(let type) = token(at: place + 1), Self.types.contains(type),
+      let end = typeEnd(from: place + 1), token(at: end) == .sign(")")
+    {
+      place = end + 1
+      try link()
+      return .cast(type, try unary())
+    }
+    var node = try primary()
+    while true {
+      if skip(".") {
+        node = try member(of: node, isSafe: false)
+      } else if skip("?.") {
+        node = try member(of: node, isSafe: true)
+      } else if skip("[") {
+        node = .index(node, try expression())
+        try expect("]")
+      } else if skip("++") {
+        node = .step(node, "+")
+      } else if skip("--") {
+        node = .step(node, "-")
+      } else {
+        return node
+      }
+      try link()
+    }
+  }
+
+  private mutating func member(of node: ScriptNode, isSafe: Bool) throws(SearchFault) -> ScriptNode
+  {
+    // `list.1` is `list[1]`.
+    if case .number(let digits) = peek, let number = Int64(digits) {
+      place += 1
+      return .index(node, .value(.int(number)))
+    }
+    let name = try name()
+    guard skip("(") else { return .member(node, name, isSafe: isSafe) }
+    return .call(node, name, try arguments(")"), isSafe: isSafe)
+  }
+
+  private mutating func arguments(_ end: String) throws(SearchFault) -> [ScriptNode] {
+    var nodes: [ScriptNode] = []
+    if skip(end) { return nodes }
+    repeat { nodes.append(try expression()) } while skip(",")
+    try expect(end)
+    return nodes
+  }
+
+  /// An array is a list.
+  private mutating func construction() throws(SearchFault) -> ScriptNode {
+    let type = try name()
+    if skip("[") {
+      guard skip("]") else {
+        let count = try expression()
+        try expect("]")
+        guard peek != .sign("[") else { throw fault("multidimensional arrays are not supported") }
+        return .array(count: count, Self.initialValue(type))
+      }
+      try expect("{")
+      return .list(try arguments("}").map { .cast(type, $0) })
+    }
+    guard ScriptRunner.constructible.contains(type) || type.hasSuffix("Exception") else {
+      throw fault("the constructor of [\(type)] is not supported")
+    }
+    place = typeEnd(from: place - 1) ?? place
+    try expect("(")
+    let arguments = try arguments(")")
+    guard arguments.count <= 1 else {
+      throw fault("constructor [\(type), <init>/\(arguments.count)] not found")
+    }
+    return .construct(type, arguments.first)
+  }
+
+  /// `[1, 2]`, `['a': 1]`, `[:]`
+  private mutating func collection() throws(SearchFault) -> ScriptNode {
+    if skip(":") {
+      try expect("]")
+      return .map([])
+    }
+    if skip("]") { return .list([]) }
+    let first = try expression()
+    guard skip(":") else {
+      guard skip(",") else {
+        try expect("]")
+        return .list([first])
+      }
+      return .list([first] + (try arguments("]")))
+    }
+    var entries = [(first, try expression())]
+    while skip(",") {
+      let key = try expression()
+      try expect(":")
+      entries.append((key, try expression()))
+    }
+    try expect("]")
+    return .map(entries)
+  }
+
+  private mutating func primary() throws(SearchFault) -> ScriptNode {
+    let token = peek
+    place += token == .end ? 0 : 1
+    switch token {
+    case .number(let text):
+      if text.hasSuffix("L"), let number = Int64(text.dropLast()) { return .value(.long(number)) }
+      return .value(Int64(text).map { .int($0) } ?? .double(Double(text) ?? 0))
+    case .text(let text): return .value(.string(text))
+    case .pattern(let text, let flags):
+      _ = try Pattern(text, flags: flags)
+      return .value(.object(.pattern(text, flags: flags)))
+    case .sign("("):
+      let inner = try expression()
+      try expect(")")
+      return inner
+    case .sign("["): return try collection()
+    case .name("true"): return .value(.bool(true))
+    case .name("false"): return .value(.bool(false))
+    case .name("null"): return .value(.null)
+    case .name("new"): return try construction()
+    case .name(let name):
+      if skip("(") { return .call(nil, name, try arguments(")"), isSafe: false) }
+      if name == "Map", peek == .sign("."), self.token(at: place + 1) == .name("Entry") {
+        place += 2
+      }
+      if skip("::") { return .value(.object(.reference(type: name, name: try self.name()))) }
+      return .variable(name)
+    case .end: throw fault("unexpected end of script.")
+    case .sign(let sign): throw fault("unexpected token ['\(sign)'].")
+    }
+  }
+}

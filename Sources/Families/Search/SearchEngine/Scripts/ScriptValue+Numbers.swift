@@ -1,0 +1,200 @@
+import EngineAPI
+
+/// Java's numeric conversions and types.
+extension ScriptValue {
+  var integer: Int64? {
+    switch self {
+    case .int(let value), .long(let value): value
+    default: nil
+    }
+  }
+
+  var isLong: Bool {
+    if case .int(let value) = self { Int32(exactly: value) == nil } else { integer != nil }
+  }
+
+  /// The value without the distinctions that only matter inside a script.
+  var plain: ScriptValue {
+    switch self {
+    case .long(let value): .int(value)
+    case .object(.time(let time)) where time.kind == .zoned || time.kind == .instant:
+      .date(time.moment)
+    default: self
+    }
+  }
+
+  func cast(to type: String) -> ScriptValue {
+    if type == "char", let code = integer {
+      return .string(String(decoding: [UInt16(truncatingIfNeeded: code)], as: UTF16.self))
+    }
+    if case .string(let text) = self, type == "int", text.utf16.count == 1 {
+      return .int(Int64(text.utf16.first ?? 0))
+    }
+    guard let number else { return self }
+    // A double saturates, and a wider integer wraps.
+    let whole = integer ?? Int64(Int32(clamping: Int64(clampedTo: number)))
+    switch type {
+    case "long": return .long(integer ?? Int64(clampedTo: number))
+    case "int": return .int(Int64(Int32(truncatingIfNeeded: whole)))
+    case "short": return .int(Int64(Int16(truncatingIfNeeded: whole)))
+    case "byte": return .int(Int64(Int8(truncatingIfNeeded: whole)))
+    case "double", "float": return .double(number)
+    default: return self
+    }
+  }
+
+  /// The names of its class and of the classes and interfaces above it, except `Object`.
+  var classes: [String] {
+    switch self {
+    case .null: []
+    case .bool: ["Boolean", "boolean"]
+    case .int, .long: isLong ? ["Long", "long", "Number"] : ["Integer", "int", "Number"]
+    case .double: ["Double", "double", "Number"]
+    case .large: ["Number"]
+    case .string: ["String", "CharSequence"]
+    case .builder: ["StringBuilder", "CharSequence"]
+    case .date: ["ZonedDateTime"]
+    case .map(let map): [map.isSorted ? "TreeMap" : "HashMap", "Map"]
+    case .object(.time(let time)): [time.kind.rawValue]
+    case .object: []
+    case .list(let list):
+      switch list.kind {
+      case .list: ["ArrayList", "List", "Collection", "Iterable"]
+      case .treeSet: ["TreeSet", "SortedSet", "Set", "Collection", "Iterable"]
+      case .hashSet, .linkedSet: ["HashSet", "Set", "Collection", "Iterable"]
+      case .keys, .entries: ["Set", "Collection", "Iterable"]
+      case .values: ["Collection", "Iterable"]
+      default: []
+      }
+    }
+  }
+
+  /// Java's natural order; nil for values that have none in common.
+  static func compare(_ a: ScriptValue, _ b: ScriptValue) -> Int? {
+    func sign<Value: Comparable>(_ x: Value, _ y: Value) -> Int { x < y ? -1 : y < x ? 1 : 0 }
+    if let x = a.integer, let y = b.integer { return sign(x, y) }
+    if let x = a.time, let y = b.time {
+      return x.moment < y.moment ? -1 : y.moment < x.moment ? 1 : 0
+    }
+    if case .string(let x) = a, case .string(let y) = b {
+      return zip(x.utf16, y.utf16).first { $0 != $1 }.map { Int($0) - Int($1) }
+        ?? x.utf16.count - y.utf16.count
+    }
+    guard let x = a.number, let y = b.number else { return nil }
+    return sign(x, y)
+  }
+}
+
+/// Operators.
+extension ScriptRunner {
+  func unary(_ sign: String, _ value: ScriptValue) throws(SearchFault) -> ScriptValue {
+    if sign == "-" || sign == "~", let number = value.integer {
+      return .integer(sign == "-" ? 0 &- number : ~number, isLong: value.isLong)
+    }
+    switch (sign, value) {
+    case ("!", .bool(let flag)): return .bool(!flag)
+    case ("-", .double(let number)): return .double(-number)
+    case ("+", _): return value
+    default: throw fault("Cannot apply [\(sign)] operation to [\(value.text)]", .classCast)
+    }
+  }
+
+  private func inapplicable(_ sign: String, _ a: ScriptValue, _ b: ScriptValue) -> SearchFault {
+    fault(
+      "Cannot apply [\(sign)] operation to [\(a.text.prefix(200))] and [\(b.text.prefix(200))]",
+      a.isNull || b.isNull ? .nullPointer : .classCast)
+  }
+
+  mutating func binary(_ sign: String, _ left: ScriptNode, _ right: ScriptNode)
+    throws(SearchFault) -> ScriptValue
+  {
+    let first = try run(left)
+    switch sign {
+    case "&&": return .bool(try truth(first) ? try truth(run(right)) : false)
+    case "||": return .bool(try truth(first) ? true : try truth(run(right)))
+    case "?:": return first.isNull ? try run(right) : first
+    default: break
+    }
+    let second = try run(right)
+    switch sign {
+    case "==", "===": return .bool(first == second)
+    case "!=", "!==": return .bool(!(first == second))
+    case "<", ">", "<=", ">=":
+      if let a = first.integer, let b = second.integer {
+        return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)
+      }
+      guard let a = first.number, let b = second.number else {
+        throw inapplicable(sign, first, second)
+      }
+      return .bool(sign == "<" ? a < b : sign == ">" ? a > b : sign == "<=" ? a <= b : a >= b)
+    default: return try arithmetic(sign, first, second)
+    }
+  }
+
+  /// The `expression` language has only numbers, so a number is accepted as a condition.
+  func truth(_ value: ScriptValue) throws(SearchFault) -> Bool {
+    guard let number = value.number else {
+      throw fault(
+        "cannot cast [\(value.text.prefix(200))] to boolean",
+        value.isNull ? .nullPointer : .classCast)
+    }
+    return number != 0
+  }
+
+  mutating func arithmetic(_ sign: String, _ a: ScriptValue, _ b: ScriptValue)
+    throws(SearchFault) -> ScriptValue
+  {
+    if sign == "+", a.isString || b.isString {
+      let (first, second) = (try text(of: a), try text(of: b))
+      try take(sizeBytes: first.utf8.count + second.utf8.count)
+      return .string(first + second)
+    }
+    if let x = a.integer, let y = b.integer {
+      let isShift = sign.hasPrefix("<") || sign.hasPrefix(">")
+      let isLong = a.isLong || b.isLong && !isShift
+      return .integer(try integers(sign, x, y, isLong: isLong), isLong: isLong)
+    }
+    if case .bool(let x) = a, case .bool(let y) = b, ["&", "|", "^"].contains(sign) {
+      return .bool(sign == "&" ? x && y : sign == "|" ? x || y : x != y)
+    }
+    guard let x = a.number, let y = b.number else { throw inapplicable(sign, a, b) }
+    switch sign {
+    case "+": return .double(x + y)
+    case "-": return .double(x - y)
+    case "*": return .double(x * y)
+    case "/": return .double(x / y)
+    case "%": return .double(x.truncatingRemainder(dividingBy: y))
+    default: throw inapplicable(sign, a, b)
+    }
+  }
+
+  private func integers(_ sign: String, _ x: Int64, _ y: Int64, isLong: Bool) throws(SearchFault)
+    -> Int64
+  {
+    let distance = y & (isLong ? 63 : 31)
+    switch sign {
+    case "+": return x &+ y
+    case "-": return x &- y
+    case "*": return x &* y
+    case "&": return x & y
+    case "|": return x | y
+    case "^": return x ^ y
+    case "<<": return x << distance
+    case ">>": return x >> distance
+    case ">>>":
+      return Int64(bitPattern: UInt64(bitPattern: isLong ? x : x & 0xFFFF_FFFF) >> UInt64(distance))
+    default:
+      guard y != 0 else { throw fault("/ by zero", .arithmetic) }
+      return sign == "/"
+        ? x.dividedReportingOverflow(by: y).partialValue
+        : x.remainderReportingOverflow(dividingBy: y).partialValue
+    }
+  }
+}
+
+extension ScriptValue {
+  /// The result of integer arithmetic, which wraps at 32 bits unless an operand is a long.
+  fileprivate static func integer(_ value: Int64, isLong: Bool) -> ScriptValue {
+    isLong ? .long(value) : .int(Int64(Int32(truncatingIfNeeded: value)))
+  }
+}
