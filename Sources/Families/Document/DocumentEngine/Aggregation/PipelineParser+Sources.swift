@@ -125,44 +125,4 @@ extension PipelineParser {
     default: return nil
     }
   }
-
-  private func geoNear(_ value: BSONValue) throws(EngineError) -> [BSONDocument] {
-    guard let document = value.document, let near = document["near"] else {
-      throw .server(5_860_400, "$geoNear requires a 'near' argument")
-    }
-    guard let collection = context.catalog.collection(namespace) else { return [] }
-    let field =
-      document["key"]?.text
-      ?? collection.indexes.lazy.flatMap(\.definition.fields).first {
-        $0.kind == .sphere || $0.kind == .plane
-      }?.path
-    guard let field else {
-      throw .server(.indexNotFound, "$geoNear requires a 2d or 2dsphere index, but none were found")
-    }
-    let isSphere = near.document?["type"] != nil || document["spherical"] == true
-    let shape = try GeoShape(
-      near: near.document?["type"] == nil ? near : ["$geometry": near],
-      operators: [
-        "$maxDistance": document["maxDistance"] ?? .double(.infinity),
-        "$minDistance": document["minDistance"] ?? 0,
-      ], isSphere ? "$nearSphere" : "$near")
-    guard case .near(var query) = shape else { return [] }
-    query.path = field
-    query.maximum = document["maxDistance"]?.double ?? .infinity
-    query.minimum = document["minDistance"]?.double ?? 0
-    let test = try document["query"].map { (value) throws(EngineError) in try match(value) }
-    let factor = document["distanceMultiplier"]?.double ?? 1
-    let name = document["distanceField"]?.text
-    var documents: [BSONDocument] = []
-    for (record, metadata) in try query.search(collection, test, ReadingCounts()) {
-      guard let start = collection.records.document(record) else { continue }
-      var found = BSONDocument(copying: start)
-      try context.spend(bytes: found.sizeBytes)
-      if let name {
-        found = try Unwinding.set(name, .double((metadata.distance ?? 0) * factor), in: found)
-      }
-      documents.append(found)
-    }
-    return documents
-  }
 }

@@ -98,6 +98,12 @@ final class Collection {
 
   // MARK: - Changing documents
 
+  /// Checks a document that a client writes against the text and geospatial indexes.
+  @inline(__always)
+  func checkKeys(of document: UnsafeRawPointer) throws(EngineError) {
+    for position in indexes.indices { try indexes[position].keys.check(document) }
+  }
+
   /// Puts a document in under a record number.
   /// - Throws: `DuplicateKey`; then nothing has changed.
   func insert(_ document: UnsafeRawPointer, at record: Int) throws(EngineError) {
@@ -234,6 +240,7 @@ final class Collection {
     while let (record, document) = records.next(from: next) {
       next = record + 1
       if record & 1023 == 0 { try context?.poll() }
+      if context != nil { try index.keys.check(document) }
       try index.keys.make(document, into: &list)
       index.noteArrays(list)
       list.forEach { builder.append($0, kinds: $1, record: record) }

@@ -50,6 +50,7 @@ final class IndexDefinition {
   let weights: [(path: String, weight: Double)]
 
   init(_ document: BSONDocument) throws(EngineError) {
+    let document = TextIndexSpecification.normalized(document)
     self.document = document
     name = document["name"]?.text ?? ""
     isUnique = document["unique"]?.isTrue ?? false

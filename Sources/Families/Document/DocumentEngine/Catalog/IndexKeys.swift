@@ -94,6 +94,12 @@ final class IndexKeys {
     }
   }
 
+  /// Refuses a new document with an invalid geometry or language.
+  @inline(__always)
+  func check(_ document: UnsafeRawPointer) throws(EngineError) {
+    if let special, try partial?(document) ?? true { try special.check(document) }
+  }
+
   /// Puts a document's keys into a list; none if the index leaves the document out.
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
     list.clear()
@@ -286,4 +292,7 @@ final class IndexKeys {
 /// Makes the keys of an index that is not about the order of values.
 protocol SpecialKeys: AnyObject {
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError)
+  /// Refuses a new document that the index cannot hold. Making keys accepts more, because the
+  /// documents that an earlier release stored must stay readable.
+  func check(_ document: UnsafeRawPointer) throws(EngineError)
 }

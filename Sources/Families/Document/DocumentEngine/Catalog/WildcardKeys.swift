@@ -1,5 +1,4 @@
 import EngineAPI
-import Geo
 
 /// Keys of `{"$**": 1}`: each value below the root has one that begins with its path.
 ///
@@ -22,6 +21,8 @@ final class WildcardKeys: SpecialKeys {
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
     add(BSONView(.document, document), "", &list, isInArray: false)
   }
+
+  func check(_: UnsafeRawPointer) {}
 
   private static func path(_ path: String, isWithin root: String) -> Bool {
     root.isEmpty || path == root || path.hasPrefix(root + ".")
@@ -66,44 +67,5 @@ final class WildcardKeys: SpecialKeys {
     encoder.collation = collation
     encoder.append(view)
     list.append(new: encoder.bytes, kinds: KeyDecoder.lost)
-  }
-}
-
-/// Keys of `2dsphere` and `2d` indexes: the places themselves, with the other fields of the index.
-///
-/// Queries about areas test all documents that have a place; there are no cells.
-final class GeoKeys: SpecialKeys {
-  private let definition: IndexDefinition
-  private var encoder = KeyEncoder()
-
-  init(_ definition: IndexDefinition) { self.definition = definition }
-
-  func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
-    encoder.clear()
-    for field in definition.fields {
-      var view: BSONView? = BSONView(.document, document)
-      for name in field.names {
-        view = view.flatMap { $0.type == .document ? name.find(in: $0.start) : nil }
-      }
-      let isPlace = field.kind == .sphere || field.kind == .plane
-      if isPlace {
-        guard let view, view.type != .null else { return }
-        guard let points = GeoShape.points(of: view), let first = points.first,
-          field.kind == .plane
-            || points.allSatisfy({ $0.x.magnitude <= 180 && $0.y.magnitude <= 90 })
-        else {
-          throw .server(
-            16755,
-            "Can't extract geo keys: \(ExtendedJSONWriter.text(of: view.value))"
-              + " Point must be an array or object with longitude and latitude in bounds")
-        }
-        encoder.append(.array([.double(first.x), .double(first.y)]))
-      } else if let view {
-        encoder.append(view)
-      } else {
-        encoder.append(nil)
-      }
-    }
-    list.append(encoder.bytes, kinds: KeyDecoder.lost)
   }
 }

@@ -276,7 +276,7 @@ extension DocumentEngine {
     switch (namespace.database, namespace.collection) {
     case ("local", "oplog.rs"): operations.documents
     case (let database, "system.profile"): profiler.entries[database] ?? []
-    default: nil
+    default: TimeSeriesBuckets(namespace, catalog)?.documents
     }
   }
 }

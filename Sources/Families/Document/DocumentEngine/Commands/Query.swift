@@ -68,9 +68,6 @@ struct PreparedQuery {
         collection: collection, context: context, filter: filter, sort: sort, hint: hint,
         neededPaths: neededPaths, options: options
       ).plan()
-      if case .text(let query) = plan.path {
-        query.matcher = try TextMatcher(query, collection)
-      }
     } else {
       plan = QueryPlan(path: .nothing, needsSort: false)
     }
@@ -92,10 +89,19 @@ struct PreparedQuery {
     case .index, .union: return IndexProducer(collection, plan.path.scans, context, test, counts)
     case .identity(let record): return RecordProducer(collection, counted(record))
     case .text(let query):
-      return RecordProducer(
-        collection, try query.matcher?.search(collection, test, counts) ?? [])
+      let others = RecordCollector(limit: .max)
+      if !query.alternatives.isEmpty {
+        let producer = IndexProducer(collection, query.alternatives, context, test, counts)
+        _ = try producer.run(into: others) { false }
+      }
+      let found = try query.matcher?.search(
+        collection, context, test, counts, others: others.records)
+      return RecordProducer(collection, found ?? [])
     case .near(let query, _):
-      return RecordProducer(collection, try query.search(collection, test, counts))
+      let found = try query.search(collection, context, test, counts).map {
+        ($0.record, DocumentMetadata(record: $0.record, distance: $0.distance))
+      }
+      return RecordProducer(collection, found)
     }
   }
 
@@ -111,20 +117,7 @@ struct PreparedQuery {
   /// All records that match, before any of them is changed.
   func records(limit: Int) throws(EngineError) -> [Int] {
     if case .identity(let record) = plan.path { return counted(record).map(\.record) }
-    final class Collector: Stage {
-      var records: [Int] = []
-      let limit: Int
-
-      init(limit: Int) { self.limit = limit }
-
-      func take(_: UnsafeRawPointer, _ metadata: DocumentMetadata) throws(EngineError) -> Bool {
-        records.append(metadata.record)
-        return records.count < limit
-      }
-
-      func finish() throws(EngineError) {}
-    }
-    let collector = Collector(limit: limit)
+    let collector = RecordCollector(limit: limit)
     _ = try producer().run(into: collector) { false }
     return collector.records
   }
@@ -149,33 +142,17 @@ struct PreparedQuery {
   }
 }
 
-extension GeoShape.NearQuery {
-  /// Whether a distance is within the bounds. Users may give a minimum above the maximum.
-  func allows(_ distance: Double) -> Bool { minimum <= distance && distance <= maximum }
+/// Collects the record numbers of documents.
+private final class RecordCollector: Stage {
+  var records: [Int] = []
+  let limit: Int
 
-  /// The documents within the bounds, nearest first.
-  func search(_ collection: Collection, _ test: DocumentTest?, _ counts: ReadingCounts)
-    throws(EngineError) -> [(record: Int, metadata: DocumentMetadata)]
-  {
-    let path = try FieldPath(self.path)
-    var found: [(record: Int, metadata: DocumentMetadata)] = []
-    var next = 0
-    while let (record, document) = collection.records.next(from: next) {
-      next = record + 1
-      counts.documentsExamined += 1
-      let points = GeoShape.points(of: path.view(in: document).view) ?? []
-      guard let distance = points.map(distance).min(), allows(distance)
-      else { continue }
-      if let test, try !test(document) { continue }
-      counts.returned += 1
-      var metadata = DocumentMetadata()
-      metadata.record = record
-      metadata.distance = distance
-      found.append((record, metadata))
-    }
-    return found.sorted {
-      let (a, b) = ($0.metadata.distance ?? 0, $1.metadata.distance ?? 0)
-      return a != b ? a < b : $0.record < $1.record
-    }
+  init(limit: Int) { self.limit = limit }
+
+  func take(_: UnsafeRawPointer, _ metadata: DocumentMetadata) throws(EngineError) -> Bool {
+    records.append(metadata.record)
+    return records.count < limit
   }
+
+  func finish() throws(EngineError) {}
 }

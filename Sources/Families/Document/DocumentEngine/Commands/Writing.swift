@@ -75,6 +75,7 @@ enum Writing {
     return try command.document.withView { (view) throws(EngineError) in
       let list = view.field("documents") ?? view
       try WriteRequest.checkBatch(count: list.elementCount)
+      if let reply = try TimeSeriesBuckets.insert(list, command) { return reply }
       return try insert(list, try target(command), isOrdered: isOrdered, command)
     }
   }

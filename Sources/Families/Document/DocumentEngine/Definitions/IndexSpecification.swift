@@ -35,7 +35,8 @@ struct IndexSpecification {
           "The field '\(option)' is not valid for an _id index specification.")
       }
     }
-    if has("text") { try completeText() }
+    try TextIndexSpecification.check(document)
+    document = TextIndexSpecification.normalized(document)
     if has("2dsphere") { document = document.setting("2dsphereIndexVersion", 3) }
   }
 
@@ -191,22 +192,6 @@ struct IndexSpecification {
       throw .server(
         first ? 31254 : 31253, "'wildcardProjection' cannot both include and exclude fields")
     }
-  }
-
-  private mutating func completeText() throws(EngineError) {
-    let texts = key.filter { $0.value.text == "text" }.map(\.name)
-    if document["weights"] == nil { add("weights", .document(BSONDocument(texts.map { ($0, 1) }))) }
-    if document["default_language"] == nil { add("default_language", "english") }
-    if document["language_override"] == nil { add("language_override", "language") }
-    add("textIndexVersion", 3)
-    for (_, weight) in document["weights"]?.document ?? [:]
-    where !(0 < weight.double ?? 0 && weight.double ?? 0 < 100_000) {
-      throw refusal("text index weight must be in the exclusive interval (0,100000)")
-    }
-    guard
-      key.drop(while: { $0.value != "text" }).drop(while: { $0.value == "text" })
-        .allSatisfy({ $0.value != "text" })
-    else { throw refusal("'text' fields in index must all be adjacent") }
   }
 
   /// Checks that a partial index's filter has only the operators that MongoDB allows there.

@@ -147,8 +147,10 @@ struct FilterCompiler {
         for test in tests where try !test(view) { return false }
         return true
       }
-    case .within(let shape): return { (view) throws(EngineError) in shape.contains(view) }
-    case .intersects(let shape): return { (view) throws(EngineError) in shape.intersects(view) }
+    case .within(let shape):
+      return { [context] (view) throws(EngineError) in try shape.contains(view, context) }
+    case .intersects(let shape):
+      return { [context] (view) throws(EngineError) in try shape.intersects(view, context) }
     }
   }
 

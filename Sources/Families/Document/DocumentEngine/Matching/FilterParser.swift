@@ -157,7 +157,12 @@ struct FilterParser {
         guard document["$regex"] != nil else {
           throw .server(.badValue, "$options needs a $regex")
         }
-      case "$maxDistance", "$minDistance", "$uniqueDocs": continue
+      case "$maxDistance", "$minDistance":
+        // The near operator reads them.
+        guard document.names.contains(where: ["$near", "$nearSphere", "$geoNear"].contains) else {
+          throw .server(.badValue, "\(name) needs $near or $nearSphere")
+        }
+      case "$uniqueDocs": continue
       case "$not": parts += try negated(value, path)
       case "$all": parts += try all(value, path)
       case "$ne":
@@ -198,10 +203,10 @@ struct FilterParser {
     case "$bitsAllClear": return .bits(BitTest(kind: .allClear, positions: try bits(name, value)))
     case "$bitsAnySet": return .bits(BitTest(kind: .anySet, positions: try bits(name, value)))
     case "$bitsAnyClear": return .bits(BitTest(kind: .anyClear, positions: try bits(name, value)))
-    case "$geoWithin", "$within": return .within(try GeoShape(area: value))
-    case "$geoIntersects": return .intersects(try GeoShape(area: value))
+    case "$geoWithin", "$within": return .within(try GeoShape(area: value, name))
+    case "$geoIntersects": return .intersects(try GeoShape(area: value, name))
     case "$near", "$nearSphere", "$geoNear":
-      return .within(try GeoShape(near: value, operators: document, name))
+      return .within(.near(try NearQuery(operators: document, name)))
     default: throw .server(.badValue, "unknown operator: \(name)")
     }
   }

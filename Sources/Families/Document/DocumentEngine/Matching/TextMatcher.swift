@@ -3,51 +3,50 @@ import RegularExpressions
 
 /// Answers a `$text` query: through the keys of the index, and for a single document.
 ///
-/// **Source:** MongoDB 7.0, db/fts/fts_query_parser.cpp and fts_matcher.cpp.
+/// **Source:** MongoDB 7.0 manual, "$text".
 final class TextMatcher {
   private let terms: TextTerms
   private let index: Int
-  private let words: Set<String>
-  private let excluded: Set<String>
-  /// Whole stretches that must be there, and that must not.
-  private let phrases: [String]
-  private let excludedPhrases: [String]
-  private let isCaseSensitive: Bool
+  private let sensitivity: TextTokenizer.Sensitivity
+  /// The terms to look up, which are folded as the keys are.
+  private var keys: Set<String> = []
+  /// The terms that must and must not occur, with the query's sensitivity.
+  private var words: Set<String> = []
+  private var excluded: Set<String> = []
+  private var phrases: [String] = []
+  private var excludedPhrases: [String] = []
 
   init(_ query: TextQuery, _ collection: Collection) throws(EngineError) {
-    guard let index = collection.indexes.firstIndex(where: { $0.definition.isText }) else {
-      throw .server(.indexNotFound, "text index required for $text query")
+    let found = collection.indexes.firstIndex { $0.definition.isText && !$0.definition.isHidden }
+    guard let found else { throw .server(.indexNotFound, "text index required for $text query") }
+    index = found
+    terms = TextTerms(collection.indexes[index].definition)
+    sensitivity = query.sensitivity
+    let tokenizer = terms.tokenizer(query.language ?? terms.defaultLanguage)
+    func include(_ text: Substring) {
+      keys.formUnion(tokenizer.terms(of: String(text)))
+      words.formUnion(tokenizer.terms(of: String(text), sensitivity))
     }
-    self.index = index
-    terms = TextTerms(collection.indexes[index].definition, language: query.language)
-    isCaseSensitive = query.isCaseSensitive
-    var (words, excluded) = (Set<String>(), Set<String>())
-    var (phrases, excludedPhrases) = ([String](), [String]())
-    for (place, part) in query.search.split(separator: "\"", omittingEmptySubsequences: false)
-      .enumerated()
-    {
-      if place % 2 == 1 {
-        let isExcluded = query.search.contains("-\"" + part + "\"")
-        if isExcluded {
+    let parts = query.search.split(separator: "\"", omittingEmptySubsequences: false)
+    for (position, part) in parts.enumerated() {
+      // After an unmatched quotation mark come ordinary words.
+      guard position % 2 == 0 || position == parts.count - 1 else {
+        if parts[position - 1] == "-" || parts[position - 1].hasSuffix(" -") {
           excludedPhrases.append(String(part))
         } else {
           phrases.append(String(part))
-          words.formUnion(terms.terms(of: String(part)))
+          include(part)
         }
         continue
       }
-      for word in part.split(separator: " ") {
-        if word.hasPrefix("-"), word.count > 1 {
-          excluded.formUnion(terms.terms(of: String(word.dropFirst())))
+      for word in part.split(whereSeparator: \.isWhitespace) {
+        if word.hasPrefix("-") {
+          excluded.formUnion(tokenizer.terms(of: String(word), sensitivity))
         } else {
-          words.formUnion(terms.terms(of: String(word)))
+          include(word)
         }
       }
     }
-    self.words = words
-    self.excluded = excluded
-    self.phrases = phrases
-    self.excludedPhrases = excludedPhrases
   }
 
   /// The query as `explain` shows it.
@@ -61,47 +60,49 @@ final class TextMatcher {
 
   /// How well a document matches; 0 if it does not.
   func score(_ document: UnsafeRawPointer) -> Double {
-    let scores = terms.scores(of: document)
-    guard !excluded.contains(where: { scores[$0] != nil }) else { return 0 }
-    let total = words.sorted().reduce(0) { $0 + (scores[$1] ?? 0) }
-    guard total > 0, !phrases.isEmpty || !excludedPhrases.isEmpty else { return total }
-    let texts = terms.texts(of: document).map { isCaseSensitive ? $0 : $0.lowercased() }
+    let texts = terms.texts(of: document)
+    let scores = terms.scores(of: texts)
+    let present =
+      sensitivity == TextTokenizer.Sensitivity()
+      ? Array(scores.keys)
+      : texts.flatMap { terms.tokenizer($0.language).terms(of: $0.text, sensitivity) }
+    guard excluded.isDisjoint(with: present), !words.isDisjoint(with: present) else { return 0 }
     func holds(_ phrase: String) -> Bool {
-      let wanted = Array((isCaseSensitive ? phrase : phrase.lowercased()).utf8)
+      let wanted = sensitivity.folded(Array(phrase.utf8))
       return texts.contains {
-        SubstringSearch.firstIndex(of: wanted, in: Array($0.utf8), from: 0) != nil
+        SubstringSearch.firstIndex(of: wanted, in: sensitivity.folded(Array($0.text.utf8)), from: 0)
+          != nil
       }
     }
-    return phrases.allSatisfy(holds) && !excludedPhrases.contains(where: holds) ? total : 0
+    guard phrases.allSatisfy(holds), !excludedPhrases.contains(where: holds) else { return 0 }
+    return keys.sorted().reduce(0) { $0 + (scores[$1] ?? 0) }
   }
 
   /// The matching documents with their scores, in the order in which they were inserted.
-  func search(_ collection: Collection, _ test: DocumentTest?, _ counts: ReadingCounts)
-    throws(EngineError) -> [(record: Int, metadata: DocumentMetadata)]
-  {
-    var records: Set<Int> = []
-    for word in words.sorted() {
-      let range = KeyRange(prefix: KeyInterval.key(.string(word), nil))
-      var cursor = KeyCursor(collection.indexes[index].tree, from: range.lower)
-      range.upper.withUnsafeBytes { upper in
-        let end = KeyEntry(upper, record: 0)
-        while let entry = cursor.entry, entry.isBefore(end) {
-          records.insert(entry.record)
-          counts.keysExamined += 1
-          cursor.next()
-        }
+  /// - Parameter others: the records that the other branches of an `$or` found.
+  func search(
+    _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,
+    _ counts: ReadingCounts, others: [Int]
+  ) throws(EngineError) -> [(record: Int, metadata: DocumentMetadata)] {
+    var records = Set(others)
+    let points = KeyInterval.union(keys.map { KeyInterval(point: .string($0), nil) })
+    for point in points {
+      let scan = IndexScan(
+        index: index, name: "", fields: [.init(path: "_fts", intervals: [point])])
+      var reader = IndexReader(collection.indexes[index].tree, scan)
+      while case .inside(let entry)? = reader.next() {
+        records.insert(entry.record)
+        counts.keysExamined += 1
       }
     }
     var found: [(record: Int, metadata: DocumentMetadata)] = []
     for record in records.sorted() {
       guard let document = collection.records.document(record) else { continue }
       counts.documentsExamined += 1
-      var metadata = DocumentMetadata()
-      metadata.record = record
-      metadata.textScore = score(document)
+      try context.spend(bytes: BSONView(.document, document).sizeBytes)
       if let test, try !test(document) { continue }
       counts.returned += 1
-      found.append((record, metadata))
+      found.append((record, DocumentMetadata(textScore: score(document), record: record)))
     }
     return found
   }

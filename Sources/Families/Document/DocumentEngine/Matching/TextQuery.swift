@@ -6,23 +6,27 @@ import EngineAPI
 final class TextQuery {
   let search: String
   let language: String?
-  let isCaseSensitive: Bool
-  let isDiacriticSensitive: Bool
+  let sensitivity: TextTokenizer.Sensitivity
   /// Tells whether a document matches, and how well.
   var matcher: TextMatcher?
+  /// If it is a branch of an `$or`, the scans of the other branches.
+  var alternatives: [IndexScan] = []
 
   init(_ document: BSONDocument) throws(EngineError) {
-    for name in document.names
-    where !["$search", "$language", "$caseSensitive", "$diacriticSensitive"].contains(name) {
-      throw .server(.badValue, "extra fields in $text")
+    let errors = Options.Errors.custom(
+      noun: "field", unknown: .badValue, missing: 4, wrongType: .typeMismatch)
+    (search, language, sensitivity) = try Options.read(document, of: "$text", errors: errors) {
+      (options) throws(EngineError) in
+      (
+        try options.requiredString("$search"), try options.string("$language"),
+        TextTokenizer.Sensitivity(
+          keepsCase: try options.bool("$caseSensitive") ?? false,
+          keepsDiacritics: try options.bool("$diacriticSensitive") ?? false)
+      )
     }
-    guard let search = document["$search"]?.text else {
-      throw .server(.typeMismatch, "\"$search\" had the wrong type. Expected string")
+    if let language, !TextTokenizer.supports(language: language) {
+      throw .server(.badValue, "unsupported language: \"\(language)\" for text index version 3")
     }
-    self.search = search
-    language = document["$language"]?.text
-    isCaseSensitive = document["$caseSensitive"]?.isTrue ?? false
-    isDiacriticSensitive = document["$diacriticSensitive"]?.isTrue ?? false
   }
 
   func test(_ context: CommandContext) -> DocumentTest {

@@ -1,82 +1,129 @@
 import EngineAPI
-import TextAnalysis
 
-/// The terms that a document has in a text index, with what each counts.
+/// The terms that a document has in a text index, with their scores.
 ///
-/// **Source:** MongoDB 7.0, db/fts/fts_spec.cpp, _scoreStringV2.
-struct TextTerms {
-  private let fields: [(path: FieldPath, weight: Double)]
-  /// All texts of a document count.
-  private let isWildcard: Bool
-  private let analyzer: TextAnalyzer
-
-  init(_ definition: IndexDefinition, language: String? = nil) {
-    let texts = definition.fields.filter { $0.kind == .text }.map(\.path)
-    isWildcard = texts.contains("$**") || definition.weights.contains { $0.path == "$**" }
-    fields = texts.filter { $0 != "$**" && $0 != "_fts" }.compactMap { path in
-      let weight = definition.weights.first { $0.path == path }?.weight ?? 1
-      return (try? FieldPath(path)).map { ($0, weight) }
-    }
-    let name = language ?? definition.document["default_language"]?.text ?? "english"
-    analyzer = TextAnalyzer(language: Language(named: name), foldsDiacritics: true)
+/// **Source:** MongoDB 7.0, db/fts/fts_spec.cpp and fts_element_iterator.cpp.
+final class TextTerms {
+  /// One indexed string of a document.
+  struct Text {
+    let text: String
+    let weight: Double
+    let language: String
   }
 
-  /// The terms of a text, in their order.
-  func terms(of text: String) -> [String] {
-    let bytes = Array(text.utf8)
-    return analyzer.terms(in: bytes.span).map { String(decoding: $0.bytes, as: UTF8.self) }
+  let defaultLanguage: String
+  private let weights: [(path: String, weight: Double)]
+  /// The weight of all other strings, if the index is on `$**`.
+  private let wildcardWeight: Double?
+  /// The field that gives the language of its document and of the documents inside it.
+  private let languageField: String
+  private var tokenizers: [String: TextTokenizer] = [:]
+
+  init(_ definition: IndexDefinition) {
+    weights = definition.weights
+    wildcardWeight = weights.first { $0.path == "$**" }?.weight
+    defaultLanguage = definition.document["default_language"]?.text ?? "english"
+    languageField = definition.document["language_override"]?.text ?? "language"
   }
 
-  private func visit(_ document: UnsafeRawPointer, _ body: (String, Double) -> Void) {
-    func go(_ value: BSONValue?, _ weight: Double) {
-      switch value {
-      case .string(let text)?: body(text, weight)
-      case .array(let elements)?: for element in elements { go(element, weight) }
-      case .document(let inner)? where isWildcard: for field in inner { go(field.value, weight) }
+  func tokenizer(_ language: String) -> TextTokenizer {
+    let name = TextTokenizer.supports(language: language) ? language.lowercased() : "none"
+    if let tokenizer = tokenizers[name] { return tokenizer }
+    let tokenizer = TextTokenizer(language: name)
+    tokenizers[name] = tokenizer
+    return tokenizer
+  }
+
+  /// - Parameter checkLanguage: is called with the value of each language field.
+  func texts(of document: UnsafeRawPointer, checkLanguage: (BSONValue) -> Void = { _ in }) -> [Text]
+  {
+    var texts: [Text] = []
+    func visit(_ view: BSONView, _ path: String, _ language: String) {
+      var language = language
+      switch view.type {
+      case .string:
+        guard let weight = weights.first(where: { $0.path == path })?.weight ?? wildcardWeight
+        else { return }
+        texts.append(Text(text: view.value.text ?? "", weight: weight, language: language))
+      case .array:
+        var elements = view.elements
+        while let element = elements.next() { visit(element.view, path, language) }
+      case .document:
+        if let value = view.field(languageField)?.value {
+          checkLanguage(value)
+          // An earlier release stored documents without checking this field.
+          if let name = value.text, TextTokenizer.supports(language: name) { language = name }
+        }
+        var elements = view.elements
+        while let element = elements.next() {
+          let inner = path.isEmpty ? element.name : path + "." + element.name
+          let isIndexed =
+            wildcardWeight != nil
+            ? element.name != languageField
+            : weights.contains { $0.path == inner || $0.path.hasPrefix(inner + ".") }
+          if isIndexed { visit(element.view, inner, language) }
+        }
       default: break
       }
     }
-    if isWildcard { return go(.document(BSONDocument(copying: document)), 1) }
-    for (path, weight) in fields { go(path.value(in: document), weight) }
-  }
-
-  func texts(of document: UnsafeRawPointer) -> [String] {
-    var texts: [String] = []
-    visit(document) { text, _ in texts.append(text) }
+    visit(BSONView(.document, document), "", defaultLanguage)
     return texts
   }
 
-  func scores(of document: UnsafeRawPointer) -> [String: Double] {
+  func scores(of texts: [Text]) -> [String: Double] {
     var scores: [String: Double] = [:]
-    visit(document) { text, weight in
-      let terms = terms(of: text)
+    for text in texts {
+      let terms = tokenizer(text.language).terms(of: text.text)
       var counts: [String: Int] = [:]
       for term in terms { counts[term, default: 0] += 1 }
       for (term, count) in counts {
         // Each further occurrence counts half of the one before it.
         let frequency = 2 - 1 / Math.pow(2, Double(count - 1))
         let share = 0.5 * Double(count) / Double(terms.count) + 0.5
-        let boost = text.lowercased() == term ? 1.1 : 1
-        scores[term, default: 0] += weight * frequency * share * boost
+        let boost = terms.count == 1 && text.text.lowercased() == term ? 1.1 : 1
+        scores[term, default: 0] += text.weight * frequency * share * boost
       }
     }
     return scores
   }
 }
 
-/// Keys of a text index: a term, and what it counts in the document.
+/// Keys of a text index: a term, its score in the document, and the index's other fields.
 final class TextKeys: SpecialKeys {
   private let terms: TextTerms
+  private let otherPaths: [String]
   private var encoder = KeyEncoder()
 
-  init(_ definition: IndexDefinition) { terms = TextTerms(definition) }
+  init(_ definition: IndexDefinition) {
+    terms = TextTerms(definition)
+    otherPaths = definition.fields.map(\.path).filter { $0 != "_fts" && $0 != "_ftsx" }
+  }
 
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
-    for (term, score) in terms.scores(of: document).sorted(by: { $0.key < $1.key }) {
+    let others = otherPaths.map { BSONDocument(copying: document).value(at: $0) }
+    let scores = terms.scores(of: terms.texts(of: document))
+    for (term, score) in scores.sorted(by: { $0.key < $1.key }) {
       encoder.clear()
       encoder.append(.string(term))
       encoder.append(.double(score))
+      for value in others { encoder.append(value) }
       list.append(encoder.bytes, kinds: KeyDecoder.lost)
+    }
+  }
+
+  func check(_ document: UnsafeRawPointer) throws(EngineError) {
+    var languages: [BSONValue] = []
+    _ = terms.texts(of: document) { languages.append($0) }
+    for language in languages {
+      guard let name = language.text else {
+        throw .server(17261, "found language override field in document with non-string type")
+      }
+      guard TextTokenizer.supports(language: name) else {
+        throw .server(17262, "language override unsupported: \(name)")
+      }
+    }
+    for path in otherPaths where BSONDocument(copying: document).value(at: path)?.array != nil {
+      throw .server(201, "Field '\(path)' of text index contains an array")
     }
   }
 }

@@ -104,7 +104,7 @@ enum AccessPath {
   /// Through a text index.
   case text(TextQuery)
   /// The nearest first.
-  indirect case near(GeoShape.NearQuery, indexName: String)
+  indirect case near(NearQuery, indexName: String)
   /// There is no collection.
   case nothing
 

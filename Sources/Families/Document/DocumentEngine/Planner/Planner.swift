@@ -49,8 +49,7 @@ struct Planner {
   func plan() throws(EngineError) -> QueryPlan {
     if let plan = try rangePlan() { return plan }
     if let plan = identityPlan() { return plan }
-    if let plan = try textPlan() { return plan }
-    if let plan = try nearPlan() { return plan }
+    if let plan = try specialPlan() { return plan }
     if let plan = try naturalPlan() { return plan }
     var candidates = try candidates()
     guard !candidates.isEmpty else {
@@ -85,30 +84,6 @@ struct Planner {
       path: .identity(record: key.withUnsafeBytes { index.tree.record(of: $0) }), needsSort: false)
   }
 
-  private func textPlan() throws(EngineError) -> QueryPlan? {
-    for case .text(let query) in conjuncts {
-      guard hint == nil else { throw .server(.badValue, "text and hint not allowed in same query") }
-      return QueryPlan(path: .text(query), needsSort: !sort.isEmpty)
-    }
-    return nil
-  }
-
-  private func nearPlan() throws(EngineError) -> QueryPlan? {
-    for case .path(let path, .within(.near(var query))) in conjuncts {
-      query.path = path
-      let index = collection.indexes.first { index in
-        index.definition.fields.contains {
-          $0.path == path && ($0.kind == .sphere || $0.kind == .plane)
-        }
-      }
-      guard let index else {
-        throw Self.failure(.noQueryExecutionPlans, "unable to find index for $geoNear query")
-      }
-      return QueryPlan(path: .near(query, indexName: index.name), needsSort: !sort.isEmpty)
-    }
-    return nil
-  }
-
   static func failure(_ code: ErrorCode, _ reason: String) -> EngineError {
     .server(code, failureText(reason))
   }
@@ -121,9 +96,7 @@ struct Planner {
 
   private func candidates() throws(EngineError) -> [AccessPath] {
     let hinted = try hintedIndex()
-    let positions =
-      hinted.map { [$0] }
-      ?? collection.indexes.indices.filter { !collection.indexes[$0].definition.isHidden }
+    let positions = hinted.map { [$0] } ?? visibleIndexes
     var found = positions.flatMap { scans(of: $0, isHinted: hinted != nil) }.map(AccessPath.index)
     found += try unions(positions)
     // An index without bounds helps only by its order.
@@ -146,21 +119,34 @@ struct Planner {
       let path = conjuncts[position].singlePath
       if path != nil, branches.allSatisfy({ $0.conjuncts.count == 1 }) { continue }
       let others = terms.filter { $0.conjunct != position && $0.element == nil }.map(\.filter)
-      var scans: [IndexScan] = []
-      for branch in branches {
-        try context.spend()
-        let planner = Planner(
-          collection: collection, context: context, filter: .and([branch] + others))
-        let paths = QueryTerm.all(in: branch.conjuncts).map(\.path)
-        let usable = positions.flatMap { planner.scans(of: $0, isHinted: false) }.filter { scan in
-          scan.fields.contains { paths.contains($0.path) }
-        }
-        guard !usable.isEmpty else { break }
-        scans.append(
-          usable[try PlanTrial(planner: planner).winner(among: usable.map { .index($0) })])
+      if let scans = try scans(ofBranches: branches, and: others, positions) {
+        found.append(.union(scans))
       }
-      if scans.count == branches.count { found.append(.union(scans)) }
     }
     return found
+  }
+
+  /// The best scan for each branch of an `$or`; nil if a branch has none.
+  /// - Parameter others: the conditions outside of the `$or`, which narrow each scan.
+  func scans(ofBranches branches: [Filter], and others: [Filter], _ positions: [Int])
+    throws(EngineError) -> [IndexScan]?
+  {
+    var scans: [IndexScan] = []
+    for branch in branches {
+      try context.spend()
+      let planner = Planner(
+        collection: collection, context: context, filter: .and([branch] + others))
+      let paths = QueryTerm.all(in: branch.conjuncts).map(\.path)
+      let usable = positions.flatMap { planner.scans(of: $0, isHinted: false) }.filter { scan in
+        scan.fields.contains { paths.contains($0.path) }
+      }
+      guard !usable.isEmpty else { return nil }
+      scans.append(usable[try PlanTrial(planner: planner).winner(among: usable.map { .index($0) })])
+    }
+    return scans
+  }
+
+  var visibleIndexes: [Int] {
+    collection.indexes.indices.filter { !collection.indexes[$0].definition.isHidden }
   }
 }

@@ -41,6 +41,7 @@ final class DocumentWriter {
   }
 
   func insert(_ document: UnsafeRawPointer, into collection: Collection) throws(EngineError) {
+    try collection.checkKeys(of: document)
     try checkConflicts(nil, document, in: collection)
     let record: Int
     if let transaction {
@@ -72,6 +73,7 @@ final class DocumentWriter {
   ) throws(EngineError) {
     try document.withView { (view) throws(EngineError) in
       try checkConflicts(record, view.start, in: collection)
+      try collection.checkKeys(of: view.start)
       try collection.replace(record, with: view.start)
     }
     if let transaction {

@@ -1,0 +1,71 @@
+import EngineAPI
+import Geo
+
+/// Keys of `2dsphere` and `2d` indexes: the stored values themselves.
+///
+/// **Differs** from MongoDB: there are no cells, so queries test every document. The index enforces
+/// valid geometries, and `$near` requires it.
+final class GeoKeys: SpecialKeys {
+  private let definition: IndexDefinition
+  private let paths: [MatchPath]
+  private var encoder = KeyEncoder()
+
+  init(_ definition: IndexDefinition) {
+    self.definition = definition
+    paths = definition.fields.map { MatchPath($0.path, looksIntoLast: false) }
+  }
+
+  private func values(of position: Int, in document: UnsafeRawPointer) throws(EngineError)
+    -> [BSONValue]
+  {
+    var values: [BSONValue] = []
+    _ = try paths[position].any(in: document) { view in
+      if let value = view?.value, !value.isNull, value != [], value != [:] { values.append(value) }
+      return false
+    }
+    return values
+  }
+
+  func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
+    encoder.clear()
+    var hasLocation = false
+    for (position, field) in definition.fields.enumerated() {
+      let values = try values(of: position, in: document)
+      if field.kind == .sphere || field.kind == .plane, !values.isEmpty { hasLocation = true }
+      encoder.append(.array(values))
+    }
+    if hasLocation { list.append(encoder.bytes, kinds: KeyDecoder.lost) }
+  }
+
+  func check(_ document: UnsafeRawPointer) throws(EngineError) {
+    for (position, field) in definition.fields.enumerated() {
+      for value in try values(of: position, in: document) {
+        if field.kind == .sphere { try checkSpherical(value) }
+        if field.kind == .plane { try checkPlanar(value) }
+      }
+    }
+  }
+
+  private func checkSpherical(_ value: BSONValue) throws(EngineError) {
+    do throws(EngineError) {
+      guard try Geometry(value).position?.isOnEarth != false else {
+        let text = ExtendedJSONWriter.text(of: value)
+        throw .server(.badValue, "Longitude/latitude is out of bounds: \(text)")
+      }
+    } catch { throw .server(16755, "Can't extract geo keys: \(error.message)") }
+  }
+
+  private func checkPlanar(_ value: BSONValue) throws(EngineError) {
+    let parts = value.array ?? value.document?.map(\.value) ?? []
+    let least = definition.document["min"]?.double ?? -180
+    let greatest = definition.document["max"]?.double ?? 180
+    for pair in parts.first?.isNumber == true ? [value] : parts {
+      guard let point = GeoPoint(pair: pair) else {
+        throw .server(16804, "location object expected, location array not in correct format")
+      }
+      guard min(point.x, point.y) >= least, max(point.x, point.y) <= greatest else {
+        throw .server(13027, "point not in interval of [ \(least), \(greatest) ]")
+      }
+    }
+  }
+}

@@ -1,0 +1,165 @@
+import EngineAPI
+
+/// Converts between measurements and the buckets in which MongoDB stores a time series.
+///
+///     {_id, control: {version: 1, min: {…}, max: {…}}, meta, data: {field: {"0": …, "1": …}}}
+///
+/// Loupe stores measurements. `system.buckets.NAME` exists so that `mongodump` can read it and
+/// `mongorestore` can insert into it. Version 2 of a bucket has a ``BSONColumn`` for each field.
+struct TimeSeriesBuckets {
+  static let prefix = "system.buckets."
+  private static let countMax = 1000
+  private static let sizeBytesMax = 125 << 10
+
+  let collection: Collection
+  private let timeField: String
+  private let metaField: String?
+  private let roundingSeconds: Int
+  private let spanSeconds: Int
+
+  /// nil unless the namespace names the buckets of an existing time series.
+  init?(_ namespace: Namespace, _ catalog: Catalog) {
+    guard namespace.collection.hasPrefix(Self.prefix) else { return nil }
+    let name = String(namespace.collection.dropFirst(Self.prefix.count))
+    guard
+      let collection = catalog.collection(
+        Namespace(database: namespace.database, collection: name)),
+      let series = collection.timeSeries, let timeField = series["timeField"]?.text
+    else { return nil }
+    (self.collection, self.timeField) = (collection, timeField)
+    metaField = series["metaField"]?.text
+    let (rounding, span) =
+      switch series["granularity"]?.text {
+      case "minutes": (3600, 86400)
+      case "hours": (86400, 30 * 86400)
+      default: (60, 3600)
+      }
+    roundingSeconds = min(max(1, series["bucketRoundingSeconds"]?.integer ?? rounding), 1 << 32)
+    spanSeconds = min(series["bucketMaxSpanSeconds"]?.integer ?? span, 1 << 32)
+  }
+
+  // MARK: - Unpacking
+
+  func measurements(in bucket: BSONDocument, _ context: CommandContext) throws(EngineError)
+    -> [BSONDocument]
+  {
+    guard let data = bucket["data"]?.document, let times = data[timeField] else {
+      throw .server(.badValue, "a time series bucket needs the field 'data.\(timeField)'")
+    }
+    let meta = metaField.flatMap { name in bucket["meta"].map { [(name, $0)] } } ?? []
+    var rows = try cells(in: times, context).mapValues { [(timeField, $0)] + meta }
+    for (name, column) in data where name != timeField {
+      for (row, value) in try cells(in: column, context) { rows[row]?.append((name, value)) }
+    }
+    return rows.sorted { $0.key < $1.key }.map { BSONDocument($0.value) }
+  }
+
+  /// The values of a column by their rows.
+  private func cells(in column: BSONValue, _ context: CommandContext) throws(EngineError)
+    -> [Int: BSONValue]
+  {
+    var cells: [Int: BSONValue] = [:]
+    if case .binary(let bytes, 7) = column {
+      for (row, value) in try BSONColumn.values(in: bytes, context).enumerated() {
+        cells[row] = value
+      }
+      return cells
+    }
+    guard let document = column.document else { throw BSONColumn.damaged }
+    for (name, value) in document {
+      guard let row = Int(name) else { throw BSONColumn.damaged }
+      cells[row] = value
+    }
+    return cells
+  }
+
+  // MARK: - Packing
+
+  /// A bucket that is being filled.
+  private struct Bucket {
+    let meta: BSONValue?
+    let startMilliseconds: Int64
+    var least: BSONValue = [:]
+    var greatest: BSONValue = [:]
+    var rows: [BSONDocument] = []
+    var sizeBytes = 0
+  }
+
+  /// All measurements in uncompressed buckets.
+  var documents: [BSONDocument] {
+    var (buckets, open, next) = ([Bucket](), [[UInt8]: Int](), 0)
+    while let (record, start) = collection.records.next(from: next) {
+      next = record + 1
+      let measurement = BSONDocument(copying: start)
+      guard case .date(let time)? = measurement[timeField] else { continue }
+      let meta = metaField.flatMap { measurement[$0] }
+      let row = metaField.map(measurement.removing) ?? measurement
+      let key = meta.map { BSONDocument([("", $0)]).bytes } ?? []
+      if let position = open[Array(key)], add(row, at: time, to: &buckets[position]) { continue }
+      let step = Int64(roundingSeconds) * 1000
+      var bucket = Bucket(meta: meta, startMilliseconds: time &- (time % step + step) % step)
+      _ = add(row, at: time, to: &bucket)
+      open[Array(key)] = buckets.count
+      buckets.append(bucket)
+    }
+    return buckets.enumerated().map { document(of: $1, number: $0) }
+  }
+
+  /// - Returns: false if the measurement needs another bucket.
+  private func add(_ row: BSONDocument, at time: Int64, to bucket: inout Bucket) -> Bool {
+    let fits =
+      bucket.rows.count < Self.countMax && bucket.sizeBytes + row.sizeBytes <= Self.sizeBytesMax
+      && time >= bucket.startMilliseconds
+      && (time &- bucket.startMilliseconds) / 1000 < spanSeconds
+    guard fits || bucket.rows.isEmpty,
+      let least = extreme(bucket.least, .document(row), isLeast: true),
+      let greatest = extreme(bucket.greatest, .document(row), isLeast: false)
+    else { return false }
+    (bucket.least, bucket.greatest) = (least, greatest)
+    bucket.rows.append(row)
+    bucket.sizeBytes += row.sizeBytes
+    return true
+  }
+
+  /// The minimum or maximum of two values, taken field by field and element by element.
+  /// - Returns: nil if types differ, which MongoDB does not allow within a bucket.
+  private func extreme(_ a: BSONValue, _ b: BSONValue, isLeast: Bool) -> BSONValue? {
+    guard a.type.order == b.type.order else { return nil }
+    if var merged = a.document, let other = b.document {
+      for (name, value) in other {
+        guard let found = extreme(merged[name] ?? value, value, isLeast: isLeast) else {
+          return nil
+        }
+        if found != merged[name] { merged = merged.setting(name, found) }
+      }
+      return .document(merged)
+    }
+    if let first = a.array, let second = b.array {
+      let common = zip(first, second).compactMap { extreme($0, $1, isLeast: isLeast) }
+      guard common.count == min(first.count, second.count) else { return nil }
+      return .array(common + first.dropFirst(common.count) + second.dropFirst(common.count))
+    }
+    let keys = [a, b].map { KeyInterval.key($0, collection.collation) }
+    return keys[0].lexicographicallyPrecedes(keys[1]) == isLeast ? a : b
+  }
+
+  private func document(of bucket: Bucket, number: Int) -> BSONDocument {
+    let least = (bucket.least.document ?? [:]).setting(timeField, .date(bucket.startMilliseconds))
+    // MongoDB bounds a query's time range by the first four bytes of `_id`.
+    let seconds = UInt64(UInt32(truncatingIfNeeded: bucket.startMilliseconds / 1000))
+    let unique = collection.uuid.prefix(4).reduce(0) { $0 << 8 | UInt64($1) }
+    let id = ObjectID(high: seconds << 32 | unique, low: UInt32(truncatingIfNeeded: number))
+    var document: BSONDocument = [
+      "_id": .objectID(id),
+      "control": ["version": 1, "min": .document(least), "max": bucket.greatest],
+    ]
+    if let meta = bucket.meta { document.append("meta", meta) }
+    var columns: [String: [(String, BSONValue)]] = [:]
+    for (position, row) in bucket.rows.enumerated() {
+      for (name, value) in row { columns[name, default: []].append((String(position), value)) }
+    }
+    let data = least.names.map { ($0, BSONValue.document(BSONDocument(columns[$0] ?? []))) }
+    document.append("data", .document(BSONDocument(data)))
+    return document
+  }
+}
