@@ -98,6 +98,9 @@ final class Join {
       let isSmall =
         lookupCount < Self.tableMin
         || lookupCount < (collection?.records.count ?? 0) / 8
+      if let collection, let index, parser.context.countsIndexUse, lookupCount == 1 {
+        collection.indexes[index].definition.useCount += 1
+      }
       if let collection, let index, isSmall {
         let range = KeyRange(prefix: encoder.bytes)
         var cursor = KeyCursor(collection.indexes[index].tree, from: range.lower)

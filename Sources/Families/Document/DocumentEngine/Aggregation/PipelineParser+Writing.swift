@@ -2,87 +2,37 @@ import EngineAPI
 
 /// `$out` and `$merge`: results that become documents of a collection.
 extension PipelineParser {
-  private func target(_ value: BSONValue?, _ name: String) throws(EngineError) -> Namespace {
-    let document = value?.document
-    guard let collection = value?.text ?? document?["coll"]?.text else {
-      throw .server(
-        16990,
-        "\(name) only supports a string or object argument, but found "
-          + ExpressionLibrary.typeName(value))
+  private func outputNamespace(_ value: BSONValue) throws(EngineError) -> Namespace {
+    if let name = value.text { return Namespace(database: context.database, collection: name) }
+    var errors = Options.Errors.standard
+    errors.notObjectCode = 16990
+    return try Options.read(value: value, of: "$out", errors: errors) {
+      (options) throws(EngineError) in
+      try options.refuse("timeseries", hint: "Create the time series and insert into it.")
+      return Namespace(
+        database: try options.requiredString("db"), collection: try options.requiredString("coll"))
     }
-    return Namespace(
-      database: document?["db"]?.text ?? context.database, collection: collection)
   }
 
   func writing(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
     guard let writer, let engine = context.engine else {
       throw .server(51047, "\(name) is not allowed within this pipeline")
     }
-    let context = context
-    if name == "$out" {
-      let namespace = try target(value, name)
-      try namespace.check()
-      return { (next) throws(EngineError) in
-        CollectingStage(context, next) { (documents, _) throws(EngineError) in
-          try Output(writer, engine, context, namespace).replaceAll(with: documents)
-        }
-      }
-    }
-    let fields =
-      value.text != nil
-      ? ["into": value]
-      : try SpecialExpressions.fields(
-        value, "$merge", required: ["into"],
-        optional: ["on", "let", "whenMatched", "whenNotMatched"])
-    let namespace = try target(fields["into"], name)
+    let merge = name == "$merge" ? try Merge(value, database: context.database) : nil
+    let namespace = if let merge { merge.target } else { try outputNamespace(value) }
     try namespace.check()
-    let paths = fields["on"].map { $0.array?.compactMap(\.text) ?? [$0.text ?? ""] } ?? ["_id"]
-    let merge = try Merge(
-      paths: paths, matched: fields["whenMatched"] ?? "merge",
-      notMatched: fields["whenNotMatched"]?.text ?? "insert", lets: fields["let"]?.document)
-    return { (next) throws(EngineError) in
+    if ["admin", "config", "local"].contains(namespace.database),
+      namespace.database != context.database
+    {
+      throw .server(
+        merge == nil ? 31321 : 31320, "Cannot \(name) to internal database: \(namespace.database)")
+    }
+    let output = Output(writer: writer, engine: engine, parser: self, namespace: namespace)
+    return { [context] (next) throws(EngineError) in
       CollectingStage(context, next) { (documents, _) throws(EngineError) in
-        try Output(writer, engine, context, namespace).merge(documents, merge)
+        guard let merge else { return try output.replaceAll(with: documents) }
+        try output.merge(documents, merge)
       }
-    }
-  }
-}
-
-/// What `$merge` does with a document that is there, and with one that is not.
-struct Merge {
-  enum Matched {
-    case replace, keepExisting, merge, fail
-    case pipeline([BSONValue])
-  }
-
-  let paths: [String]
-  let matched: Matched
-  let notMatched: String
-  let lets: BSONDocument?
-
-  init(paths: [String], matched: BSONValue, notMatched: String, lets: BSONDocument?)
-    throws(EngineError)
-  {
-    self.paths = paths
-    self.notMatched = notMatched
-    self.lets = lets
-    switch matched {
-    case .array(let stages): self.matched = .pipeline(stages)
-    case "replace": self.matched = .replace
-    case "keepExisting": self.matched = .keepExisting
-    case "merge": self.matched = .merge
-    case "fail": self.matched = .fail
-    default:
-      throw .server(
-        .badValue,
-        "Enumeration value '\(ExpressionLibrary.text(matched))' for field"
-          + " '$merge.whenMatched' is not a valid value.")
-    }
-    guard ["insert", "discard", "fail"].contains(notMatched) else {
-      throw .server(
-        .badValue,
-        "Enumeration value '\(notMatched)' for field '$merge.whenNotMatched' is not a"
-          + " valid value.")
     }
   }
 }
@@ -91,18 +41,10 @@ struct Merge {
 private struct Output {
   let writer: DocumentWriter
   let engine: DocumentEngine
-  let context: CommandContext
+  let parser: PipelineParser
   let namespace: Namespace
 
-  init(
-    _ writer: DocumentWriter, _ engine: DocumentEngine, _ context: CommandContext,
-    _ namespace: Namespace
-  ) {
-    self.writer = writer
-    self.engine = engine
-    self.context = context
-    self.namespace = namespace
-  }
+  private var context: CommandContext { parser.context }
 
   private func withID(_ document: BSONDocument) -> BSONDocument {
     if document["_id"] != nil { return document }
@@ -129,7 +71,7 @@ private struct Output {
     let ready = withID(document)
     try context.spend(bytes: ready.sizeBytes)
     try DocumentRules.check(ready)
-    if !context.bypassesValidation { try DocumentRules.validate(ready, collection, context) }
+    try DocumentRules.validate(ready, collection, context)
     try ready.withView { (view) throws(EngineError) in
       try writer.insert(view.start, into: collection)
     }
@@ -153,24 +95,24 @@ private struct Output {
   }
 
   func merge(_ documents: [BSONDocument], _ merge: Merge) throws(EngineError) {
-    let collection = try writer.atomically(in: namespace) { () throws(EngineError) in
-      let collection = try self.collection()
-      let isUnique = collection.indexes.contains { index in
-        index.isUnique && Set(index.definition.fields.map(\.path)) == Set(merge.paths)
-      }
-      guard isUnique else {
-        throw .server(51183, "Cannot find index to verify that join fields will be unique")
-      }
-      return collection
+    let indexes = context.catalog.collection(namespace)?.indexes.map(\.definition) ?? []
+    let index = indexes.first { index in
+      (index.isUnique || index.isID) && index.partialFilter == nil
+        && Set(index.fields.map(\.path)) == Set(merge.paths)
     }
+    guard index != nil || merge.paths == ["_id"] && context.catalog.collection(namespace) == nil
+    else {
+      throw .server(51183, "Cannot find index to verify that join fields will be unique")
+    }
+    // Only under the index's collation does a result match at most one document.
+    context.collation = index?.collation
     for document in documents {
       try context.spend(bytes: document.sizeBytes)
-      let ready = withID(document)
-      // `$eq` keeps a value from being read as a pattern or as operators.
-      let filter = BSONDocument(
-        merge.paths.map { ($0, ["$eq": ready.value(at: $0) ?? .null] as BSONValue) })
+      let collection = try collection()
+      let ready = merge.paths.contains("_id") ? withID(document) : document
       let query = try PreparedQuery(
-        collection, filter, sort: [:], hint: nil, context, try Query.scope([:], context))
+        collection, try filter(for: ready, merge), sort: [:], hint: nil, context,
+        try Query.scope([:], context))
       guard let record = try query.records(limit: 1).first,
         let start = collection.records.document(record)
       else {
@@ -188,9 +130,10 @@ private struct Output {
       let old = BSONDocument(copying: start)
       guard let new = try combined(old, ready, merge), new != old else { continue }
       try DocumentRules.check(new)
-      if !context.bypassesValidation {
-        try DocumentRules.validate(new, collection, context, old: old)
+      guard BSONOrder.compare(new["_id"] ?? .null, old["_id"] ?? .null) == 0 else {
+        throw .server(.immutableField, "$merge would modify the immutable field '_id'")
       }
+      try DocumentRules.validate(new, collection, context, old: old)
       let kind: UpdateKind =
         switch merge.matched {
         case .replace: .replacement
@@ -199,6 +142,23 @@ private struct Output {
         }
       try writer.replace(record, old, with: new, in: collection, kind)
     }
+  }
+
+  private func filter(for document: BSONDocument, _ merge: Merge) throws(EngineError)
+    -> BSONDocument
+  {
+    var filter = BSONDocument()
+    for path in merge.paths {
+      guard let value = document.value(at: path), !value.isNull || path == "_id" else {
+        throw .server(51132, "$merge write error: 'on' field '\(path)' cannot be missing or null")
+      }
+      guard value.type != .array else {
+        throw .server(51185, "$merge write error: 'on' field '\(path)' is an array")
+      }
+      // `$eq` keeps a value from being read as a pattern or as operators.
+      filter.append(path, ["$eq": value])
+    }
+    return filter
   }
 
   /// - Returns: nil if the old document stays.
@@ -212,27 +172,26 @@ private struct Output {
         .duplicateKey,
         "$merge found an existing document, and 'whenMatched'"
           + " is 'fail'")
-    case .replace: return new.setting("_id", old["_id"] ?? .null)
+    case .replace:
+      return BSONDocument([("_id", new["_id"] ?? old["_id"] ?? .null)] + new.removing("_id"))
     case .merge:
       var merger = DocumentMerger()
       try merger.add(.document(old))
-      for (name, value) in new where name != "_id" { merger.set(name, value) }
+      for (name, value) in new { merger.set(name, value) }
       return merger.document
     case .pipeline(let stages):
-      var lets: BSONDocument = ["new": .document(new)]
-      if let given = merge.lets {
-        lets = try new.withView { (view) throws(EngineError) in
-          let scope = ExpressionScope(context)
-          scope.enter(view.start)
-          var values = BSONDocument()
-          for (name, value) in given {
-            values.append(name, try ExpressionParser(context).parse(value).evaluate(scope) ?? .null)
-          }
-          return values
+      // Values must not be read as expressions again.
+      var literals = BSONDocument()
+      for (name, slot) in parser.expressions.variables.sorted(by: { $0.value < $1.value }) {
+        literals.set(name, ["$literal": parser.scope.variable(slot) ?? .null])
+      }
+      try new.withView { (view) throws(EngineError) in
+        parser.scope.enter(view.start)
+        for (name, value) in merge.lets {
+          let found = try parser.expressions.parse(value).evaluate(parser.scope)
+          literals.set(name, ["$literal": found ?? .null])
         }
       }
-      // Values must not be read as expressions again.
-      let literals = BSONDocument(lets.map { ($0.name, ["$literal": $0.value]) })
       let plan = try UpdatePlan(.array(stages), arrayFilters: [], lets: literals, context)
       return try plan.apply(to: old, context)
     }

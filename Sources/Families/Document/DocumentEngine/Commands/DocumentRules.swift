@@ -34,11 +34,13 @@ enum DocumentRules {
       throw .server(.invalidIDField, "The '_id' value cannot be of type \(id.type.name)")
     case .document:
       var inner = id.elements
-      if let first = inner.next(), first.name.hasPrefix("$"), first.name != "$ref" {
+      while let field = inner.next() {
+        guard field.name.hasPrefix("$"), !["$ref", "$id", "$db"].contains(field.name) else {
+          continue
+        }
         throw .server(
           .dollarPrefixedFieldName,
-          "_id fields may not contain '$'-prefixed fields: "
-            + "\(first.name) is not valid for storage.")
+          "_id fields may not contain '$'-prefixed fields: \(field.name) is not valid for storage.")
       }
     default: break
     }
@@ -76,7 +78,13 @@ enum DocumentRules {
     guard options["validationLevel"]?.text != "off", options["validationAction"]?.text != "warn"
     else { return }
     func passes(_ document: BSONDocument) throws(EngineError) -> Bool {
-      try document.withView { (view) throws(EngineError) in try validator(view.start) }
+      do throws(EngineError) {
+        return try document.withView { (view) throws(EngineError) in try validator(view.start) }
+      } catch {
+        // A document on which `$expr` fails is invalid.
+        guard error.category == .usage else { throw error }
+        return false
+      }
     }
     if try passes(document) { return }
     if options["validationLevel"]?.text == "moderate", let old, try !passes(old) { return }

@@ -26,6 +26,9 @@ struct FindRequest {
       return try options.document("collation")
     }
     try command.useCollation(collation, on: collection)
+    if sort["$natural"] != nil, sort.count > 1 || sort["$natural"]?.double?.magnitude != 1 {
+      throw .server(.badValue, "$natural sort must be the only key, with a value of -1 or 1")
+    }
     guard isTailable else { return }
     guard !isSingleBatch else {
       throw .server(.badValue, "cannot use tailable option with the 'singleBatch' option")
@@ -90,6 +93,12 @@ struct AggregateRequest {
       try options.ignoreHint("allowDiskUse", .bool)
       return try options.document("collation")
     }
+    let first = stages.first?.document?.firstName ?? ""
+    let sources = ["$documents", "$currentOp", "$listLocalSessions"]
+    if target?.isNumber == true, !sources.contains(first), !isWatching {
+      throw .server(
+        .invalidNamespace, "{aggregate: 1} is not valid for '\(first)'; a collection is required.")
+    }
     // A change stream does not inherit the collection's collation.
     try command.useCollation(
       collation, on: isWatching ? nil : command.catalog.collection(namespace))
@@ -121,6 +130,7 @@ struct SummaryRequest {
         try options.ignoreHint("fields", .any)
       } else {
         key = try options.requiredString("key")
+        if key.isEmpty || key.hasSuffix(".") { _ = try FieldPath(key) }
       }
       return try options.document("collation")
     }

@@ -101,15 +101,16 @@ enum Reading {
         .invalidPipelineOperator, "min, max, returnKey and showRecordId are not supported on a view"
       )
     }
+    let isNatural = request.sort["$natural"] != nil
     let parts: [(String, BSONValue)] = [
-      ("$match", .document(request.filter)), ("$sort", .document(request.sort)),
+      ("$match", .document(request.filter)), ("$sort", isNatural ? [:] : .document(request.sort)),
       ("$skip", .integer(request.skip)), ("$limit", .integer(request.limit)),
       ("$project", .document(request.projection)),
     ]
     let stages = parts.filter { $0.1 != [:] && $0.1 != 0 }.map {
       BSONValue.document(BSONDocument([$0]))
     }
-    command.hint = request.hint
+    command.hint = isNatural ? .document(request.sort) : request.hint
     let parser = PipelineParser(
       command.context, try Query.scope(request.lets, command.context), writer: nil, view.namespace)
     return try parser.stream(stages, command)

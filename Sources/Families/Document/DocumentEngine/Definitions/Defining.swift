@@ -84,6 +84,7 @@ enum Defining {
     guard let collection = command.catalog.collection(namespace) else { return [:] }
     try checkFree(collection, command.engine)
     try command.writer.define(["drop": .string(namespace.collection)], in: command.database)
+    guard !collection.isView else { return ["ns": .string(namespace.text)] }
     return ["nIndexesWas": .integer(collection.indexes.count), "ns": .string(namespace.text)]
   }
 

@@ -84,6 +84,11 @@ final class CommandContext {
     return try body()
   }
 
+  /// Compares two values under the command's collation.
+  func compare(_ a: BSONValue, _ b: BSONValue) -> Int {
+    collation == nil ? BSONOrder.compare(a, b) : ExpressionLibrary.compare(a, b, collation)
+  }
+
   func function(_ source: String) throws(EngineError) -> ScriptFunction {
     if let found = functions[source] { return found }
     guard let scriptRunner else {

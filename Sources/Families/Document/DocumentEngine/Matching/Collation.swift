@@ -88,8 +88,7 @@ struct Collation: Sendable, Equatable {
     let caseFirst = try options.choice("caseFirst", among: ["off", "upper", "lower"])
     set(.upperFirst, caseFirst.map { $0 == "upper" })
     set(.lowerFirst, caseFirst.map { $0 == "lower" })
-    let isBackwards = try options.bool("backwards")
-    set(.backwards, isBackwards)
+    set(.backwards, try options.bool("backwards"))
     let variable = try options.choice("maxVariable", among: ["punct", "space"])
     // Strings are always normalized, and there is one version of the rules.
     try options.ignoreHint("normalization", .bool)
@@ -98,10 +97,12 @@ struct Collation: Sendable, Equatable {
     if variable == "space", rules.contains(.shifted) {
       throw .server(.badValue, "the collation option maxVariable: 'space' is not supported")
     }
-    if isBackwards == true, strength == 1 {
+    if rules.contains(.backwards), strength == 1 {
       throw .server(.badValue, "'backwards' is invalid with 'strength' of 1")
     }
-    if caseFirst ?? "off" != "off", strength <= 2, !rules.contains(.caseLevel) {
+    if !rules.isDisjoint(with: [.upperFirst, .lowerFirst]), strength <= 2,
+      !rules.contains(.caseLevel)
+    {
       throw .server(
         .badValue, "'caseFirst' is invalid unless 'caseLevel' is on or 'strength' is greater than 2"
       )

@@ -59,9 +59,10 @@ struct ValidationReport {
       let scope = ExpressionScope(context)
       let result = document.withView { view -> BSONValue? in
         scope.enter(view.start)
-        return try? expression.evaluate(scope)
+        return try? expression.evaluate(scope) ?? .null
       }
-      return result.map { details.setting("expressionResult", $0) } ?? details
+      return result.map { details.setting("expressionResult", $0) }
+        ?? details.setting("reason", "failed to evaluate aggregation expression")
     default:
       guard let inner = operand.document?["$not"] else {
         return condition(name, operand, document, isNegated: isNegated)
@@ -104,12 +105,14 @@ struct ValidationReport {
     let name = first.hasPrefix("$") ? first : operand.type == .regex ? "$regex" : "$eq"
     let kind = name.hasPrefix("$bits") ? "$bits" : name
     var details: BSONDocument = ["operatorName": .string(name), "specifiedAs": [path: operand]]
-    let found = Self.values(at: path.split(separator: ".")[...], in: .document(document))
+    let found = BSONValue.document(document).values(at: path.split(separator: ".")[...])
     if name == "$exists" {
       return details.setting("reason", found.isEmpty ? "path does not exist" : "path does exist")
     }
     guard !found.isEmpty else { return details.setting("reason", "field was missing") }
-    let isWhole = ["$size", "$all", "$elemMatch"].contains(name)
+    let isWhole =
+      ["$size", "$all", "$elemMatch"].contains(name)
+      || Int(path.split(separator: ".").last ?? "") != nil
     let values = isWhole ? found : found.flatMap { $0.array ?? [$0] }
     let types = Set(values.map(\.type.name)).sorted()
     func append(_ noun: String, _ list: [BSONValue]) {
@@ -128,18 +131,6 @@ struct ValidationReport {
     append("consideredValue", values)
     if name == "$type" { append("consideredType", types.map { .string($0) }) }
     return details
-  }
-
-  /// The values at the end of a path that may lead through arrays.
-  private static func values(at path: ArraySlice<Substring>, in value: BSONValue) -> [BSONValue] {
-    guard let name = path.first else { return [value] }
-    guard let elements = value.array else {
-      return value.document?[String(name)].map { values(at: path.dropFirst(), in: $0) } ?? []
-    }
-    return elements.enumerated().flatMap { index, element in
-      (Int(name) == index ? values(at: path.dropFirst(), in: element) : [])
-        + (element.type == .document ? values(at: path, in: element) : [])
-    }
   }
 
   func matches(_ clause: BSONDocument, _ document: BSONDocument) -> Bool {
@@ -183,5 +174,19 @@ struct ValidationReport {
       "; found \($0.type.name) \(Excerpt.of(ExtendedJSONWriter.text(of: $0)))"
     }
     return "\(subject) violates \(Excerpt.of(ExtendedJSONWriter.text(of: rule)))\(found ?? "")"
+  }
+}
+
+extension BSONValue {
+  /// The values at the end of a path that may lead through arrays.
+  func values(at path: ArraySlice<Substring>) -> [BSONValue] {
+    guard let name = path.first else { return [self] }
+    guard let elements = array else {
+      return document?[String(name)]?.values(at: path.dropFirst()) ?? []
+    }
+    return elements.enumerated().flatMap { index, element in
+      (Int(name) == index ? element.values(at: path.dropFirst()) : [])
+        + (element.type == .document ? element.values(at: path) : [])
+    }
   }
 }

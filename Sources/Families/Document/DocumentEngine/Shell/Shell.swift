@@ -112,7 +112,13 @@ final class Shell {
   {
     let command = connection.completing(command)
     if let server { return try relay(command, in: database, connection, to: server) }
-    return try engine.run(command, in: database, session: connection.client)
+    let reply = try engine.run(command, in: database, session: connection.client)
+    // As in the drivers, the error of a single write comes first.
+    guard var error = engine.unmetWriteConcern(of: command, connection.client),
+      reply["writeErrors"] == nil
+    else { return reply }
+    error.detail = "The write concern was not satisfied. The write has still been applied."
+    throw error
   }
 
   /// An error of the server as scripts catch it.

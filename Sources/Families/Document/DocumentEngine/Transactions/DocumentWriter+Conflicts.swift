@@ -15,6 +15,23 @@ extension DocumentWriter {
   func checkConflicts(_ record: Int?, _ document: UnsafeRawPointer?, in collection: Collection)
     throws(EngineError)
   {
+    /// Whether a unique key of the document has another owner in another version of the collection.
+    func hasChangedKey(in version: Collection?, by counts: (Int) -> Bool) throws(EngineError)
+      -> Bool
+    {
+      guard let document, let version else { return false }
+      var list = KeyList()
+      for index in collection.indexes where index.isUnique {
+        guard let position = version.index(named: index.name) else { continue }
+        try index.keys.make(document, into: &list)
+        let seen = index.conflict(list, record: record ?? -1)
+        let other = version.indexes[position].conflict(list, record: record ?? -1)
+        // A key in a transaction's own snapshot is a duplicate, whatever others do to it.
+        if seen != nil, transaction != nil { return false }
+        if seen != other, [seen, other].contains(where: { $0.map(counts) == true }) { return true }
+      }
+      return false
+    }
     for client in engine.clients {
       guard let other = client.transaction, other !== transaction,
         other.written[collection.id] != nil
@@ -22,9 +39,9 @@ extension DocumentWriter {
       if transaction == nil, rollBack == nil {
         rollBack = engine.catalog.savepoint(of: collection.namespace)
       }
-      let isTaken = try collection.hasChangedKey(
-        of: document, record, in: other.catalog.collection(id: collection.id)
-      ) { other.hasWritten($0, collection.id) }
+      let isTaken = try hasChangedKey(in: other.catalog.collection(id: collection.id)) {
+        other.hasWritten($0, collection.id)
+      }
       guard isTaken || record.map({ other.hasWritten($0, collection.id) }) == true else { continue }
       if transaction == nil { engine.blockingTransaction = other }
       throw Self.conflict
@@ -37,7 +54,7 @@ extension DocumentWriter {
     }
     // Changes that were committed after the transaction's snapshot.
     let main = engine.catalog.collection(id: collection.id)
-    let isTaken = try collection.hasChangedKey(of: document, record, in: main) {
+    let isTaken = try hasChangedKey(in: main) {
       !transaction.hasWritten($0, collection.id)
     }
     if isTaken { throw Self.conflict }
@@ -46,26 +63,5 @@ extension DocumentWriter {
       let seen = collection.records.document(record),
       BSONOrder.compare(BSONView(.document, current).bytes, BSONView(.document, seen).bytes) == 0
     else { throw Self.conflict }
-  }
-}
-
-extension Collection {
-  /// Whether a unique key of a document belongs to another record in another version of this
-  /// collection, or is free in only one of the two.
-  /// - Parameter counts: whether a change of that record matters.
-  fileprivate func hasChangedKey(
-    of document: UnsafeRawPointer?, _ record: Int?, in version: Collection?, counts: (Int) -> Bool
-  ) throws(EngineError) -> Bool {
-    guard let document, let version else { return false }
-    var list = KeyList()
-    for index in indexes where index.isUnique {
-      guard let position = version.index(named: index.name) else { continue }
-      try index.keys.make(document, into: &list)
-      let owners = [index, version.indexes[position]].map {
-        $0.conflict(list, record: record ?? -1)
-      }
-      if owners[0] != owners[1], owners.contains(where: { $0.map(counts) == true }) { return true }
-    }
-    return false
   }
 }

@@ -66,21 +66,21 @@ enum UpdateOperator {
           draft?.value, factor, "$mul", id, start: zero.isNaN ? .double(0) : zero,
           Arithmetic.multiply))
     case .least(let value):
-      if draft.map({ BSONOrder.compare(value, $0.value) < 0 }) ?? true { draft = .value(value) }
+      if draft.map({ context.compare(value, $0.value) < 0 }) ?? true { draft = .value(value) }
     case .greatest(let value):
-      if draft.map({ BSONOrder.compare(value, $0.value) > 0 }) ?? true { draft = .value(value) }
+      if draft.map({ context.compare(value, $0.value) > 0 }) ?? true { draft = .value(value) }
     case .now(let isTimestamp):
       let now = context.nowMilliseconds
       let seconds = UInt32(clamping: now / 1000)
       draft = .value(
         isTimestamp
           ? .timestamp(BSONTimestamp(seconds: seconds, increment: 1)) : .date(now))
-    case .push(let options): try push(&draft, options, id)
+    case .push(let options): try push(&draft, options, context.collation, id)
     case .addToSet(let values):
       var elements = try elements(draft, id, "must be an array but is of type")
       for value in values {
         try context.spend()
-        if !elements.contains(where: { BSONOrder.compare($0, value) == 0 }) {
+        if !elements.contains(where: { context.compare($0, value) == 0 }) {
           elements.append(value)
         }
       }
@@ -136,7 +136,9 @@ enum UpdateOperator {
     return elements
   }
 
-  private func push(_ draft: inout Draft?, _ options: PushOptions, _ id: () -> String)
+  private func push(
+    _ draft: inout Draft?, _ options: PushOptions, _ collation: Collation?, _ id: () -> String
+  )
     throws(EngineError)
   {
     var elements = try elements(draft, id, "must be an array but is of type")
@@ -144,7 +146,7 @@ enum UpdateOperator {
       $0 < 0 ? max(0, elements.count + $0) : min($0, elements.count)
     }
     elements.insert(contentsOf: options.values, at: place ?? elements.count)
-    if let order = options.order { elements = order.sorted(elements) }
+    if let order = options.order { elements = order.sorted(elements, collation) }
     if let slice = options.slice {
       elements = slice < 0 ? elements.suffix(-max(slice, -Int.max)) : Array(elements.prefix(slice))
     }

@@ -146,8 +146,8 @@ struct UpdateParser {
         throw .server(
           .badValue, "$pullAll requires an array argument but was given a \(value.type.name)")
       }
-      return .pull { (element) throws(EngineError) in
-        values.contains { BSONOrder.compare($0, element) == 0 }
+      return .pull { [context] (element) throws(EngineError) in
+        values.contains { context.compare($0, element) == 0 }
       }
     case "$bit": return .bits(try bits(value, path))
     default: return .set(value)
@@ -216,7 +216,7 @@ struct UpdateParser {
     var pattern = false
     if case .regex = value { pattern = true }
     guard isQuery || pattern else {
-      return { (element) throws(EngineError) in BSONOrder.compare(element, value) == 0 }
+      return { [context] (element) throws(EngineError) in context.compare(element, value) == 0 }
     }
     let parser = FilterParser(context)
     let compiler = FilterCompiler(context)

@@ -162,6 +162,12 @@ final class UpdatePlan {
         if !steps.contains(where: { $0.path == "_id" }) { return new }
         break
       }
+      if needsMatch, matched == nil,
+        steps.contains(where: { (isInsert || !$0.isForInsert) && $0.parts.contains(.matched) })
+      {
+        throw .server(
+          .badValue, "The positional operator did not find the match needed from the query.")
+      }
       var draft: Draft? = .value(.document(old))
       // Through `$[]` one value is added once for each element.
       var addedSizeBytes = 0

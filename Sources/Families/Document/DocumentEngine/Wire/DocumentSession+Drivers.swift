@@ -106,26 +106,34 @@ extension DocumentSession {
       (own.demands, own.trace) = (client.demands, client.trace)
       own.lastCommand = client.lastCommand
     }
-    return withConcern(of: command, try engine.run(forDriver: command, in: database, client))
-  }
-
-  /// Tells of more nodes than there are.
-  private func withConcern(of command: BSONDocument, _ reply: BSONDocument) -> BSONDocument {
-    guard case .single = shell.connection.client.places,
-      let count = command["writeConcern"]?.document?["w"]?.integer, count > 1
-    else { return reply }
-    var reply = reply
-    reply.append(
-      "writeConcernError",
-      [
-        "code": 100, "codeName": "UnsatisfiableWriteConcern",
-        "errmsg": "Not enough data-bearing nodes",
-      ])
+    var reply = try engine.run(forDriver: command, in: database, client)
+    if let error = engine.unmetWriteConcern(of: command, client) {
+      reply.append(
+        "writeConcernError",
+        [
+          "code": .integer(ErrorCode.number(of: error.code)), "codeName": .string(error.code),
+          "errmsg": .string(error.message),
+        ])
+    }
     return reply
   }
 }
 
 extension DocumentEngine {
+  /// The error for a write concern that a single node cannot meet. The write itself is applied.
+  func unmetWriteConcern(of command: BSONDocument, _ client: ClientSession) -> EngineError? {
+    guard case .single = client.places, !isClusterClient,
+      let copies = command["writeConcern"]?.document?["w"]
+    else { return nil }
+    if let name = copies.text, name != "majority" {
+      return .server(
+        .unknownReplWriteConcern,
+        "No write concern mode named '\(name)' found in replica set configuration")
+    }
+    return copies.integer ?? 0 > 1
+      ? .server(.unsatisfiableWriteConcern, "Not enough data-bearing nodes") : nil
+  }
+
   /// A database `shop@test` is `shop` in a copy of the data. The engine belongs to the copy, and
   /// the reply has the name that was asked for, because drivers continue with that.
   func run(forDriver command: BSONDocument, in database: String, _ client: ClientSession)
