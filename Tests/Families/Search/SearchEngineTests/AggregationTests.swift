@@ -150,7 +150,7 @@ import Testing
       budget: StatementBudget(interrupt: InterruptFlag()))
     let indices = asking.engine.catalog.indices.values.map { ResolvedIndex(index: $0) }
     let runner = try SearchRunner(
-      try SearchRequest(["query": ["match_all": [:]]], RequestParameters()), indices, context)
+      try SearchRequest(["query": ["match_all": [:]]]), indices, context)
     let aggregator = Aggregator(context: context, runner: runner, hasTypedNames: false)
     let result = try aggregator.run(aggregations, try aggregator.allDocuments())
     #expect(result[0].value["buckets"]?.list.count == 3)

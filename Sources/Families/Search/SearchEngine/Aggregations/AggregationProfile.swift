@@ -134,6 +134,7 @@ extension Plan {
     case .scored: "FunctionScoreQuery"
     case .nested: "ToParentBlockJoinQuery"
     case .known: "KnnFloatVectorQuery"
+    case .leaf: "SpanQuery"
     }
   }
 }

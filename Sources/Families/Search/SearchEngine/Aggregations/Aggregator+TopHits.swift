@@ -38,19 +38,13 @@ extension Aggregator {
             + "setting.")
       }
     }
-    let keys = try SortKey.keys(options.json("sort") ?? [], context)
-    let tracksScores = try options.flag("track_scores") ?? false
-    for name in ["version", "seq_no_primary_term", "explain"] { _ = try options.flag(name) }
-    for name in [
-      "_source", "stored_fields", "docvalue_fields", "fields", "script_fields", "highlight",
-    ] { _ = options.json(name) }
-    let writer = HitWriter(runner, definition.options, RequestParameters())
+    let keys = try SortKey.keys(options.json("sort") ?? [], context).droppingDefault
+    let fetch = try FetchOptions(options)
+    let writer = try HitWriter(runner, fetch, sortedBy: keys)
     return { (found) throws(SearchFault) in
       let hits = try hits(found, by: keys)
-      let written = try hits.dropFirst(from).prefix(size).map { (hit) throws(SearchFault) in
-        try writer.write(hit, isSorted: !keys.isEmpty)
-      }
-      let best = keys.isEmpty || tracksScores ? hits.map(\.score).max() : nil
+      let written = try hits.dropFirst(from).prefix(size).map(writer.write)
+      let best = keys.isEmpty || fetch.tracksScores ? hits.map(\.score).max() : nil
       let json: JSON = [
         "total": ["value": .int(hits.count), "relation": "eq"],
         "max_score": best.map { .float($0) } ?? .null, "hits": .array(written),

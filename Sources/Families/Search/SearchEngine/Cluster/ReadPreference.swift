@@ -8,7 +8,11 @@ package struct ReadPreference {
   private var named: [String] = []
 
   init(_ request: RESTRequest) throws(SearchFault) {
-    var text = Substring(request.parameters["preference"] ?? "")
+    try self.init(request.parameters["preference"] ?? "")
+  }
+
+  init(_ preference: String) throws(SearchFault) {
+    var text = preference[...]
     if text.hasPrefix("_shards:") {
       let list = text.dropFirst("_shards:".count).prefix { $0 != "|" }
       shards = try list.split(separator: ",").gathered { (word) throws(SearchFault) -> Int? in

@@ -16,7 +16,7 @@ struct ScoreSnapshot: Snapshot {
       engine, RESTRequest(method: "GET", address: "/", body: []), [:])
     let indices = try call.searched(last.target)
     let runner = try SearchRunner(
-      try SearchRequest(["query": last.query], RequestParameters()), indices, call.context)
+      try SearchRequest(["query": last.query]), indices, call.context)
     let wanted = id ?? (isSorted ? last.hits.first?.document.id : nil)
     let (hits, _) = try runner.run(countMax: wanted == nil ? 1 : .max)
     func name(_ hit: Hit) -> String {

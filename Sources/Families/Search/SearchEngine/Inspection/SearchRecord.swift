@@ -43,7 +43,7 @@ struct SearchRecord {
     query = runner.request.query
     matchCount = runner.totalCount
     indexCount = runner.targets.count
-    hasRuntimeFields = runner.request.body["runtime_mappings"] != nil
+    hasRuntimeFields = runner.request.runtimeFields != nil
     guard let number = page.first?.target ?? runner.targets.indices.first else { return }
     let searched = runner.targets[number]
     indexUUID = searched.index.uuid
@@ -55,7 +55,7 @@ struct SearchRecord {
       hits.append((document, hit.score))
     }
     addScoring(of: searched.plan)
-    if runner.request.body["rescore"] != nil || runner.request.fusion != nil { scoring = .custom }
+    if !runner.request.rescorers.isEmpty || runner.request.fusion != nil { scoring = .custom }
   }
 
   private mutating func addScoring(of plan: Plan) {
@@ -64,7 +64,7 @@ struct SearchRecord {
     case .term(let term):
       if scoring == .constant { scoring = .bm25 }
       if terms.count < Self.termCountMax { terms.append(term) }
-    case .phrase: if scoring == .constant { scoring = .bm25 }
+    case .phrase, .leaf: if scoring == .constant { scoring = .bm25 }
     case .bool(let plan):
       for part in plan.must { addScoring(of: part) }
       for part in plan.should { addScoring(of: part) }

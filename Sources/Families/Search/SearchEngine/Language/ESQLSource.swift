@@ -75,7 +75,7 @@ struct ESQLSource {
     var rows: [[ESQLValue]] = []
     let body: JSON = ["query": query ?? ["match_all": .object([])]]
     let search = try SearchRunner(
-      try SearchRequest(body, RequestParameters()), indices, call.context)
+      try SearchRequest(body), indices, call.context)
     for target in search.targets {
       for reader in target.readers {
         let runner = PlanRunner(reader: reader, budget: call.context.budget)

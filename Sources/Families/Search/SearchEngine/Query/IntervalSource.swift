@@ -1,261 +1,173 @@
 import EngineAPI
-import RegularExpressions
 
-/// Stretches of a text in which something stands: what `intervals` and `span_…` queries look for.
+/// A rule of an `intervals` query. It matches minimal intervals: none contains another.
+///
+/// **Source:** Boldi, Vigna, "Efficient Optimally Lazy Algorithms for Minimal-Interval Semantics",
+/// as Lucene applies it.
 indirect enum IntervalSource {
-  /// From the first to the last position.
-  struct Interval: Equatable {
+  case terms(TermGroup)
+  /// Starts so many positions earlier, where analysis removed stop words.
+  case extended(IntervalSource, before: Int)
+  case any([IntervalSource])
+  case all([IntervalSource], isOrdered: Bool)
+  case limited(IntervalSource, gapCountMax: Int)
+  case related(IntervalSource, Relation, IntervalSource)
+  case tested(IntervalSource, (Interval) -> Bool)
+
+  /// From the first position through the last.
+  struct Interval {
     var start: Int
     var end: Int
-    /// Positions inside that none of its parts takes.
+    /// The positions between its direct parts.
     var gapCount = 0
 
     var width: Int { end - start + 1 }
   }
 
-  /// Any of some terms.
-  case terms(TermTest)
-  case term([UInt8])
-  case any([IntervalSource])
-  case all([IntervalSource], isOrdered: Bool, gapCountMax: Int)
-  case filtered(IntervalSource, Relation, IntervalSource)
-
-  enum Relation: String {
+  enum Relation: String, CaseIterable {
     case containing, containedBy = "contained_by", notContaining = "not_containing"
     case notContainedBy = "not_contained_by", overlapping, notOverlapping = "not_overlapping"
     case before, after
 
-    func holds(_ a: Interval, _ others: [Interval]) -> Bool {
+    /// - Parameter others: minimal and in order, so that both their starts and their ends ascend.
+    fileprivate func holds(_ own: Interval, _ others: [Interval]) -> Bool {
+      func first(_ isBefore: (Interval) -> Bool) -> Interval? {
+        others[others.partitionPoint(isBefore)...].first
+      }
       switch self {
-      case .containing: others.contains { a.start <= $0.start && a.end >= $0.end }
-      case .containedBy: others.contains { a.start >= $0.start && a.end <= $0.end }
-      case .notContaining: !Relation.containing.holds(a, others)
-      case .notContainedBy: !Relation.containedBy.holds(a, others)
-      case .overlapping: others.contains { a.start <= $0.end && a.end >= $0.start }
-      case .notOverlapping: !Relation.overlapping.holds(a, others)
-      case .before: others.contains { a.end < $0.start }
-      case .after: others.contains { a.start > $0.end }
+      case .containing: return first { $0.start < own.start }.map { $0.end <= own.end } ?? false
+      case .containedBy: return first { $0.end < own.end }.map { $0.start <= own.start } ?? false
+      case .overlapping: return first { $0.end < own.start }.map { $0.start <= own.end } ?? false
+      case .notContaining: return !Relation.containing.holds(own, others)
+      case .notContainedBy: return !Relation.containedBy.holds(own, others)
+      case .notOverlapping: return !Relation.overlapping.holds(own, others)
+      case .before: return others.last.map { own.end < $0.start } ?? false
+      case .after: return others.first.map { own.start > $0.end } ?? false
       }
     }
   }
 
-  /// Positions in one document of each term that is there.
-  typealias Positions = (IntervalSource) -> [Int]
-
-  func intervals(_ positions: Positions) -> [Interval] {
+  /// - Parameter includesFilters: also those that only decide whether an interval counts.
+  func groups(includesFilters: Bool) -> [TermGroup] {
+    let parts: [IntervalSource]
     switch self {
-    case .terms, .term: return positions(self).map { Interval(start: $0, end: $0) }
-    case .any(let sources):
-      return sources.flatMap { $0.intervals(positions) }
-        .sorted { ($0.end, $0.start) < ($1.end, $1.start) }
-    case .all(let sources, let isOrdered, let gapCountMax):
-      let parts = sources.map { $0.intervals(positions) }
-      guard parts.allSatisfy({ !$0.isEmpty }) else { return [] }
-      let found = isOrdered ? Self.chains(parts) : Self.orders(parts).flatMap(Self.chains)
-      return found.filter { gapCountMax < 0 || $0.gapCount <= gapCountMax }
-        .sorted { ($0.end, $0.start) < ($1.end, $1.start) }
-    case .filtered(let source, let relation, let other):
-      let own = source.intervals(positions)
+    case .terms(let group): return [group]
+    case .any(let all), .all(let all, _): parts = all
+    case .extended(let inner, _), .limited(let inner, _), .tested(let inner, _): parts = [inner]
+    case .related(let inner, _, let other): parts = includesFilters ? [inner, other] : [inner]
+    }
+    return parts.flatMap { $0.groups(includesFilters: includesFilters) }
+  }
+
+  /// The width of the closest possible match, as far as scoring is concerned.
+  var widthMin: Int {
+    switch self {
+    case .terms: 1
+    case .extended(let inner, let before): inner.widthMin + before
+    case .any(let parts): parts.map(\.widthMin).min() ?? 0
+    case .all(let parts, let isOrdered):
+      Self.repeats(parts, onlyAdjacent: isOrdered).reduce(0) { $0 + $1.source.widthMin }
+    case .limited(let inner, _), .related(let inner, _, _), .tested(let inner, _): inner.widthMin
+    }
+  }
+
+  /// Rules that together match the same, with `any_of` moved to the outside. A filter is applied to
+  /// each, since a shorter alternative would otherwise hide a longer one that passes the filter.
+  func alternatives() throws(SearchFault) -> [IntervalSource] {
+    switch self {
+    case .any(let parts) where parts.contains { $0.widthMin > 1 }:
+      return try parts.map { (part) throws(SearchFault) in try part.alternatives() }.flatMap { $0 }
+    case .all(let parts, let isOrdered):
+      var lists: [[IntervalSource]] = [[]]
+      for part in parts {
+        let own = try part.alternatives()
+        guard lists.count * own.count <= QueryCompiler.clauseCountMax else {
+          throw .illegalArgument("Too many disjunctions to expand")
+        }
+        lists = lists.flatMap { list in own.map { list + [$0] } }
+      }
+      return lists.map { .all($0, isOrdered: isOrdered) }
+    default: return [self]
+    }
+  }
+
+  /// The matches in one document, in order.
+  func intervals(_ positions: TermGroup.Positions) -> [Interval] {
+    switch self {
+    case .terms(let group): return positions(group).map { Interval(start: $0, end: $0) }
+    case .extended(let inner, let before):
+      return inner.intervals(positions).map {
+        Interval(start: max(0, $0.start - before), end: $0.end)
+      }
+    case .any(let parts): return Self.minimal(parts.flatMap { $0.intervals(positions) })
+    case .all(let parts, isOrdered: true):
+      return Self.ordered(parts.map { $0.intervals(positions) })
+    case .all(let parts, isOrdered: false):
+      // A term that is repeated needs that many occurrences.
+      return Self.unordered(
+        Self.repeats(parts, onlyAdjacent: false).map { ($0.intervals(positions), $1) })
+    case .limited(let inner, let most):
+      return inner.intervals(positions).filter { $0.gapCount <= most }
+    case .related(let inner, let relation, let other):
       let others = other.intervals(positions)
-      return own.filter { relation.holds($0, others) }
+      return inner.intervals(positions).filter { relation.holds($0, others) }
+    case .tested(let inner, let test): return inner.intervals(positions).filter(test)
     }
   }
 
-  /// One interval of each list, each behind the one before, as near as can be.
-  private static func chains(_ parts: [[Interval]]) -> [Interval] {
-    guard let first = parts.first else { return [] }
-    return first.compactMap { start in
-      var whole = start
-      var taken = start.width - start.gapCount
-      for part in parts.dropFirst() {
-        guard let next = part.filter({ $0.start > whole.end }).min(by: { $0.end < $1.end }) else {
-          return nil
+  private static func repeats(_ parts: [IntervalSource], onlyAdjacent: Bool) -> [(
+    source: IntervalSource, count: Int
+  )] {
+    var result: [(source: IntervalSource, count: Int)] = []
+    for part in parts {
+      let same = result.indices.suffix(onlyAdjacent ? 1 : .max).first { index in
+        guard case .terms(let a) = part, case .terms(let b) = result[index].source else {
+          return false
         }
+        return a.field == b.field && a.terms == b.terms
+      }
+      if let same { result[same].count += 1 } else { result.append((part, 1)) }
+    }
+    return result
+  }
+
+  private static func minimal(_ intervals: [Interval]) -> [Interval] {
+    var result: [Interval] = []
+    for interval in intervals.sorted(by: { ($0.end, $1.start) < ($1.end, $0.start) })
+    where interval.start > result.last?.start ?? -1 {
+      result.append(interval)
+    }
+    return result
+  }
+
+  private static func ordered(_ lists: [[Interval]]) -> [Interval] {
+    var rests = lists.map { $0[...] }
+    var found: [Interval] = []
+    search: for first in lists.first ?? [] {
+      var whole = Interval(start: first.start, end: first.end)
+      for index in rests.indices.dropFirst() {
+        rests[index] = rests[index].drop { $0.start <= whole.end }
+        guard let next = rests[index].first else { break search }
+        whole.gapCount += next.start - whole.end - 1
         whole.end = next.end
-        taken += next.width - next.gapCount
       }
-      whole.gapCount = whole.width - taken
-      return whole
+      found.append(whole)
     }
+    return minimal(found)
   }
 
-  /// All orders of a few lists; of many, the order in which they are given and its reverse.
-  private static func orders(_ parts: [[Interval]]) -> [[[Interval]]] {
-    guard parts.count <= 6 else { return [parts, parts.reversed()] }
-    guard parts.count > 1 else { return [parts] }
-    return parts.indices.flatMap { index in
-      var rest = parts
-      let first = rest.remove(at: index)
-      return orders(rest).map { [first] + $0 }
+  private static func unordered(_ lists: [(intervals: [Interval], count: Int)]) -> [Interval] {
+    var rests = lists.map { $0.intervals[...] }
+    var found: [Interval] = []
+    while zip(rests, lists).allSatisfy({ $0.count >= $1.count }) {
+      let window = zip(rests, lists).flatMap { $0.prefix($1.count) }
+      guard let start = window.map(\.start).min(), let end = window.map(\.end).max(),
+        let first = rests.firstIndex(where: { $0.first?.start == start })
+      else { break }
+      let gapCount = window.reduce(end - start + 1) { $0 - $1.width }
+      found.append(Interval(start: start, end: end, gapCount: gapCount))
+      rests[first].removeFirst()
     }
-  }
-}
-
-extension QueryCompiler {
-  func intervals(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let (name, value) = try field(of: json, "intervals")
-    guard let field = mapping.field(name) else { return .nothing }
-    return find(try source(value, field), field, boost)
-  }
-
-  private func source(_ json: JSON, _ field: Field) throws(SearchFault) -> IntervalSource {
-    guard let rule = json.members.first(where: { $0.name != "boost" && $0.name != "_name" }) else {
-      throw .parsing("Missing intervals from interval query definition")
-    }
-    let options = rule.value
-    var source: IntervalSource
-    func normalized(_ key: String) -> [UInt8] {
-      Array((options[key]?.text ?? "").lowercased().utf8)
-    }
-    switch rule.name {
-    case "match":
-      let analyzer: Analyzer? =
-        if let name = options["analyzer"]?.text { try index.analysis.registry.analyzer(name) } else
-        {
-          try index.analysis.searchAnalyzer(for: field)
-        }
-      let terms =
-        try analyzer?.tokens(in: options["query"]?.text ?? "", context.budget).map(\.bytes) ?? []
-      for term in terms { want(.exactly(term), in: field.name) }
-      source =
-        terms.count == 1
-        ? .term(terms[0])
-        : .all(
-          terms.map { .term($0) }, isOrdered: options["ordered"]?.bool ?? false,
-          gapCountMax: try options.count("max_gaps", -1, from: -1))
-    case "all_of":
-      source = .all(
-        try sources(options, field), isOrdered: options["ordered"]?.bool ?? false,
-        gapCountMax: try options.count("max_gaps", -1, from: -1))
-    case "any_of": source = .any(try sources(options, field))
-    case "prefix":
-      let prefix = normalized("prefix")
-      source = .terms { $0.starts(with: prefix) }
-    case "wildcard":
-      let wildcard = Glob(String(decoding: normalized("pattern"), as: UTF8.self), .lucene)
-      source = .terms { wildcard.matches($0) }
-    case "fuzzy":
-      let term = normalized("term")
-      let automaton = LevenshteinAutomaton(
-        term, within: try Fuzziness(options).distance(for: term))
-      source = .terms { automaton.distance(to: $0) != nil }
-    default:
-      throw .parsing(
-        "Unknown interval type [\(rule.name)], expecting one of [match, any_of, all_of, "
-          + "prefix, wildcard]")
-    }
-    for filter in options["filter"]?.members ?? [] {
-      guard let relation = IntervalSource.Relation(rawValue: filter.name) else {
-        throw .unsupported("the interval filter [\(filter.name)]")
-      }
-      source = .filtered(source, relation, try self.source(filter.value, field))
-    }
-    return source
-  }
-
-  private func sources(_ json: JSON, _ field: Field) throws(SearchFault) -> [IntervalSource] {
-    try (json["intervals"]?.list ?? []).map { (part) throws(SearchFault) in
-      try source(part, field)
-    }
-  }
-
-  private func find(_ source: IntervalSource, _ field: Field, _ boost: Float) -> Plan {
-    let name = field.name
-    let budget = context.budget
-    return .filter(score: boost) { (reader) throws(SearchFault) in
-      guard let index = reader.segment.fields[name], index.terms.hasPositions else { return [] }
-      let terms = index.terms
-      var ranges: [[Int]] = []
-      // Which terms are meant is found out once for a segment.
-      func resolve(_ source: IntervalSource) throws(SearchFault) {
-        switch source {
-        case .term(let term): ranges.append(terms.find(term).map { [$0] } ?? [])
-        case .terms(let isWanted):
-          ranges.append(
-            try Array(0..<terms.count).kept { (term) throws(SearchFault) in
-              try isWanted(Array(terms[term]))
-            })
-        case .any(let parts), .all(let parts, _, _): for part in parts { try resolve(part) }
-        case .filtered(let inner, _, let other):
-          try resolve(inner)
-          try resolve(other)
-        }
-      }
-      try resolve(source)
-      var place = 0
-      return try index.documents.kept { (document) throws(SearchFault) in
-        if place % 256 == 0 { try PlanRunner.poll(budget) }
-        place += 1
-        var next = 0
-        let found = source.intervals { _ in
-          defer { next += 1 }
-          return ranges[next].flatMap { term -> [Int] in
-            let postings = terms.postings(of: term)
-            let low = postings.partitionPoint { terms.documents[$0] < document }
-            guard low < postings.upperBound, terms.documents[low] == document else { return [] }
-            return terms.positions(of: low).map { Int($0) }
-          }.sorted()
-        }
-        return !found.isEmpty
-      }
-    }
-  }
-
-  // The same by the names of spans.
-
-  func spanNear(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try span(["span_near": json], boost)
-  }
-
-  func spanOr(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try span(["span_or": json], boost)
-  }
-
-  func spanMulti(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try span(["span_multi": json], boost)
-  }
-
-  private func span(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    var name: String?
-    let source = try spanSource(json, &name)
-    guard let field = name.flatMap({ mapping.field($0) }) else { return .nothing }
-    return find(source, field, boost)
-  }
-
-  private func spanSource(_ json: JSON, _ name: inout String?) throws(SearchFault) -> IntervalSource
-  {
-    guard let member = json.members.first else { throw .parsing("span query malformed") }
-    switch member.name {
-    case "span_term":
-      let (field, value) = try field(of: member.value, "span_term")
-      name = field
-      return .term(Array(((value["value"] ?? value["term"] ?? value).text ?? "").utf8))
-    case "span_near", "span_or":
-      var parts: [IntervalSource] = []
-      for clause in member.value["clauses"]?.list ?? [] {
-        parts.append(try spanSource(clause, &name))
-      }
-      guard !parts.isEmpty else {
-        throw .parsing("\(member.name) must include [clauses]")
-      }
-      if member.name == "span_or" { return .any(parts) }
-      return .all(
-        parts, isOrdered: member.value["in_order"]?.bool ?? true,
-        gapCountMax: try member.value.count("slop", 0))
-    case "span_multi":
-      guard let inner = member.value["match"]?.members.first else {
-        throw .parsing("[span_multi] must have [match] multi term query clause")
-      }
-      let (field, value) = try field(of: inner.value, inner.name)
-      name = field
-      let text = (value["value"] ?? value[inner.name] ?? value).text ?? ""
-      switch inner.name {
-      case "prefix": return .terms { $0.starts(with: text.utf8) }
-      case "wildcard": return .terms { Glob(text, .lucene).matches($0) }
-      case "regexp": return .terms(try termTest(regexp: text, value))
-      default: throw .unsupported("[span_multi] over [\(inner.name)]")
-      }
-    default: throw .unsupported("the span query [\(member.name)]")
-    }
+    return minimal(found)
   }
 }

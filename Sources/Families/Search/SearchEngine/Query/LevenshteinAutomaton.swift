@@ -35,11 +35,13 @@ struct LevenshteinAutomaton {
   private var places: [Unicode.Scalar: Bits] = [:]
   private var asciiPlaces = [Bits](repeating: 0, count: 128)
   private let mask: Bits
+  private let allowsSwaps: Bool
 
   /// - Parameters:
   ///   - distance: how many changes there may be, from 0 to 2.
   ///   - prefixLength: how many characters at the beginning must be the same.
-  init(_ word: [UInt8], within distance: Int, prefixLength: Int = 0) {
+  init(_ word: [UInt8], within distance: Int, prefixLength: Int = 0, allowsSwaps: Bool = true) {
+    self.allowsSwaps = allowsSwaps
     let scalars = Array(String(decoding: word, as: UTF8.self).unicodeScalars)
     self.word = word
     count = scalars.count
@@ -61,7 +63,7 @@ struct LevenshteinAutomaton {
     // Read, put in, changed, left out, changed places.
     let one =
       ((b & character) << 1 | a | a << 1 | none << 1 | (state.swapping.0 & character) << 2) & mask
-    let later = character >> 1
+    let later = allowsSwaps ? character >> 1 : 0
     // Most words may have one mistake only.
     if distanceMax < 2 {
       return State(reached: (none & mask, one, 0), swapping: (a & later, 0), end: end)

@@ -6,6 +6,8 @@ indirect enum Plan {
   case nothing
   case term(ScoredTerm)
   case phrase(ScoredPhrase)
+  /// Any other query that computes its scores from postings: synonyms, spans and intervals.
+  case leaf(description: String, (SegmentReader) throws(SearchFault) -> Matches)
   /// Documents that something is true of, all with the same score.
   case filter(score: Float, (SegmentReader) throws(SearchFault) -> [UInt32])
   case bool(BooleanPlan)
@@ -27,9 +29,14 @@ indirect enum Plan {
   }
 
   /// What the scores of objects are for the document that they are in.
-  enum NestedScore: String {
+  enum NestedScore: String, CaseIterable {
     case average = "avg"
     case sum, min, max, none
+  }
+
+  /// The best of several plans plus a share of the others; nil if there are none.
+  static func best(of plans: [Plan], others share: Float) -> Plan? {
+    plans.count > 1 ? .best(plans, others: share) : plans.first
   }
 }
 
@@ -44,11 +51,10 @@ struct ScoredTerm {
 
   /// What it adds to the score of each document that has it.
   func scores(of postings: Range<Int>, in field: FieldIndex) -> [Float] {
-    let terms = field.terms
-    guard norms.values.count > 1, !field.norms.isEmpty, terms.hasPositions else {
+    let (terms, lengths) = (field.terms, norms.lengths(of: field))
+    guard norms.values.count > 1, norms.countsFrequency, !lengths.isEmpty, terms.hasPositions else {
       return postings.map {
-        weight
-          * norms.saturation(Float(terms.frequency(of: $0)), field.norms, terms.documents[$0])
+        weight * norms.saturation(norms.frequency(of: $0, terms), lengths, terms.documents[$0])
       }
     }
     return [Float](unsafeUninitializedCapacity: postings.count) { scores, count in
@@ -56,42 +62,11 @@ struct ScoredTerm {
       for posting in postings {
         let end = terms.positionStarts[posting + 1]
         let frequency = Float(end - start)
-        let norm = norms.values[Int(field.norms[Int(terms.documents[posting])])]
+        let norm = norms.values[Int(lengths[Int(terms.documents[posting])])]
         scores[count] = weight * (frequency / (frequency + norm))
         count += 1
         start = end
       }
     }
-  }
-}
-
-/// **Source:** Robertson, Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond", with
-/// k1 = 1.2 and b = 0.75, and as Lucene has it.
-struct LengthWeights {
-  static let k1: Float = 1.2
-  static let b: Float = 0.75
-
-  /// By the byte of a length; one where lengths don't count.
-  private(set) var values: [Float]
-  let averageLength: Float
-
-  init(averageLength: Float, hasLengths: Bool) {
-    self.averageLength = averageLength
-    let average = max(averageLength, .leastNonzeroMagnitude)
-    values =
-      hasLengths
-      ? LengthNorm.lengths.map { Self.k1 * (1 - Self.b + Self.b * $0 / average) }
-      : [Self.k1 * (1 - Self.b + Self.b / average)]
-  }
-
-  /// How much a frequency counts, from 0 to 1.
-  func saturation(_ frequency: Float, _ norms: [UInt8], _ document: UInt32) -> Float {
-    let norm = values.count == 1 || norms.isEmpty ? values[0] : values[Int(norms[Int(document)])]
-    return frequency / (frequency + norm)
-  }
-
-  static func rarity(documentCount: Int, frequency: Int) -> Float {
-    let (all, own) = (Double(documentCount), Double(frequency))
-    return Float(Math.log(1 + (all - own + 0.5) / (own + 0.5)))
   }
 }

@@ -14,6 +14,17 @@ struct PlanRunner {
 
   private var segment: Segment { reader.segment }
 
+  private var unscored: PlanRunner {
+    var runner = self
+    runner.needsScores = false
+    return runner
+  }
+
+  /// Whether a query matches a document.
+  func contains(_ plan: Plan, _ document: UInt32) throws(SearchFault) -> Bool {
+    try unscored.run(plan).score(of: document) != nil
+  }
+
   /// Documents as a whole that are still there.
   func roots(_ plan: Plan) throws(SearchFault) -> Matches {
     let matches = try run(plan)
@@ -28,19 +39,23 @@ struct PlanRunner {
     case .nothing: return Matches()
     case .term(let term): return run(term)
     case .phrase(let phrase): return phrase.matches(in: segment)
+    case .leaf(_, let find): return try find(reader)
     case .filter(let score, let find): return Matches(try find(reader), score: score)
     case .bool(let plan): return try run(plan)
     case .best(let plans, let share):
       return Matches.union(
         try all(plans), .best(others: share), documentCount: segment.count)
-    case .constant(let plan, let score): return Matches(try run(plan).documents, score: score)
+    case .constant(let plan, let score):
+      return Matches(try unscored.run(plan).documents, score: score)
     case .boosting(let plan, let negative, let factor):
-      let disliked = try run(negative)
+      let disliked = try unscored.run(negative)
       return try run(plan).mapScores { document, score in
         disliked.score(of: document) == nil ? score : score * factor
       }
     case .scored(let plan, let change, let least):
-      let matches = inScope(try run(plan))
+      var inner = self
+      inner.needsScores = needsScores || least != nil
+      let matches = inScope(try inner.run(plan))
       if !needsScores, least == nil { return matches }
       var scores: [Float] = []
       for place in 0..<matches.count {
@@ -107,11 +122,11 @@ struct PlanRunner {
       if found?.count == 0 { return Matches() }
     }
     for part in plan.filter {
-      let matches = try run(part)
+      let matches = try unscored.run(part)
       found = found?.intersection(matches, addsScores: false) ?? Matches(matches.documents)
       if found?.count == 0 { return Matches() }
     }
-    if !plan.should.isEmpty {
+    if !plan.should.isEmpty || plan.minimum > 0 {
       let wished = Matches.union(
         try all(plan.should), atLeast: max(1, plan.minimum), documentCount: segment.count)
       if plan.minimum > 0 || found == nil {
@@ -121,7 +136,7 @@ struct PlanRunner {
       }
     }
     var result = found ?? Matches(Array(0..<UInt32(segment.count)))
-    for part in plan.not { result = result.subtracting(try run(part)) }
+    for part in plan.not { result = result.subtracting(try unscored.run(part)) }
     return result
   }
 

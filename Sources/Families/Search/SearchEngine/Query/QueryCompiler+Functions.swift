@@ -2,12 +2,54 @@ import DataFormats
 import EngineAPI
 import Geo
 
-/// Queries that give scores of their own.
+/// Queries that compute scores of their own.
 extension QueryCompiler {
-  private typealias ScoreFunction = (SegmentReader, UInt32, Float) throws(SearchFault) -> Double?
+  private typealias ScoreFunction = (SegmentReader, UInt32, Float) throws(SearchFault) -> Double
 
-  func scriptFilter(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let script = try context.script(json["script"] ?? .null)
+  private struct WeightedFunction {
+    var filter: SegmentFilter?
+    var weight: Double
+    var score: ScoreFunction?
+  }
+
+  private enum Combination: String, CaseIterable {
+    case multiply, sum, avg, first, max, min
+
+    func combined(_ values: [(value: Double, weight: Double)]) -> Double {
+      guard let first = values.first?.value else { return 1 }
+      switch self {
+      case .multiply: return values.reduce(1) { $0 * $1.value }
+      case .first: return first
+      case .max: return values.reduce(first) { Swift.max($0, $1.value) }
+      case .min: return values.reduce(first) { Swift.min($0, $1.value) }
+      case .sum, .avg:
+        let weight = values.reduce(0) { $0 + $1.weight }
+        return weight == 0 ? 1 : values.reduce(0) { $0 + $1.value } / (self == .avg ? weight : 1)
+      }
+    }
+  }
+
+  private enum BoostMode: String, CaseIterable {
+    case multiply, replace, sum, avg, max, min
+
+    func combined(_ score: Double, _ factor: Double) -> Double {
+      switch self {
+      case .multiply: score * factor
+      case .replace: factor
+      case .sum: score + factor
+      case .avg: (score + factor) / 2
+      case .max: Swift.max(score, factor)
+      case .min: Swift.min(score, factor)
+      }
+    }
+  }
+
+  func scriptFilter(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try checkExpensive("[script] queries")
+    guard let json = options.json("script") else {
+      throw .parsing("script must be provided with a [script] filter")
+    }
+    let script = try context.script(json)
     let found = Plan.scored(
       .all(score: 0),
       { (reader, document, _) throws(SearchFault) in
@@ -16,16 +58,17 @@ extension QueryCompiler {
     return .constant(found, score: boost)
   }
 
-  func scriptScore(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let query = json["query"], let source = json["script"] else {
-      throw .parsing("[script_score] requires 'query' and 'script' fields")
+  func scriptScore(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try checkExpensive("[script score] queries")
+    guard let query = try options.object("query"), let source = options.json("script") else {
+      throw .illegalArgument("Required [\(options.has("query") ? "script" : "query")]")
     }
     let score = try scripted(source)
     return .scored(
       try compile(query),
       { (reader, document, old) throws(SearchFault) in
-        Float(try score(reader, document, old) ?? 0) * boost
-      }, least: json["min_score"]?.double.map { Float($0) })
+        Float(try score(reader, document, old)) * boost
+      }, least: try options.float("min_score"))
   }
 
   private func scripted(_ json: JSON) throws(SearchFault) -> ScoreFunction {
@@ -42,35 +85,26 @@ extension QueryCompiler {
 
   // Functions that change a score.
 
-  func functionScore(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let query = try compile(json["query"] ?? ["match_all": .object([])])
-    let budget = context.budget
-    var functions: [(filter: SegmentFilter?, weight: Double, score: ScoreFunction?)] = []
-    let list = json["functions"]?.list ?? [json]
-    for entry in list {
-      let filter = try entry["filter"].map { (json) throws(SearchFault) in
-        SegmentFilter(try compile(json), budget, in: scope)
-      }
-      let weight = entry["weight"]?.double ?? 1
-      guard weight >= 0 else {
-        throw .illegalArgument("[weight] cannot be negative for a filtering function")
-      }
-      functions.append((filter, weight, try function(entry)))
-    }
-    let mode = json["score_mode"]?.text ?? "multiply"
-    let boostMode = json["boost_mode"]?.text ?? "multiply"
-    let most = json["max_boost"]?.double ?? .infinity
+  /// As in Elasticsearch, the boost applies to the inner query and not to the functions.
+  func functionScore(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let query = try compile(try options.object("query") ?? ["match_all": .object([])], boost: boost)
+    let functions = try functions(options)
+    var mode = try options.choice("score_mode", Combination.self) ?? .multiply
+    if functions.count == 1, functions[0].filter == nil { mode = .first }
+    let boostMode = try options.choice("boost_mode", BoostMode.self) ?? .multiply
+    let most = try options.double("max_boost") ?? .infinity
     return .scored(
       query,
-      { (reader, document, old) throws(SearchFault) in
+      { [mode] (reader, document, old) throws(SearchFault) in
+        guard !functions.isEmpty else { return old }
         var values: [(value: Double, weight: Double)] = []
-        for function in functions {
+        for function in functions where mode != .first || values.isEmpty {
           if let filter = function.filter, !(try filter.contains(document, in: reader)) { continue }
           let value = try function.score?(reader, document, old) ?? 1
           values.append((value * function.weight, function.weight))
         }
-        let factor = min(most, Self.combined(values, mode))
-        let score = Self.boosted(old, values.isEmpty ? 1 : factor, boostMode) * boost
+        let factor = mode.combined(values)
+        let score = Float(boostMode.combined(Double(old), factor > most ? most : factor))
         guard score >= 0 else {
           throw SearchFault(
             "exception",
@@ -78,205 +112,211 @@ extension QueryCompiler {
               + "\(document)", status: 500)
         }
         return score
-      }, least: json["min_score"]?.double.map { Float($0) })
+      }, least: try options.float("min_score"))
   }
 
-  private static func combined(_ values: [(value: Double, weight: Double)], _ mode: String)
-    -> Double
+  private func functions(_ options: Options) throws(SearchFault) -> [WeightedFunction] {
+    let single = try function(options, filter: nil)
+    guard let list = options.json("functions")?.list else { return single.map { [$0] } ?? [] }
+    if single != nil {
+      try Options.reject(
+        .parsing(
+          "failed to parse [function_score] query. [you can either define [functions] array or a "
+            + "single function, not both]"))
+    }
+    return try list.gathered { (json) throws(SearchFault) in
+      try Options.read(json, of: .query("function_score")) { (options) throws(SearchFault) in
+        let filter = try withoutHighlights { () throws(SearchFault) in
+          try options.object("filter").map { (json) throws(SearchFault) in
+            SegmentFilter(try compile(json), context.budget, in: scope)
+          }
+        }
+        if let function = try function(options, filter: filter) { return function }
+        try options.refuseUnread()
+        try Options.reject(
+          .parsing(
+            "failed to parse [function_score] query. an entry in functions list is missing a "
+              + "function."))
+        return nil
+      }
+    }
+  }
+
+  private func function(_ options: Options, filter: SegmentFilter?) throws(SearchFault)
+    -> WeightedFunction?
   {
-    guard let first = values.first?.value else { return 1 }
-    switch mode {
-    case "sum": return values.reduce(0) { $0 + $1.value }
-    case "avg":
-      return values.reduce(0) { $0 + $1.value } / max(values.reduce(0) { $0 + $1.weight }, 1e-9)
-    case "first": return first
-    case "max": return values.map(\.value).max() ?? first
-    case "min": return values.map(\.value).min() ?? first
-    default: return values.reduce(1) { $0 * $1.value }
-    }
-  }
-
-  private static func boosted(_ old: Float, _ factor: Double, _ mode: String) -> Float {
-    switch mode {
-    case "replace": Float(factor)
-    case "sum": old + Float(factor)
-    case "avg": (old + Float(factor)) / 2
-    case "max": max(old, Float(factor))
-    case "min": min(old, Float(factor))
-    default: old * Float(factor)
-    }
-  }
-
-  private func function(_ json: JSON) throws(SearchFault) -> ScoreFunction? {
-    if let script = json["script_score"]?["script"] { return try scripted(script) }
-    if let random = json["random_score"] {
-      let seed = UInt64(truncatingIfNeeded: random["seed"]?.int ?? 0)
-      return { reader, document, _ in
-        let id = reader.segment.stored[Int(document)]?.id ?? ""
-        return Double(StableHash.hash(id, seed: seed) >> 11) / 9_007_199_254_740_992
+    let kinds = ["script_score", "random_score", "field_value_factor", "gauss", "exp", "linear"]
+    let scores = try kinds.gathered { (kind) throws(SearchFault) in
+      try options.nested(kind, of: .query(kind)) { (options) throws(SearchFault) in
+        switch kind {
+        case "script_score": try scripted(try options.required("script"))
+        case "random_score": try randomScore(options)
+        case "field_value_factor": try valueFactor(options)
+        default: try decay(kind, options)
+        }
       }
     }
-    if let factor = json["field_value_factor"] { return try valueFactor(factor) }
-    for kind in ["gauss", "exp", "linear"] {
-      guard let entry = json[kind]?.members.first(where: { $0.name != "multi_value_mode" }) else {
-        continue
-      }
-      return try decay(kind, entry.name, entry.value)
+    if scores.count > 1 {
+      let names = kinds.filter(options.has)
+      try Options.reject(
+        .parsing(
+          "failed to parse function_score functions. already found [\(names[0])], now "
+            + "encountering [\(names[1])]."))
     }
-    return nil
+    let weight = try options.double("weight")
+    guard weight ?? 1 >= 0 else {
+      throw .illegalArgument("[weight] cannot be negative for a filtering function")
+    }
+    guard weight != nil || !scores.isEmpty else { return nil }
+    return WeightedFunction(filter: filter, weight: weight ?? 1, score: scores.first)
   }
 
-  private func valueFactor(_ json: JSON) throws(SearchFault) -> ScoreFunction {
-    guard let name = json["field"]?.text, let field = mapping.field(name) else {
-      throw .parsing("Unable to find a field mapper for field [\(json["field"]?.text ?? "")]")
+  /// Documents with the same value in `field` get the same score.
+  private func randomScore(_ options: Options) throws(SearchFault) -> ScoreFunction {
+    let text = try options.text("seed") ?? "\(context.now)"
+    let seed = Int64(text).map(UInt64.init(bitPattern:)) ?? StableHash.hash(text)
+    let name = try options.text("field") ?? "_id"
+    let field = mapping.field(name)
+    guard field != nil || ["_id", "_seq_no"].contains(name) else {
+      throw queryFault(
+        .illegalArgument(
+          "Field [\(name)] is not mapped on [\(index.name)] and cannot be used as a source of "
+            + "random numbers."))
     }
-    let factor = json["factor"]?.double ?? 1
-    let missing = json["missing"]?.double
-    let modifier = json["modifier"]?.text ?? "none"
-    return { (reader, document, _) throws(SearchFault) in
-      let stored = reader.segment.fields[field.name]?.numbers?[document].first
-      guard let value = stored.map(field.double) ?? missing else {
-        throw SearchFault(
-          "exception", "Missing value for field [\(field.name)]")
-      }
-      let scaled = value * factor
-      switch modifier {
-      case "log": return Math.log10(scaled)
-      case "log1p": return Math.log10(scaled + 1)
-      case "log2p": return Math.log10(scaled + 2)
-      case "ln": return Math.log(scaled)
-      case "ln1p": return Math.log(scaled + 1)
-      case "ln2p": return Math.log(scaled + 2)
-      case "square": return scaled * scaled
-      case "sqrt": return scaled.squareRoot()
-      case "reciprocal": return 1 / scaled
-      default: return scaled
-      }
-    }
-  }
-
-  /// How far a value is from another one: a number, milliseconds or metres.
-  private func distance(_ name: String, origin: JSON?) throws(SearchFault) -> (
-    SegmentReader, UInt32
-  ) -> Double? {
-    guard let field = mapping.field(name) else {
-      throw .parsing("unknown field [\(name)]")
-    }
-    if field.type == .geoPoint {
-      guard let point = origin.flatMap({ GeoPoint($0) }) else { throw .parsing("no origin") }
-      return { reader, document in
-        reader.segment.fields[field.name]?.numbers?[document]
-          .map { GeoPoint(stored: $0).distance(to: point) }.min()
-      }
-    }
-    let center: Double
-    if field.type.isDate {
-      let moment = try ValueReader.date(
-        origin ?? "now", field, roundsUp: false, now: context.now)
-      center = Double(field.type == .dateNanos ? moment.nanosecondCount ?? 0 : moment.milliseconds)
-    } else {
-      center = origin?.double ?? 0
-    }
-    let scale: Double = field.type == .dateNanos ? 1e-6 : 1
-    return { reader, document in
-      reader.segment.fields[field.name]?.numbers?[document]
-        .map { (field.double(of: $0) - center).magnitude * scale }.min()
-    }
-  }
-
-  /// A distance as text, in what ``distance(_:origin:)`` gives for the field.
-  private func span(_ json: JSON?, _ name: String) -> Double? {
-    guard let text = json?.text else { return nil }
-    switch mapping.field(name)?.type {
-    case .geoPoint: return Distance.metres(text)
-    case .date, .dateNanos: return Duration.milliseconds(text)
-    default: return Double(text)
-    }
-  }
-
-  private func decay(_ kind: String, _ name: String, _ json: JSON) throws(SearchFault)
-    -> ScoreFunction
-  {
-    guard let scale = span(json["scale"], name), scale > 0 else {
-      throw .illegalArgument("scale must be > 0.0.")
-    }
-    let offset = span(json["offset"], name) ?? 0
-    let rate = json["decay"]?.double ?? 0.5
-    let distance = try distance(name, origin: json["origin"])
     return { reader, document, _ in
-      guard let far = distance(reader, document) else { return 1 }
-      let beyond = max(0, far - offset)
-      switch kind {
-      case "gauss":
-        return Math.exp(beyond * beyond * Math.log(rate) / (scale * scale))
-      case "exp": return Math.exp(Math.log(rate) / scale * beyond)
-      default:
-        let reach = scale / (1 - rate)
-        return max(0, (reach - beyond) / reach)
+      let key =
+        field.map { DocumentValues.values($0.name, reader.segment, document).first?.text }
+        ?? reader.segment.stored[Int(document)]?.id
+      return Double(StableHash.hash(key ?? "", seed: seed) >> 11) / 9_007_199_254_740_992
+    }
+  }
+
+  private static let modifiers: [String: @Sendable (Double) -> Double] = [
+    "none": { $0 }, "log": { Math.log10($0) }, "log1p": { Math.log10($0 + 1) },
+    "log2p": { Math.log10($0 + 2) }, "ln": { Math.log($0) }, "ln1p": { Math.log($0 + 1) },
+    "ln2p": { Math.log($0 + 2) }, "square": { $0 * $0 }, "sqrt": { $0.squareRoot() },
+    "reciprocal": { 1 / $0 },
+  ]
+
+  private func valueFactor(_ options: Options) throws(SearchFault) -> ScoreFunction {
+    let name = try options.requiredText("field")
+    let (factor, missing) = (try options.double("factor") ?? 1, try options.double("missing"))
+    let modifier = Self.modifiers[
+      try options.choice("modifier", Self.modifiers.keys.sorted()) ?? ""]
+    let field = mapping.field(name)
+    guard field.map(\.type.isNumeric) ?? (missing != nil) else {
+      throw queryFault(
+        SearchFault(
+          "exception",
+          field == nil
+            ? "Unable to find a field mapper for field [\(name)]. No 'missing' value defined."
+            : "field [\(name)] is not numeric"))
+    }
+    return { (reader, document, _) throws(SearchFault) in
+      let own = field.flatMap {
+        reader.segment.fields[$0.name]?.numbers?[document].first.map($0.double)
+      }
+      guard let value = own ?? missing else {
+        throw SearchFault("exception", "Missing value for field [\(name)]", status: 500)
+      }
+      let result = modifier?(value * factor) ?? value * factor
+      guard !(result < 0) else {
+        throw .illegalArgument(
+          "field value function must not produce negative scores, but got: "
+            + "[\(JavaNumber.text(result))] for field value: [\(JavaNumber.text(value))]")
+      }
+      return result
+    }
+  }
+
+  /// The distances of a document's values from an origin: a number, milliseconds or meters.
+  private func distances(_ field: Field, origin: JSON?) throws(SearchFault)
+    -> (SegmentReader, UInt32) -> [Double]
+  {
+    let measure: (Int64) -> Double
+    if field.type == .geoPoint, let point = origin.flatMap({ GeoPoint($0) }) {
+      measure = { GeoPoint(stored: $0).distance(to: point) }
+    } else if field.type.isDate {
+      let moment = try ValueReader.date(origin ?? "now", field, roundsUp: false, now: context.now)
+      let isNanos = field.type == .dateNanos
+      let center = Double(isNanos ? moment.nanosecondCount ?? 0 : moment.milliseconds)
+      measure = { (Double($0) - center).magnitude * (isNanos ? 1e-6 : 1) }
+    } else if field.type.isNumeric, let center = origin?.double {
+      measure = { (field.double(of: $0) - center).magnitude }
+    } else {
+      throw queryFault(
+        SearchFault("parse_exception", "a valid [origin] must be set for field [\(field.name)]"))
+    }
+    return { reader, document in
+      reader.segment.fields[field.name]?.numbers?[document].map(measure) ?? []
+    }
+  }
+
+  /// A distance in the unit that ``distances(_:origin:)`` has for the field.
+  private func distance(_ options: Options, _ name: String, _ field: Field) throws(SearchFault)
+    -> Double?
+  {
+    guard let text = try options.text(name) else { return nil }
+    let length =
+      field.type == .geoPoint
+      ? Distance.metres(text) : field.type.isDate ? Duration.milliseconds(text) : Double(text)
+    guard let length, length >= 0 else {
+      throw queryFault(.illegalArgument("failed to parse [\(name)] with value [\(text)]"))
+    }
+    return length
+  }
+
+  private func decay(_ kind: String, _ outer: Options) throws(SearchFault) -> ScoreFunction {
+    let mode = try outer.choice("multi_value_mode", SortKey.Mode.self) ?? .min
+    let (name, json) = try Self.field(in: outer, kind)
+    guard let field = mapping.field(name) else { throw .parsing("unknown field [\(name)]") }
+    guard field.type.isNumeric || field.type == .geoPoint else {
+      throw .parsing(
+        "field [\(name)] is of type [\(field.type.rawValue)], but only numeric types are supported."
+      )
+    }
+    let owner = Options.Owner.custom(kind, type: "parse_exception") {
+      "parameter [\($0.name)] not supported!"
+    }
+    return try Options.read(json, of: owner) { (options) throws(SearchFault) in
+      guard let scale = try distance(options, "scale", field), scale > 0 else {
+        throw queryFault(.illegalArgument("function_score : scale must be > 0.0."))
+      }
+      let offset = try distance(options, "offset", field) ?? 0
+      let rate = try options.double("decay") ?? 0.5
+      guard rate > 0, rate < 1 else {
+        throw queryFault(.illegalArgument("function_score : decay must be in the range [0..1]."))
+      }
+      let distances = try distances(field, origin: options.json("origin"))
+      return { reader, document, _ in
+        let beyond = mode.reduce(distances(reader, document).map { max(0, $0 - offset) }) ?? 0
+        switch kind {
+        case "gauss": return Math.exp(beyond * beyond * Math.log(rate) / (scale * scale))
+        case "exp": return Math.exp(Math.log(rate) / scale * beyond)
+        default: return max(0, 1 - beyond * (1 - rate) / scale)
+        }
       }
     }
   }
 
-  func distanceFeature(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let name = json["field"]?.text, let pivot = span(json["pivot"], name) else {
-      throw .parsing("[distance_feature] requires 'field', 'origin' and 'pivot'")
+  func distanceFeature(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let (name, origin) = (try options.requiredText("field"), try options.required("origin"))
+    _ = try options.requiredText("pivot")
+    guard let field = mapping.field(name) else { return .nothing }
+    guard field.type.isDate || field.type == .geoPoint || field.type.isNumeric else {
+      throw queryFault(
+        .illegalArgument(
+          "Illegal data type of [\(field.type.rawValue)]! [distance_feature] query can only be run "
+            + "on a date, date_nanos or geo_point field type!"))
     }
-    guard mapping.field(name) != nil else { return .nothing }
-    let distance = try distance(name, origin: json["origin"])
+    guard let pivot = try distance(options, "pivot", field), pivot > 0 else {
+      throw queryFault(.illegalArgument("pivotDistance must be > 0"))
+    }
+    let distances = try distances(field, origin: origin)
     return .scored(
-      try exists(["field": .string(name)], 0),
+      try exists(name, boost: 0),
       { reader, document, _ in
-        let far = distance(reader, document) ?? .infinity
-        return boost * Float(pivot / (pivot + far))
+        boost * Float(pivot / (pivot + (distances(reader, document).min() ?? .infinity)))
       }, least: nil)
-  }
-
-  // Places.
-
-  func geoDistance(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let known = [
-      "distance", "distance_type", "boost", "_name", "validation_method",
-      "ignore_unmapped",
-    ]
-    guard let member = json.members.first(where: { !known.contains($0.name) }),
-      let radius = json["distance"]?.text.flatMap(Distance.metres)
-    else { throw .parsing("geo_distance requires 'distance' to be specified") }
-    guard let center = GeoPoint(member.value) else {
-      throw .parsing("failed to parse [geo_distance] query: no point")
-    }
-    return try places(member.name, json, boost) { $0.distance(to: center) <= radius }
-  }
-
-  func geoBox(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let known = ["type", "boost", "_name", "validation_method", "ignore_unmapped"]
-    guard let member = json.members.first(where: { !known.contains($0.name) }) else {
-      throw .parsing("failed to parse [geo_bounding_box] query")
-    }
-    return try places(member.name, json, boost, try GeoBox(member.value).contains)
-  }
-
-  private func places(
-    _ name: String, _ options: JSON, _ boost: Float, _ isInside: @escaping (GeoPoint) -> Bool
-  ) throws(SearchFault) -> Plan {
-    guard let field = mapping.field(name) else {
-      if options["ignore_unmapped"]?.bool == true { return .nothing }
-      throw queryFault(.illegalArgument("failed to find geo field [\(name)]"))
-    }
-    guard field.type == .geoPoint else {
-      throw queryFault(.illegalArgument("field [\(name)] is not a geo_point field"))
-    }
-    return filter(boost) { reader in
-      guard let index = reader.segment.fields[field.name] else { return [] }
-      return index.documents.filter { document in
-        index.numbers?[document].contains { isInside(GeoPoint(stored: $0)) } ?? false
-      }
-    }
-  }
-}
-
-extension PlanRunner {
-  /// Whether a query finds a document.
-  func contains(_ plan: Plan, _ document: UInt32) throws(SearchFault) -> Bool {
-    try run(plan).score(of: document) != nil
   }
 }

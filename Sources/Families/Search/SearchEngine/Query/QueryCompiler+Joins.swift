@@ -4,49 +4,57 @@ import EngineAPI
 ///
 ///     has_child: {answer, "fox"} ─► answers ─► ids of questions ─► questions
 extension QueryCompiler {
-  private func relations(_ kind: String) throws(SearchFault) -> JoinRelations {
+  /// - Returns: nil if the index has no join field and `ignore_unmapped` is set.
+  private func relations(_ kind: String, _ options: Options) throws(SearchFault) -> JoinRelations? {
+    try checkExpensive("[joining] queries")
+    let ignoresUnmapped = try options.flag("ignore_unmapped") ?? false
     guard let field = mapping.fields.values.first(where: { $0.type == .join }) else {
-      throw queryFault(.illegalArgument("[\(kind)] no join field has been configured"))
+      if ignoresUnmapped { return nil }
+      throw shardFault("[\(kind)] no join field has been configured")
     }
     return JoinRelations(field)
   }
 
-  private func check(_ json: JSON, _ kind: String, _ names: String...) throws(SearchFault) {
-    try checkExpensive("[joining] queries")
-    if json["inner_hits"] != nil { throw .unsupported("[inner_hits] of [\(kind)]") }
-    for name in names where json[name] == nil {
-      throw .parsing("[\(kind)] requires '\(name)' field")
-    }
-  }
-
-  private func ignores(_ json: JSON) -> Bool {
-    json["ignore_unmapped"]?.bool == true && !mapping.fields.values.contains { $0.type == .join }
+  /// The plan for a type that the join field does not have.
+  private func unmapped(_ options: Options, _ reason: String) throws(SearchFault) -> Plan {
+    guard try options.flag("ignore_unmapped") == true else { throw shardFault(reason) }
+    return .nothing
   }
 
   private func typed(_ types: [String], _ relations: JoinRelations) throws(SearchFault) -> Plan {
-    try compile(
-      ["terms": .object([.init(relations.field.name, .array(types.map { .string($0) }))])],
-      boost: 0)
+    try withoutHighlights { () throws(SearchFault) in
+      try compile(
+        ["terms": .object([.init(relations.field.name, .array(types.map { .string($0) }))])])
+    }
   }
 
-  func hasChild(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try check(json, "has_child", "type", "query")
-    if ignores(json) { return .nothing }
-    let relations = try relations("has_child")
-    let type = json["type"]?.text ?? ""
+  /// The documents of one type that match the inner query.
+  private func joined(
+    _ query: JSON, type: String, keyField: String, _ request: InnerHitsRequest?,
+    _ relations: JoinRelations
+  ) throws(SearchFault) -> Plan {
+    try withoutHighlights { () throws(SearchFault) in
+      try withInnerHits(request, named: type, .joined(keyField: keyField)) {
+        () throws(SearchFault) in
+        .bool(.init(must: [try compile(query)], filter: [try typed([type], relations)]))
+      }
+    }
+  }
+
+  func hasChild(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let (type, query) = (try options.requiredText("type"), try options.required("query"))
+    let mode = try options.choice("score_mode", Plan.NestedScore.self) ?? Plan.NestedScore.none
+    let least = try options.int("min_children", from: 0) ?? 1
+    let most = try options.int("max_children", from: 0) ?? .max
+    let request = try InnerHitsRequest(options.object("inner_hits"), context)
+    guard let relations = try relations("has_child", options) else { return .nothing }
     guard let parent = relations.parent(of: type) else {
-      throw queryFault(
-        .illegalArgument(
-          "[has_child] join field [\(relations.field.name)] doesn't hold [\(type)] as a child"))
+      return try unmapped(
+        options,
+        "[has_child] join field [\(relations.field.name)] doesn't hold [\(type)] as a child")
     }
-    let mode = json["score_mode"]?.text ?? "none"
-    guard let mode = Plan.NestedScore(rawValue: mode) else {
-      throw .illegalArgument("No score mode for child query [\(mode)] found")
-    }
-    let least = try json.count("min_children", 1, from: 0)
-    let most = try json.count("max_children", .max, from: 0)
-    let query = try compile(json["query"] ?? .null, boost: mode == .none ? 0 : 1)
-    let found = try keys(relations.keyField(of: parent), of: query, typed([type], relations))
+    let key = relations.keyField(of: parent)
+    let found = try keys(key, of: try joined(query, type: type, keyField: key, request, relations))
     var scores: [[UInt8]: Float] = [:]
     for (id, own) in found where own.count >= max(1, least) && own.count <= most {
       let score =
@@ -59,43 +67,38 @@ extension QueryCompiler {
         }
       scores[id] = score * boost
     }
-    return try documents(scores, relations.keyField(of: parent), typed([parent], relations))
+    return try documents(scores, key, typed([parent], relations))
   }
 
-  func hasParent(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try check(json, "has_parent", "parent_type", "query")
-    if ignores(json) { return .nothing }
-    let relations = try relations("has_parent")
-    let type = json["parent_type"]?.text ?? ""
+  func hasParent(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let (type, query) = (try options.requiredText("parent_type"), try options.required("query"))
+    let isScored = try options.flag("score") ?? false
+    let request = try InnerHitsRequest(options.object("inner_hits"), context)
+    guard let relations = try relations("has_parent", options) else { return .nothing }
     guard relations.isParent(type) else {
-      throw queryFault(
-        .illegalArgument(
-          "[has_parent] join field [\(relations.field.name)] doesn't hold [\(type)] as a parent"))
+      return try unmapped(
+        options,
+        "[has_parent] join field [\(relations.field.name)] doesn't hold [\(type)] as a parent")
     }
-    let isScored = json["score"]?.bool ?? false
-    let query = try compile(json["query"] ?? .null, boost: isScored ? 1 : 0)
-    let found = try keys(relations.keyField(of: type), of: query, typed([type], relations))
+    let key = relations.keyField(of: type)
+    let found = try keys(key, of: try joined(query, type: type, keyField: key, request, relations))
     return try documents(
-      found.mapValues { (isScored ? $0.first ?? 0 : 1) * boost }, relations.keyField(of: type),
+      found.mapValues { (isScored ? $0.first ?? 0 : 1) * boost }, key,
       typed(relations.children(of: type), relations))
   }
 
-  func parentID(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try check(json, "parent_id", "type", "id")
-    if ignores(json) { return .nothing }
-    let relations = try relations("parent_id")
-    let type = json["type"]?.text ?? ""
+  func parentID(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let (type, id) = (try options.requiredText("type"), try options.requiredText("id"))
+    guard let relations = try relations("parent_id", options) else { return .nothing }
     guard let parent = relations.parent(of: type) else {
-      throw queryFault(
-        .illegalArgument(
-          "[parent_id] no relation found for child [\(type)]"))
+      return try unmapped(options, "[parent_id] no relation found for child [\(type)]")
     }
-    let key = try term(json["id"] ?? .null, in: relations.keyField(of: parent), boost: boost)
+    let key = try term(.string(id), in: relations.keyField(of: parent), boost: boost)
     return .bool(.init(must: [key], filter: [try typed([type], relations)]))
   }
 
   /// The scores of what a query finds, by the ids that join it to others.
-  private func keys(_ name: String, of query: Plan, _ type: Plan) throws(SearchFault)
+  private func keys(_ name: String, of query: Plan) throws(SearchFault)
     -> [[UInt8]: [Float]]
   {
     var found: [[UInt8]: [Float]] = [:]
@@ -103,8 +106,7 @@ extension QueryCompiler {
       guard let column = reader.segment.fields[name], let ordinals = column.ordinals else {
         continue
       }
-      let matches = try PlanRunner(reader: reader, budget: context.budget).roots(
-        .bool(.init(must: [query], filter: [type])))
+      let matches = try PlanRunner(reader: reader, budget: context.budget).roots(query)
       for place in 0..<matches.count {
         for ordinal in ordinals[matches.documents[place]] {
           found[Array(column.terms[Int(ordinal)]), default: []].append(matches.score(at: place))

@@ -1,198 +1,238 @@
 import EngineAPI
 import RegularExpressions
-import TextAnalysis
 
-/// Queries for terms that look like something.
+/// Queries that expand to the terms that match a pattern.
 extension QueryCompiler {
-  private func pattern(_ json: JSON, _ kind: String, _ key: String) throws(SearchFault) -> (
-    name: String, text: String, options: JSON
-  ) {
-    let (name, value) = try field(of: json, kind)
-    guard let text = (value.isObject ? value["value"] ?? value[key] : value)?.text else {
-      throw .illegalArgument("value cannot be null")
-    }
-    return (name, text, value.isObject ? value : .object([]))
+  /// Such a query as a request writes it. `span_multi` needs the parts too.
+  struct PatternQuery {
+    enum Kind: String { case prefix, wildcard, regexp }
+
+    var kind: Kind
+    var text: String
+    var rewrite: TermRewrite?
+    var ignoresCase = false
+    /// `flags` or `flags_value` of a regular expression.
+    var flags = JSON.object([])
   }
 
-  private func ownBoost(_ options: JSON, _ boost: Float) -> Float {
-    boost * Float(options["boost"]?.double ?? 1)
+  func patternQuery(_ kind: PatternQuery.Kind, _ options: Options) throws(SearchFault)
+    -> PatternQuery
+  {
+    var query = PatternQuery(
+      kind: kind, text: try Self.scalar(options, "value", kind.rawValue).text ?? "",
+      rewrite: try TermRewrite(options), ignoresCase: try options.flag("case_insensitive") ?? false)
+    guard kind == .regexp else { return query }
+    try options.hint(.int, "max_determinized_states")
+    if let names = try options.text("flags") { query.flags.set("flags", .string(names)) }
+    if let bits = try options.int("flags_value") { query.flags.set("flags_value", .int(bits)) }
+    return query
   }
 
-  /// Documents with a term that something is true of, all with the same score.
-  func multiple(_ field: Field, _ boost: Float, _ isWanted: @escaping TermTest) -> Plan {
-    want(.matching(isWanted), in: field.name)
-    let budget = context.budget
-    return filter(boost) { (reader) throws(SearchFault) in
-      guard let terms = reader.segment.fields[field.name]?.terms else { return [] }
-      var found: [Int] = []
-      for term in 0..<terms.count {
-        if term % 4096 == 0 { try PlanRunner.poll(budget) }
-        if try isWanted(Array(terms[term])) { found.append(term) }
+  func prefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try multiple(try patternQuery(.prefix, options), in: name, boost: boost)
+  }
+
+  func wildcard(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try multiple(try patternQuery(.wildcard, options), in: name, boost: boost)
+  }
+
+  func regexp(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try multiple(try patternQuery(.regexp, options), in: name, boost: boost)
+  }
+
+  func multiple(_ query: PatternQuery, in name: String, boost: Float) throws(SearchFault) -> Plan {
+    if name == "_index" {
+      let pattern = try pattern(query, for: try Field(name, .keyword, .object([])))
+      let matches = try ([index.name] + index.aliases.keys).hasAny { (name) throws(SearchFault) in
+        try pattern.matches(Array(name.utf8))
       }
-      return terms.documents(of: found, documentCount: reader.segment.count)
+      return matches ? .all(score: boost) : .nothing
     }
+    guard let field = try stringField(name, query.kind.rawValue) else { return .nothing }
+    // The subfields of `search_as_you_type`, such as `title._2gram`, share one field of prefixes.
+    let base =
+      field.shingleSize == 1 ? name : String(name[..<(name.lastIndex(of: ".") ?? name.endIndex)])
+    if query.kind == .prefix, field.type == .searchAsYouType, !field.isPrefixField,
+      !query.ignoresCase, 1...20 ~= query.text.count,
+      let prefixes = mapping.field(base + "._index_prefix")
+    {
+      want(.pattern(.prefix(query.text)), in: field.name, boost: boost)
+      return .constant(try term(.string(query.text), in: prefixes.name, boost: 1), score: boost)
+    }
+    return try multiple(try pattern(query, for: field), in: field, query.rewrite, boost: boost)
   }
 
-  /// A word of a request as the field's terms are written, but not cut into words.
-  func normalized(_ text: String, _ field: Field) throws(SearchFault) -> String {
-    guard let analyzer = try index.analysis.searchAnalyzer(for: field) else { return text }
+  func pattern(_ query: PatternQuery, for field: Field) throws(SearchFault) -> TermPattern {
+    var text = query.text
     if field.type.isKeyword {
-      return try analyzer.tokens(in: text, context.budget).first?.text ?? text
+      text = query.kind == .prefix ? try normalized(text, field) : try normalized(glob: text, field)
     }
-    let isLowercase = analyzer.filters.contains { $0.name == "lowercase" }
-    return isLowercase || analyzer.tokenizer.name == "lowercase" ? text.lowercased() : text
+    switch query.kind {
+    case .prefix:
+      if field.parameters["index_prefixes"] == nil {
+        try checkExpensive(
+          "[prefix] queries",
+          " For optimised prefix queries on text fields please enable [index_prefixes].")
+      }
+      return .prefix(text, ignoresCase: query.ignoresCase)
+    case .wildcard:
+      try checkExpensive("[wildcard] queries")
+      return .wildcard(text, ignoresCase: query.ignoresCase)
+    case .regexp:
+      try checkExpensive("[regexp] queries")
+      let limit = index.settings.int("index.max_regex_length", 1000)
+      guard query.text.utf16.count <= limit else {
+        throw queryFault(
+          .illegalArgument(
+            "The length of regex [\(query.text.utf16.count)] used in the Regexp Query request has "
+              + "exceeded the allowed maximum of [\(limit)]. This maximum can be set by changing "
+              + "the [index.max_regex_length] index level setting."))
+      }
+      var flags = query.flags
+      flags.set("case_insensitive", .bool(query.ignoresCase))
+      do throws(SearchFault) {
+        return .regexp(try Pattern(term: text, flags), context.budget)
+      } catch { throw queryFault(error) }
+    }
   }
 
-  private func textField(_ name: String, _ kind: String) throws(SearchFault) -> Field? {
-    guard let field = mapping.field(name) else { return nil }
-    guard !field.type.isNumeric, !field.type.isRange else {
-      throw queryFault(
-        .illegalArgument(
-          "Can only use \(kind) queries on keyword, text and wildcard fields - not on "
-            + "[\(name)] which is of type [\(field.type.rawValue)]"))
+  /// Documents with a term that matches a pattern.
+  func multiple(
+    _ pattern: TermPattern, in field: Field, _ rewrite: TermRewrite? = nil, boost: Float
+  )
+    throws(SearchFault) -> Plan
+  {
+    want(.pattern(pattern), in: field.name, boost: boost)
+    if case .constant = rewrite ?? .constant {
+      let budget = context.budget
+      return filter(boost) { (reader) throws(SearchFault) in
+        guard let terms = reader.segment.fields[field.name]?.terms else { return [] }
+        return terms.documents(
+          of: try pattern.numbers(in: terms, budget), documentCount: reader.segment.count)
+      }
+    }
+    let found = try terms(matching: pattern, in: field.name, countMax: Self.clauseCountMax + 1)
+    return try rewritten(found.map { ($0, 1) }, in: field, rewrite ?? .constant, boost)
+  }
+
+  /// - Parameter terms: the best first, each with its share of the boost.
+  private func rewritten(
+    _ terms: [(bytes: [UInt8], share: Float)], in field: Field, _ rewrite: TermRewrite,
+    _ boost: Float
+  ) throws(SearchFault) -> Plan {
+    let terms = terms.prefix(rewrite.termCountMax ?? .max)
+    guard terms.count <= Self.clauseCountMax else { throw Self.tooManyClauses }
+    var blended: Int?
+    if case .topBlended = rewrite {
+      blended = terms.map { frequency(of: $0.bytes, in: field.name) }.max()
+    }
+    let plans = terms.map { bytes, share -> Plan in
+      let plan = scored(bytes, in: field, boost: boost * max(0, share), frequency: blended)
+      if case .topBoosts = rewrite { return .constant(plan, score: boost * max(0, share)) }
+      return plan
+    }
+    return .best(of: plans, others: 1) ?? .nothing
+  }
+
+  /// - Returns: nil if the field is not mapped.
+  func stringField(_ name: String, _ kind: String) throws(SearchFault) -> Field? {
+    guard let field = mapping.field(name) else {
+      guard name == "_id" else { return nil }
+      throw shardFault("Can only use \(kind) queries on keyword and text fields - not on [_id]")
+    }
+    guard field.type.isText || field.type.isKeyword else {
+      throw shardFault(
+        "Can only use \(kind) queries on keyword, text and wildcard fields - not on "
+          + "[\(name)] which is of type [\(field.type.rawValue)]")
     }
     try checkIndexed(field)
     return field
   }
 
-  func prefix(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try checkExpensive(
-      "[prefix] queries",
-      " For optimised prefix queries on text fields please enable [index_prefixes].")
-    let (name, text, options) = try pattern(json, "prefix", "prefix")
-    return try prefix(
-      text, in: name, boost: ownBoost(options, boost),
-      ignoresCase: options["case_insensitive"]?.bool ?? false)
+  // Misspelled terms.
+
+  func fuzzyQuery(_ options: Options) throws(SearchFault) -> (text: String, fuzziness: Fuzziness) {
+    var fuzziness = try Fuzziness(try options.text("fuzziness"))
+    fuzziness.prefixLength = try options.int("prefix_length", from: 0) ?? 0
+    fuzziness.expansionCountMax = try options.int("max_expansions", from: 1) ?? 50
+    fuzziness.allowsSwaps = try options.flag("transpositions") ?? true
+    fuzziness.rewrite = try TermRewrite(options)
+    return (try Self.scalar(options, "value", "term", "fuzzy").text ?? "", fuzziness)
   }
 
-  func prefix(_ text: String, in name: String, boost: Float, ignoresCase: Bool = false)
+  func fuzzy(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let (text, fuzziness) = try fuzzyQuery(options)
+    return try fuzzy(text, in: name, fuzziness, boost: boost)
+  }
+
+  func fuzzy(_ text: String, in name: String, _ fuzziness: Fuzziness, boost: Float)
     throws(SearchFault) -> Plan
   {
-    guard let field = try textField(name, "prefix") else { return .nothing }
-    // Its subfields of several words, `title._2gram`, share one of beginnings.
-    let base =
-      field.shingleSize == 1
-      ? name : String(name.prefix(upTo: name.lastIndex(of: ".") ?? name.endIndex))
-    if field.type == .searchAsYouType, !field.isPrefixField, 1...20 ~= text.count,
-      let prefixes = mapping.field(base + "._index_prefix")
-    {
-      return .constant(try term(.string(text), in: prefixes.name, boost: boost), score: boost)
-    }
-    if ignoresCase {
-      let wanted = Folding.lowercased(Array(text.utf8))
-      return multiple(field, boost) { Folding.lowercased($0).starts(with: wanted) }
-    }
-    let bytes = Array((field.type.isKeyword ? try normalized(text, field) : text).utf8)
-    want(.prefix(bytes), in: field.name)
-    return filter(boost) { reader in
-      guard let terms = reader.segment.fields[field.name]?.terms else { return [] }
-      return terms.documents(
-        of: terms.terms(withPrefix: bytes), documentCount: reader.segment.count)
-    }
-  }
-
-  func wildcard(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try checkExpensive("[wildcard] queries")
-    let (name, text, options) = try pattern(json, "wildcard", "wildcard")
-    return try wildcard(
-      text, in: name, boost: ownBoost(options, boost),
-      ignoresCase: options["case_insensitive"]?.bool ?? false)
-  }
-
-  func wildcard(_ text: String, in name: String, boost: Float, ignoresCase: Bool = false)
-    throws(SearchFault) -> Plan
-  {
-    guard let field = try textField(name, "wildcard") else { return .nothing }
-    let pattern = field.type.isKeyword ? try normalized(text, field) : text
-    let wildcard = Glob(ignoresCase ? pattern.lowercased() : pattern, .lucene)
-    return multiple(field, boost) {
-      wildcard.matches(ignoresCase ? Folding.lowercased($0) : $0)
-    }
-  }
-
-  func regexp(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try checkExpensive("[regexp] queries")
-    let (name, text, options) = try pattern(json, "regexp", "regexp")
-    return try regexp(text, in: name, boost: ownBoost(options, boost), options: options)
-  }
-
-  func regexp(_ text: String, in name: String, boost: Float, options: JSON = .object([]))
-    throws(SearchFault) -> Plan
-  {
-    guard let field = try textField(name, "regexp") else { return .nothing }
-    guard text.count <= 1000 else {
-      throw .illegalArgument(
-        "The length of regex [\(text.count)] used in the Regexp Query request has exceeded the "
-          + "allowed maximum of [1000].")
-    }
-    return multiple(field, boost, try termTest(regexp: text, options))
-  }
-
-  func termTest(regexp text: String, _ options: JSON) throws(SearchFault) -> TermTest {
-    let (pattern, budget) = (try Pattern(term: text, options), context.budget)
-    return { (term) throws(SearchFault) in try pattern.hasMatch(in: term, budget) }
-  }
-
-  // Words with mistakes in them.
-
-  func fuzzy(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
+    guard let field = try stringField(name, "fuzzy") else { return .nothing }
     try checkExpensive("[fuzzy] queries")
-    let (name, text, options) = try pattern(json, "fuzzy", "fuzzy")
-    guard let field = try textField(name, "fuzzy") else { return .nothing }
-    return try fuzzy(
-      Array(text.utf8), in: field, Fuzziness(options), boost: ownBoost(options, boost))
+    let word = Array((field.type.isKeyword ? try normalized(text, field) : text).utf8)
+    let rewrite = fuzziness.rewrite ?? .topBlended(fuzziness.expansionCountMax)
+    if case .constant = rewrite {
+      return try multiple(fuzziness.pattern(for: word), in: field, boost: boost)
+    }
+    want(.pattern(fuzziness.pattern(for: word)), in: field.name, boost: boost)
+    let automaton = fuzziness.automaton(for: word)
+    let near = terms(near: automaton, in: field.name).map { term, distance in
+      (bytes: term, share: automaton.similarity(to: term, at: distance))
+    }
+    let sorted = near.sorted {
+      $0.share == $1.share ? $0.bytes.lexicographicallyPrecedes($1.bytes) : $0.share > $1.share
+    }
+    return try rewritten(sorted, in: field, rewrite, boost)
   }
 
-  func fuzzy(_ word: [UInt8], in field: Field, _ fuzziness: Fuzziness, boost: Float)
-    throws(SearchFault) -> Plan
+  // Normalization.
+
+  /// The types of token filters that change characters, and so also apply to parts of words.
+  private static let normalizingFilters: Set<String> = [
+    "lowercase", "uppercase", "asciifolding", "cjk_width", "decimal_digit", "elision", "trim",
+    "scandinavian_folding",
+  ]
+
+  /// A text as the field's terms are written, without splitting or stemming it.
+  func normalized(_ text: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchFault)
+    -> String
   {
-    let distance = fuzziness.distance(for: word)
-    guard distance > 0 else {
-      want(.exactly(word), in: field.name)
-      return scored(word, in: field, boost: boost)
+    guard let own = try analyzer.or(index.analysis.searchAnalyzer(for: field)) else { return text }
+    if field.type.isKeyword, analyzer == nil {
+      return try own.tokens(in: text, context.budget).first?.text ?? text
     }
-    let automaton = LevenshteinAutomaton(
-      word, within: distance, prefixLength: fuzziness.prefixLength)
-    // The nearest ones count, and a rare mistake is no better than the word that was meant.
-    let nearest = terms(near: automaton, in: field.name).prefix(fuzziness.expansionCountMax)
-    let most = nearest.map { frequency(of: $0.term, in: field.name) }.max() ?? 0
-    let plans = nearest.map { term, distance in
-      want(.exactly(term), in: field.name)
-      let length = min(automaton.count, String(decoding: term, as: UTF8.self).unicodeScalars.count)
-      let nearness = 1 - Float(distance) / Float(max(1, length))
-      return scored(term, in: field, boost: boost * nearness, frequency: most)
+    let filters = own.filters.filter { filter in
+      let type = index.settings["index.analysis.filter.\(filter.name).type"]?.text ?? filter.name
+      return Self.normalizingFilters.contains(type) || type.hasSuffix("_normalization")
     }
-    return plans.isEmpty ? .nothing : .bool(.init(should: plans, minimum: 1))
+    let whole = try index.analysis.registry.tokenizer("keyword")
+    return try Analyzer(own.name, own.characterFilters, whole, filters)
+      .tokens(in: own.tokenizer.name == "lowercase" ? text.lowercased() : text, context.budget)
+      .first?.text ?? text
+  }
+
+  /// The same for a pattern, whose wildcards and escaped characters stay as they are.
+  func normalized(glob: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchFault)
+    -> String
+  {
+    var result = ""
+    var rest = glob[...]
+    while !rest.isEmpty {
+      let literal = rest.prefix { !"*?\\".contains($0) }
+      rest = rest.dropFirst(literal.count)
+      let special = rest.prefix(rest.first == "\\" ? 2 : 1)
+      rest = rest.dropFirst(special.count)
+      result += try normalized(String(literal), field, analyzer: analyzer) + special
+    }
+    return result
   }
 }
 
-/// How many mistakes a word may have: `AUTO`, `AUTO:3,6`, `1`.
-struct Fuzziness {
-  private var fixed: Int?
-  private var bounds = (3, 6)
-  var prefixLength = 0
-  var expansionCountMax = 50
-
-  init(_ options: JSON) throws(SearchFault) {
-    let text = options["fuzziness"]?.text ?? "AUTO"
-    prefixLength = try options.count("prefix_length", 0)
-    expansionCountMax = try options.count("max_expansions", 50, from: 1)
-    if text.uppercased().hasPrefix("AUTO") {
-      let parts = text.dropFirst(5).split(separator: ",").compactMap { Int($0) }
-      if parts.count == 2 { bounds = (parts[0], parts[1]) }
-    } else if let number = Double(text), 0...2 ~= number {
-      fixed = Int(number)
-    } else {
-      throw .illegalArgument("Valid edit distances are [0, 1, 2] but was [\(text)]")
-    }
-  }
-
-  func distance(for word: [UInt8]) -> Int {
-    if let fixed { return fixed }
-    let length = String(decoding: word, as: UTF8.self).unicodeScalars.count
-    return length < bounds.0 ? 0 : length < bounds.1 ? 1 : 2
+extension LevenshteinAutomaton {
+  /// One for the word itself, less the share of the shorter of the two that was edited.
+  func similarity(to term: [UInt8], at distance: Int) -> Float {
+    let length = min(count, String(decoding: term, as: UTF8.self).unicodeScalars.count)
+    return 1 - Float(distance) / Float(max(1, length))
   }
 }
-
-/// Selects the terms of a query such as `wildcard` or `regexp`.
-typealias TermTest = ([UInt8]) throws(SearchFault) -> Bool

@@ -3,8 +3,9 @@ import EngineAPI
 /// Queries that put documents in front, weigh features, and find queries by documents.
 extension QueryCompiler {
   /// Some documents first, in their order, then what a query finds.
-  func pinned(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let organic = json["organic"], let ids = json["ids"]?.list.compactMap(\.text) else {
+  func pinned(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try options.unsupported("docs")
+    guard let organic = try options.object("organic"), let ids = try options.texts("ids") else {
       throw .parsing("[pinned] requires [ids] and [organic]")
     }
     guard ids.count <= 100 else {
@@ -21,11 +22,14 @@ extension QueryCompiler {
   // Features.
 
   /// **Source:** Lucene's FeatureField, which keeps nine binary digits of a value.
-  func rankFeature(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let name = json["field"]?.text else {
+  func rankFeature(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    guard let name = try options.text("field") else {
       throw .parsing("[rank_feature] query malformed, missing required field [field]")
     }
-    guard let field = mapping.field(name) else { return .nothing }
+    guard let field = mapping.field(name) else {
+      _ = try featureScore(options, false) { 1 }
+      return .nothing
+    }
     guard field.type == .rankFeature else {
       throw queryFault(
         .illegalArgument(
@@ -40,28 +44,37 @@ extension QueryCompiler {
         return Float(bitPattern: ((isInverted ? 1 / value : value).bitPattern >> 15) << 15)
       }
     }
-    let score = try featureScore(json, isInverted) { self.averageFeature(feature, field) }
+    let score = try featureScore(options, isInverted) { self.averageFeature(feature, field) }
     return .scored(
-      try exists(["field": .string(field.name)], 0),
+      try exists(field.name, boost: 0),
       { reader, document, _ in boost * (feature(reader, document).map(score) ?? 0) }, least: nil)
   }
 
-  private func featureScore(_ json: JSON, _ isInverted: Bool, average: () -> Float)
+  private func featureScore(_ options: Options, _ isInverted: Bool, average: () -> Float)
     throws(SearchFault) -> (Float) -> Float
   {
-    let names = ["saturation", "log", "sigmoid", "linear"].filter { json[$0] != nil }
+    let names = ["saturation", "log", "sigmoid", "linear"].filter(options.has)
     guard names.count < 2 else {
       throw .illegalArgument(
         "Can only specify one of [log], [saturation], [sigmoid] and [linear]")
     }
-    let options = json[names.first ?? ""] ?? .object([])
+    let name = names.first ?? "saturation"
+    return try Options.read(options.json(name), of: .object(name)) {
+      (options) throws(SearchFault) in
+      try featureScore(name, options, isInverted, average)
+    }
+  }
+
+  private func featureScore(
+    _ kind: String, _ options: Options, _ isInverted: Bool, _ average: () -> Float
+  ) throws(SearchFault) -> (Float) -> Float {
     func option(_ name: String) throws(SearchFault) -> Float {
-      guard let value = options[name]?.double, value > 0 else {
+      guard let value = try options.float(name), value > 0 else {
         throw .illegalArgument("[\(name)] must be greater than 0")
       }
-      return Float(value)
+      return value
     }
-    switch names.first {
+    switch kind {
     case "log":
       guard !isInverted else {
         throw .illegalArgument(
@@ -79,7 +92,7 @@ extension QueryCompiler {
         return Float(power / (power + pivot))
       }
     default:
-      let given = options["pivot"] == nil ? nil : try option("pivot")
+      let given = options.has("pivot") ? try option("pivot") : nil
       let pivot = given.map { isInverted ? 1 / $0 : $0 } ?? average()
       return { $0 / ($0 + pivot) }
     }
@@ -103,16 +116,12 @@ extension QueryCompiler {
   // Queries as documents.
 
   /// Documents that are queries and find other documents.
-  func percolate(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard
-      let field = try json["field"]?.text.map({ (name) throws(SearchFault) -> Field in
-        guard let field = mapping.field(name) else {
-          throw queryFault(.illegalArgument("field [\(name)] does not exist"))
-        }
-        return field
-      })
-    else {
+  func percolate(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    guard let name = try options.text("field") else {
       throw .illegalArgument("[percolate] query is missing required [field] parameter")
+    }
+    guard let field = mapping.field(name) else {
+      throw shardFault("field [\(name)] does not exist")
     }
     guard field.type == .percolator else {
       throw queryFault(
@@ -122,42 +131,55 @@ extension QueryCompiler {
     }
     // What is in memory holds queries, too, and they may ask for what holds them.
     guard index.uuid != StoredQuery.memoryUUID else { throw StoredQuery.unsupported("percolate") }
-    let memory = try memory(of: try percolated(json))
+    let memory = try memory(of: try percolated(options))
     let context = context
-    return .scored(
-      try exists(["field": .string(field.name)], 0),
-      { (reader, document, _) throws(SearchFault) in
-        let source = reader.segment.stored[Int(document)]?.source ?? []
-        guard let query = (try? JSON(parsing: source))?.value(at: field.name) else { return -1 }
-        do throws(SearchFault) {
-          let plan = try QueryCompiler(memory, memory.readers, context).compile(query)
-          var best: Float = -1
-          for reader in memory.readers {
-            let matches = try PlanRunner(reader: reader, budget: context.budget).roots(plan)
-            best = max(best, matches.maximumScore ?? -1)
+    /// The scores of the documents that a stored query matches, by their slots.
+    func hits(_ reader: SegmentReader, _ document: UInt32) throws(SearchFault) -> [(Int, Float)] {
+      let source = reader.segment.stored[Int(document)]?.source ?? []
+      guard let query = (try? JSON(parsing: source))?.value(at: field.name) else { return [] }
+      do throws(SearchFault) {
+        let plan = try QueryCompiler(memory, memory.readers, context).compile(stored: query)
+        return try memory.readers.map { (reader) throws(SearchFault) in
+          let matches = try PlanRunner(reader: reader, budget: context.budget).roots(plan)
+          return matches.documents.enumerated().map { place, document in
+            (
+              Int(reader.segment.stored[Int(document)]?.sequenceNumber ?? 0),
+              matches.score(at: place)
+            )
           }
-          return best < 0 ? -1 : best * boost
-        } catch {
-          // Releases before kept queries that nobody can run: they find nothing.
-          guard error.engineError == nil, error.status < 429 else { throw error }
-          return -1
-        }
+        }.flatMap { $0 }
+      } catch {
+        // Earlier releases stored queries that cannot run. They match nothing.
+        guard error.engineError == nil, error.status < 429 else { throw error }
+        return []
+      }
+    }
+    let suffix = try options.text("name") ?? name
+    traces.slots.append(
+      (suffix, { (reader, document) throws(SearchFault) in try hits(reader, document).map(\.0) }))
+    return .scored(
+      try exists(field.name, boost: 0),
+      { (reader, document, _) throws(SearchFault) in
+        try hits(reader, document).map { $0.1 * boost }.max() ?? -1
       }, least: 0)
   }
 
-  private func percolated(_ json: JSON) throws(SearchFault) -> [JSON] {
-    let given = json["document"].map { [$0] } ?? json["documents"]?.list ?? []
+  private func percolated(_ options: Options) throws(SearchFault) -> [JSON] {
+    try options.hint(.text, "document_type", "type", "preference")
+    try options.unsupported("version")
+    let given = try options.object("document").map { [$0] }.or(options.array("documents")) ?? []
     if !given.isEmpty { return given }
-    guard let id = json["id"]?.text else {
+    guard let id = try options.text("id") else {
       throw .illegalArgument("[percolate] query, nothing to percolate")
     }
-    let name = json["index"]?.text ?? index.name
-    guard let stored = try context.catalog.indices[name]?.document(id, at: json) else {
+    let name = try options.text("index") ?? index.name
+    guard let source = try context.source(of: id, in: name, routing: try options.text("routing"))
+    else {
       throw SearchFault(
         "resource_not_found_exception", "indexed document [\(name)/\(id)] couldn't be found",
         status: 404)
     }
-    return [(try? JSON(parsing: stored.source)) ?? .object([])]
+    return [source]
   }
 
   /// An index for these documents alone, with the fields of this one.

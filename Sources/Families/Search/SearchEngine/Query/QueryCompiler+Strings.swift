@@ -1,254 +1,138 @@
 import EngineAPI
 
-/// Queries that are written as a person types them.
+/// `query_string`, whose text has a syntax of its own.
 extension QueryCompiler {
-  /// Where words without a field are looked for, and how.
-  private struct StringContext {
-    var fields: [(name: String, weight: Float)]
-    var options: TextQuery
+  /// What a part of the text inherits from the parts around it.
+  private struct StringScope {
+    var search: StringSearch
+    /// The field that the text or `default_field` names; nil for a list of fields.
+    var field: String?
     var phraseSlop: Int
-    var sums: Float
+    var allowsLeadingWildcard: Bool
   }
 
-  func queryString(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let text = json["query"]?.text else {
+  func queryString(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    guard var text = try options.text("query") else {
       throw .parsing("[query_string] must be provided with a [query]")
     }
-    if case .string? = json["fields"] {
-      throw .parsing("[query_string] query does not support [fields]")
+    if try options.flag("escape") == true {
+      text = text.map { "\\+-!():^[]\"{}~*?|&/".contains($0) ? "\\\($0)" : "\($0)" }.joined()
     }
-    let named = json["fields"]?.list.compactMap(\.text) ?? []
-    if !named.isEmpty, json["default_field"] != nil {
-      throw .illegalArgument(
-        "cannot use [fields] parameter in conjunction with [default_field]")
+    let (scope, minimum) = (try stringScope(options), try MinimumMatch(options))
+    guard !text.allSatisfy(\.isWhitespace) else { return .nothing }
+    guard let node = QueryStringParser.parse(text) else {
+      throw shardFault("Failed to parse query [\(text)]")
     }
-    var options = json
-    options.set("operator", json["default_operator"] ?? "or")
-    var textual = try TextQuery(options, .words)
-    textual.minimum = nil
-    let own = json["default_field"]?.text.map { [$0] } ?? named
-    let names =
-      own.isEmpty ? index.settings["index.query.default_field"]?.names ?? ["*"] : own
-    if names.contains("*"), json["lenient"] == nil { textual.isLenient = true }
-    let context = StringContext(
-      fields: try weighted(names), options: textual, phraseSlop: try json.count("phrase_slop", 0),
-      sums: json["type"]?.text == "most_fields" ? 1 : Float(json["tie_breaker"]?.double ?? 0))
-    let node = try QueryStringParser.parse(text, needsAll: textual.needsAll)
-    let plan = try compile(node, context, boost)
-    guard let minimum = json["minimum_should_match"]?.text, case .bool(var inner) = plan else {
-      return plan
-    }
-    inner.minimum = MinimumMatch.count(minimum, of: inner.should.count)
-    return .bool(inner)
+    guard let plan = try compile(node, scope, boost) else { return .nothing }
+    return minimum?.applied(to: plan) ?? plan
   }
 
-  private func compile(_ node: QueryStringParser.Node, _ context: StringContext, _ boost: Float)
-    throws(SearchFault) -> Plan
+  private func stringScope(_ options: Options) throws(SearchFault) -> StringScope {
+    let (named, field) = (try options.array("fields") ?? [], try options.text("default_field"))
+    if !named.isEmpty, field != nil {
+      throw .validation("cannot use [fields] parameter in conjunction with [default_field]")
+    }
+    var search = try StringSearch(self, field.map { [$0] } ?? named.compactMap(\.text), options)
+    let share = try tieBreaker(options)
+    search.query.combine(by: try combination(options), tieBreaker: share)
+    search.phraseTieBreaker = share ?? 0
+    search.quoteAnalyzer = try analyzer(options, "quote_analyzer")
+    search.rewrite = try TermRewrite(options)
+    search.zone = try options.timeZone("time_zone")
+    search.fuzziness.rewrite = try TermRewrite(options, "fuzzy_rewrite")
+    try search.fuzziness.setDistance(try options.text("fuzziness") ?? "AUTO")
+    try options.hint(.int, "max_determinized_states")
+    if try options.flag("enable_position_increments") == false {
+      try options.unsupported("enable_position_increments")
+    }
+    return StringScope(
+      search: search, field: field ?? (named.isEmpty && defaultFields([]) == ["*"] ? "*" : nil),
+      phraseSlop: try options.int("phrase_slop", from: 0) ?? 0,
+      allowsLeadingWildcard: try options.flag("allow_leading_wildcard") ?? true)
+  }
+
+  private func compile(_ node: QueryStringParser.Node, _ scope: StringScope, _ boost: Float)
+    throws(SearchFault) -> Plan?
   {
+    let search = scope.search
     switch node {
-    case .all: return .all(score: boost)
-    case .exists(let name): return try exists(["field": .string(name)], boost)
-    case .boosted(let inner, let factor): return try compile(inner, context, boost * factor)
-    case .group(let clauses): return try group(clauses, context, boost)
-    case .words(let field, let text):
-      return try each(field, context, boost) { (name, boost) throws(SearchFault) in
-        try self.text(.string(text), in: name, context.options, boost: boost)
+    case .field(let name, let inner):
+      var scope = scope
+      // `*:` stands for the default field.
+      if name != "*" { scope.search = try search.searching(name) }
+      scope.field = name
+      return try compile(inner, scope, boost)
+    case .boosted(let inner, let factor): return try compile(inner, scope, boost * factor)
+    case .group(let clauses): return try group(clauses, scope, boost)
+    case .words(let text) where scope.field == "_exists_",
+      .phrase(let text, _) where scope.field == "_exists_":
+      return try exists(text, boost: boost)
+    case .words(let text):
+      if scope.field != nil, let bounds = Self.comparison(text) {
+        return try search.range(bounds, boost)
       }
-    case .phrase(let field, let text, let slop):
-      var options = context.options
-      options.kind = .phrase
-      options.slop = slop == 0 ? context.phraseSlop : slop
-      return try each(field, context, boost) { (name, boost) throws(SearchFault) in
-        try self.text(.string(text), in: name, options, boost: boost)
+      return try search.words(text, boost)
+    case .phrase(let text, let slop):
+      return try search.phrase(text, slop: slop ?? scope.phraseSlop, boost)
+    case .prefix(let text): return try search.pattern(.prefix, text, boost)
+    case .wildcard(let text):
+      if text == "*", let field = scope.field {
+        return field == "*" ? .all(score: boost) : try exists(field, boost: boost)
       }
-    case .prefix(let field, let text):
-      return try patterns(field, context, boost) { (name, boost) throws(SearchFault) in
-        try self.prefix(self.folded(text, name), in: name, boost: boost)
+      guard scope.allowsLeadingWildcard || !(text.hasPrefix("*") || text.hasPrefix("?")) else {
+        throw shardFault("'*' or '?' not allowed as first character in WildcardQuery")
       }
-    case .wildcard(let field, let text):
-      return try patterns(field, context, boost) { (name, boost) throws(SearchFault) in
-        try self.wildcard(self.folded(text, name), in: name, boost: boost)
-      }
-    case .regexp(let field, let text):
-      return try patterns(field, context, boost) { (name, boost) throws(SearchFault) in
-        try self.regexp(text, in: name, boost: boost)
-      }
-    case .fuzzy(let field, let text, let distance):
-      let fuzziness = try Fuzziness(["fuzziness": .string(distance.isEmpty ? "AUTO" : distance)])
-      return try patterns(field, context, boost) { (name, boost) throws(SearchFault) in
-        guard let field = self.mapping.field(name) else { return .nothing }
-        return try self.fuzzy(
-          Array(self.folded(text, name).utf8), in: field, fuzziness, boost: boost)
-      }
-    case .range(let field, let low, let high, let includesLow, let includesHigh):
-      var bounds: [JSON.Member] = []
-      if let low { bounds.append(.init(includesLow ? "gte" : "gt", .string(low))) }
-      if let high { bounds.append(.init(includesHigh ? "lte" : "lt", .string(high))) }
-      return try each(field, context, boost) { (name, boost) throws(SearchFault) in
-        try self.range(name, .object(bounds), boost)
-      }
+      return try search.pattern(.wildcard, text, boost)
+    case .regexp(let text): return try search.pattern(.regexp, text, boost)
+    case .fuzzy(let text, let distance):
+      return try search.fuzzy(text, distance: distance.isEmpty ? nil : distance, boost)
+    case .range(let low, let high, let includesLow, let includesHigh):
+      let bounds = RangeBounds(
+        low: low.map { .string($0) }, high: high.map { .string($0) }, includesLow: includesLow,
+        includesHigh: includesHigh)
+      return try search.range(bounds, boost)
     }
   }
 
-  private func folded(_ text: String, _ name: String) -> String {
-    mapping.field(name)?.type.isText == true ? text.lowercased() : text
+  /// `>5` or `<=2024-03`
+  private static func comparison(_ text: String) -> RangeBounds? {
+    guard text.count > 1, text.first == ">" || text.first == "<" else { return nil }
+    let includes = text.count > 2 && text.dropFirst().first == "="
+    let bound = JSON.string(String(text.dropFirst(includes ? 2 : 1)))
+    return text.first == ">"
+      ? RangeBounds(low: bound, includesLow: includes)
+      : RangeBounds(high: bound, includesHigh: includes)
   }
 
-  private func group(
-    _ clauses: [QueryStringParser.Clause], _ context: StringContext, _ boost: Float
-  ) throws(SearchFault) -> Plan {
-    var plan = Plan.BooleanPlan()
-    for clause in clauses {
-      let inner = try compile(clause.node, context, boost)
-      switch clause.role {
-      case .must: plan.must.append(inner)
-      case .should: plan.should.append(inner)
-      case .not: plan.not.append(inner)
+  private func group(_ clauses: [QueryStringParser.Clause], _ scope: StringScope, _ boost: Float)
+    throws(SearchFault) -> Plan?
+  {
+    enum Role { case must, should, not }
+    let needsAll = scope.search.query.needsAll
+    var parts: [(plan: Plan, role: Role)] = []
+    var first: Plan?
+    for (index, clause) in clauses.enumerated() {
+      if let last = parts.indices.last, parts[last].role != .not {
+        if clause.conjunction == .and { parts[last].role = .must }
+        if clause.conjunction == .or, needsAll { parts[last].role = .should }
+      }
+      let highlighted = clause.modifier == .not ? traces.terms : nil
+      guard let plan = try compile(clause.node, scope, boost) else { continue }
+      if let highlighted { traces.terms = highlighted }
+      if index == 0, clause.modifier == nil { first = plan }
+      let isRequired =
+        needsAll
+        ? clause.conjunction != .or : clause.modifier == .plus || clause.conjunction == .and
+      let role: Role = clause.modifier == .not ? .not : isRequired ? .must : .should
+      if clause.isRun, case .bool(let words) = plan {
+        parts += (words.must + words.should).map { ($0, role) }
+      } else {
+        parts.append((plan, role))
       }
     }
-    if clauses.isEmpty { return .nothing }
-    if clauses.count == 1, let only = plan.must.first ?? plan.should.first { return only }
-    return .bool(plan)
-  }
-
-  /// Looks into a field, or into all that are looked into anyway.
-  private func each(
-    _ field: String?, _ context: StringContext, _ boost: Float,
-    _ make: (String, Float) throws(SearchFault) -> Plan
-  ) throws(SearchFault) -> Plan {
-    let fields =
-      try field.map { (name) throws(SearchFault) in try weighted([name]) }
-      ?? context.fields
-    var plans: [Plan] = []
-    for (name, weight) in fields {
-      do throws(SearchFault) { plans.append(try make(name, boost * weight)) } catch {
-        guard context.options.isLenient, error.engineError == nil else { throw error }
-      }
-    }
-    if plans.isEmpty { return .nothing }
-    return plans.count == 1 ? plans[0] : .best(plans, others: context.sums)
-  }
-
-  /// Patterns are for texts alone: other fields are passed over.
-  private func patterns(
-    _ field: String?, _ context: StringContext, _ boost: Float,
-    _ make: (String, Float) throws(SearchFault) -> Plan
-  ) throws(SearchFault) -> Plan {
-    var context = context
-    context.fields.removeAll { name, _ in
-      mapping.field(name).map { $0.type.isNumeric || $0.type == .ip } ?? false
-    }
-    return try each(field, context, boost, make)
-  }
-
-  // The simple form, in which nothing is wrong.
-
-  func simpleQueryString(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let text = json["query"]?.text else {
-      throw .parsing("[simple_query_string] query text missing")
-    }
-    var options = json
-    options.set("operator", json["default_operator"] ?? "or")
-    var textual = try TextQuery(options, .words)
-    textual.isLenient = json["lenient"]?.bool ?? (json["fields"] == nil)
-    let names = json["fields"]?.list.compactMap(\.text) ?? []
-    let context = StringContext(
-      fields: try weighted(names.isEmpty ? ["*"] : names), options: textual, phraseSlop: 0, sums: 1)
-    var parser = SimpleQueryParser(text, needsAll: textual.needsAll)
-    let plan = try compile(parser.group(), context, boost)
-    guard let minimum = json["minimum_should_match"]?.text, case .bool(var inner) = plan else {
-      return plan
-    }
-    inner.minimum = MinimumMatch.count(minimum, of: inner.should.count)
-    return .bool(inner)
-  }
-}
-
-/// `quick + (fox | dog) -cat "brown bear"~2 jum*`
-private struct SimpleQueryParser {
-  private let scalars: [Unicode.Scalar]
-  private var place = 0
-  private var depth = 0
-  private let needsAll: Bool
-
-  init(_ text: String, needsAll: Bool) {
-    scalars = Array(text.unicodeScalars)
-    self.needsAll = needsAll
-  }
-
-  private var peek: Unicode.Scalar? { place < scalars.count ? scalars[place] : nil }
-
-  mutating func group() -> QueryStringParser.Node {
-    depth += 1
-    defer { depth -= 1 }
-    var clauses: [QueryStringParser.Clause] = []
-    var joins: Unicode.Scalar?
-    var isNot = false
-    while let next = peek {
-      if next == ")" {
-        place += 1
-        if depth > 1 { break }
-        continue
-      }
-      if next.properties.isWhitespace || next == "+" || next == "|" {
-        if next == "+" || next == "|" { joins = next }
-        place += 1
-        continue
-      }
-      if next == "-" {
-        isNot.toggle()
-        place += 1
-        continue
-      }
-      let node = item()
-      let isNecessary = joins == "+" || joins == nil && needsAll
-      if joins == "+", let last = clauses.indices.last, clauses[last].role == .should {
-        clauses[last].role = .must
-      }
-      clauses.append(
-        .init(
-          node: isNot ? .group([.init(node: node, role: .not)]) : node,
-          role: isNecessary ? .must : .should))
-      (joins, isNot) = (nil, false)
-    }
-    return .group(clauses)
-  }
-
-  private mutating func item() -> QueryStringParser.Node {
-    if peek == "(", depth < 100 {
-      place += 1
-      return group()
-    }
-    if peek == "\"" {
-      place += 1
-      var text = ""
-      while let next = peek, next != "\"" {
-        text.unicodeScalars.append(next)
-        place += 1
-      }
-      place += 1
-      return .phrase(field: nil, text, slop: Int(distance() ?? "") ?? 0)
-    }
-    var text = ""
-    while let next = peek, !next.properties.isWhitespace, !"()|+\"~".unicodeScalars.contains(next) {
-      if next == "\\", place + 1 < scalars.count { place += 1 }
-      text.unicodeScalars.append(scalars[place])
-      place += 1
-    }
-    if text.isEmpty { place += 1 }
-    if let distance = distance() { return .fuzzy(field: nil, text, distance: distance) }
-    if text.count > 1, text.hasSuffix("*") { return .prefix(field: nil, String(text.dropLast())) }
-    return text == "*" ? .all : .words(field: nil, text)
-  }
-
-  private mutating func distance() -> String? {
-    guard peek == "~" else { return nil }
-    place += 1
-    var digits = ""
-    while let next = peek, next.properties.numericType != nil {
-      digits.unicodeScalars.append(next)
-      place += 1
-    }
-    return digits
+    if parts.count <= 1, first != nil || parts.isEmpty { return first }
+    guard parts.count <= Self.clauseCountMax * 8 else { throw Self.tooManyClauses }
+    func plans(_ role: Role) -> [Plan] { parts.filter { $0.role == role }.map(\.plan) }
+    return .bool(.init(must: plans(.must), should: plans(.should), not: plans(.not)))
   }
 }

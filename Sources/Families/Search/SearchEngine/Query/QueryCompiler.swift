@@ -9,16 +9,11 @@ final class QueryCompiler {
   let index: SearchIndex
   let readers: [SegmentReader]
   let context: SearchContext
-  /// What was looked for, by field: the highlighter marks it.
-  private(set) var wanted: [String: [HighlightTerm]] = [:]
-  /// Parts that have a name, so that hits can say which of them found them; with the path of the
-  /// objects that each looks into.
-  private(set) var named: [(name: String, plan: Plan, scope: String?)] = []
-  /// Objects whose hits are to be shown inside those of documents.
-  private(set) var innerHits: [InnerHits] = []
+  /// What a hit can report about the query: its terms, names and inner hits.
+  var traces = QueryTraces()
   private var depth = 0
   /// The path of the objects that are looked into; nil for documents as a whole.
-  private(set) var scope: String?
+  var scope: String?
   var clauseCount = 0
   /// What scores need to know of a field is found out once.
   var fieldWeights: [String: (documentCount: Int, norms: LengthWeights)] = [:]
@@ -33,196 +28,150 @@ final class QueryCompiler {
 
   var mapping: Mapping { index.mapping }
 
-  func want(_ term: HighlightTerm, in field: String) { wanted[field, default: []].append(term) }
+  func want(_ target: HighlightTerm.Target, in field: String, boost: Float) {
+    traces.terms[field, default: []].append(HighlightTerm(target: target, boost: boost))
+  }
 
-  private typealias Maker = @Sendable (QueryCompiler) -> (JSON, Float) throws(SearchFault) -> Plan
+  /// Compiles a part whose terms are not highlighted, such as `must_not`.
+  func withoutHighlights<Value>(_ body: () throws(SearchFault) -> Value) throws(SearchFault)
+    -> Value
+  {
+    let before = traces.terms
+    defer { traces.terms = before }
+    return try body()
+  }
+
+  private typealias Maker =
+    @Sendable (QueryCompiler) -> (Options, Float) throws(SearchFault) -> Plan
+  private typealias FieldMaker =
+    @Sendable (QueryCompiler) -> (String, Options, Float) throws(SearchFault) -> Plan
 
   private static let makers: [String: Maker] = [
     "match_all": QueryCompiler.matchAll, "match_none": QueryCompiler.matchNone,
     "bool": QueryCompiler.bool, "constant_score": QueryCompiler.constantScore,
     "dis_max": QueryCompiler.bestOf, "boosting": QueryCompiler.boosting,
-    "term": QueryCompiler.term, "terms": QueryCompiler.terms, "terms_set": QueryCompiler.termsSet,
-    "range": QueryCompiler.range, "exists": QueryCompiler.exists, "ids": QueryCompiler.ids,
-    "prefix": QueryCompiler.prefix, "wildcard": QueryCompiler.wildcard,
-    "regexp": QueryCompiler.regexp, "fuzzy": QueryCompiler.fuzzy,
-    "match": QueryCompiler.match, "match_phrase": QueryCompiler.matchPhrase,
-    "match_phrase_prefix": QueryCompiler.matchPhrasePrefix,
-    "match_bool_prefix": QueryCompiler.matchBoolPrefix, "multi_match": QueryCompiler.multiMatch,
-    "query_string": QueryCompiler.queryString,
+    "terms": QueryCompiler.terms, "exists": QueryCompiler.exists, "ids": QueryCompiler.ids,
+    "multi_match": QueryCompiler.multiMatch, "query_string": QueryCompiler.queryString,
     "simple_query_string": QueryCompiler.simpleQueryString,
     "function_score": QueryCompiler.functionScore, "script_score": QueryCompiler.scriptScore,
     "script": QueryCompiler.scriptFilter, "distance_feature": QueryCompiler.distanceFeature,
     "nested": QueryCompiler.nested, "more_like_this": QueryCompiler.moreLikeThis,
     "geo_shape": QueryCompiler.geoShape, "geo_distance": QueryCompiler.geoDistance,
-    "geo_bounding_box": QueryCompiler.geoBox,
-    "wrapper": QueryCompiler.wrapper, "intervals": QueryCompiler.intervals,
-    "span_term": QueryCompiler.term, "span_near": QueryCompiler.spanNear,
-    "span_multi": QueryCompiler.spanMulti, "span_or": QueryCompiler.spanOr,
+    "geo_bounding_box": QueryCompiler.geoBox, "wrapper": QueryCompiler.wrapper,
     "knn": QueryCompiler.nearest, "has_child": QueryCompiler.hasChild,
     "has_parent": QueryCompiler.hasParent, "parent_id": QueryCompiler.parentID,
     "pinned": QueryCompiler.pinned, "rank_feature": QueryCompiler.rankFeature,
     "percolate": QueryCompiler.percolate,
   ]
 
-  private static let missing: Set<String> = [
-    "span_first", "span_not", "span_containing", "span_within", "field_masking_span", "shape",
-    "geo_polygon", "geo_grid", "combined_fields", "sparse_vector", "text_expansion", "semantic",
-    "weighted_tokens", "rule",
+  /// Queries of the form `{"FIELD": {options}}`, with the option that `{"FIELD": value}` sets.
+  private static let fieldMakers: [String: (shorthand: String?, make: FieldMaker)] = [
+    "term": ("value", QueryCompiler.term), "terms_set": (nil, QueryCompiler.termsSet),
+    "range": (nil, QueryCompiler.range), "prefix": ("value", QueryCompiler.prefix),
+    "wildcard": ("value", QueryCompiler.wildcard), "regexp": ("value", QueryCompiler.regexp),
+    "fuzzy": ("value", QueryCompiler.fuzzy), "match": ("query", QueryCompiler.match),
+    "match_phrase": ("query", QueryCompiler.matchPhrase),
+    "match_phrase_prefix": ("query", QueryCompiler.matchPhrasePrefix),
+    "match_bool_prefix": ("query", QueryCompiler.matchBoolPrefix),
+    "intervals": (nil, QueryCompiler.intervals),
   ]
 
-  static var names: [String] { makers.keys.sorted() }
+  private static let missing: Set<String> = [
+    "field_masking_span", "span_field_masking", "shape", "geo_polygon", "geo_grid",
+    "combined_fields", "sparse_vector", "text_expansion", "semantic", "weighted_tokens", "rule",
+    "common", "type",
+  ]
+
+  static var names: [String] { (Array(makers.keys) + fieldMakers.keys + spanKinds).sorted() }
 
   /// - Parameter boost: of all queries that this one is in.
   func compile(_ json: JSON, boost: Float = 1) throws(SearchFault) -> Plan {
+    try clause(json) { (kind, body) throws(SearchFault) in
+      if let maker = Self.makers[kind] {
+        return try Options.read(body, of: .query(kind)) { (options) throws(SearchFault) in
+          try labeled(options, boost, maker(self))
+        }
+      }
+      guard let maker = Self.fieldMakers[kind] else { return try spanQuery(kind, body, boost) }
+      return try Options.read(body, of: .query(kind)) { (outer) throws(SearchFault) in
+        // A field may itself be named `boost`.
+        let (name, value) = try Self.field(in: outer, kind, isAlone: body.members.count == 1)
+        let json = try Self.expanded(value, kind, shorthand: maker.shorthand)
+        return try labeled(outer, boost) { (_, boost) throws(SearchFault) in
+          try Options.read(json, of: .query(kind)) { (options) throws(SearchFault) in
+            try labeled(options, boost) { (options, boost) throws(SearchFault) in
+              try maker.make(self)(name, options, boost)
+            }
+          }
+        }
+      }
+    }
+  }
+
+  /// Compiles an alias filter or a percolator query, which an earlier release may have accepted.
+  func compile(stored json: JSON) throws(SearchFault) -> Plan {
+    try Options.readingStored { () throws(SearchFault) in try compile(json) }
+  }
+
+  /// Checks the form `{"KIND": body}` and the limits on the size of a query.
+  func clause<Value>(_ json: JSON, _ read: (String, JSON) throws(SearchFault) -> Value)
+    throws(SearchFault) -> Value
+  {
     guard json.isObject else {
       throw .parsing("[_na] query malformed, must start with start_object")
     }
     guard let member = json.members.first else {
       throw .illegalArgument("query malformed, empty clause found")
     }
-    guard json.members.count == 1 else {
-      throw .parsing(
-        "[\(member.name)] malformed query, expected [END_OBJECT] but found [FIELD_NAME]")
+    let kind = member.name
+    guard Self.makers[kind] != nil || Self.fieldMakers[kind] != nil || Self.spanKinds.contains(kind)
+    else {
+      if Self.missing.contains(kind) { throw .unsupported("the query [\(kind)]") }
+      let nearest = NearestName.find(kind, among: Self.names)
+      throw .parsing("unknown query [\(kind)]" + (nearest.map { " did you mean [\($0)]?" } ?? ""))
     }
-    guard let maker = Self.makers[member.name] else {
-      if Self.missing.contains(member.name) { throw .unsupported("the query [\(member.name)]") }
-      let nearest = NearestName.find(member.name, among: Self.names)
-      throw .parsing(
-        "unknown query [\(member.name)]" + (nearest.map { " did you mean [\($0)]?" } ?? ""))
+    guard json.members.count == 1 else {
+      throw .parsing("[\(kind)] malformed query, expected [END_OBJECT] but found [FIELD_NAME]")
     }
     depth += 1
     defer { depth -= 1 }
-    guard depth <= 100 else {
-      throw .illegalArgument("The query is nested deeper than 100")
-    }
+    guard depth <= 100 else { throw .illegalArgument("The query is nested deeper than 100") }
     clauseCount += 1
-    guard clauseCount <= Self.clauseCountMax * 8 else {
-      throw SearchFault("too_many_clauses", "maxClauseCount is set to \(Self.clauseCountMax)")
-    }
-    let own = member.value["boost"]?.double.map { Float($0) } ?? 1
+    guard clauseCount <= Self.clauseCountMax * 8 else { throw Self.tooManyClauses }
+    return try read(kind, member.value)
+  }
+
+  static var tooManyClauses: SearchFault {
+    SearchFault("too_many_clauses", "maxClauseCount is set to \(clauseCountMax)")
+  }
+
+  /// Reads `boost` and `_name`, which every query has.
+  func labeled(
+    _ options: Options, _ boost: Float, _ make: (Options, Float) throws(SearchFault) -> Plan
+  ) throws(SearchFault) -> Plan {
+    let own = try options.float("boost") ?? 1
     guard own.isFinite else { throw .illegalArgument("[boost] must be finite, got \(own)") }
     guard own >= 0 else {
       throw .illegalArgument(
-        "negative [boost] are not allowed in [\(member.name)], use a value "
-          + "between 0 and 1 to deboost")
+        "negative [boost] are not allowed in \(options.owner.description), use a value between 0 "
+          + "and 1 to deboost")
     }
-    try Self.checkOptions(member)
-    let plan = try maker(self)(member.value, boost * own)
-    if let name = Self.label(member) { named.append((name, plan, scope)) }
+    let name = try options.text("_name")
+    let plan = try make(options, boost * own)
+    if let name { traces.named.append((name, plan, scope)) }
     return plan
   }
 
-  func compileAll(_ json: JSON?, boost: Float) throws(SearchFault) -> [Plan] {
+  func compileAll(_ json: JSON?, boost: Float = 1) throws(SearchFault) -> [Plan] {
     try (json?.list ?? []).map { (part) throws(SearchFault) in try compile(part, boost: boost) }
   }
 
-  // Queries of queries.
-
-  private func matchAll(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    .all(score: boost)
-  }
-
-  private func matchNone(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan { .nothing }
-
-  private func bool(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let known = [
-      "must", "filter", "should", "must_not", "mustNot", "minimum_should_match", "boost", "_name",
-      "adjust_pure_negative",
-    ]
-    for member in json.members where !known.contains(member.name) {
-      let nearest = NearestName.find(member.name, among: known)
-      throw .parsing(
-        "[bool] query does not support [\(member.name)]"
-          + (nearest.map { " did you mean [\($0)]?" } ?? ""))
-    }
-    var plan = Plan.BooleanPlan()
-    plan.must = try compileAll(json["must"], boost: boost)
-    plan.filter = try compileAll(json["filter"], boost: 0)
-    plan.should = try compileAll(json["should"], boost: boost)
-    // What must not be there is not marked in what is.
-    let before = wanted
-    plan.not = try compileAll(json["must_not"] ?? json["mustNot"], boost: 0)
-    wanted = before
-    if let minimum = json["minimum_should_match"]?.text {
-      plan.minimum = MinimumMatch.count(minimum, of: plan.should.count)
-      if plan.minimum > plan.should.count { return .nothing }
-    }
-    if plan.must.isEmpty, plan.filter.isEmpty, plan.should.isEmpty {
-      if plan.not.isEmpty { return .all(score: boost) }
-      plan.filter = [.all(score: 0)]
-    }
-    return .bool(plan)
-  }
-
-  private func constantScore(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let filter = json["filter"] else {
-      throw .parsing("[constant_score] requires a 'filter' element")
-    }
-    return .constant(try compile(filter), score: boost)
-  }
-
-  private func bestOf(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let plans = try compileAll(json["queries"], boost: boost)
-    guard !plans.isEmpty else { throw .parsing("[dis_max] requires 'queries' field") }
-    return .best(plans, others: Float(json["tie_breaker"]?.double ?? 0))
-  }
-
-  private func boosting(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let positive = json["positive"], let negative = json["negative"],
-      let factor = json["negative_boost"]?.double, factor >= 0
-    else {
-      throw .parsing(
-        "[boosting] query requires 'positive', 'negative' and a 'negative_boost' of 0 or more")
-    }
-    return .boosting(
-      try compile(positive, boost: boost), negative: try compile(negative), factor: Float(factor))
-  }
-
-  private func wrapper(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    guard let text = json["query"]?.text, let bytes = Base64.bytes(of: text),
-      let query = try? JSON(parsing: bytes)
-    else { throw .parsing("[wrapper] query malformed") }
-    return try compile(query, boost: boost)
-  }
-
-  private func nested(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    try checkExpensive("[joining] queries")
-    guard let path = json["path"]?.text, let query = json["query"] else {
-      throw .parsing("[nested] requires 'path' and 'query' fields")
-    }
-    guard mapping.objects[path]?.isNested == true else {
-      if json["ignore_unmapped"]?.bool == true { return .nothing }
-      throw SearchFault(
-        "query_shard_exception",
-        "failed to create query: [nested] failed to find nested object under path [\(path)]",
-        index: index.name)
-    }
-    let mode = json["score_mode"]?.text ?? "avg"
-    guard let score = Plan.NestedScore(rawValue: mode) else {
-      throw .illegalArgument("No enum constant for score_mode [\(mode)]")
-    }
-    let outer = (scope, innerHits)
-    (scope, innerHits) = (path, [])
-    defer { scope = outer.0 }
-    let plan = try compile(query, boost: boost)
-    // Hits inside of objects whose own hits are not shown have no place.
-    let inner = innerHits
-    innerHits = outer.1
-    if let request = json["inner_hits"] {
-      innerHits.append(
-        InnerHits(
-          name: request["name"]?.text ?? path, path: path, plan: plan, request: request,
-          inner: inner))
-    }
-    return .nested(path: path, plan, score, factor: 1)
-  }
-
-  // What several kinds of queries need.
-
-  /// The field of `{"FIELD": …}`, and what stands there.
-  func field(of json: JSON, _ kind: String) throws(SearchFault) -> (name: String, value: JSON) {
-    let members = json.members.filter { $0.name != "boost" && $0.name != "_name" }
-    guard let member = members.first else {
+  /// The one key of a query that is not an option: a field, with its value.
+  static func field(in options: Options, _ kind: String, isAlone: Bool = false) throws(SearchFault)
+    -> (name: String, value: JSON)
+  {
+    let members = options.rest { isAlone || $0.name != "boost" && $0.name != "_name" }
+    guard let member = members.first, !member.name.isEmpty else {
       throw .illegalArgument("field name is null or empty")
     }
     guard members.count == 1 else {
@@ -231,6 +180,15 @@ final class QueryCompiler {
           + "[\(members[1].name)]")
     }
     return (member.name, member.value)
+  }
+
+  /// Turns the short form of a query's options into the long one.
+  static func expanded(_ value: JSON, _ kind: String, shorthand: String?) throws(SearchFault)
+    -> JSON
+  {
+    guard !value.isObject, let shorthand else { return value }
+    if case .array = value { throw .parsing("[\(kind)] query does not support array of values") }
+    return .object([.init(shorthand, value)])
   }
 
   /// A filter with the same score for all that it finds.
@@ -247,50 +205,18 @@ final class QueryCompiler {
           + more)
     }
   }
-}
 
-/// `inner_hits` of a nested query.
-struct InnerHits {
-  var name: String
-  /// Of the objects.
-  var path: String
-  var plan: Plan
-  /// Which of them are shown, and how.
-  var request: JSON
-  /// Those of nested queries within the query.
-  var inner: [InnerHits]
-}
-
-/// A word that was looked for, as the highlighter finds it again.
-enum HighlightTerm {
-  case exactly([UInt8])
-  case prefix([UInt8])
-  case matching(TermTest)
-  /// Marked only where all are in a row.
-  case phrase([[[UInt8]]], slop: Int)
-}
-
-/// How many of some clauses must match: `2`, `-1`, `75%`, `3<90%`.
-enum MinimumMatch {
-  static func count(_ text: String, of total: Int) -> Int {
-    // The last condition that holds counts.
-    if text.contains("<") {
-      var result = total
-      for part in text.split(separator: " ") {
-        let sides = part.split(separator: "<")
-        guard sides.count == 2, let bound = Int(sides[0]) else { continue }
-        if total > bound { result = count(String(sides[1]), of: total) } else { break }
-      }
-      return result
-    }
-    let result: Int
-    if text.hasSuffix("%"), let share = Double(text.dropLast()) {
-      let part = Int(Int64(clampedTo: Double(total) * share.magnitude / 100))
-      result = share < 0 ? total - part : part
-    } else {
-      let number = Int(text) ?? 0
-      result = number < 0 ? total + number : number
-    }
-    return max(0, result)
+  /// An error that depends on the index, as opposed to one in the syntax of the request.
+  func shardFault(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
+    SearchFault("query_shard_exception", reason, index: index.name, cause: cause)
   }
+
+  func queryFault(_ cause: SearchFault) -> SearchFault {
+    guard cause.type != "query_shard_exception" else { return cause }
+    return shardFault("failed to create query: \(cause.reason)", cause: cause)
+  }
+}
+
+extension Options {
+  func float(_ name: String) throws(SearchFault) -> Float? { try double(name).map { Float($0) } }
 }

@@ -1,215 +1,257 @@
-/// What `q=` and `query_string` are written in: `title:fox AND (quick OR "brown dog"~2) -cat`.
+/// Parses the syntax of `q=` and `query_string`: `title:fox AND (quick OR "brown dog"~2) -cat`.
 ///
-/// **Source:** Lucene's classic query parser, whose AND and OR make clauses necessary or not, and
-/// don't bind one tighter than the other.
+/// **Source:** the syntax of Lucene's classic query parser. `AND` and `OR` have no precedence; they
+/// only make their neighbors required or optional. Adjacent plain words are analyzed together, so
+/// that multi-word synonyms and keywords with spaces match.
 struct QueryStringParser {
   indirect enum Node {
-    /// Words, or a pattern, in a field or in those that are looked into anyway.
-    case words(field: String?, String)
-    case phrase(field: String?, String, slop: Int)
-    case prefix(field: String?, String)
-    case wildcard(field: String?, String)
-    case fuzzy(field: String?, String, distance: String)
-    case regexp(field: String?, String)
-    case range(field: String?, low: String?, high: String?, includesLow: Bool, includesHigh: Bool)
-    case exists(String)
-    case all
+    case words(String)
+    case phrase(String, slop: Int?)
+    case prefix(String)
+    /// With its escapes.
+    case wildcard(String)
+    /// The distance is empty for the default.
+    case fuzzy(String, distance: String)
+    case regexp(String)
+    case range(low: String?, high: String?, includesLow: Bool, includesHigh: Bool)
+    case field(String, Node)
     case group([Clause])
     case boosted(Node, Float)
   }
 
   struct Clause {
     var node: Node
-    var role: Role
+    var conjunction: Token?
+    var modifier: Token?
+    /// Several adjacent words, each of which is a clause of the enclosing group.
+    var isRun = false
   }
 
-  enum Role { case must, should, not }
+  enum Token: Equatable {
+    case and, or, not, plus, open, close, colon
+    /// With its escapes.
+    case term(String)
+    case pattern(String)
+    /// `+`, `-` or `!` before a space.
+    case bare(String)
+    case quoted(String)
+    case regexp(String)
+    case tilde(String)
+    case boost(Float)
+    case range(low: String?, high: String?, includesLow: Bool, includesHigh: Bool)
+  }
 
-  private let scalars: [Unicode.Scalar]
-  private var place = 0
+  private var tokens: ArraySlice<Token>
   private var depth = 0
-  private let needsAll: Bool
 
-  private init(_ text: String, needsAll: Bool) {
-    scalars = Array(text.unicodeScalars)
-    self.needsAll = needsAll
+  /// - Returns: nil for a syntax error.
+  static func parse(_ text: String) -> Node? {
+    guard let tokens = QueryStringLexer.tokens(of: text) else { return nil }
+    var parser = QueryStringParser(tokens: tokens[...])
+    let node = parser.group()
+    return parser.tokens.isEmpty ? node : nil
   }
 
-  static func parse(_ text: String, needsAll: Bool) throws(SearchFault) -> Node {
-    var parser = QueryStringParser(text, needsAll: needsAll)
-    let clauses = try parser.clauses(field: nil)
-    guard parser.place == parser.scalars.count else { throw parser.fault() }
+  private func peek(_ distance: Int = 0) -> Token? { tokens.dropFirst(distance).first }
+
+  private mutating func take(_ wanted: Token...) -> Token? {
+    wanted.contains { $0 == peek() } ? tokens.popFirst() : nil
+  }
+
+  private mutating func group() -> Node? {
+    depth += 1
+    defer { depth -= 1 }
+    guard depth < 100 else { return nil }
+    var clauses: [Clause] = []
+    repeat {
+      if plainWord(at: 0) != nil, plainWord(at: 1) != nil {
+        var words: [String] = []
+        while let word = plainWord(at: 0) {
+          words.append(Self.unescaped(word))
+          tokens.removeFirst()
+        }
+        clauses.append(Clause(node: .words(words.joined(separator: " ")), isRun: true))
+        continue
+      }
+      let conjunction = clauses.isEmpty ? nil : take(.and, .or)
+      let modifier = take(.plus, .not)
+      guard let node = clause() else { return nil }
+      clauses.append(Clause(node: node, conjunction: conjunction, modifier: modifier))
+    } while peek() != nil && peek() != .close
     return .group(clauses)
   }
 
-  private func fault() -> SearchFault {
-    .parsing("Failed to parse query [\(scalars.reduce(into: "") { $0.unicodeScalars.append($1) })]")
-  }
-
-  private var peek: Unicode.Scalar? { place < scalars.count ? scalars[place] : nil }
-
-  private mutating func skipBlanks() {
-    while let next = peek, next.properties.isWhitespace { place += 1 }
-  }
-
-  private mutating func skip(_ scalar: Unicode.Scalar) -> Bool {
-    guard peek == scalar else { return false }
-    place += 1
-    return true
-  }
-
-  /// Whether a word stands here, with a blank or a bracket behind it.
-  private mutating func skip(word: String) -> Bool {
-    let wanted = Array(word.unicodeScalars)
-    guard scalars[place...].starts(with: wanted) else { return false }
-    let end = place + wanted.count
-    guard
-      end == scalars.count || scalars[end].properties.isWhitespace || scalars[end] == "("
-        || wanted[0] == "&" || wanted[0] == "|"
-    else { return false }
-    place = end
-    return true
-  }
-
-  private mutating func clauses(field: String?) throws(SearchFault) -> [Clause] {
-    depth += 1
-    defer { depth -= 1 }
-    guard depth < 100 else { throw fault() }
-    var clauses: [Clause] = []
-    while true {
-      skipBlanks()
-      guard let next = peek, next != ")" else { return clauses }
-      var (isAnd, isOr) = (false, false)
-      if !clauses.isEmpty {
-        isAnd = skip(word: "AND") || skip(word: "&&")
-        isOr = !isAnd && (skip(word: "OR") || skip(word: "||"))
-        skipBlanks()
-      }
-      var role: Role?
-      if skip(word: "NOT") || skip("!") || skip("-") {
-        role = .not
-      } else if skip("+") {
-        role = .must
-      }
-      skipBlanks()
-      let node = try clause(field: field)
-      if isAnd, let last = clauses.indices.last, clauses[last].role == .should {
-        clauses[last].role = .must
-      }
-      if needsAll, isOr, let last = clauses.indices.last, clauses[last].role == .must {
-        clauses[last].role = .should
-      }
-      let standard: Role = needsAll ? (isOr ? .should : .must) : (isAnd ? .must : .should)
-      clauses.append(Clause(node: node, role: role ?? standard))
+  /// A word that no operator after it applies to.
+  private func plainWord(at distance: Int) -> String? {
+    guard case .term(let word) = peek(distance) else { return nil }
+    switch peek(distance + 1) {
+    case .colon, .pattern("*"), .tilde, .boost, .and, .or: return nil
+    default: return word
     }
   }
 
-  private mutating func clause(field outer: String?) throws(SearchFault) -> Node {
-    guard let first = peek else { throw fault() }
-    var field = outer
-    let start = place
-    if first != "(", first != "\"", first != "/", first != "[", first != "{" {
-      let name = word(isName: true)
-      if !name.text.isEmpty, skip(":") { field = name.text } else { place = start }
+  private mutating func clause() -> Node? {
+    switch (peek(), peek(1)) {
+    case (.term(let name), .colon), (.pattern(let name), .colon):
+      guard name == "*" || peek() == .term(name) else { return nil }
+      tokens.removeFirst(2)
+      return value().map { .field(Self.unescaped(name), $0) }
+    default: return value()
     }
-    skipBlanks()
-    if field == "_exists_" { return .exists(word().text) }
-    var node = try value(field: field)
-    if skip("^") {
-      guard let boost = Float(word().text) else { throw fault() }
-      node = .boosted(node, boost)
-    }
-    return node
   }
 
-  private mutating func value(field: String?) throws(SearchFault) -> Node {
-    switch peek {
-    case "(":
-      place += 1
-      let inner = try clauses(field: field)
-      guard skip(")") else { throw fault() }
-      return .group(inner)
-    case "\"":
-      let text = try quoted("\"")
-      let slop = skip("~") ? Int(word().text) ?? 0 : 0
-      return .phrase(field: field, text, slop: slop)
-    case "/": return .regexp(field: field, try quoted("/"))
-    case "[", "{": return try range(field: field)
-    case ">", "<":
-      let isUpper = skip("<")
-      if !isUpper { place += 1 }
-      let includes = skip("=")
-      let bound = word().text
-      return .range(
-        field: field, low: isUpper ? nil : bound, high: isUpper ? bound : nil,
-        includesLow: includes, includesHigh: includes)
-    default: break
+  private mutating func value() -> Node? {
+    guard let token = tokens.popFirst() else { return nil }
+    var inner: Node?
+    if token == .open {
+      inner = group()
+      guard inner != nil, take(.close) != nil else { return nil }
     }
-    let (text, hasWildcard) = word()
-    guard !text.isEmpty else { throw fault() }
-    if skip("~") { return .fuzzy(field: field, text, distance: word().text) }
-    if text == "*", hasWildcard { return field.map { $0 == "*" ? .all : .exists($0) } ?? .all }
-    guard hasWildcard else { return .words(field: field, text) }
-    let isPrefix = text.hasSuffix("*") && !text.dropLast().contains { $0 == "*" || $0 == "?" }
-    return isPrefix ? .prefix(field: field, String(text.dropLast())) : .wildcard(field: field, text)
-  }
-
-  /// A word up to a blank or a sign that means something; behind a backslash any sign is a letter.
-  private mutating func word(isName: Bool = false) -> (text: String, hasWildcard: Bool) {
-    var text = ""
-    var hasWildcard = false
-    while let next = peek {
-      if next == "\\", place + 1 < scalars.count {
-        text.unicodeScalars.append(scalars[place + 1])
-        place += 2
-        continue
-      }
-      guard !next.properties.isWhitespace, !"()\"^~:[]{}".unicodeScalars.contains(next) else {
+    var (distance, boost): (String?, Float?)
+    for _ in 0..<2 {
+      if case .tilde(let text) = peek(), distance == nil, inner == nil {
+        distance = text
+      } else if case .boost(let factor) = peek(), boost == nil {
+        boost = factor
+      } else {
         break
       }
+      tokens.removeFirst()
+    }
+    guard let node = inner ?? Self.leaf(token, distance) else { return nil }
+    return boost.map { .boosted(node, $0) } ?? node
+  }
+
+  private static func leaf(_ token: Token, _ distance: String?) -> Node? {
+    switch token {
+    case .term(let text), .bare(let text):
+      return distance.map { .fuzzy(unescaped(text), distance: $0) } ?? .words(unescaped(text))
+    case .pattern(let text):
+      let stem = String(text.dropLast())
+      let isPrefix = text.hasSuffix("*") && QueryStringLexer.tokens(of: stem) == [.term(stem)]
+      return isPrefix ? .prefix(unescaped(stem)) : .wildcard(text)
+    case .quoted(let text):
+      let slop = distance.flatMap(Double.init).map { Int(Int32(clamping: Int64(clampedTo: $0))) }
+      return .phrase(unescaped(text), slop: slop.map { max(0, $0) })
+    case .regexp(let text): return .regexp(text)
+    case .range(let low, let high, let includesLow, let includesHigh) where distance == nil:
+      return .range(
+        low: low.map(unescaped), high: high.map(unescaped), includesLow: includesLow,
+        includesHigh: includesHigh)
+    default: return nil
+    }
+  }
+
+  private static func unescaped(_ text: String) -> String {
+    var result = ""
+    var rest = text.unicodeScalars[...]
+    while var scalar = rest.popFirst() {
+      if scalar == "\\", let next = rest.popFirst() {
+        scalar = next
+        let digits = String(rest.prefix(4))
+        if next == "u", digits.count == 4,
+          let coded = UInt32(digits, radix: 16).flatMap(Unicode.Scalar.init)
+        {
+          scalar = coded
+          rest = rest.dropFirst(4)
+        }
+      }
+      result.unicodeScalars.append(scalar)
+    }
+    return result
+  }
+}
+
+private struct QueryStringLexer {
+  typealias Token = QueryStringParser.Token
+
+  private var rest: ArraySlice<Unicode.Scalar>
+
+  /// - Returns: nil for a lexical error.
+  static func tokens(of text: String) -> [Token]? {
+    var lexer = QueryStringLexer(rest: Array(text.unicodeScalars)[...])
+    var tokens: [Token] = []
+    while true {
+      lexer.skipSpaces()
+      guard let first = lexer.rest.first else { return tokens }
+      guard let token = lexer.token(first) else { return nil }
+      tokens.append(token)
+    }
+  }
+
+  private static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
+    " \t\n\r\u{3000}".unicodeScalars.contains(scalar)
+  }
+
+  private mutating func skipSpaces() { rest = rest.drop(while: Self.isSpace) }
+
+  private mutating func token(_ first: Unicode.Scalar) -> Token? {
+    guard "+-!():^[]\"{}~/".unicodeScalars.contains(first) else { return word() }
+    rest.removeFirst()
+    switch first {
+    case "(": return .open
+    case ")": return .close
+    case ":": return .colon
+    case "+", "-", "!":
+      if rest.first.map(Self.isSpace) == true { return .bare(String(first)) }
+      return first == "+" ? .plus : .not
+    case "\"": return enclosed(by: first).map { .quoted($0) }
+    case "/": return enclosed(by: first).map { .regexp($0) }
+    case "~": return scan(until: "!():^[]\"{}~/*?").map { .tilde($0.text) }
+    case "^":
+      let digits = rest.prefix { "0"..."9" ~= $0 || $0 == "." }
+      rest = rest.dropFirst(digits.count)
+      return Float(String(String.UnicodeScalarView(digits))).map { .boost($0) }
+    case "[", "{": return range(includesLow: first == "[")
+    default: return nil
+    }
+  }
+
+  private mutating func word() -> Token? {
+    guard let (text, hasWildcard) = scan(until: "!():^[]\"{}~/") else { return nil }
+    switch text {
+    case "AND", "&&": return .and
+    case "OR", "||": return .or
+    case "NOT": return .not
+    default: return hasWildcard ? .pattern(text) : .term(text)
+    }
+  }
+
+  /// Reads up to one of some characters. A backslash escapes any character.
+  private mutating func scan(until ends: String, allowsSpaces: Bool = false) -> (
+    text: String, hasWildcard: Bool
+  )? {
+    var (text, hasWildcard) = ("", false)
+    while let next = rest.first, allowsSpaces || !Self.isSpace(next),
+      !ends.unicodeScalars.contains(next)
+    {
+      text.unicodeScalars.append(rest.removeFirst())
       hasWildcard = hasWildcard || next == "*" || next == "?"
-      text.unicodeScalars.append(next)
-      place += 1
+      if next == "\\" {
+        guard let escaped = rest.popFirst() else { return nil }
+        text.unicodeScalars.append(escaped)
+      }
     }
     return (text, hasWildcard)
   }
 
-  private mutating func quoted(_ mark: Unicode.Scalar) throws(SearchFault) -> String {
-    place += 1
-    var text = ""
-    while let next = peek, next != mark {
-      if next == "\\", place + 1 < scalars.count {
-        if mark == "/", scalars[place + 1] != "/" { text += "\\" }
-        place += 1
-      }
-      text.unicodeScalars.append(scalars[place])
-      place += 1
-    }
-    guard skip(mark) else { throw fault() }
-    return text
+  private mutating func enclosed(by mark: Unicode.Scalar) -> String? {
+    let text = scan(until: String(mark), allowsSpaces: true)?.text
+    return rest.popFirst() == mark ? text : nil
   }
 
-  private mutating func range(field: String?) throws(SearchFault) -> Node {
-    let includesLow = skip("[")
-    if !includesLow { place += 1 }
-    func bound(_ parser: inout QueryStringParser) throws(SearchFault) -> String? {
-      parser.skipBlanks()
-      if parser.peek == "\"" { return try parser.quoted("\"") }
-      var text = ""
-      while let next = parser.peek, !next.properties.isWhitespace, next != "]", next != "}" {
-        text.unicodeScalars.append(next)
-        parser.place += 1
-      }
-      return text == "*" ? nil : text
+  private mutating func range(includesLow: Bool) -> Token? {
+    var words: [String?] = []
+    for _ in 0..<3 {
+      skipSpaces()
+      let isQuoted = rest.first == "\""
+      if isQuoted { rest.removeFirst() }
+      guard let text = isQuoted ? enclosed(by: "\"") : scan(until: "]}")?.text, !text.isEmpty
+      else { return nil }
+      words.append(text == "*" && !isQuoted ? nil : text)
     }
-    let low = try bound(&self)
-    skipBlanks()
-    guard skip(word: "TO") else { throw fault() }
-    let high = try bound(&self)
-    skipBlanks()
-    let includesHigh = skip("]")
-    guard includesHigh || skip("}") else { throw fault() }
-    return .range(
-      field: field, low: low, high: high, includesLow: includesLow, includesHigh: includesHigh)
+    skipSpaces()
+    guard words[1] == "TO", let end = rest.popFirst(), end == "]" || end == "}" else { return nil }
+    return .range(low: words[0], high: words[2], includesLow: includesLow, includesHigh: end == "]")
   }
 }

@@ -22,9 +22,10 @@ struct ScoredPhrase {
     let order = runs.indices.sorted { (runs[$0].count, $0) < (runs[$1].count, $1) }
     var documents: [UInt32] = []
     var scores: [Float] = []
+    let lengths = norms.lengths(of: field)
     func add(_ document: UInt32, _ frequency: Float) {
       documents.append(document)
-      scores.append(weight * norms.saturation(frequency, field.norms, document))
+      scores.append(weight * norms.saturation(frequency, lengths, document))
     }
     if slop > 0 {
       loose(runs, order, add)
@@ -47,6 +48,7 @@ struct ScoredPhrase {
     _ runs: [PositionRun], _ order: [Int], _ add: (UInt32, Float) -> Void
   ) {
     var cursors = runs.map(\.range.lowerBound)
+    let repeats = self.repeats
     search: for start in runs[order[0]].range {
       let document = runs[order[0]].documents[start]
       cursors[order[0]] = start
@@ -60,32 +62,86 @@ struct ScoredPhrase {
       let positions = runs.indices.map { index in
         runs[index].positions(at: cursors[index]).map { Int($0) - places[index].offset }
       }
-      let frequency = frequency(positions)
+      var window = Window(positions, places.map(\.offset), repeats)
+      let frequency = window.frequency(slop: slop)
       if frequency > 0 { add(document, frequency) }
     }
   }
 
-  /// How often the words are near enough; what is further apart counts less.
-  /// - Parameter positions: of each word, less its place in the phrase: equal where they fit.
-  private func frequency(_ positions: [[Int]]) -> Float {
-    // The window from the least to the greatest place moves on by its least word.
-    var cursors = [Int](repeating: 0, count: positions.count)
-    var total: Float = 0
-    while true {
-      var (low, high, lowest) = (Int.max, Int.min, 0)
-      for (index, cursor) in cursors.enumerated() {
-        let position = positions[index][cursor]
-        if position < low { (low, lowest) = (position, index) }
-        high = max(high, position)
+  /// For each place, the other places that have one of its terms.
+  private var repeats: [[Int]] {
+    var users: [[UInt8]: [Int]] = [:]
+    for (index, place) in places.enumerated() {
+      for term in place.terms { users[term, default: []].append(index) }
+    }
+    return places.indices.map { index in
+      places[index].terms.flatMap { users[$0] ?? [] }.filter { $0 != index }.sorted().unique
+    }
+  }
+
+  /// One occurrence of each word in a document. It slides forward by advancing its first word.
+  ///
+  /// **Source:** Lucene's sloppy phrase matching, whose scores it reproduces.
+  private struct Window {
+    /// Of each word, less its offset in the phrase, so that they are equal in an exact match.
+    private let positions: [[Int]]
+    private let offsets: [Int]
+    private let repeats: [[Int]]
+    private var cursors: [Int]
+    private var end: Int
+
+    init(_ positions: [[Int]], _ offsets: [Int], _ repeats: [[Int]]) {
+      (self.positions, self.offsets, self.repeats) = (positions, offsets, repeats)
+      cursors = [Int](repeating: 0, count: positions.count)
+      end = positions.map { $0[0] }.max() ?? 0
+    }
+
+    private subscript(word: Int) -> Int { positions[word][cursors[word]] }
+
+    private mutating func advance(_ word: Int) -> Bool {
+      guard cursors[word] + 1 < positions[word].count else { return false }
+      cursors[word] += 1
+      end = max(end, self[word])
+      return true
+    }
+
+    /// A word that the phrase repeats needs a different occurrence each time.
+    private mutating func separate(_ word: Int) -> Bool {
+      var word = word
+      while let other = repeats[word].first(where: {
+        self[$0] + offsets[$0] == self[word] + offsets[word]
+      }) {
+        word = max(word, other)
+        guard advance(word) else { return false }
       }
-      // The same window is not counted again when a nearer word follows.
-      let next = cursors[lowest] + 1
-      let isLast = next == positions[lowest].count
-      let others = cursors.indices.filter { $0 != lowest }.map { positions[$0][cursors[$0]] }
-      let isBetter = !isLast && positions[lowest][next] <= (others.max() ?? high)
-      if high - low <= slop, !isBetter { total += 1 / Float(1 + high - low) }
-      if isLast { return total }
-      cursors[lowest] = next
+      return true
+    }
+
+    private func first(except word: Int? = nil) -> Int {
+      var best = word == 0 ? 1 : 0
+      for index in cursors.indices where index != word && self[index] < self[best] { best = index }
+      return best
+    }
+
+    /// The number of matches, where one that needs `n` moves counts `1 / (1 + n)`.
+    mutating func frequency(slop: Int) -> Float {
+      for word in cursors.indices where !separate(word) { return 0 }
+      var total: Float = 0
+      while true {
+        let word = first()
+        let next = self[first(except: word)]
+        var length = end - self[word]
+        var isLast = true
+        while advance(word), separate(word) {
+          if self[word] > next {
+            isLast = false
+            break
+          }
+          length = min(length, end - self[word])
+        }
+        if length <= slop { total += 1 / Float(1 + length) }
+        if isLast { return total }
+      }
     }
   }
 }

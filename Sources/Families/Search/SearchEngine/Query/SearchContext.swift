@@ -64,19 +64,12 @@ final class SearchContext {
     try Script(json, budget) { self.catalog.entries["script"]?[$0] }
   }
 
-  /// Terms that stand in a document: `{"index": …, "id": …, "path": …}`.
-  func lookUp(_ place: JSON) throws(SearchFault) -> [JSON] {
-    guard let name = place["index"]?.text, let id = place["id"]?.text,
-      let path = place["path"]?.text
-    else {
-      throw .parsing("[terms] query lookup element requires specifying the index, id and path")
+  /// The source of the document that a query refers to; nil if it does not exist.
+  func source(of id: String, in name: String, routing: String?) throws(SearchFault) -> JSON? {
+    let aliased = catalog.indices.values.filter { $0.aliases[name] != nil }
+    guard let index = catalog.indices[name] ?? (aliased.count == 1 ? aliased.first : nil) else {
+      throw .noIndex(name)
     }
-    guard let index = catalog.indices[name] else { throw .noIndex(name) }
-    guard let document = try index.document(id, at: place),
-      let source = try? JSON(parsing: document.source)
-    else {
-      return []
-    }
-    return source.value(at: path)?.list ?? []
+    return try index.document(id, routing: routing).flatMap { try? JSON(parsing: $0.source) }
   }
 }

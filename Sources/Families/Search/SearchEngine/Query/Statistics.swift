@@ -12,28 +12,29 @@ extension QueryCompiler {
     }
   }
 
-  /// Documents with a field, and how long it is there on average.
-  func extent(of field: Field) -> (documentCount: Int, averageLength: Float) {
+  /// How many documents have a term in a field, and how many terms they have together.
+  func extent(of field: Field) -> (documentCount: Int, termCount: Int) {
     var (count, total) = (0, 0)
     for reader in readers {
-      if let lengths = reader.lengths[field.name] {
+      guard let index = reader.segment.fields[field.name] else { continue }
+      if let lengths = reader.lengths[field.name], field.type.isText {
         count += lengths.documentCount
-        total += lengths.total
-      } else if let documents = reader.segment.fields[field.name]?.documents {
-        let live =
-          reader.isWhole ? documents.count : documents.count(where: { reader.live[$0] })
+        total += field.hasFrequencies ? lengths.total : reader.liveCount(of: index.terms.documents)
+      } else {
+        let live = reader.liveCount(of: index.documents)
         count += live
-        total += live
+        total += index.terms.count == 0 ? live : reader.liveCount(of: index.terms.documents)
       }
     }
-    return (count, count == 0 ? 1 : Float(total) / Float(count))
+    return (count, total)
   }
 
   /// How lengths of a field count, and how many documents have it.
-  private func weights(of field: Field) -> (documentCount: Int, norms: LengthWeights) {
+  func weights(of field: Field) -> (documentCount: Int, norms: LengthWeights) {
     if let known = fieldWeights[field.name] { return known }
-    let (count, average) = extent(of: field)
-    let weights = (count, LengthWeights(averageLength: average, hasLengths: field.hasNorms))
+    let (count, total) = extent(of: field)
+    let average = count == 0 ? 1 : Float(total) / Float(count)
+    let weights = (count, LengthWeights(field, in: index, averageLength: average))
     fieldWeights[field.name] = weights
     return weights
   }
@@ -44,34 +45,51 @@ extension QueryCompiler {
       .init(field: field.name, bytes: bytes, documentFrequency: frequency, documentCount: count))
   }
 
-  /// A term as it counts in scores.
-  /// - Parameter frequency: of another term that it is taken for.
-  func scored(_ bytes: [UInt8], in field: Field, boost: Float, frequency: Int? = nil) -> Plan {
-    let (documentCount, norms) = weights(of: field)
+  /// The inverse document frequency of a term; 0 if no document has it.
+  /// - Parameter frequency: replaces the term's own document frequency.
+  func rarity(of bytes: [UInt8], in field: Field, frequency: Int? = nil) -> Float {
+    let count = weights(of: field).documentCount
     let own = frequency ?? self.frequency(of: bytes, in: field.name)
-    noteLookup(of: bytes, in: field, frequency: own, of: documentCount)
-    guard own > 0 else { return .nothing }
-    let rarity = LengthWeights.rarity(documentCount: max(documentCount, own), frequency: own)
+    noteLookup(of: bytes, in: field, frequency: own, of: count)
+    return own > 0 ? LengthWeights.rarity(documentCount: max(count, own), frequency: own) : 0
+  }
+
+  /// A term as it counts in scores. The caller decides whether it is highlighted.
+  func scored(_ bytes: [UInt8], in field: Field, boost: Float, frequency: Int? = nil) -> Plan {
+    let norms = weights(of: field).norms
+    let rarity = rarity(of: bytes, in: field, frequency: frequency)
+    guard rarity > 0 else { return .nothing }
     return .term(
       ScoredTerm(
-        field: field.name, bytes: bytes, weight: boost * rarity * (LengthWeights.k1 + 1),
-        norms: norms))
+        field: field.name, bytes: bytes, weight: norms.weight(boost, rarity), norms: norms))
+  }
+
+  /// Terms that count as one: their frequencies are added, and the commonest gives the rarity.
+  func scored(synonyms: [[UInt8]], in field: Field, boost: Float) -> Plan {
+    let norms = weights(of: field).norms
+    let rarities = synonyms.map { rarity(of: $0, in: field) }
+    guard let rarity = rarities.filter({ $0 > 0 }).min() else { return .nothing }
+    let weight = norms.weight(boost, rarity)
+    let words = synonyms.map { "\(field.name):\(String(decoding: $0, as: UTF8.self))" }
+    return .leaf(description: "Synonym(\(words.joined(separator: " ")))") { reader in
+      guard let index = reader.segment.fields[field.name] else { return Matches() }
+      let (terms, lengths) = (index.terms, norms.lengths(of: index))
+      let counts = synonyms.compactMap(terms.find).map(terms.postings).map { postings in
+        Matches(
+          Array(terms.documents[postings]), scores: postings.map { norms.frequency(of: $0, terms) })
+      }
+      return Matches.union(counts, documentCount: reader.segment.count)
+        .mapScores { weight * norms.saturation($1, lengths, $0) }
+    }
   }
 
   func scored(_ places: [ScoredPhrase.Place], in field: Field, slop: Int, boost: Float) -> Plan {
-    let (documentCount, norms) = weights(of: field)
-    var rarity: Float = 0
-    for place in places {
-      for term in place.terms {
-        let own = frequency(of: term, in: field.name)
-        noteLookup(of: term, in: field, frequency: own, of: documentCount)
-        rarity += LengthWeights.rarity(documentCount: max(documentCount, own), frequency: own)
-      }
-    }
+    let norms = weights(of: field).norms
+    let rarity = places.flatMap(\.terms).reduce(0) { $0 + self.rarity(of: $1, in: field) }
     return .phrase(
       ScoredPhrase(
-        field: field.name, places: places, slop: slop,
-        weight: boost * rarity * (LengthWeights.k1 + 1), norms: norms))
+        field: field.name, places: places, slop: slop, weight: norms.weight(boost, rarity),
+        norms: norms))
   }
 
   /// Terms of all segments that are like a word, each once, the nearest first.
@@ -88,15 +106,23 @@ extension QueryCompiler {
     }
   }
 
-  /// Terms of all segments that something is true of, each once, in order.
-  func terms(
-    in field: String, _ find: (TermIndex) throws(SearchFault) -> [Int], countMax: Int = .max
-  ) throws(SearchFault) -> [[UInt8]] {
+  /// The first terms of all segments that match a pattern, each once, in order.
+  func terms(matching pattern: TermPattern, in field: String, countMax: Int = .max)
+    throws(SearchFault) -> [[UInt8]]
+  {
     var found: Set<[UInt8]> = []
     for reader in readers {
       guard let terms = reader.segment.fields[field]?.terms else { continue }
-      for number in try find(terms).prefix(countMax) { found.insert(Array(terms[number])) }
+      for number in try pattern.numbers(in: terms, context.budget).prefix(countMax) {
+        found.insert(Array(terms[number]))
+      }
     }
     return Array(found.sorted { $0.lexicographicallyPrecedes($1) }.prefix(countMax))
+  }
+}
+
+extension SegmentReader {
+  fileprivate func liveCount(of documents: [UInt32]) -> Int {
+    isWhole ? documents.count : documents.count(where: { live[$0] })
   }
 }

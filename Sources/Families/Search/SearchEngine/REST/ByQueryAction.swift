@@ -96,7 +96,8 @@ struct ByQueryAction {
       parameters[name] = call.parameters[name]
     }
     return try SearchRequest(
-      .object(source.members.filter { !own.contains($0.name) }), parameters)
+      .object(source.members.filter { !own.contains($0.name) }),
+      try SearchTransport(search: Options(url: parameters, path: call.request.path)))
   }
 
   private func find(_ indices: [ResolvedIndex], _ limit: Int?) throws(SearchFault) -> [(

@@ -149,10 +149,10 @@ extension Call {
 
   /// Open indices for a search.
   /// - Parameter own: what one of several searches says; nil for what the request does.
-  func searched(_ text: String?, _ own: RequestParameters? = nil) throws(SearchFault)
+  func searched(_ text: String?, _ own: Expansion? = nil) throws(SearchFault)
     -> [ResolvedIndex]
   {
-    let expansion = try Expansion(own.map { Options(url: $0, path: request.path) } ?? url)
+    let expansion = try own.orMake(Expansion(url))
     let found = try indices(text, expansion)
     for resolved in found where resolved.index.isClosed {
       if expansion.ignoresMissing { continue }

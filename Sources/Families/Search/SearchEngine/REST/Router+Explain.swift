@@ -54,16 +54,18 @@ extension Router {
 
   /// It is over when it is answered, so there is nothing to come back for unless the request says.
   private static func searchLater(_ call: Call) throws(SearchFault) -> Response {
-    let request = try SearchRequest(try call.request.json(), call.parameters)
+    let request = try SearchRequest(try call.body(), SearchTransport(search: call.url))
+    try call.url.hint(.duration, "wait_for_completion_timeout")
+    let length = try call.url.milliseconds("keep_alive") ?? 5 * 86_400_000
+    let isKept = try call.url.flag("keep_on_completion") ?? false
     let answer = try SearchAction(call).run(
       request, in: try call.searched(call.arguments["index"]))
-    let length = try Duration.milliseconds(call.parameters["keep_alive"] ?? "5d", of: "keep_alive")
     let whole: JSON = [
       "is_partial": false, "is_running": false, "start_time_in_millis": .int(call.now),
       "expiration_time_in_millis": .int(call.now + Int64(clampedTo: length)),
       "response": answer,
     ]
-    guard call.parameters.flag("keep_on_completion") else { return Response(status: 200, whole) }
+    guard isKept else { return Response(status: 200, whole) }
     let id = call.engine.keptSearches.add(whole)
     return Response(status: 200, .object([.init("id", .string(id))] + whole.members))
   }

@@ -5,6 +5,8 @@ extension Router {
   static let searchRoutes: [(String, Handler)] = [
     ("GET,POST /_search", search), ("GET,POST /:index/_search", search),
     ("GET,POST /_msearch", searchSeveral), ("GET,POST /:index/_msearch", searchSeveral),
+    ("GET,POST /_msearch/template", searchSeveral),
+    ("GET,POST /:index/_msearch/template", searchSeveral),
     ("GET,POST /_count", count), ("GET,POST /:index/_count", count),
     ("GET,POST /_search/scroll", scroll), ("GET,POST /_search/scroll/:scroll_id", scroll),
     ("DELETE /_search/scroll", clearScroll), ("DELETE /_search/scroll/:scroll_id", clearScroll),
@@ -17,100 +19,133 @@ extension Router {
   ]
 
   private static func search(_ call: Call) throws(SearchFault) -> Response {
-    let request = try SearchRequest(try call.request.json(), call.parameters)
+    try search(try call.body(), call)
+  }
+
+  static func search(_ body: JSON, _ call: Call) throws(SearchFault) -> Response {
+    let request = try SearchRequest(body, SearchTransport(search: call.url))
     let indices = try call.searched(call.arguments["index"])
+    try call.finishReading()
     do throws(SearchFault) {
-      let answer = try SearchAction(call).run(request, in: indices)
-      return Response(status: 200, body: try plain(answer, request, call).bytes)
+      return Response(status: 200, body: try SearchAction(call).run(request, in: indices).bytes)
     } catch { throw error.ofSearch }
   }
 
-  /// With the count of hits as a number, where a client from before version 7 asks for it.
-  private static func plain(_ answer: JSON, _ request: SearchRequest, _ call: Call)
-    throws(SearchFault) -> JSON
-  {
-    guard call.parameters.flag("rest_total_hits_as_int"), var hits = answer["hits"] else {
-      return answer
-    }
-    if let limit = request.body["track_total_hits"]?.int {
-      throw .illegalArgument(
-        "[rest_total_hits_as_int] cannot be used if the tracking of total hits is not accurate, "
-          + "got \(limit)")
-    }
-    hits.set("total", hits["total"]?["value"] ?? -1)
-    var answer = answer
-    answer.set("hits", hits)
-    return answer
-  }
-
+  /// `_msearch` and `_msearch/template`.
   private static func searchSeveral(_ call: Call) throws(SearchFault) -> Response {
     let beginning = call.nanoseconds
-    let lines = call.request.body.split(separator: 0x0A).map { Array($0) }
-      .filter { $0.contains { !ASCII.isSpace($0) } }
+    var shared = SearchTransport()
+    try shared.readRouting(call.url)
+    try shared.readResponseOptions(call.url)
+    try call.url.hint(.int, "max_concurrent_searches")
+    let expansion = try Call.Expansion(call.url)
+    // An empty line is an empty header.
+    var lines = call.content().split(separator: 0x0A, omittingEmptySubsequences: false)
+      .map { $0.allSatisfy(ASCII.isSpace) ? [] : Array($0) }
+    let filled = lines.filter { !$0.isEmpty }
+    while lines.last?.isEmpty == true { lines.removeLast() }
+    if lines.count % 2 == 1 || lines.indices.contains(where: { $0 % 2 == 1 && lines[$0].isEmpty }) {
+      lines = filled
+    }
     guard !lines.isEmpty, lines.count % 2 == 0 else { throw .validation("no requests added") }
-    var responses: [JSON] = []
-    for place in stride(from: 0, to: lines.count, by: 2) {
+    try call.finishReading()
+    let owner = Options.Owner.custom("msearch", type: "illegal_argument_exception") {
+      "key [\($0.name)] is not supported in the metadata section"
+    }
+    let responses = try stride(from: 0, to: lines.count, by: 2).map { (place) throws(SearchFault) in
+      guard let head = lines[place].isEmpty ? .null : try? JSON(parsing: lines[place]),
+        var body = try? JSON(parsing: lines[place + 1])
+      else {
+        throw SearchFault("json_parse_exception", "search \(place / 2 + 1) is not valid JSON")
+      }
+      var transport = shared
+      let (names, own) = try Options.read(head, of: owner) { (options) throws(SearchFault) in
+        try transport.readRouting(options)
+        let names = try options.names("index").or(options.names("indices"))
+        return (names?.joined(separator: ","), try Call.Expansion(options, or: expansion))
+      }
       do throws(SearchFault) {
-        guard let head = try? JSON(parsing: lines[place]),
-          let body = try? JSON(parsing: lines[place + 1])
-        else { throw .illegalArgument("key must be a string") }
-        var parameters = call.parameters
-        for name in ["ignore_unavailable", "allow_no_indices", "expand_wildcards"] {
-          if let value = head[name]?.text { parameters[name] = value }
-        }
-        let names = head["index"]?.names.joined(separator: ",") ?? call.arguments["index"]
-        let request = try SearchRequest(body, parameters)
-        var answer = try plain(
-          try SearchAction(call).run(request, in: try call.searched(names, parameters)), request,
-          call)
+        if call.request.path.last == "template" { body = try rendered(template: body, call) }
+        var answer = try SearchAction(call).run(
+          try SearchRequest(body, transport),
+          in: try call.searched(names ?? call.arguments["index"], own))
         answer.set("status", 200)
-        responses.append(answer)
+        return answer
       } catch {
         if error.engineError != nil { throw error }
-        responses.append(error.ofSearch.body)
+        return error.ofSearch.body
       }
     }
     return Response(
       status: 200, ["took": call.milliseconds(since: beginning), "responses": .array(responses)])
   }
 
-  private static func count(_ call: Call) throws(SearchFault) -> Response {
-    var body = try call.body()
-    for member in body.members where member.name != "query" {
-      throw .parsing("request does not support [\(member.name)]")
+  /// The request of an endpoint that takes only a query, in its body or as `q`.
+  private static func queryRequest(_ call: Call, _ transport: SearchTransport = .init())
+    throws(SearchFault) -> SearchRequest
+  {
+    var transport = transport
+    try transport.readQuery(call.url)
+    let owner = Options.Owner.custom("request", type: "parsing_exception") {
+      "request does not support [\($0.name)]"
     }
-    body.set("size", 0)
-    body.set("track_total_hits", true)
+    let query = try Options.read(try call.body(), of: owner) { (options) throws(SearchFault) in
+      try options.object("query")
+    }
+    return try SearchRequest(query.map { ["query": $0] }, transport)
+  }
+
+  private static func count(_ call: Call) throws(SearchFault) -> Response {
+    var transport = SearchTransport()
+    try transport.readRouting(call.url)
+    transport.set("size", 0)
+    for name in ["min_score", "terminate_after"] { transport.set(name, call.url.json(name)) }
+    let request = try queryRequest(call, transport)
     let indices = try call.searched(call.arguments["index"])
     try call.distributed?.checkShards(of: indices.map(\.index))
-    let runner = try SearchRunner(
-      try SearchRequest(body, call.parameters), indices, call.context)
-    _ = try runner.run(countMax: 0)
-    call.engine.requestSearch = SearchRecord(
-      target: call.arguments["index"], runner, page: [Hit](), isSorted: false)
-    return Response(
-      status: 200,
-      ["count": .int(runner.totalCount), "_shards": SearchAction.shards(indices)])
+    do throws(SearchFault) {
+      let runner = try SearchRunner(request, indices, call.context)
+      _ = try runner.run(countMax: 0)
+      call.engine.requestSearch = SearchRecord(
+        target: call.arguments["index"], runner, page: [Hit](), isSorted: false)
+      var answer = JSON.object([])
+      if request.collectedMax != nil {
+        answer.set("terminated_early", .bool(runner.hasTerminatedEarly))
+      }
+      answer.set("count", .int(runner.totalCount))
+      answer.set("_shards", SearchAction.shards(indices, transport))
+      return Response(status: 200, answer)
+    } catch { throw error.ofSearch }
   }
 
   // Page by page.
 
   private static func scroll(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    guard
-      let id = body["scroll_id"]?.text ?? call.arguments["scroll_id"]
-        ?? call.parameters["scroll_id"]
-    else { throw .validation("scrollId is missing") }
+    let (named, keepAlive) = (try call.url.text("scroll_id"), try call.url.text("scroll"))
+    let showsNumber = try call.url.flag("rest_total_hits_as_int") ?? false
+    let own = try Options.read(try call.body(), of: .object("scroll")) {
+      (options) throws(SearchFault) in
+      (id: try options.text("scroll_id"), keepAlive: try options.text("scroll"))
+    }
+    guard let id = own.id ?? call.arguments["scroll_id"] ?? named else {
+      throw .validation("scrollId is missing")
+    }
+    try call.finishReading()
     return Response(
       status: 200,
-      try SearchAction(call).goOn(id, keepAlive: body["scroll"]?.text ?? call.parameters["scroll"]))
+      try SearchAction(call).goOn(
+        id, keepAlive: own.keepAlive ?? keepAlive, showsTotalAsNumber: showsNumber))
   }
 
   private static func clearScroll(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    let named = body["scroll_id"]?.list.compactMap(\.text)
-    let ids = named ?? call.arguments["scroll_id"].map { JSON.string($0).names } ?? ["_all"]
-    return closeCursors(ids, call)
+    let named =
+      try call.url.names("scroll_id") ?? call.arguments["scroll_id"].map { JSON.string($0).names }
+    let ids = try Options.read(try call.body(), of: .object("clear_scroll")) {
+      (options) throws(SearchFault) in
+      try options.texts("scroll_id")
+    }
+    try call.finishReading()
+    return closeCursors(ids ?? named ?? ["_all"], call)
   }
 
   private static func closeCursors(_ ids: [String], _ call: Call) -> Response {
@@ -127,17 +162,23 @@ extension Router {
 
   private static func openView(_ call: Call) throws(SearchFault) -> Response {
     let indices = try call.searched(call.arguments["index"])
-    let length = try Duration.milliseconds(
-      call.parameters["keep_alive"] ?? "1m", of: "keep_alive")
+    let length = try call.url.milliseconds("keep_alive") ?? 60_000
+    try call.url.hint(.text, "preference")
+    try call.url.hint(.flag, "allow_partial_search_results")
+    try call.url.unsupported("routing")
+    try call.finishReading()
     let id = call.engine.cursors.add(
       Cursor(
-        request: try SearchRequest(nil, RequestParameters()), indices: indices,
+        request: try SearchRequest(nil), indices: indices,
         views: indices.map(\.index.readers), expiresMilliseconds: call.now + Int64(length)))
     return Response(status: 200, ["id": .string(id)])
   }
 
   private static func closeView(_ call: Call) throws(SearchFault) -> Response {
-    closeCursors(try call.body()["id"]?.list.compactMap(\.text) ?? [], call)
+    let ids = try Options.read(try call.body(), of: .object("close_point_in_time")) {
+      (options) throws(SearchFault) in try options.texts("id") ?? []
+    }
+    return closeCursors(ids, call)
   }
 
   // About queries.
@@ -145,7 +186,10 @@ extension Router {
   private static func explain(_ call: Call) throws(SearchFault) -> Response {
     let (name, id) = (call.arguments["index"] ?? "", call.arguments["id"] ?? "")
     let index = try call.single(name)
-    let request = try SearchRequest(try call.request.json(), call.parameters)
+    let request = try queryRequest(call)
+    let source = try call.url.sourceFilter().map { SourceFilter($0) }
+    try call.url.hint(.text, "routing", "preference")
+    try call.url.unsupported("stored_fields")
     let compiler = QueryCompiler(index, index.readers, call.context)
     let plan = try compiler.compile(request.query)
     var members: [JSON.Member] = [
@@ -158,6 +202,11 @@ extension Router {
       members.append(.init("matched", .bool(isFound)))
       members.append(
         .init("explanation", try Explanation.of(plan, number, reader, runner).json))
+      if let source, !source.isOff,
+        let json = reader.segment.stored[Int(number)].flatMap(index.mapping.visibleSource)
+      {
+        members.append(.init("get", ["found": true, "_source": source.apply(to: json)]))
+      }
       return Response(status: 200, .object(members))
     }
     return Response(status: 404, .object(members + [.init("matched", false)]))
@@ -165,21 +214,17 @@ extension Router {
 
   private static func validate(_ call: Call) throws(SearchFault) -> Response {
     let indices = try call.searched(call.arguments["index"])
-    let wantsWords = call.parameters.flag("explain")
+    let wantsWords = try call.url.flag("explain") == true
+    try call.url.hint(.flag, "all_shards")
+    if try call.url.flag("rewrite") == true { try call.url.unsupported("rewrite") }
     var answer: [JSON.Member] = [.init("_shards", SearchAction.shards(indices))]
     do throws(SearchFault) {
-      let body = try call.body()
-      if let wrong = body.members.first(where: { $0.name != "query" }) {
-        throw .parsing("request does not support [\(wrong.name)]")
-      }
-      let request = try SearchRequest(body, call.parameters)
+      let request = try queryRequest(call)
       var explanations: [JSON] = []
       for resolved in indices {
         let compiler = QueryCompiler(resolved.index, resolved.index.readers, call.context)
         _ = try compiler.compile(request.query)
-        let words =
-          body["query"] == nil && call.parameters["q"] == nil
-          ? "*:*" : request.query.serialized()
+        let words = request.body["query"]?.serialized() ?? "*:*"
         explanations.append(
           [
             "index": .string(resolved.index.name), "valid": true, "explanation": .string(words),
@@ -202,12 +247,15 @@ extension Router {
   }
 
   private static func fieldCapabilities(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    let patterns =
-      (call.parameters["fields"].map { JSON.string($0) } ?? body["fields"])?.names ?? []
+    let (named, filter) = try Options.read(try call.body(), of: .object("field_caps_request")) {
+      (options) throws(SearchFault) in
+      (try options.names("fields"), try options.object("index_filter"))
+    }
+    let patterns = try call.url.names("fields") ?? named ?? []
+    let includesUnmapped = try call.url.flag("include_unmapped") ?? false
     guard !patterns.isEmpty else { throw .validation("no fields specified") }
     var indices = try call.searched(call.arguments["index"])
-    if let filter = body["index_filter"] {
+    if let filter {
       indices = try indices.kept { (resolved) throws(SearchFault) in
         let compiler = QueryCompiler(resolved.index, resolved.index.readers, call.context)
         let plan = try compiler.compile(filter)
@@ -216,11 +264,18 @@ extension Router {
         }
       }
     }
-    let globs = patterns.map { Glob($0) }
+    return Response(status: 200, capabilities(patterns.map { Glob($0) }, indices, includesUnmapped))
+  }
+
+  private static func capabilities(
+    _ globs: [Glob], _ indices: [ResolvedIndex], _ includesUnmapped: Bool
+  ) -> JSON {
     var found: [String: [String: [(index: String, searchable: Bool, aggregatable: Bool)]]] = [:]
     for resolved in indices {
       let index = resolved.index
-      for (name, field) in index.mapping.fields where globs.contains(where: { $0.matches(name) }) {
+      for name in index.mapping.names(matching: "*")
+      where globs.contains(where: { $0.matches(name) }) {
+        guard let field = index.mapping.field(name) else { continue }
         found[name, default: [:]][field.type.rawValue, default: []].append(
           (index.name, field.isIndexed, field.isAggregatable))
       }
@@ -228,6 +283,12 @@ extension Router {
       where !name.isEmpty && globs.contains(where: { $0.matches(name) }) {
         found[name, default: [:]][object.isNested ? "nested" : "object", default: []].append(
           (index.name, false, false))
+      }
+    }
+    for (name, types) in found where includesUnmapped {
+      let mapped = Set(types.values.joined().map(\.index))
+      for resolved in indices where !mapped.contains(resolved.index.name) {
+        found[name]?["unmapped", default: []].append((resolved.index.name, false, false))
       }
     }
     let fields = found.sorted { $0.key < $1.key }.map { name, types in
@@ -250,11 +311,7 @@ extension Router {
       }
       return JSON.Member(name, .object(members))
     }
-    return Response(
-      status: 200,
-      [
-        "indices": .array(indices.map { .string($0.index.name) }), "fields": .object(fields),
-      ])
+    return ["indices": .array(indices.map { .string($0.index.name) }), "fields": .object(fields)]
   }
 
   // How a text is cut.

@@ -26,16 +26,20 @@ struct Explanation: Equatable {
       return Explanation(
         value: score,
         description: "weight(\(phrase.field):\"\(words.joined(separator: " "))\" in \(document))")
+    case .leaf(let description, _):
+      return Explanation(value: score, description: "weight(\(description) in \(document))")
     case .bool(let plan):
       let parts = try (plan.must + plan.should).gathered { (part) throws(SearchFault) in
         try runner.contains(part, document) ? try of(part, document, reader, runner) : nil
       }
       return Explanation(value: score, description: "sum of:", details: parts)
-    case .best(let plans, _):
+    case .best(let plans, let share):
       let parts = try plans.gathered { (part) throws(SearchFault) in
         try runner.contains(part, document) ? try of(part, document, reader, runner) : nil
       }
-      return Explanation(value: score, description: "max of:", details: parts)
+      let description =
+        share == 0 ? "max of:" : share == 1 ? "sum of:" : "max plus \(share) times others of:"
+      return Explanation(value: score, description: description, details: parts)
     case .nested(_, _, let mode, _):
       return Explanation(
         value: score, description: "Score based on child documents, \(mode.rawValue) of them")
@@ -50,25 +54,27 @@ struct Explanation: Equatable {
   private static func explain(
     _ term: ScoredTerm, _ score: Float, _ document: UInt32, _ reader: SegmentReader
   ) -> Explanation {
-    guard let field = reader.segment.fields[term.field], let number = field.terms.find(term.bytes),
+    guard !term.norms.isBoolean, let field = reader.segment.fields[term.field],
+      let number = field.terms.find(term.bytes),
       let posting = field.terms.postings(of: number).first(where: {
         field.terms.documents[$0] == document
       })
     else { return Explanation(value: score, description: "weight") }
-    let frequency = Float(field.terms.frequency(of: posting))
-    let length = field.norms.isEmpty ? 1 : LengthNorm.lengths[Int(field.norms[Int(document)])]
+    let frequency = term.norms.frequency(of: posting, field.terms)
+    let lengths = term.norms.values.count > 1 ? term.norms.lengths(of: field) : []
+    let length = lengths.isEmpty ? 1 : LengthNorm.lengths[Int(lengths[Int(document)])]
     let word = String(decoding: term.bytes, as: UTF8.self)
     let parts = [
       Explanation(
-        value: term.weight / (LengthWeights.k1 + 1),
+        value: term.weight / (term.norms.k1 + 1),
         description: "boost * idf, computed as log(1 + (N - n + 0.5) / (n + 0.5))"),
       Explanation(
-        value: term.norms.saturation(frequency, field.norms, document),
+        value: term.norms.saturation(frequency, lengths, document),
         description: "tf, computed as freq / (freq + k1 * (1 - b + b * dl / avgdl)) from:",
         details: [
           Explanation(value: frequency, description: "freq, occurrences of term within document"),
-          Explanation(value: LengthWeights.k1, description: "k1, term saturation parameter"),
-          Explanation(value: LengthWeights.b, description: "b, length normalization parameter"),
+          Explanation(value: term.norms.k1, description: "k1, term saturation parameter"),
+          Explanation(value: term.norms.b, description: "b, length normalization parameter"),
           Explanation(value: length, description: "dl, length of field"),
           Explanation(
             value: term.norms.averageLength, description: "avgdl, average length of field"),
@@ -76,6 +82,6 @@ struct Explanation: Equatable {
     ]
     return Explanation(
       value: score, description: "weight(\(term.field):\(word) in \(document)), product of:",
-      details: [Explanation(value: LengthWeights.k1 + 1, description: "k1 + 1")] + parts)
+      details: [Explanation(value: term.norms.k1 + 1, description: "k1 + 1")] + parts)
   }
 }

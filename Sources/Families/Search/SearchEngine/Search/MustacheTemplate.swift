@@ -152,39 +152,44 @@ extension Router {
     ("GET,POST /_render/template/:id", renderTemplate),
   ]
 
-  private static func rendered(_ call: Call) throws(SearchFault) -> JSON {
-    let body = try call.body()
-    var source = body["source"]
-    if let id = call.arguments["id"] ?? body["id"]?.text {
-      guard let stored = call.catalog.entries["script"]?[id] else {
-        throw SearchFault(
-          "resource_not_found_exception", "unable to find script [\(id)] in cluster state",
-          status: 404)
+  /// The search request that a template and its parameters make.
+  static func rendered(template body: JSON, _ call: Call) throws(SearchFault) -> JSON {
+    try Options.read(body, of: .object("search_template")) { (options) throws(SearchFault) in
+      var source = options.json("source") ?? options.json("inline")
+      if let id = try call.arguments["id"].or(options.text("id")) {
+        guard let stored = call.catalog.entries["script"]?[id] else {
+          throw SearchFault(
+            "resource_not_found_exception", "unable to find script [\(id)] in cluster state",
+            status: 404)
+        }
+        source = stored["source"]
       }
-      source = stored["source"]
+      guard let source else { throw .validation("template is missing") }
+      var request = try MustacheTemplate.render(source, try options.object("params") ?? .object([]))
+      for name in ["explain", "profile"] where try options.flag(name) == true {
+        request.set(name, true)
+      }
+      return request
     }
-    guard let source else { throw .validation("template is missing") }
-    let text = try MustacheTemplate(source.stringValue ?? source.serialized()).text(
-      body["params"] ?? .object([]))
+  }
+
+  private static func searchTemplate(_ call: Call) throws(SearchFault) -> Response {
+    try search(try rendered(template: call.body(), call), call)
+  }
+
+  private static func renderTemplate(_ call: Call) throws(SearchFault) -> Response {
+    Response(status: 200, ["template_output": try rendered(template: call.body(), call)])
+  }
+}
+
+extension MustacheTemplate {
+  /// - Parameter source: the template as a string, or as JSON.
+  static func render(_ source: JSON, _ parameters: JSON) throws(SearchFault) -> JSON {
+    let text = try MustacheTemplate(source.stringValue ?? source.serialized()).text(parameters)
     do throws(JSON.SyntaxError) { return try JSON(parsing: Array(text.utf8)) } catch {
       throw SearchFault(
         "json_parse_exception", "the rendered template is not valid JSON: \(error.message): \(text)"
       )
     }
-  }
-
-  private static func searchTemplate(_ call: Call) throws(SearchFault) -> Response {
-    var query = try rendered(call)
-    for name in ["explain", "profile"] {
-      if let value = try call.body()[name] { query.set(name, value) }
-    }
-    return Response(
-      status: 200,
-      try SearchAction(call).run(
-        try SearchRequest(query, call.parameters), in: try call.searched(call.arguments["index"])))
-  }
-
-  private static func renderTemplate(_ call: Call) throws(SearchFault) -> Response {
-    Response(status: 200, ["template_output": try rendered(call)])
   }
 }

@@ -41,7 +41,7 @@ struct RankEvaluation {
       var body = request["request"] ?? .object([])
       body.set("size", .int(count))
       let answer = try SearchAction(call).run(
-        try SearchRequest(body, RequestParameters()), in: indices)
+        try SearchRequest(body), in: indices)
       let hits = answer["hits"]?["hits"]?.list ?? []
       var judged: [String: Int] = [:]
       for rating in request["ratings"]?.list ?? [] {

@@ -12,11 +12,16 @@ struct RankFusion {
   private let windowSize: Int
 
   /// - Parameter options: `rank_constant`, `rank_window_size`.
-  init(_ queries: [JSON], _ options: JSON, size: Int) throws(SearchFault) {
+  init(_ queries: [JSON], _ json: JSON, size: Int) throws(SearchFault) {
     self.queries = queries
-    constant = try options.count("rank_constant", 60, from: 1)
-    let name = options["window_size"] == nil ? "rank_window_size" : "window_size"
-    windowSize = try options.count(name, max(10, size), from: 1)
+    let name = json["window_size"] == nil ? "rank_window_size" : "window_size"
+    (constant, windowSize) = try Options.read(json, of: .object("rrf")) {
+      (options) throws(SearchFault) in
+      (
+        try options.int("rank_constant", from: 1) ?? 60,
+        try options.int(name, from: 1) ?? max(10, size)
+      )
+    }
     guard queries.count > 1 else {
       throw .illegalArgument(
         "[rank] requires a minimum of [2] result sets using a combination of "
@@ -51,7 +56,7 @@ struct RankFusion {
     for query in queries {
       var own: JSON = ["query": query, "size": .int(windowSize)]
       for name in Self.shared { if let value = body[name] { own.set(name, value) } }
-      let request = try SearchRequest(own, RequestParameters())
+      let request = try SearchRequest(own)
       let runner = try SearchRunner(request, indices, context, views: views)
       let (hits, _) = try runner.run(countMax: windowSize)
       for (index, hit) in hits.prefix(windowSize).enumerated() {
@@ -83,46 +88,52 @@ enum Retriever {
     guard let member = retriever.members.first else {
       throw .parsing("retriever malformed, empty clause found")
     }
+    var result = rest
     guard member.name == "rrf" else {
-      var result = rest
-      result.set("query", try query(member))
-      for name in ["sort", "min_score", "collapse", "search_after", "terminate_after"] {
+      var own = member
+      for name in ["sort", "min_score", "collapse", "search_after", "terminate_after"]
+      where member.name == "standard" {
         if let value = member.value[name] { result.set(name, value) }
+        own.value = own.value.without(name)
       }
+      result.set("query", try query(own))
       return (result, [], .null)
     }
     let queries = try (member.value["retrievers"]?.list ?? []).map { (json) throws(SearchFault) in
       guard let inner = json.members.first, inner.name != "rrf" else {
         throw .unsupported("[rrf] in [rrf]")
       }
-      return try query(inner)
+      return filtered(try query(inner), member.value["filter"])
     }
-    return (
-      rest,
-      try queries.map { (query) throws(SearchFault) in
-        try filtered(query, member.value["filter"])
-      }, .object(member.value.members)
-    )
+    return (result, queries, member.value.without("retrievers").without("filter"))
   }
 
   private static func query(_ member: JSON.Member) throws(SearchFault) -> JSON {
     switch member.name {
     case "standard":
-      return try filtered(
-        member.value["query"] ?? ["match_all": .object([])], member.value["filter"])
+      return try Options.read(member.value, of: .object("standard")) {
+        (options) throws(SearchFault) in
+        try options.unsupported("sort", "min_score", "collapse", "search_after", "terminate_after")
+        return filtered(
+          try options.object("query") ?? ["match_all": .object([])], options.json("filter"))
+      }
     case "knn": return ["knn": member.value]
     default: throw .unsupported("the retriever [\(member.name)]")
     }
   }
 
-  private static func filtered(_ query: JSON, _ filter: JSON?) throws(SearchFault) -> JSON {
+  private static func filtered(_ query: JSON, _ filter: JSON?) -> JSON {
     filter.map { ["bool": ["must": [query], "filter": $0]] } ?? query
   }
 
   /// `knn` beside `query` adds what it finds; with `rank` both are put into one order.
   private static func withNearest(_ body: JSON) throws(SearchFault) -> (JSON, [JSON], JSON) {
     let nearest = (body["knn"]?.list ?? []).map { JSON.object([.init("knn", $0)]) }
-    let searches = (body["sub_searches"]?.list ?? []).compactMap { $0["query"] }
+    let searches = try (body["sub_searches"]?.list ?? []).map { (json) throws(SearchFault) in
+      try Options.read(json, of: .object("sub_searches")) { (options) throws(SearchFault) in
+        try options.required("query")
+      }
+    }
     guard !nearest.isEmpty || !searches.isEmpty || body["rank"] != nil else {
       return (body, [], .null)
     }

@@ -6,28 +6,35 @@ struct SearchAction {
 
   init(_ call: Call) { self.call = call }
 
-  static func shards(_ indices: [ResolvedIndex]) -> JSON {
+  static func shards(_ indices: [ResolvedIndex], _ transport: SearchTransport = .init()) -> JSON {
     if let request = indices.first?.index.access?.request {
       return request.shardSummary(of: indices.map(\.index))
     }
-    let count = indices.reduce(0) { $0 + $1.index.shardCount }
+    let count = indices.reduce(0) { $0 + (transport.shards(of: $1)?.count ?? $1.index.shardCount) }
     return ["total": .int(count), "successful": .int(count), "skipped": 0, "failed": 0]
   }
 
   func run(_ request: SearchRequest, in indices: [ResolvedIndex]) throws(SearchFault) -> JSON {
     var indices = indices
     let views: [[SegmentReader]]
-    if let id = request.body["pit"]?["id"]?.text {
-      let cursor = try cursor(id)
+    if let (id, keepAlive) = request.pointInTime {
+      var cursor = try cursor(id)
+      if let keepAlive { cursor.expiresMilliseconds = call.now + Int64(keepAlive) }
+      call.engine.cursors[id] = cursor
       (indices, views) = (cursor.indices, cursor.views)
     } else {
       try call.distributed?.checkShards(of: indices.map(\.index))
       views = indices.map(\.index.readers)
     }
-    guard request.isScroll else {
-      return try answer(request, indices, views, isRecorded: true).json
+    for (pattern, _) in request.indexBoosts where !pattern.contains("*") {
+      _ = try call.searched(pattern)
     }
-    let length = try keepAlive(call.parameters["scroll"])
+    guard request.isScroll else {
+      let json = try answer(request, indices, views, isRecorded: true).json
+      return request.pointInTime.map { .object([.init("pit_id", .string($0.id))] + json.members) }
+        ?? json
+    }
+    let length = try keepAlive(request.transport.scroll)
     var cursor = Cursor(
       request: request, indices: indices, views: views, expiresMilliseconds: call.now + length)
     let (json, count) = try answer(request, indices, views, isRecorded: true)
@@ -37,8 +44,11 @@ struct SearchAction {
   }
 
   /// The next page of a search.
-  func goOn(_ id: String, keepAlive text: String?) throws(SearchFault) -> JSON {
+  func goOn(_ id: String, keepAlive text: String?, showsTotalAsNumber: Bool) throws(SearchFault)
+    -> JSON
+  {
     var cursor = try cursor(id)
+    cursor.request.prepareNextPage(showsTotalAsNumber: showsTotalAsNumber)
     if let text { cursor.expiresMilliseconds = call.now + (try keepAlive(text)) }
     let (json, count) = try answer(
       cursor.request, cursor.indices, cursor.views, from: cursor.offset)
@@ -93,43 +103,37 @@ struct SearchAction {
     }
     let page = hits.dropFirst(from).prefix(request.size)
     let shown = page.filter { isThere(indices[$0.target]) }
-    let isSorted = request.body["sort"] != nil && !(shown.first?.sort.isEmpty ?? false)
     if isRecorded {
       call.engine.record(
         SearchRecord(
           target: call.arguments["index"], runner, page: shown,
-          isSorted: isSorted || request.fusion != nil))
+          isSorted: !runner.keys.isEmpty || request.fusion != nil))
     }
-    let writer = HitWriter(runner, request.body, request.parameters)
-    var written: [JSON] = []
-    for (place, hit) in shown.enumerated() {
-      var json = try writer.write(hit, isSorted: isSorted)
+    let groups = try groupRequests(request, indices)
+    let writer = try HitWriter(runner, request.fetch, sortedBy: runner.keys, isTopLevel: true)
+    let written = try shown.enumerated().map { (place, hit) throws(SearchFault) in
+      var json = try writer.write(hit)
       if request.fusion != nil { json.set("_rank", .int(from + place + 1)) }
-      if let groups = request.body["collapse"]?["inner_hits"] {
-        json.set("inner_hits", try group(hit, groups, request, indices, runner))
-      }
-      written.append(json)
+      guard !groups.isEmpty else { return json }
+      let own = try expand(hit, groups, runner, indices, views)
+      json.set("inner_hits", .object((json["inner_hits"]?.members ?? []) + own))
+      return json
     }
-    var answer: [JSON.Member] = [
-      .init("took", 0), .init("timed_out", false),
-      .init("_shards", Self.shards(indices.filter(isThere))),
-      .init("hits", outline(runner, request, written, isSorted: isSorted)),
-    ]
-    let isProfiled = request.body["profile"]?.bool ?? false
+    var answer =
+      try head(runner, indices.filter(isThere)) + [.init("hits", outline(runner, written))]
     let profile = AggregationProfile("", "")
-    if isProfiled { call.context.profile = profile }
+    if request.isProfiled { call.context.profile = profile }
+    let hasTypedNames = request.transport.hasTypedNames
     if let aggregations = request.aggregations {
       let aggregator = Aggregator(
-        context: call.context, runner: runner, hasTypedNames: call.parameters.flag("typed_keys"))
+        context: call.context, runner: runner, hasTypedNames: hasTypedNames)
       answer.append(.init("aggregations", .object(try aggregator.run(aggregations, found))))
     }
-    if let suggest = request.body["suggest"] {
-      let suggester = Suggester(
-        indices: indices.map(\.index), context: call.context,
-        hasTypedNames: call.parameters.flag("typed_keys"))
+    if let suggest = request.suggest {
+      let suggester = Suggester(runner: runner, hasTypedNames: hasTypedNames)
       answer.append(.init("suggest", try suggester.run(suggest)))
     }
-    if isProfiled {
+    if request.isProfiled {
       call.context.profile = nil
       answer.append(.init("profile", profile.json(runner, searchNanoseconds: length)))
     }
@@ -137,49 +141,111 @@ struct SearchAction {
     return (.object(answer), page.count)
   }
 
-  private func outline(
-    _ runner: SearchRunner, _ request: SearchRequest, _ hits: [JSON], isSorted: Bool
-  ) -> JSON {
-    var members: [JSON.Member] = []
-    if request.countedMax != 0 {
-      let limit = request.countedMax ?? .max
-      let isMore = runner.totalCount > limit
-      members.append(
-        .init(
-          "total",
-          [
-            "value": .int(min(limit, runner.totalCount)), "relation": isMore ? "gte" : "eq",
-          ]))
+  /// The members before `hits`.
+  private func head(_ runner: SearchRunner, _ indices: [ResolvedIndex]) throws(SearchFault) -> [JSON
+    .Member]
+  {
+    let transport = runner.request.transport
+    var members: [JSON.Member] = [.init("took", 0), .init("timed_out", false)]
+    if runner.request.collectedMax != nil {
+      members.append(.init("terminated_early", .bool(runner.hasTerminatedEarly)))
     }
-    let score = isSorted || request.size == 0 ? nil : runner.maximumScore
+    var shards = Self.shards(indices, transport)
+    let count = shards["total"]?.int ?? 0
+    if count > transport.reducedCountMax {
+      let phaseCount = 1 + (count - 2) / (transport.reducedCountMax - 1)
+      members.append(.init("num_reduce_phases", .int(phaseCount)))
+    }
+    if count > transport.unfilteredShardCountMax ?? 128 {
+      // One shard is always searched, to give the response its form.
+      shards.set("skipped", .int(min(count - 1, try runner.unmatchableShardCount())))
+    }
+    return members + [.init("_shards", shards)]
+  }
+
+  private func outline(_ runner: SearchRunner, _ hits: [JSON]) -> JSON {
+    var members: [JSON.Member] = []
+    let limit = runner.request.countedMax ?? .max
+    if runner.request.transport.showsTotalAsNumber {
+      members.append(.init("total", .int(min(limit, runner.totalCount))))
+    } else if limit >= 0 {
+      let relation: JSON = runner.totalCount > limit ? "gte" : "eq"
+      members.append(
+        .init("total", ["value": .int(min(limit, runner.totalCount)), "relation": relation]))
+    }
+    let score = runner.request.size == 0 ? nil : runner.maximumScore
     members.append(.init("max_score", score.map { .float($0) } ?? .null))
     members.append(.init("hits", .array(hits)))
     return .object(members)
   }
 
-  /// The best hits of a group that one of them stands for.
-  private func group(
-    _ hit: Hit, _ json: JSON, _ request: SearchRequest, _ indices: [ResolvedIndex],
-    _ runner: SearchRunner
-  ) throws(SearchFault) -> JSON {
-    guard let name = request.body["collapse"]?["field"]?.text else { return .object([]) }
+  // The inner hits of `collapse`.
+
+  /// The name and the body of the search for each entry of `inner_hits`.
+  private func groupRequests(_ request: SearchRequest, _ indices: [ResolvedIndex])
+    throws(SearchFault) -> [JSON.Member]
+  {
+    guard let collapse = request.collapse else { return [] }
+    return try collapse.innerHits.gathered { (json) throws(SearchFault) in
+      if let name = json["collapse"]?.members.first(where: { $0.name != "field" })?.name {
+        throw SearchFault("parse_exception", "Invalid token in the inner collapse: [\(name)]")
+      }
+      guard let inner = try InnerHitsRequest(json.without("collapse"), call.context) else {
+        return nil
+      }
+      for resolved in indices { try inner.check(resolved.index.settings) }
+      var body = json.without("name").without("ignore_unmapped")
+      body.set("size", .int(inner.size))
+      for name in ["post_filter", "runtime_mappings"] {
+        if let value = request.body[name] { body.set(name, value) }
+      }
+      return JSON.Member(inner.name ?? collapse.field, body)
+    }
+  }
+
+  /// Searches the group that a hit stands for.
+  private func expand(
+    _ hit: Hit, _ groups: [JSON.Member], _ runner: SearchRunner, _ indices: [ResolvedIndex],
+    _ views: [[SegmentReader]]
+  ) throws(SearchFault) -> [JSON.Member] {
+    let name = runner.request.collapse?.field ?? ""
     let value = runner.groupValue(hit, name)
     let condition: JSON =
       value == .null
       ? ["bool": ["must_not": [["exists": ["field": .string(name)]]]]]
       : ["term": .object([.init(name, value)])]
-    var result: [JSON.Member] = []
-    for inner in json.list {
-      guard inner["collapse"]?["inner_hits"] == nil, inner["collapse"]?["collapse"] == nil else {
-        throw SearchFault("parse_exception", "no inner_hits are allowed in the second collapse")
-      }
-      var body = inner.without("name")
-      body.set("query", ["bool": ["must": [request.query], "filter": [condition]]])
-      if body["size"] == nil { body.set("size", 3) }
-      let own = try SearchRequest(body, RequestParameters())
-      let (answer, _) = try self.answer(own, indices, indices.map(\.index.readers))
-      result.append(.init(inner["name"]?.text ?? name, ["hits": answer["hits"] ?? .null]))
+    return try groups.map { (group) throws(SearchFault) in
+      var body = group.value
+      body.set("query", ["bool": ["must": [runner.request.query], "filter": [condition]]])
+      let own = try SearchRequest(body, runner.request.transport.withoutOverrides)
+      return .init(group.name, ["hits": try answer(own, indices, views).json["hits"] ?? .null])
     }
-    return .object(result)
+  }
+}
+
+extension SearchRunner {
+  /// The shards that Elasticsearch's pre-filter phase skips: those of the indices in which a
+  /// required date range matches nothing, unless something needs every document.
+  fileprivate func unmatchableShardCount() throws(SearchFault) -> Int {
+    let needsAll = request.aggregations?.members.contains {
+      $0.value["global"] != nil || $0.value["terms"]?["min_doc_count"]?.int == 0
+    }
+    guard needsAll != true, request.suggest == nil else { return 0 }
+    func required(_ query: JSON) -> [JSON] {
+      guard let inner = query["bool"] ?? query["constant_score"] else { return [query] }
+      return ["must", "filter"].flatMap { inner[$0]?.list ?? [] }.flatMap(required)
+    }
+    return try targets.kept { (target) throws(SearchFault) in
+      try required(request.query).hasAny { (query) throws(SearchFault) in
+        guard let name = query["range"]?.members.first?.name else {
+          return query["match_none"] != nil
+        }
+        guard target.index.mapping.field(name)?.type.isDate ?? true else { return false }
+        let plan = try QueryCompiler(target.index, target.readers, context).compile(query)
+        return try !target.readers.hasAny { (reader) throws(SearchFault) in
+          try PlanRunner(reader: reader, budget: context.budget).run(plan).count > 0
+        }
+      }
+    }.reduce(0) { $0 + ($1.shards?.count ?? $1.index.shardCount) }
   }
 }

@@ -1,162 +1,197 @@
 import EngineAPI
 
-/// What a search asks for, from its address and its body.
+/// The options of a search. Queries, sorts, aggregations and suggesters stay JSON here, because
+/// they are compiled against each index.
 struct SearchRequest {
+  struct Collapse {
+    var field: String
+    var innerHits: [JSON]
+  }
+
+  struct Slice {
+    var id: Int
+    var count: Int
+    var field: String?
+  }
+
+  /// With the URL's options merged in, and retrievers turned into a query.
   private(set) var body: JSON
-  let parameters: RequestParameters
-  let from: Int
-  let size: Int
+  private(set) var query: JSON = ["match_all": .object([])]
+  private(set) var postFilter: JSON?
+  private(set) var from = 0
+  private(set) var size = 10
+  private(set) var sort: JSON?
+  private(set) var after: [JSON]?
+  private(set) var scoreMin: Float?
+  /// How many hits are counted; nil for all of them, -1 for none.
+  private(set) var countedMax: Int? = 10_000
+  /// `terminate_after`: how many documents each shard collects; nil for all.
+  private(set) var collectedMax: Int?
+  private(set) var indexBoosts: [(pattern: String, boost: Float)] = []
+  private(set) var rescorers: [Rescorer] = []
+  private(set) var collapse: Collapse?
+  private(set) var slice: Slice?
+  private(set) var pointInTime: (id: String, keepAliveMilliseconds: Double?)?
+  private(set) var runtimeFields: JSON?
+  private(set) var aggregations: JSON?
+  private(set) var suggest: JSON?
+  private(set) var isProfiled = false
+  private(set) var fetch = FetchOptions()
   /// Searches whose hits are put into one order; nil for one search.
   private(set) var fusion: RankFusion?
+  /// The options that only a URL has.
+  private(set) var transport = SearchTransport()
 
-  private static let names: Set<String> = [
-    "query", "from", "size", "sort", "_source", "aggs", "aggregations", "highlight", "suggest",
-    "post_filter", "min_score", "track_total_hits", "track_scores", "search_after", "collapse",
-    "rescore", "fields", "docvalue_fields", "stored_fields", "script_fields", "explain", "version",
-    "seq_no_primary_term", "indices_boost", "profile", "timeout", "terminate_after", "slice", "pit",
-    "stats", "ext", "knn", "rank", "sub_searches", "retriever",
-    "runtime_mappings",
-  ]
-
-  init(_ body: JSON?, _ parameters: RequestParameters) throws(SearchFault) {
-    self.body = body ?? .object([])
-    self.parameters = parameters
-    guard self.body.isObject else { throw .parsing("Expected [START_OBJECT] but found a value") }
-    for member in self.body.members where !Self.names.contains(member.name) {
-      throw .parsing(
-        "Unknown key for a \(member.value.isObject ? "START_OBJECT" : "VALUE") in [\(member.name)]."
-      )
+  init(_ json: JSON?, _ transport: SearchTransport = SearchTransport()) throws(SearchFault) {
+    body = json ?? .object([])
+    self.transport = transport
+    guard body.isObject else { throw .parsing("Expected [START_OBJECT] but found a value") }
+    for member in transport.overrides { body.set(member.name, member.value) }
+    let (plain, queries, fusionOptions) = try Retriever.plain(body)
+    body = plain
+    try Options.read(plain, of: .keys(in: nil)) { (options) throws(SearchFault) in
+      try readMatching(options)
+      try readOrder(options)
+      try readTotal(options)
+      fetch = try FetchOptions(options)
+      fetch.showsNamedScores = fetch.showsNamedScores || transport.showsNamedScores
+      aggregations = try options.object("aggs").or(options.object("aggregations"))
+      suggest = try options.object("suggest")
+      isProfiled = try options.flag("profile") ?? false
     }
-    if let text = parameters["q"] { self.body.set("query", Self.query(of: text, parameters)) }
-    if let sort = parameters["sort"] {
-      self.body.set("sort", .array(sort.split(separator: ",").map { .string(String($0)) }))
-    }
-    for name in [
-      "from", "size", "explain", "version", "seq_no_primary_term", "track_scores",
-      "track_total_hits", "terminate_after",
-    ] {
-      guard let value = parameters[name] else { continue }
-      self.body.set(name, Int(value).map { .int($0) } ?? .string(value.isEmpty ? "true" : value))
-    }
-    if parameters.flag("rest_total_hits_as_int"), self.body["track_total_hits"] == nil {
-      self.body.set("track_total_hits", true)
-    }
-    for name in ["docvalue_fields", "stored_fields"] {
-      if let value = parameters[name] {
-        self.body.set(name, .array(value.split(separator: ",").map { .string(String($0)) }))
-      }
-    }
-    from = try self.body.count("from", 0, from: .min)
-    size = try self.body.count("size", 10, from: .min)
-    guard Self.later.contains(where: { self.body[$0] != nil }) else { return }
-    let (plain, queries, options) = try Retriever.plain(self.body)
-    self.body = plain
-    // Nothing is to be put into one order.
-    guard options != .null else { return }
-    let fusion = try RankFusion(queries, options, size: max(0, from) + max(0, size))
-    self.fusion = fusion
-    self.body.set("query", fusion.union)
+    try checkCombinations()
+    guard fusionOptions != .null else { return }
+    let fusion = try RankFusion(queries, fusionOptions, size: from + size)
+    (self.fusion, query) = (fusion, fusion.union)
   }
 
-  /// What a search may have besides or in place of its query.
-  private static let later = ["knn", "rank", "sub_searches", "retriever"]
-
-  /// `q=` and what goes with it as a query.
-  static func query(of text: String, _ parameters: RequestParameters) -> JSON {
-    var options: [JSON.Member] = [.init("query", .string(text))]
-    for (name, key) in [
-      ("df", "default_field"), ("default_operator", "default_operator"), ("analyzer", "analyzer"),
-      ("lenient", "lenient"), ("analyze_wildcard", "analyze_wildcard"),
-    ] {
-      if let value = parameters[name] { options.append(.init(key, .string(value))) }
+  private mutating func readMatching(_ options: Options) throws(SearchFault) {
+    query = try options.object("query") ?? query
+    postFilter = try options.object("post_filter")
+    scoreMin = try options.float("min_score")
+    runtimeFields = try options.object("runtime_mappings")
+    // A search always runs to its end, and then reports `timed_out: false`.
+    try options.hint(.duration, "timeout")
+    try options.hint(.texts, "stats")
+    _ = try options.nested("ext") { _ in }
+    let most = try options.int("terminate_after") ?? 0
+    guard most >= 0 else { throw .illegalArgument("terminateAfter must be > 0") }
+    collectedMax = most > 0 ? most : nil
+    pointInTime = try options.nested("pit") { (options) throws(SearchFault) in
+      (try options.requiredText("id"), try options.milliseconds("keep_alive"))
     }
-    return ["query_string": .object(options)]
-  }
-
-  var query: JSON { body["query"] ?? ["match_all": .object([])] }
-  var aggregations: JSON? { body["aggs"] ?? body["aggregations"] }
-  var isScroll: Bool { parameters["scroll"] != nil }
-
-  /// How many hits are counted; nil for all of them, 0 for none.
-  var countedMax: Int? {
-    switch body["track_total_hits"] {
-    case nil: 10_000
-    case let value?:
-      value.bool.map { $0 ? nil : 0 } ?? (value.int == -1 ? nil : value.int ?? 10_000)
+    slice = try options.nested("slice") { (options) throws(SearchFault) in
+      let slice = Slice(
+        id: try options.int("id") ?? -1, count: try options.int("max") ?? -1,
+        field: try options.text("field"))
+      guard slice.id >= 0 else { throw .illegalArgument("id must be greater than or equal to 0") }
+      guard slice.count > 1 else { throw .illegalArgument("max must be greater than 1") }
+      guard slice.count > slice.id else { throw .illegalArgument("max must be greater than id") }
+      return slice
     }
   }
 
-  /// - Throws: if it asks for more than an index gives at once.
-  func check(_ index: IndexSettings, context: SearchContext) throws(SearchFault) {
+  private mutating func readOrder(_ options: Options) throws(SearchFault) {
+    (from, size) = (try options.int("from") ?? 0, try options.int("size") ?? 10)
     guard from >= 0 else {
       throw .illegalArgument("[from] parameter cannot be negative but was [\(from)]")
     }
     guard size >= 0 else {
       throw .illegalArgument("[size] parameter cannot be negative, found [\(size)]")
     }
-    if let counted = body["track_total_hits"]?.int, counted < -1 {
-      throw .illegalArgument(
-        "[track_total_hits] parameter must be positive or equals to -1, got \(counted)")
+    sort = options.json("sort")
+    after = try options.array("search_after")
+    rescorers = try (options.json("rescore")?.list ?? []).map(Rescorer.init)
+    for member in (options.json("indices_boost")?.list ?? []).flatMap(\.members) {
+      guard let boost = member.value.double, boost >= 0 else {
+        throw .parsing(
+          "Expected [VALUE_NUMBER] in [indices_boost] but found [\(member.value.tokenName)]")
+      }
+      indexBoosts.append((member.name, Float(boost)))
     }
+    collapse = try options.nested("collapse") { (options) throws(SearchFault) in
+      try options.hint(.int, "max_concurrent_group_searches")
+      return Collapse(
+        field: try options.requiredText("field"), innerHits: options.json("inner_hits")?.list ?? [])
+    }
+  }
+
+  private mutating func readTotal(_ options: Options) throws(SearchFault) {
+    guard let json = options.json("track_total_hits") else {
+      if transport.showsTotalAsNumber || isScroll { countedMax = nil }
+      return
+    }
+    let limit =
+      try json.bool.map { $0 ? Int(Int32.max) : -1 }.or(options.int("track_total_hits")) ?? 0
+    guard limit >= -1 else {
+      throw .illegalArgument(
+        "[track_total_hits] parameter must be positive or equals to -1, got \(limit)")
+    }
+    countedMax = limit == Int32.max ? nil : limit
+    if transport.showsTotalAsNumber, countedMax != nil, limit != -1 {
+      throw .illegalArgument(
+        "[rest_total_hits_as_int] cannot be used if the tracking of total hits is not accurate, "
+          + "got \(limit)")
+    }
+  }
+
+  var isScroll: Bool { transport.scroll != nil }
+
+  /// Only the first page of a scroll has aggregations and suggestions.
+  mutating func prepareNextPage(showsTotalAsNumber: Bool) {
+    (aggregations, suggest, transport.showsTotalAsNumber) = (nil, nil, showsTotalAsNumber)
+  }
+
+  private func checkCombinations() throws(SearchFault) {
+    if after != nil, from > 0 {
+      throw .illegalArgument("`from` parameter must be set to 0 when `search_after` is used.")
+    }
+    if collapse != nil, !rescorers.isEmpty {
+      throw .illegalArgument("cannot use `collapse` in conjunction with `rescore`")
+    }
+    guard isScroll else { return }
+    let problems = [
+      (size == 0, "[size] cannot be [0] in a scroll context"),
+      (from > 0, "using [from] is not allowed in a scroll context"),
+      (countedMax != nil, "disabling [track_total_hits] is not allowed in a scroll context"),
+      (!rescorers.isEmpty, "using [rescore] is not allowed in a scroll context"),
+      (pointInTime != nil, "using [point in time] is not allowed in a scroll context"),
+      (transport.usesCache, "[request_cache] cannot be used in a scroll context"),
+    ]
+    if let problem = problems.first(where: \.0) { throw .validation(problem.1) }
+    if collapse != nil { throw .illegalArgument("cannot use `collapse` in a scroll context") }
+    if after != nil { throw .illegalArgument("`search_after` cannot be used in a scroll context.") }
+  }
+
+  /// - Throws: if it asks for more than an index gives at once.
+  func check(_ index: IndexSettings) throws(SearchFault) {
     let window = index.int("index.max_result_window", 10_000)
-    if isScroll {
-      try checkScroll(window, index)
-    } else if from + size > window {
+    if isScroll, size > window {
+      throw .illegalArgument(
+        "Batch size is too large, size must be less than or equal to: [\(window)] but was "
+          + "[\(size)]. Scroll batch sizes cost as much memory as result windows so they are "
+          + "controlled by the [index.max_result_window] index level setting.")
+    }
+    if from + size > window {
       throw .illegalArgument(
         "Result window is too large, from + size must be less than or equal to: [\(window)] but "
           + "was [\(from + size)]. See the scroll api for a more efficient way to request large "
           + "data sets. This limit can be set by changing the [index.max_result_window] index "
           + "level setting.")
     }
-    for rescore in body["rescore"]?.list ?? [] {
-      let size = try rescore.count("window_size", 10, from: 1)
-      let most = index.int("index.max_rescore_window", 10_000)
-      guard size <= most else {
-        throw .illegalArgument(
-          "Rescore window [\(size)] is too large. It must be less than [\(most)]. This prevents "
-            + "allocating massive heaps for storing the results to be rescored. This limit can be "
-            + "set by changing the [index.max_rescore_window] index level setting.")
-      }
-    }
-    for (name, setting, most) in [
-      ("docvalue_fields", "index.max_docvalue_fields_search", 100),
-      ("script_fields", "index.max_script_fields", 32),
-    ] {
-      let count = body[name].map { $0.isObject ? $0.members.count : $0.list.count } ?? 0
-      let limit = index.int(setting, most)
-      guard count <= limit else {
-        throw .illegalArgument(
-          "Trying to retrieve too many \(name). Must be less than or equal to: [\(limit)] but was "
-            + "[\(count)]. This limit can be set by changing the [\(setting)] index level setting.")
-      }
-    }
-    if let slice = body["slice"], let most = slice["max"]?.int {
-      let id = try slice.count("id", 0, from: .min)
-      guard id >= 0 else { throw .illegalArgument("id must be greater than or equal to 0") }
-      guard most > 1 else { throw .illegalArgument("max must be greater than 1") }
-      guard most > id else { throw .illegalArgument("max must be greater than id") }
-      let limit = index.int("index.max_slices_per_scroll", 1024)
-      guard most <= limit else {
-        throw .illegalArgument(
-          "The number of slices [\(most)] is too large. It must be less than [\(limit)]. This "
-            + "limit can be set by changing the [index.max_slices_per_scroll] index level setting.")
-      }
-    }
-  }
-
-  private func checkScroll(_ window: Int, _ index: IndexSettings) throws(SearchFault) {
-    guard size > 0 else { throw .validation("[size] cannot be [0] in a scroll context") }
-    guard from == 0 else {
-      throw .validation("using [from] is not allowed in a scroll context")
-    }
-    guard size <= window else {
+    let most = index.int("index.max_rescore_window", window)
+    if let size = rescorers.map(\.windowSize).first(where: { $0 > most }) {
       throw .illegalArgument(
-        "Batch size is too large, size must be less than or equal to: [\(window)] but was "
-          + "[\(size)]. Scroll batch sizes cost as much memory as result windows so they are "
-          + "controlled by the [index.max_result_window] index level setting.")
+        "Rescore window [\(size)] is too large. It must be less than [\(most)]. This prevents "
+          + "allocating massive heaps for storing the results to be rescored. This limit can be "
+          + "set by changing the [index.max_rescore_window] index level setting.")
     }
-    if body["collapse"] != nil {
-      throw .illegalArgument("cannot use `collapse` in a scroll context")
+    let limit = index.int("index.max_slices_per_scroll", 1024)
+    if let count = slice?.count, count > limit {
+      throw .illegalArgument(
+        "The number of slices [\(count)] is too large. It must be less than [\(limit)]. This "
+          + "limit can be set by changing the [index.max_slices_per_scroll] index level setting.")
     }
+    try fetch.check(index)
   }
 }

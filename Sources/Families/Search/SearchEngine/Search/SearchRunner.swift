@@ -9,7 +9,10 @@ final class SearchRunner {
   let request: SearchRequest
   let context: SearchContext
   let targets: [SearchTarget]
-  private let keys: [SortKey]
+  let keys: [SortKey]
+  /// For each target, the plan of each rescorer.
+  let rescorePlans: [[Plan]]
+  private let postFilters: [Plan?]
   private let sorters: [[SortReader]]
   private let after: [[SortValue]]?
 
@@ -17,6 +20,8 @@ final class SearchRunner {
   var known: [KnownMatches.Key: KnownMatches] = [:]
   private(set) var totalCount = 0
   private(set) var maximumScore: Float?
+  /// Whether `terminate_after` has stopped a shard.
+  private(set) var hasTerminatedEarly = false
 
   /// - Parameter views: the segments of each index; nil for those of now.
   init(
@@ -25,84 +30,102 @@ final class SearchRunner {
   ) throws(SearchFault) {
     self.request = request
     self.context = context
-    var targets: [SearchTarget] = []
-    let boosts = try Self.boosts(request.body["indices_boost"], indices, context.catalog)
-    for (number, resolved) in indices.enumerated() {
-      var (index, readers) = (resolved.index, views?[number] ?? resolved.index.readers)
-      try request.check(index.settings, context: context)
-      if let computed = try RuntimeFields(index, request.body["runtime_mappings"], context) {
-        (index, readers) = try computed.view(of: index, readers)
-      }
-      let compiler = QueryCompiler(index, readers, context)
-      var plan = try compiler.compile(request.query)
-      if let filter = resolved.filter {
-        let before = QueryCompiler(index, readers, context)
-        plan = .bool(.init(must: [plan], filter: [try before.compile(filter)]))
-      }
-      targets.append(
-        SearchTarget(
-          index: index, readers: readers, compiler: compiler, plan: plan, boost: boosts[number]))
+    let targets = try indices.indices.map { (number) throws(SearchFault) in
+      try Self.target(indices[number], views?[number], request, context)
     }
-    if indices.isEmpty { try Self.checkAlone(request, context) }
     self.targets = targets
-    let keys =
-      try request.body["sort"].map { (json) throws(SearchFault) in
-        try SortKey.keys(json, context)
-      } ?? []
-    // By the score alone is what happens anyway.
-    self.keys = keys.count == 1 && keys[0].isScore && keys[0].isDescending ? [] : keys
-    guard self.keys.isEmpty || request.body["rescore"] == nil else {
-      throw .illegalArgument("Cannot use [sort] option in conjunction with [rescore].")
-    }
-    let own = self.keys
-    sorters = try targets.map { (target) throws(SearchFault) in
-      try own.map { (key) throws(SearchFault) in try SortReader(key, target.index) }
-    }
-    let sorters = self.sorters
-    after = try request.body["search_after"].map { (json) throws(SearchFault) in
-      guard json.list.count == own.count else {
-        throw .illegalArgument(
-          "search_after has \(json.list.count) value(s) but sort has \(own.count).")
+    if indices.isEmpty { try Self.checkAlone(request, context) }
+    func compile(_ json: JSON, _ target: SearchTarget) throws(SearchFault) -> Plan {
+      try target.compiler.withoutHighlights { () throws(SearchFault) in
+        try target.compiler.compile(json)
       }
-      if request.body["collapse"] != nil,
-        own.count != 1 || request.body["collapse"]?["field"] == nil
-      {
-        throw .illegalArgument("cannot use `collapse` in conjunction with `search_after`")
+    }
+    postFilters = try targets.map { (target) throws(SearchFault) in
+      try request.postFilter.map { (json) throws(SearchFault) in try compile(json, target) }
+    }
+    rescorePlans = try targets.map { (target) throws(SearchFault) in
+      try request.rescorers.map { (rescorer) throws(SearchFault) in
+        try compile(rescorer.query, target)
       }
-      return try sorters.map { (readers) throws(SearchFault) in
-        try zip(readers, json.list).map { (pair) throws(SearchFault) in
-          try pair.0.value(after: pair.1)
+    }
+    let all = try SortKey.keys(request.sort ?? [], context)
+    let keys = request.after == nil ? all.droppingDefault : all
+    let sorters = try targets.map { (target) throws(SearchFault) in
+      try keys.map { (key) throws(SearchFault) in try SortReader(key, target.index) }
+    }
+    (self.keys, self.sorters) = (keys, sorters)
+    try Self.checkOrder(request, keys, sorters)
+    after = try request.after.map { (values) throws(SearchFault) in
+      try sorters.map { (readers) throws(SearchFault) in
+        try zip(readers, values).map { (reader, json) throws(SearchFault) in
+          try reader.value(after: json)
         }
       }
     }
-    if request.body["collapse"] != nil, after != nil {
-      throw .illegalArgument("cannot use `collapse` in conjunction with `search_after`")
-    }
   }
 
-  /// A request is looked through even if there is nothing to look into.
+  private static func target(
+    _ resolved: ResolvedIndex, _ view: [SegmentReader]?, _ request: SearchRequest,
+    _ context: SearchContext
+  ) throws(SearchFault) -> SearchTarget {
+    var (index, readers) = (resolved.index, view ?? resolved.index.readers)
+    try request.check(index.settings)
+    if let computed = try RuntimeFields(index, request.runtimeFields, context) {
+      (index, readers) = try computed.view(of: index, readers)
+    }
+    // The first pattern that matches an index counts.
+    let boost = request.indexBoosts.first { rule in
+      ([index.name] + index.aliases.keys).contains(where: Glob(rule.pattern).matches)
+    }?.boost
+    let compiler = QueryCompiler(index, readers, context)
+    var plan = try compiler.compile(request.query, boost: boost ?? 1)
+    if let filter = resolved.filter {
+      let own = try QueryCompiler(index, readers, context).compile(stored: filter)
+      plan = .bool(.init(must: [plan], filter: [own]))
+    }
+    if let name = request.collapse?.field { try check(collapsing: name, index.mapping) }
+    if let name = request.slice?.field, name != "_id",
+      index.mapping.field(name)?.type.isNumeric != true
+    {
+      throw .illegalArgument("cannot load numeric doc values on \(name)")
+    }
+    return SearchTarget(
+      index: index, readers: readers, compiler: compiler, plan: plan,
+      shards: request.transport.shards(of: resolved))
+  }
+
+  /// A request is checked even if there is no index to search.
   private static func checkAlone(_ request: SearchRequest, _ context: SearchContext)
     throws(SearchFault)
   {
     let empty = try SearchIndex(
       name: "_na_", uuid: "_na_", creationMilliseconds: 0, settings: IndexSettings(),
       mapping: try Mapping(), aliases: [:])
-    try request.check(empty.settings, context: context)
-    _ = try QueryCompiler(empty, [], context).compile(request.query)
+    do throws(SearchFault) {
+      _ = try QueryCompiler(empty, [], context).compile(request.query)
+    } catch {
+      // Only an index could raise this one.
+      if error.type != "query_shard_exception" { throw error }
+    }
   }
 
-  /// The first pattern that fits an index counts.
-  private static func boosts(_ json: JSON?, _ indices: [ResolvedIndex], _ catalog: Catalog)
-    throws(SearchFault) -> [Float]
+  private static func checkOrder(
+    _ request: SearchRequest, _ keys: [SortKey], _ sorters: [[SortReader]]
+  )
+    throws(SearchFault)
   {
-    let rules = (json?.list ?? []).flatMap(\.members)
-    return indices.map { resolved in
-      let rule = rules.first { rule in
-        let glob = Glob(rule.name)
-        return glob.matches(resolved.index.name)
-          || resolved.index.aliases.keys.contains(where: glob.matches)
-      }
-      return Float(rule?.value.double ?? 1)
+    for sorter in sorters.joined() { try sorter.checkTopLevel() }
+    guard keys.isEmpty || request.rescorers.isEmpty else {
+      throw .illegalArgument("Cannot use [sort] option in conjunction with [rescore].")
+    }
+    guard let after = request.after else { return }
+    guard !keys.isEmpty else { throw .illegalArgument("Sort must contain at least one field.") }
+    guard after.count == keys.count else {
+      throw .illegalArgument("search_after has \(after.count) value(s) but sort has \(keys.count).")
+    }
+    guard let collapse = request.collapse else { return }
+    guard keys.count == 1, case .field(collapse.field) = keys[0].subject else {
+      throw .illegalArgument("cannot use `collapse` in conjunction with `search_after`")
     }
   }
 
@@ -136,53 +159,85 @@ final class SearchRunner {
 
   /// - Returns: the first hits, in order, and all documents for aggregations.
   func run(countMax: Int) throws(SearchFault) -> (hits: [Hit], found: [FoundDocuments]) {
-    let windows = request.body["rescore"]?.list.compactMap { $0["window_size"]?.int ?? 10 } ?? []
-    let collapses = request.body["collapse"] != nil
+    let windows = request.rescorers.map(\.windowSize)
+    let collapses = request.collapse != nil
     var top = TopHits(collapses ? .max : max(countMax, windows.max() ?? 0), isBefore: isBefore)
     var found: [FoundDocuments] = []
-    let least = request.body["min_score"]?.double.map { Float($0) }
     for (number, target) in targets.enumerated() {
-      let after = try request.body["post_filter"].map { (json) throws(SearchFault) in
-        try target.compiler.compile(json)
-      }
+      var collectedCounts: [Int: Int] = [:]
       for (place, reader) in target.readers.enumerated() {
         var runner = PlanRunner(reader: reader, budget: context.budget)
-        runner.needsScores = countMax > 0 || least != nil || !windows.isEmpty
-        var matches = try runner.roots(target.plan)
-        if let least { matches = matches.filter { (matches.score(of: $0) ?? 0) >= least } }
-        if let slice = request.body["slice"] { matches = Self.sliced(matches, reader, slice) }
+        runner.needsScores = countMax > 0 || request.scoreMin != nil || !windows.isEmpty
+        var all = restricted(try runner.roots(target.plan), reader.segment, target)
+        var matches = all
+        if let filter = postFilters[number] {
+          matches = matches.intersection(try runner.run(filter), addsScores: false)
+        }
+        if let most = request.collectedMax {
+          (all, matches) = terminated(all, matches, after: most, &collectedCounts) {
+            target.shard(of: $0, in: reader.segment)
+          }
+        }
         if request.aggregations != nil {
           found.append(
             FoundDocuments(
-              target: number, reader: reader, index: target.index, documents: matches.documents))
+              target: number, reader: reader, index: target.index, documents: all.documents))
         }
-        if let after { matches = matches.intersection(try runner.run(after), addsScores: false) }
         totalCount += matches.count
-        if countMax > 0 || !windows.isEmpty || collapses {
-          try add(matches, number, place, to: &top)
-        }
+        if countMax > 0 { try add(matches, number, place, to: &top) }
       }
     }
     var hits = top.sorted
-    for rescore in request.body["rescore"]?.list ?? [] { try self.rescore(&hits, rescore) }
-    if collapses { hits = try collapsed(hits) }
+    for index in request.rescorers.indices { try rescore(&hits, index) }
+    if let name = request.collapse?.field { hits = try collapsed(hits, name) }
     return (hits, found)
+  }
+
+  /// Applies `min_score`, `routing` and `slice`.
+  private func restricted(_ all: Matches, _ segment: Segment, _ target: SearchTarget) -> Matches {
+    var matches = all
+    if let least = request.scoreMin { matches = all.filter { (all.score(of: $0) ?? 0) >= least } }
+    if let shards = target.shards {
+      matches = matches.filter { shards.contains(target.shard(of: $0, in: segment)) }
+    }
+    guard let slice = request.slice else { return matches }
+    return matches.filter { document in
+      let value = slice.field.flatMap { DocumentValues.values($0, segment, document).first?.text }
+      let key = value ?? segment.stored[Int(document)]?.id ?? ""
+      return Int(StableHash.hash(key) % UInt64(slice.count)) == slice.id
+    }
+  }
+
+  /// Applies `terminate_after`, which counts the hits of each shard that pass the post filter.
+  private func terminated(
+    _ all: Matches, _ hits: Matches, after most: Int, _ counts: inout [Int: Int],
+    shard: (UInt32) -> Int
+  ) -> (all: Matches, hits: Matches) {
+    let kept = all.filter { document in
+      let (shard, isHit) = (shard(document), hits.score(of: document) != nil)
+      guard counts[shard, default: 0] < most else {
+        hasTerminatedEarly = hasTerminatedEarly || isHit
+        return false
+      }
+      if isHit { counts[shard, default: 0] += 1 }
+      return true
+    }
+    return (kept, hits.intersection(kept, addsScores: false))
   }
 
   private func add(_ matches: Matches, _ target: Int, _ reader: Int, to top: inout TopHits)
     throws(SearchFault)
   {
-    let boost = targets[target].boost
     let segment = targets[target].readers[reader].segment
-    if keys.isEmpty, let best = matches.maximumScore {
-      maximumScore = max(maximumScore ?? best * boost, best * boost)
+    if keys.isEmpty || request.fetch.tracksScores, let best = matches.maximumScore {
+      maximumScore = max(maximumScore ?? best, best)
     }
     // Later ones with the same score as the last stand behind it.
     var scoreToBeat = keys.isEmpty ? top.scoreToBeat : nil
     for place in 0..<matches.count {
       // Where all have the same score the first ones are the hits.
-      if let scoreToBeat, matches.scores.isEmpty, matches.sameScore * boost <= scoreToBeat { break }
-      let score = matches.score(at: place) * boost
+      if let scoreToBeat, matches.scores.isEmpty, matches.sameScore <= scoreToBeat { break }
+      let score = matches.score(at: place)
       if let scoreToBeat, score <= scoreToBeat { continue }
       var hit = Hit(
         target: target, reader: reader, document: matches.documents[place], score: score)
@@ -197,79 +252,61 @@ final class SearchRunner {
     }
   }
 
-  private static func sliced(_ matches: Matches, _ reader: SegmentReader, _ slice: JSON) -> Matches
-  {
-    guard let id = slice["id"]?.int, let count = slice["max"]?.int, count > 1 else {
-      return matches
-    }
-    return matches.filter { document in
-      let name = reader.segment.stored[Int(document)]?.id ?? ""
-      return Int(StableHash.hash(name) % UInt64(count)) == id
-    }
-  }
-
-  /// Looks at the first hits more closely.
-  private func rescore(_ hits: inout [Hit], _ json: JSON) throws(SearchFault) {
-    let options = json["query"] ?? .object([])
-    guard let query = options["rescore_query"] else {
-      throw .parsing("Required [rescore_query]")
-    }
-    let window = json["window_size"]?.int ?? 10
-    let (old, new) = (
-      Float(options["query_weight"]?.double ?? 1),
-      Float(options["rescore_query_weight"]?.double ?? 1)
-    )
-    var cache: [Int: Matches] = [:]
-    for index in hits.indices.prefix(window) {
-      let hit = hits[index]
-      let target = targets[hit.target]
-      let key = hit.target << 20 | hit.reader
-      if cache[key] == nil {
-        let plan = try target.compiler.compile(query)
-        cache[key] = try PlanRunner(
-          reader: target.readers[hit.reader], budget: context.budget
-        ).run(plan)
+  private func rescore(_ hits: inout [Hit], _ number: Int) throws(SearchFault) {
+    let rescorer = request.rescorers[number]
+    var known: [[Int]: Matches] = [:]
+    for (index, hit) in hits.enumerated() {
+      var second: Float?
+      if index < rescorer.windowSize {
+        let runner = PlanRunner(
+          reader: targets[hit.target].readers[hit.reader], budget: context.budget)
+        let key = [hit.target, hit.reader]
+        let matches = try known[key].orMake(runner.run(rescorePlans[hit.target][number]))
+        known[key] = matches
+        second = matches.score(of: hit.document)
       }
-      let second = cache[key]?.score(of: hit.document).map { $0 * new }
-      let first = hit.score * old
-      guard let second else {
-        hits[index].score = first
-        continue
-      }
-      switch options["score_mode"]?.text ?? "total" {
-      case "multiply": hits[index].score = first * second
-      case "avg": hits[index].score = (first + second) / 2
-      case "max": hits[index].score = max(first, second)
-      case "min": hits[index].score = min(first, second)
-      default: hits[index].score = first + second
-      }
+      hits[index].score = rescorer.score(hit.score, second)
+      if second != nil { hits[index].rescoredBy.append(number) }
     }
-    let count = min(window, hits.count)
-    hits[..<count].sort(by: isBefore)
+    hits.sort(by: isBefore)
     maximumScore = hits.first?.score
   }
 
   // One hit for each value of a field.
 
-  func groupValue(_ hit: Hit, _ name: String) -> JSON {
-    let segment = targets[hit.target].readers[hit.reader].segment
-    return DocumentValues.values(name, segment, hit.document).first ?? .null
+  private static func check(collapsing name: String, _ mapping: Mapping) throws(SearchFault) {
+    guard let field = mapping.field(name) else {
+      throw .illegalArgument("no mapping found for `\(name)` in order to collapse on")
+    }
+    guard field.type.isKeyword || field.type.isNumeric else {
+      throw .illegalArgument(
+        "unknown type for collapse field `\(name)`, only keywords and numbers are accepted")
+    }
+    guard field.hasDocValues else {
+      throw .illegalArgument("cannot collapse on field `\(name)` without `doc_values`")
+    }
   }
 
-  private func collapsed(_ hits: [Hit]) throws(SearchFault) -> [Hit] {
-    guard let name = request.body["collapse"]?["field"]?.text else {
-      throw .illegalArgument("no field for collapse")
-    }
-    for target in targets {
-      guard let field = target.index.mapping.field(name) else {
-        throw .illegalArgument("no mapping found for `\(name)` in order to collapse on")
+  private func groupValues(_ hit: Hit, _ name: String) -> [JSON] {
+    let target = targets[hit.target]
+    return DocumentValues.values(
+      target.index.mapping.field(name)?.name ?? name, target.readers[hit.reader].segment,
+      hit.document)
+  }
+
+  func groupValue(_ hit: Hit, _ name: String) -> JSON { groupValues(hit, name).first ?? .null }
+
+  private func collapsed(_ hits: [Hit], _ name: String) throws(SearchFault) -> [Hit] {
+    var seen: Set<String?> = []
+    return try hits.kept { (hit) throws(SearchFault) in
+      let values = groupValues(hit, name)
+      guard values.count <= 1 else {
+        throw SearchFault(
+          "illegal_state_exception",
+          "failed to collapse \(hit.document), the collapse field must be single valued",
+          status: 500)
       }
-      guard field.type.isKeyword || field.type.isNumeric else {
-        throw .illegalArgument(
-          "unknown type for collapse field `\(name)`, only keywords and numbers are accepted")
-      }
+      return seen.insert(values.first?.text).inserted
     }
-    var seen: Set<String> = []
-    return hits.filter { seen.insert(groupValue($0, name).serialized()).inserted }
   }
 }

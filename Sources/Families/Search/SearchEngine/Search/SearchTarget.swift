@@ -6,7 +6,13 @@ struct SearchTarget {
   let readers: [SegmentReader]
   let compiler: QueryCompiler
   let plan: Plan
-  let boost: Float
+  /// The shards that `routing` and `preference` select; nil for all.
+  let shards: Set<Int>?
+
+  func shard(of document: UInt32, in segment: Segment) -> Int {
+    guard index.shardCount > 1, let stored = segment.stored[Int(document)] else { return 0 }
+    return index.shardNumber(of: stored.routing ?? stored.id)
+  }
 }
 
 /// A document that was found.
@@ -17,6 +23,8 @@ struct Hit {
   var document: UInt32
   var score: Float
   var sort: [SortValue] = []
+  /// The rescorers whose queries have changed its score.
+  var rescoredBy: [Int] = []
 }
 
 /// Keeps the first hits of all, in order.

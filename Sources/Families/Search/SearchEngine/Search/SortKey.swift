@@ -6,21 +6,44 @@ struct SortKey {
   enum Subject {
     case score, position
     case field(String)
-    case distance(String, [GeoPoint], perUnit: Double)
+    case distance(String, [GeoPoint], metersPerUnit: Double, isPlane: Bool)
     case script(Script, isNumber: Bool)
   }
 
-  enum Mode: String { case min, max, sum, avg, median }
+  /// How several values of a document become one.
+  enum Mode: String, CaseIterable {
+    case min, max, sum, avg, median
+
+    func reduce(_ values: [Double]) -> Double? {
+      guard !values.isEmpty else { return nil }
+      switch self {
+      case .min: return values.min()
+      case .max: return values.max()
+      case .sum: return values.reduce(0, +)
+      case .avg: return values.reduce(0, +) / Double(values.count)
+      case .median:
+        let sorted = values.sorted()
+        return (sorted[(sorted.count - 1) / 2] + sorted[sorted.count / 2]) / 2
+      }
+    }
+  }
+
+  /// One level of the nested objects that provide the values.
+  struct NestedLevel {
+    var path: String
+    var filter: JSON?
+    var countMax = Int.max
+  }
 
   var subject: Subject
-  var isDescending: Bool
+  var isDescending = false
   var missing: JSON?
   var mode: Mode?
-  var unmappedType: String?
-  var numericType: String?
-  var nestedPath: String?
-  /// Which objects of a document count; nil for all.
-  var nestedFilter: JSON?
+  var unmappedType: FieldType?
+  var numericType: FieldType?
+  var format: DateFormat?
+  /// The outermost first.
+  var nested: [NestedLevel] = []
   let context: SearchContext
 
   /// `"name"`, `{"name": "desc"}`, `{"name": {"order": "desc"}}`
@@ -46,46 +69,110 @@ struct SortKey {
     return keys
   }
 
-  private static func key(_ name: String, _ options: JSON, _ context: SearchContext)
+  private static func key(_ name: String, _ json: JSON, _ context: SearchContext)
     throws(SearchFault) -> SortKey
   {
-    let order = options["order"]?.text?.lowercased()
-    guard order == nil || order == "asc" || order == "desc" else {
-      throw .illegalArgument("Unknown SortOrder [\(order ?? "")]")
-    }
-    var subject: Subject
-    switch name {
-    case "_score": subject = .score
-    case "_doc", "_shard_doc": subject = .position
-    case "_geo_distance":
-      let known = ["order", "unit", "mode", "distance_type", "ignore_unmapped", "nested"]
-      guard let place = options.members.first(where: { !known.contains($0.name) }) else {
-        throw .illegalArgument("_geo_distance needs a field")
+    let isSpecial = ["_score", "_geo_distance", "_script"].contains(name)
+    return try Options.read(json, of: .object(isSpecial ? name : "field_sort")) {
+      (options) throws(SearchFault) in
+      let order = try options.text("order")?.lowercased() ?? (name == "_score" ? "desc" : "asc")
+      guard order == "asc" || order == "desc" else {
+        throw .illegalArgument("Unknown SortOrder [\(order)]")
       }
-      let isOne = GeoPoint(place.value) != nil
-      let points = isOne ? [GeoPoint(place.value)] : place.value.list.map { GeoPoint($0) }
-      let unit = Distance.metres("1" + (options["unit"]?.text ?? "m")) ?? 1
-      subject = .distance(place.name, points.compactMap { $0 }, perUnit: unit)
-    case "_script":
-      subject = .script(
-        try context.script(options["script"] ?? .null), isNumber: options["type"]?.text == "number")
-    default: subject = .field(name)
+      var key = SortKey(subject: .score, isDescending: order == "desc", context: context)
+      if name == "_score" { return key }
+      key.mode = try options.choice("mode", Mode.self)
+      key.nested = try levels(options)
+      if let path = try options.text("nested_path") {
+        key.nested = [NestedLevel(path: path, filter: try options.object("nested_filter"))]
+      }
+      switch name {
+      case "_geo_distance": try key.readDistance(options)
+      case "_script":
+        guard let type = try options.choice("type", ["number", "string"]) else {
+          throw .illegalArgument("Required [type]")
+        }
+        key.subject = .script(
+          try context.script(options.required("script")), isNumber: type == "number")
+      default: try key.readField(name, options)
+      }
+      return key
     }
-    return SortKey(
-      subject: subject, isDescending: order.map { $0 == "desc" } ?? (name == "_score"),
-      missing: options["missing"], mode: options["mode"]?.text.flatMap(Mode.init(rawValue:)),
-      unmappedType: options["unmapped_type"]?.text, numericType: options["numeric_type"]?.text,
-      nestedPath: (options["nested"]?["path"] ?? options["nested_path"])?.text,
-      nestedFilter: options["nested"]?["filter"] ?? options["nested_filter"], context: context)
+  }
+
+  private static func levels(_ outer: Options, depth: Int = 0) throws(SearchFault) -> [NestedLevel]
+  {
+    guard depth < 50 else { throw .illegalArgument("The sort is nested deeper than 50") }
+    return try outer.nested("nested") { (options) throws(SearchFault) in
+      let level = NestedLevel(
+        path: try options.requiredText("path"), filter: try options.object("filter"),
+        countMax: try options.int("max_children", from: 0) ?? .max)
+      return [level] + (try levels(options, depth: depth + 1))
+    } ?? []
+  }
+
+  private mutating func readField(_ name: String, _ options: Options) throws(SearchFault) {
+    subject = name == "_doc" || name == "_shard_doc" ? .position : .field(name)
+    missing = try options.text("missing").map { .string($0) }
+    if let type = try options.text("unmapped_type") {
+      unmappedType = FieldType(rawValue: type == "string" ? "keyword" : type)
+      guard unmappedType != nil else {
+        throw .illegalArgument("No mapper found for type [\(type)]")
+      }
+    }
+    numericType = try options.choice("numeric_type", ["long", "double", "date", "date_nanos"])
+      .flatMap(FieldType.init)
+    format = try options.text("format").map(DateFormat.init)
+  }
+
+  private mutating func readDistance(_ options: Options) throws(SearchFault) {
+    guard mode != .sum else {
+      throw .illegalArgument("sort_mode [sum] isn't supported for sorting by geo distance")
+    }
+    let unit = try options.text("unit") ?? "m"
+    guard let meters = Distance.metres("1" + unit) else {
+      throw .illegalArgument("No distance unit match [\(unit)]")
+    }
+    let isPlane = try options.choice("distance_type", ["arc", "plane"]) == "plane"
+    if try options.flag("ignore_unmapped") == true { unmappedType = .geoPoint }
+    _ = try options.choice("validation_method", ["strict", "coerce", "ignore_malformed"])
+    let (name, json) = try QueryCompiler.field(in: options, "_geo_distance")
+    let points = try (GeoPoint(json) == nil ? json.list : [json]).map {
+      (json) throws(SearchFault) in
+      guard let point = GeoPoint(json) else {
+        throw SearchFault("parse_exception", "[\(json.serialized())] is not a valid point")
+      }
+      return point
+    }
+    subject = .distance(name, points, metersPerUnit: meters, isPlane: isPlane)
   }
 
   var isScore: Bool { if case .score = subject { true } else { false } }
+
+  /// A value as the `sort` of a hit shows it.
+  func json(of value: SortValue, _ mapping: Mapping) -> JSON {
+    guard let format, case .field(let name) = subject, case .int(let time) = value,
+      time != .min, time != .max, let type = numericType ?? mapping.field(name)?.type, type.isDate
+    else { return value.json }
+    return .string(
+      format.text(
+        type == .date
+          ? Instant(milliseconds: Instant.nearest(time)) : Instant(nanosecondCount: time)))
+  }
+}
+
+extension [SortKey] {
+  /// No keys in place of a sort by descending score, which is the default order.
+  var droppingDefault: [SortKey] {
+    count == 1 && self[0].isScore && self[0].isDescending ? [] : self
+  }
 }
 
 /// A value that hits are compared by.
 enum SortValue: Equatable {
   case int(Int64)
   case double(Double)
+  case float(Float)
   case text([UInt8])
   /// Sixteen bytes, in whose order addresses are.
   case address([UInt8])
@@ -111,6 +198,7 @@ enum SortValue: Equatable {
     switch self {
     case .int(let value): Double(value)
     case .double(let value): value
+    case .float(let value): Double(value)
     default: nil
     }
   }
@@ -120,174 +208,10 @@ enum SortValue: Equatable {
     case .int(let value): .int(value)
     case .double(let value):
       value.isFinite ? .double(value) : .string(value < 0 ? "-Infinity" : "Infinity")
+    case .float(let value): value.isFinite ? .float(value) : SortValue.double(Double(value)).json
     case .text(let bytes): .string(String(decoding: bytes, as: UTF8.self))
     case .address(let bytes): .string(IPAddress.text(of: bytes))
     case .missing: .null
     }
-  }
-}
-
-/// Reads what a key says of documents of one index.
-struct SortReader {
-  let key: SortKey
-  private let field: Field?
-  private let filter: SegmentFilter?
-
-  init(_ key: SortKey, _ index: SearchIndex) throws(SearchFault) {
-    self.key = key
-    let context = key.context
-    filter = try key.nestedFilter.map { (json) throws(SearchFault) in
-      SegmentFilter(
-        try QueryCompiler(index, index.readers, context).compile(json), context.budget,
-        in: key.nestedPath)
-    }
-    guard case .field(let name) = key.subject else {
-      if case .distance(let name, _, _) = key.subject {
-        field = index.mapping.field(name)
-      } else {
-        field = nil
-      }
-      return
-    }
-    if let field = index.mapping.field(name) {
-      try Self.check(field)
-      self.field = field
-    } else {
-      guard key.unmappedType != nil || ["_id", "_index", "_seq_no"].contains(name) else {
-        throw SearchFault(
-          "query_shard_exception", "No mapping found for [\(name)] in order to sort on",
-          index: index.name)
-      }
-      field = nil
-    }
-  }
-
-  /// - Throws: if a field's values are not there by document.
-  static func check(_ field: Field) throws(SearchFault) {
-    guard !field.isAggregatable else { return }
-    if field.type.isText {
-      throw .illegalArgument(
-        "Text fields are not optimised for operations that require per-document field data like "
-          + "aggregations and sorting, so these operations are disabled by default. Please use a "
-          + "keyword field instead. Alternatively, set fielddata=true on [\(field.name)] in order "
-          + "to load field data by uninverting the inverted index. Note that this can use "
-          + "significant memory.")
-    }
-    throw .illegalArgument(
-      "Can't load fielddata on [\(field.name)] because fielddata is unsupported on fields of type "
-        + "[\(field.type.rawValue)]. Use doc values instead.")
-  }
-
-  func value(_ segment: Segment, _ document: UInt32, score: Float) throws(SearchFault) -> SortValue
-  {
-    switch key.subject {
-    case .score: return .double(Double(score))
-    // Documents stand in the order in which they came, whichever segments they are in.
-    case .position: return .int(segment.stored[Int(document)]?.sequenceNumber ?? Int64(document))
-    case .script(let script, let isNumber):
-      var variables = DocumentValues.variables(segment, document)
-      variables["_score"] = .double(Double(score))
-      let value = try script.run(variables)
-      return isNumber ? .double(value.number ?? 0) : .text(Array(value.text.utf8))
-    case .distance(_, let points, let unit):
-      let places = field.flatMap { segment.fields[$0.name]?.numbers?[document] } ?? []
-      let distances = places.flatMap { place in
-        points.map { $0.distance(to: GeoPoint(stored: place)) / unit }
-      }
-      return distances.min().map { .double($0) } ?? .double(.infinity)
-    case .field("_id"): return .text(Array((segment.stored[Int(document)]?.id ?? "").utf8))
-    case .field("_seq_no"): return .int(segment.stored[Int(document)]?.sequenceNumber ?? 0)
-    case .field: return try value(of: segment, document)
-    }
-  }
-
-  private func value(of segment: Segment, _ document: UInt32) throws(SearchFault) -> SortValue {
-    guard let field, let index = segment.fields[field.name] else { return missing(field) }
-    var documents = [document]
-    if key.nestedPath != nil || field.nestedPath != nil {
-      documents = segment.objects(of: document)
-    }
-    if let filter {
-      documents = try documents.kept { (object) throws(SearchFault) in
-        try filter.contains(object, in: segment)
-      }
-    }
-    if let numbers = index.numbers {
-      let values = documents.flatMap { Array(numbers[$0]) }.sorted()
-      guard !values.isEmpty else { return missing(field) }
-      return picked(values, field)
-    }
-    if let ordinals = index.ordinals {
-      let values = documents.flatMap { Array(ordinals[$0]) }
-      let picked =
-        (key.mode ?? (key.isDescending ? .max : .min)) == .max ? values.max() : values.min()
-      if let picked {
-        let term = Array(index.terms[Int(picked)])
-        return field.type == .ip ? .address(term) : .text(term)
-      }
-    }
-    return missing(field)
-  }
-
-  /// - Parameter values: in order.
-  private func picked(_ values: [Int64], _ field: Field) -> SortValue {
-    func typed(_ value: Int64) -> SortValue {
-      guard field.type.isFloating else {
-        return key.numericType == "double" ? .double(Double(value)) : .int(value)
-      }
-      let number = field.double(of: value)
-      return key.numericType == "long" ? .int(Int64(clampedTo: number)) : .double(number)
-    }
-    switch key.mode ?? (key.isDescending ? .max : .min) {
-    case .min: return typed(values[0])
-    case .max: return typed(values[values.count - 1])
-    case .median where values.count % 2 == 1: return typed(values[values.count / 2])
-    case .median, .sum, .avg:
-      let middle = values.count / 2
-      let own = key.mode == .median ? Array(values[(values.count - 1) / 2...middle]) : values
-      let sum = own.reduce(0) { $0 + field.double(of: $1) }
-      let result = key.mode == .sum ? sum : sum / Double(own.count)
-      // What is made of whole numbers is one.
-      return field.type.isFloating
-        ? .double(result) : typed(Int64(clampedTo: (result + 0.5).rounded(.down)))
-    }
-  }
-
-  private func missing(_ field: Field?) -> SortValue {
-    let isFirst = key.missing?.text == "_first"
-    if let value = key.missing, value.text != "_first", value.text != "_last", let field {
-      if let number = try? ValueReader.number(of: value, for: field), field.type.isNumeric {
-        return field.type.isFloating ? .double(field.double(of: number)) : .int(number)
-      }
-      return text(value, field)
-    }
-    let isLowest = isFirst != key.isDescending
-    if let field, field.type.isNumeric {
-      return field.type.isFloating
-        ? .double(isLowest ? -.infinity : .infinity) : .int(isLowest ? .min : .max)
-    }
-    return .missing(isFirst: isFirst)
-  }
-
-  /// A value of `search_after` as this key has it.
-  func value(after json: JSON) throws(SearchFault) -> SortValue {
-    if json == .null { return .missing(isFirst: key.missing?.text == "_first") }
-    guard let field else {
-      return json.double.map { .double($0) } ?? .text(Array((json.text ?? "").utf8))
-    }
-    if field.type.isNumeric {
-      if let text = json.text, let number = Int64(text), !field.type.isFloating {
-        return .int(number)
-      }
-      let stored = try ValueReader.number(of: json, for: field)
-      return field.type.isFloating ? .double(field.double(of: stored)) : .int(stored)
-    }
-    return text(json, field)
-  }
-
-  private func text(_ json: JSON, _ field: Field) -> SortValue {
-    let text = json.text ?? ""
-    if field.type == .ip, let bytes = IPAddress.bytes(of: text) { return .address(bytes) }
-    return .text(Array(text.utf8))
   }
 }

@@ -22,18 +22,17 @@ struct SourceFilter {
     }
   }
 
-  /// What a request's address says counts more than its body.
-  init(_ parameters: RequestParameters, body: JSON?) {
-    self.init(parameters["_source"].map { .string($0) } ?? body)
-    let (include, exclude) = (
-      parameters["_source_includes"] ?? parameters["_source_include"],
-      parameters["_source_excludes"] ?? parameters["_source_exclude"]
-    )
-    if let include {
-      includes = Self.paths(.string(include))
-      isOff = false
+  /// The `_source` option of a search.
+  init?(_ options: Options) throws(SearchFault) {
+    guard let json = options.json("_source") else { return nil }
+    if json.isObject {
+      try Options.read(json, of: .keys(in: nil)) { (options) throws(SearchFault) in
+        for name in ["includes", "include", "excludes", "exclude"] { _ = try options.texts(name) }
+      }
+    } else {
+      _ = try options.texts("_source")
     }
-    if let exclude { excludes = Self.paths(.string(exclude)) }
+    self.init(json)
   }
 
   /// `*` stands for anything, dots too; what is in an object goes with it.
@@ -64,7 +63,7 @@ struct SourceFilter {
       return kept.isEmpty && !isIncluded ? nil : .object(kept)
     case .array(let values):
       let kept = values.compactMap { filtered($0, path, isIncluded: isIncluded) }
-      return kept.isEmpty && !values.isEmpty && !isIncluded ? nil : .array(kept)
+      return kept.isEmpty && !isIncluded ? nil : .array(kept)
     default: return isIncluded ? json : nil
     }
   }

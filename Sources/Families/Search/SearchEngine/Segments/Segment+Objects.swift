@@ -11,6 +11,19 @@ extension Segment {
     return Array(first...document)
   }
 
+  /// The objects at a path inside a document or another object.
+  func objects(of parent: UInt32, at path: String) -> [UInt32] {
+    let (root, own) = (roots[Int(parent)], nested[parent]?.path)
+    var found: [UInt32] = []
+    for object in (0..<parent).reversed() {
+      guard roots[Int(object)] == root, let other = nested[object]?.path,
+        own.map({ other.hasPrefix($0 + ".") }) ?? true
+      else { break }
+      if other == path { found.append(object) }
+    }
+    return found.reversed()
+  }
+
   /// The object of a path that another one is in, or the document as a whole.
   /// - Parameter path: nil for the document as a whole.
   /// - Returns: nil if no such object is around it.

@@ -37,6 +37,7 @@ struct FieldIndex {
   var lengths: [UInt32] = []
   /// The same as scores take them, in a byte each.
   var norms: [UInt8] = []
+  let positionNorms = PositionNorms()
   var numbers: ValueColumn<Int64>?
   /// Terms by their ranks.
   var ordinals: ValueColumn<UInt32>?
@@ -116,7 +117,7 @@ struct SegmentReader {
     rootCount = segment.count - segment.nested.count
     for (name, field) in segment.fields where !field.lengths.isEmpty {
       lengths[name] = (
-        field.documents.count, field.lengths.reduce(0) { $0 + Int($1) }
+        field.lengths.count(where: { $0 > 0 }), field.lengths.reduce(0) { $0 + Int($1) }
       )
     }
   }
@@ -149,7 +150,7 @@ struct SegmentReader {
     repeat {
       live.remove(place)
       for (name, field) in segment.fields where !field.lengths.isEmpty {
-        guard field.documents.binaryContains(place) else { continue }
+        guard field.lengths[Int(place)] > 0 else { continue }
         lengths[name]?.documentCount -= 1
         lengths[name]?.total -= Int(field.lengths[Int(place)])
       }

@@ -5,26 +5,24 @@ extension QueryCompiler {
   /// Documents whose shapes or places lie to another shape as a request says: `geo_shape`.
   ///
   /// Shapes are read where documents have them, each time: a map of a few thousand is no more.
-  func geoShape(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    let others = ["boost", "_name", "ignore_unmapped"]
-    guard let member = json.members.first(where: { !others.contains($0.name) }) else {
-      throw .parsing("[geo_shape] needs a field")
+  func geoShape(_ outer: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    let ignoresUnmapped = try outer.flag("ignore_unmapped") ?? false
+    let (name, json) = try Self.field(in: outer, "geo_shape")
+    let (shape, relation) = try Options.read(json, of: .query("geo_shape")) {
+      (options) throws(SearchFault) in
+      try options.hint(.text, "strategy")
+      let relations = ["intersects", "disjoint", "within", "contains"]
+      return (try wantedShape(options), try options.choice("relation", relations) ?? "intersects")
     }
-    guard let field = mapping.field(member.name) else {
-      if json["ignore_unmapped"]?.bool == true { return .nothing }
-      throw queryFault(.illegalArgument("failed to find type for field [\(member.name)]"))
+    guard let field = mapping.field(name) else {
+      if ignoresUnmapped { return .nothing }
+      throw queryFault(.illegalArgument("failed to find type for field [\(name)]"))
     }
     guard field.type == .geoShape || field.type == .geoPoint else {
       throw queryFault(
         .illegalArgument(
           "Field [\(field.name)] is of unsupported type [\(field.type.rawValue)] for "
             + "[geo_shape] query"))
-    }
-    let options = member.value
-    let shape = try wantedShape(options)
-    let relation = options["relation"]?.text?.lowercased() ?? "intersects"
-    guard ["intersects", "disjoint", "within", "contains"].contains(relation) else {
-      throw .illegalArgument("Unknown shape operation [\(relation)]")
     }
     let (path, budget) = (mapping.sourcePath(of: field), context.budget)
     return filter(boost) { (reader) throws(SearchFault) in
@@ -45,17 +43,70 @@ extension QueryCompiler {
   }
 
   /// `shape`, or one that stands in a document: `indexed_shape`.
-  private func wantedShape(_ options: JSON) throws(SearchFault) -> GeoShape {
-    if let json = options["shape"] { return try GeoShape(json) }
-    guard let place = options["indexed_shape"], let id = place["id"]?.text else {
-      throw .illegalArgument("either shape or indexedShapeId is required")
+  private func wantedShape(_ options: Options) throws(SearchFault) -> GeoShape {
+    if let json = options.json("shape") { return try GeoShape(json) }
+    let json = try options.nested("indexed_shape", of: .query("geo_shape")) {
+      (options) throws(SearchFault) in
+      try options.hint(.text, "type")
+      let (id, name) = (try options.requiredText("id"), try options.text("index") ?? "shapes")
+      let source = try context.source(of: id, in: name, routing: try options.text("routing"))
+      guard let json = source?.value(at: try options.text("path") ?? "shape") else {
+        throw .illegalArgument("Shape with ID [\(id)] not found")
+      }
+      return json
     }
-    let name = place["index"]?.text ?? "shapes"
-    guard let other = context.catalog.indices[name] else { throw .noIndex(name) }
-    guard let source = try other.document(id, at: place).flatMap({ try? JSON(parsing: $0.source) }),
-      let json = source.value(at: place["path"]?.text ?? "shape")
-    else { throw .illegalArgument("Shape with ID [\(id)] not found") }
+    guard let json else { throw .illegalArgument("either shape or indexedShapeId is required") }
     return try GeoShape(json)
+  }
+
+  func geoDistance(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    // Elasticsearch, too, measures along the great circle whatever this says.
+    _ = try options.choice("distance_type", ["arc", "plane"])
+    guard let text = try options.text("distance") else {
+      throw .parsing("geo_distance requires 'distance' to be specified")
+    }
+    let unit = try options.text("unit") ?? ""
+    guard let radius = Distance.metres(Double(text) == nil ? text : text + unit), radius > 0 else {
+      throw .illegalArgument("distance must be a length greater than zero, but was [\(text)]")
+    }
+    return try points("geo_distance", options, boost) { (json) throws(SearchFault) in
+      guard let center = GeoPoint(json) else {
+        throw .parsing(
+          "failed to parse [geo_distance] query: [\(json.serialized())] is not a point")
+      }
+      return { $0.distance(to: center) <= radius }
+    }
+  }
+
+  func geoBox(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try options.hint(.text, "type")
+    return try points("geo_bounding_box", options, boost) { (json) throws(SearchFault) in
+      try GeoBox(json).contains
+    }
+  }
+
+  private func points(
+    _ kind: String, _ options: Options, _ boost: Float,
+    _ region: (JSON) throws(SearchFault) -> (GeoPoint) -> Bool
+  ) throws(SearchFault) -> Plan {
+    // This only matters for invalid coordinates, which are always refused.
+    _ = try options.choice("validation_method", ["strict", "coerce", "ignore_malformed"])
+    let ignoresUnmapped = try options.flag("ignore_unmapped") ?? false
+    let (name, json) = try Self.field(in: options, kind)
+    let isInside = try region(json)
+    guard let field = mapping.field(name) else {
+      if ignoresUnmapped { return .nothing }
+      throw shardFault("failed to find geo field [\(name)]")
+    }
+    guard field.type == .geoPoint else {
+      throw shardFault("field [\(name)] is not a geo_point field")
+    }
+    return filter(boost) { reader in
+      guard let index = reader.segment.fields[field.name] else { return [] }
+      return index.documents.filter { document in
+        index.numbers?[document].contains { isInside(GeoPoint(stored: $0)) } ?? false
+      }
+    }
   }
 
   private static func shapes(

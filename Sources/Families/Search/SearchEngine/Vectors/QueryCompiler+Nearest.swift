@@ -2,15 +2,16 @@ import EngineAPI
 
 extension QueryCompiler {
   /// The documents whose vectors are nearest to one: `knn`.
-  func nearest(_ json: JSON, _ boost: Float) throws(SearchFault) -> Plan {
-    if json["query_vector_builder"] != nil {
-      throw .unsupported("text embedding with [query_vector_builder]")
+  func nearest(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+    try options.unsupported("query_vector_builder", "inner_hits")
+    // Vectors are never quantized, so there is nothing to rescore.
+    try options.hint(.object, "rescore_vector")
+    guard let name = try options.text("field"), let list = try options.array("query_vector") else {
+      throw .illegalArgument("Required [\(options.has("field") ? "query_vector" : "field")]")
     }
-    guard let name = json["field"]?.text, let list = json["query_vector"]?.list else {
-      throw .illegalArgument("Required [\(json["field"] == nil ? "field" : "query_vector")]")
-    }
-    let count = try json.count("k", 10, from: 1)
-    let candidateCount = try json.count("num_candidates", min(10_000, count * 3 / 2 + 1), from: 1)
+    let count = try options.int("k", from: 1) ?? 10
+    let candidateCount =
+      try options.int("num_candidates", from: 1) ?? min(10_000, count * 3 / 2 + 1)
     guard candidateCount >= count else {
       throw .illegalArgument("[num_candidates] cannot be less than [k]")
     }
@@ -31,8 +32,8 @@ extension QueryCompiler {
           "the query vector has a different dimension [\(vector.count)] than the index vectors "
             + "[\(length)]"))
     }
-    let filters = try compileAll(json["filter"], boost: 0)
-    let least = json["similarity"]?.double.map {
+    let filters = try compileAll(options.json("filter"))
+    let least = try options.double("similarity").map {
       field.vectorSimilarity.closeness(ofSimilarity: Float($0))
     }
     var found: [(segment: Int, document: UInt32, closeness: Float)] = []

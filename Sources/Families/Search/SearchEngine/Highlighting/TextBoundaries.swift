@@ -1,0 +1,109 @@
+/// The boundaries of the sentences or words of a text, in UTF-16 offsets.
+///
+/// **Source:** the behavior of Java's `BreakIterator`, which differs from Unicode's rules: a line
+/// break does not end a sentence, and a hyphenated word is one word.
+struct TextBoundaries {
+  /// In order, from 0 through the length of the text.
+  private var offsets = [0]
+  private let scalars: [Unicode.Scalar]
+
+  private init(_ units: [UInt16], _ next: (TextBoundaries, Int) -> Int) {
+    // A surrogate stands in for a letter, so that offsets stay those of the code units.
+    scalars = units.map { Unicode.Scalar($0) ?? "ª" }
+    while let last = offsets.last, last < units.count {
+      offsets.append(max(last + 1, next(self, last)))
+    }
+  }
+
+  static func sentences(of units: [UInt16]) -> TextBoundaries {
+    TextBoundaries(units) { $0.endOfSentence(from: $1) }
+  }
+
+  static func words(of units: [UInt16]) -> TextBoundaries {
+    TextBoundaries(units) { $0.endOfWord(from: $1) }
+  }
+
+  static func whole(_ units: [UInt16]) -> TextBoundaries {
+    TextBoundaries(units) { _, _ in units.count }
+  }
+
+  /// The last boundary before an offset, or 0.
+  func preceding(_ offset: Int) -> Int { offsets[max(0, offsets.lowerBound(offset) - 1)] }
+
+  /// The first boundary after an offset, or the end of the text.
+  func following(_ offset: Int) -> Int {
+    offsets[min(offsets.count - 1, offsets.lowerBound(offset + 1))]
+  }
+
+  private func skip(_ start: Int, while isSkipped: (Unicode.Scalar) -> Bool) -> Int {
+    scalars[start...].firstIndex { !isSkipped($0) } ?? scalars.count
+  }
+
+  private func holds(_ place: Int, _ test: (Unicode.Scalar) -> Bool) -> Bool {
+    place < scalars.count && test(scalars[place])
+  }
+
+  private func endOfSentence(from start: Int) -> Int {
+    var place = start
+    while place < scalars.count {
+      let scalar = scalars[place]
+      place += 1
+      if scalar == "\u{2029}" { return place }
+      if scalar.isIn("!?。！？।॥") {
+        return skip(
+          skip(place) { $0.isIn("!?。！？.．") || $0.isClosing }, while: \.properties.isWhitespace)
+      }
+      guard scalar.isIn(".．") else { continue }
+      let spaces = skip(place) { $0.isIn(".．") || $0.isClosing }
+      let next = skip(spaces, while: \.properties.isWhitespace)
+      // A period ends a sentence before a capital letter, after two spaces, or before a letter with
+      // opening punctuation.
+      let isCapital = holds(next) { $0.isLetter && !$0.properties.isLowercase }
+      let opening = skip(next) {
+        !$0.isLetter && !$0.isDigit && !$0.properties.isWhitespace && !$0.isIn("!?.,)]}")
+      }
+      if next > spaces && isCapital || next > spaces + 1
+        || opening > next && holds(opening, \.isLetter)
+      {
+        return next
+      }
+      place = next
+    }
+    return place
+  }
+
+  private func endOfWord(from start: Int) -> Int {
+    func isSpace(_ scalar: Unicode.Scalar) -> Bool {
+      scalar == "\t" || scalar.properties.generalCategory == .spaceSeparator
+    }
+    if scalars[start].properties.isWhitespace {
+      var end = skip(start, while: isSpace)
+      if holds(end, { $0 == "\r" }) { end += 1 }
+      return holds(end) { $0.isIn("\n\u{C}\u{2028}\u{2029}") } ? end + 1 : end
+    }
+    var place = scalars[start].isIn("$£€¥#.") && holds(start + 1, \.isDigit) ? start + 1 : start
+    while holds(place, { $0.isLetter || $0.isDigit }) {
+      let isNumber = scalars[place].isDigit
+      let isSame: (Unicode.Scalar) -> Bool = isNumber ? { $0.isDigit } : { $0.isLetter }
+      place = skip(place, while: isSame)
+      if holds(place, { $0.isIn(isNumber ? "\"',." : "\"'.-_‐‑–—\u{AD}") }),
+        holds(place + 1, isSame)
+      {
+        place += 1
+      } else if isNumber, holds(place, { $0.isIn("%&¢‰") }) {
+        return place + 1
+      }
+    }
+    return place
+  }
+}
+
+extension Unicode.Scalar {
+  fileprivate func isIn(_ set: String) -> Bool { set.unicodeScalars.contains(self) }
+  fileprivate var isDigit: Bool { properties.numericType != nil && !properties.isAlphabetic }
+  fileprivate var isLetter: Bool { properties.isAlphabetic || properties.isGraphemeExtend }
+
+  fileprivate var isClosing: Bool {
+    isIn("\"'") || [.closePunctuation, .finalPunctuation].contains(properties.generalCategory)
+  }
+}

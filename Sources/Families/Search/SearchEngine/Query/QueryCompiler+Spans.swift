@@ -1,0 +1,173 @@
+import EngineAPI
+
+/// The `span_…` queries.
+extension QueryCompiler {
+  static let spanKinds = [
+    "span_term", "span_near", "span_or", "span_multi", "span_first", "span_not", "span_containing",
+    "span_within",
+  ]
+
+  /// A span query with its `boost` and `_name`.
+  private struct LabeledSpan {
+    var query: SpanQuery
+    var boost: Float = 1
+    var name: String?
+  }
+
+  func spanQuery(_ kind: String, _ body: JSON, _ boost: Float) throws(SearchFault) -> Plan {
+    let span = try span(kind, body)
+    let plan = try plan(span.query, boost: boost * span.boost)
+    if let name = span.name { traces.named.append((name, plan, scope)) }
+    return plan
+  }
+
+  private func plan(_ query: SpanQuery, boost: Float) throws(SearchFault) -> Plan {
+    let groups = query.groups(includesExcluded: true)
+    guard groups.allSatisfy({ $0.field == groups[0].field }) else {
+      throw queryFault(.illegalArgument("Clauses must have same field."))
+    }
+    guard let field = groups.first.flatMap({ mapping.field($0.field) }) else { return .nothing }
+    // A single term needs no positions.
+    if case .terms(let group) = query, group.pattern == nil, !field.hasPositions {
+      let text = String(decoding: group.terms[0], as: UTF8.self)
+      return try term(.string(text), in: field.name, boost: boost)
+    }
+    return try plan(query, in: field, boost: boost)
+  }
+
+  /// BM25, where the terms together give the rarity and closer matches count more.
+  func plan(_ query: SpanQuery, in field: Field, boost: Float) throws(SearchFault) -> Plan {
+    try checkPositions(field, "SpanQuery")
+    want(.span(query), in: field.name, boost: boost)
+    let terms = query.groups(includesExcluded: false).flatMap(\.terms)
+      .sorted { $0.lexicographicallyPrecedes($1) }.unique
+    let norms = weights(of: field).norms
+    let weight = norms.weight(boost, terms.reduce(0) { $0 + rarity(of: $1, in: field) })
+    let (groups, budget) = (query.groups(includesExcluded: true), context.budget)
+    let words = terms.prefix(8).map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
+    return .leaf(description: "spans(\(field.name):\(words))") { (reader) throws(SearchFault) in
+      guard let lengths = reader.segment.fields[field.name].map(norms.lengths) else {
+        return Matches()
+      }
+      return try TermGroup.matches(of: groups, in: reader.segment, budget) { document, positions in
+        let frequency = query.spans(positions).reduce(0) { $0 + 1 / Float(1 + $1.slack) }
+        return frequency > 0 ? weight * norms.saturation(frequency, lengths, document) : nil
+      }
+    }
+  }
+
+  private func span(_ kind: String, _ body: JSON) throws(SearchFault) -> LabeledSpan {
+    try Options.read(body, of: .query(kind)) { (options) throws(SearchFault) in
+      var span = LabeledSpan(query: .any([]))
+      func label(_ options: Options) throws(SearchFault) {
+        span.boost *= max(0, try options.float("boost") ?? 1)
+        span.name = try options.text("_name") ?? span.name
+      }
+      try label(options)
+      guard kind == "span_term" else {
+        span.query = try compoundSpan(kind, options)
+        return span
+      }
+      try fieldOptions(options, kind) { (name, options) throws(SearchFault) in
+        try label(options)
+        let text = try Self.scalar(options, "value", "term").text ?? ""
+        span.query = .terms(TermGroup(mapping.field(name)?.name ?? name, [Array(text.utf8)]))
+      }
+      return span
+    }
+  }
+
+  private func fieldOptions<Value>(
+    _ outer: Options, _ kind: String, _ read: (String, Options) throws(SearchFault) -> Value
+  ) throws(SearchFault) -> Value {
+    let (name, value) = try Self.field(in: outer, kind)
+    return try Options.read(try Self.expanded(value, kind, shorthand: "value"), of: .query(kind)) {
+      (options) throws(SearchFault) in try read(name, options)
+    }
+  }
+
+  private func innerSpan(_ json: JSON?, _ name: String, of owner: String) throws(SearchFault)
+    -> SpanQuery
+  {
+    guard let json else { throw .parsing("\(owner) must have [\(name)] span query clause") }
+    return try clause(json) { (kind, body) throws(SearchFault) in
+      guard Self.spanKinds.contains(kind) else {
+        throw .parsing("\(owner) [\(name)] must be of type span query")
+      }
+      let span = try span(kind, body)
+      if span.boost != 1 {
+        try Options.reject(
+          .parsing(
+            "\(owner) [\(name)] as a nested span clause can't have non-default boost value "
+              + "[\(span.boost)]"))
+      }
+      if span.name != nil { try Options.reject(.unsupported("[_name] in a clause of [\(owner)]")) }
+      return span.query
+    }
+  }
+
+  private func compoundSpan(_ kind: String, _ options: Options) throws(SearchFault) -> SpanQuery {
+    func inner(_ name: String) throws(SearchFault) -> SpanQuery {
+      try innerSpan(options.json(name), name, of: kind)
+    }
+    switch kind {
+    case "span_near", "span_or":
+      let isOrdered = kind == "span_near" ? try options.flag("in_order") ?? true : false
+      let parts = try (options.json("clauses")?.list ?? []).map { (json) throws(SearchFault) in
+        guard isOrdered, let gap = json["span_gap"]?.members, gap.count == 1,
+          let width = gap[0].value.int, 0...Int(Int32.max) ~= width
+        else { return try innerSpan(json, "clauses", of: kind) }
+        return .gap(width)
+      }
+      guard !parts.isEmpty else { throw .parsing("\(kind) must include [clauses]") }
+      if kind == "span_or" { return .any(parts) }
+      return .near(parts, slop: try options.int("slop") ?? 0, isOrdered: isOrdered)
+    case "span_first":
+      guard let end = try options.int("end", from: 0) else {
+        throw .parsing("span_first must have [end] set for it")
+      }
+      return .first(try inner("match"), end: end)
+    case "span_not":
+      let distance = try options.int("dist")
+      guard distance == nil || !options.has("pre") && !options.has("post") else {
+        throw .parsing("span_not can either use [dist] or [pre] & [post] (or none)")
+      }
+      return .not(
+        try inner("include"), exclude: try inner("exclude"),
+        before: max(0, try distance.or(options.int("pre")) ?? 0),
+        after: max(0, try distance.or(options.int("post")) ?? 0))
+    case "span_containing": return .containing(big: try inner("big"), little: try inner("little"))
+    case "span_within": return .within(big: try inner("big"), little: try inner("little"))
+    default:
+      guard let json = options.json("match") else {
+        throw .parsing("[span_multi] must have [match] multi term query clause")
+      }
+      return .terms(try clause(json, expansion))
+    }
+  }
+
+  /// The terms of the query inside `span_multi`.
+  private func expansion(_ kind: String, _ body: JSON) throws(SearchFault) -> TermGroup {
+    guard kind != "range" else { throw .unsupported("[span_multi] over [range]") }
+    guard kind == "fuzzy" || PatternQuery.Kind(rawValue: kind) != nil else {
+      throw .parsing("[span_multi] [match] must be of type multi term query")
+    }
+    return try Options.read(body, of: .query(kind)) { (outer) throws(SearchFault) in
+      try fieldOptions(outer, kind) { (name, options) throws(SearchFault) in
+        if try options.float("boost") ?? 1 != 1 { try options.unsupported("boost") }
+        let field = try stringField(name, kind).orMake(Field(name, .keyword, .object([])))
+        let (pattern, rewrite): (TermPattern, TermRewrite?)
+        if let kind = PatternQuery.Kind(rawValue: kind) {
+          let query = try patternQuery(kind, options)
+          (pattern, rewrite) = (try self.pattern(query, for: field), query.rewrite)
+        } else {
+          let (text, fuzziness) = try fuzzyQuery(options)
+          (pattern, rewrite) = (fuzziness.pattern(for: Array(text.utf8)), fuzziness.rewrite)
+        }
+        let terms = try terms(
+          matching: pattern, in: field.name, countMax: rewrite?.termCountMax ?? .max)
+        return TermGroup(field.name, terms, pattern: pattern)
+      }
+    }
+  }
+}

@@ -1,0 +1,236 @@
+import EngineAPI
+import Geo
+
+/// Reads the values of a sort key from the documents of one index.
+struct SortReader {
+  let key: SortKey
+  private let field: Field?
+  private let index: SearchIndex
+  /// For each level of ``SortKey/nested``.
+  private let filters: [SegmentFilter?]
+  /// The value of a document that has none.
+  private var missing: SortValue
+
+  init(_ key: SortKey, _ index: SearchIndex) throws(SearchFault) {
+    (self.key, self.index) = (key, index)
+    let compiler = QueryCompiler(index, index.readers, key.context)
+    missing = .missing(isFirst: key.missing == "_first")
+    field = try Self.field(key, compiler)
+    let isUnmapped = field.map { index.mapping.field($0.name) == nil } ?? false
+    filters = try key.nested.map { (level) throws(SearchFault) in
+      guard index.mapping.objects[level.path]?.isNested == true || isUnmapped else {
+        throw compiler.shardFault(
+          "[nested] failed to find nested object under path [\(level.path)]")
+      }
+      compiler.scope = level.path
+      return try level.filter.map { (json) throws(SearchFault) in
+        SegmentFilter(try compiler.compile(json), key.context.budget, in: level.path)
+      }
+    }
+    guard let field, case .field = key.subject else { return }
+    if let value = key.missing, value != "_first", value != "_last" {
+      // A date is given in milliseconds.
+      missing = try parse(value, field, readsDates: false)
+    } else if field.type.isNumeric {
+      let isLowest = (key.missing == "_first") != key.isDescending
+      missing =
+        isFloating ? .double(isLowest ? -.infinity : .infinity) : .int(isLowest ? .min : .max)
+    }
+  }
+
+  private static func field(_ key: SortKey, _ compiler: QueryCompiler) throws(SearchFault) -> Field?
+  {
+    let name: String
+    switch key.subject {
+    case .field("_id"), .field("_index"), .field("_seq_no"), .score, .position, .script: return nil
+    case .field(let own), .distance(let own, _, _, _): name = own
+    }
+    guard
+      let field = try compiler.mapping.field(name).or(
+        key.unmappedType.map({ (type) throws(SearchFault) in try Field(name, type, .object([])) }))
+    else {
+      if case .distance = key.subject {
+        throw .illegalArgument("failed to find mapper for [\(name)] for geo distance based sort")
+      }
+      throw compiler.shardFault("No mapping found for [\(name)] in order to sort on")
+    }
+    try check(field)
+    if case .distance = key.subject {
+      guard field.type == .geoPoint else {
+        throw .illegalArgument("field [\(name)] is not a geo_point field")
+      }
+      return field
+    }
+    if field.type == .geoPoint {
+      throw .illegalArgument(
+        "can't sort on geo_point field without using specific sorting feature, like geo_distance")
+    }
+    if field.type.isRange {
+      throw .illegalArgument("Sorting by range field [\(name)] is not supported")
+    }
+    if !field.type.isNumeric, [.sum, .avg, .median].contains(key.mode) {
+      throw compiler.shardFault("we only support AVG, MEDIAN and SUM on number based fields")
+    }
+    if !field.type.isNumeric, key.numericType != nil {
+      throw compiler.shardFault(
+        "[numeric_type] option cannot be set on a non-numeric field, got \(field.type.rawValue)")
+    }
+    if !field.type.isDate, key.format != nil {
+      throw .illegalArgument(
+        "Field [\(name)] of type [\(field.type.rawValue)] does not support custom formats")
+    }
+    return field
+  }
+
+  /// - Throws: if top-level hits are sorted by a nested field without saying how.
+  func checkTopLevel() throws(SearchFault) {
+    guard let field, field.nestedPath != nil, key.nested.isEmpty else { return }
+    throw SearchFault(
+      "query_shard_exception",
+      "it is mandatory to set the [nested] option on the nested sort field: [\(field.name)].",
+      index: index.name)
+  }
+
+  /// - Throws: if a field's values are not there by document.
+  static func check(_ field: Field) throws(SearchFault) {
+    guard !field.isAggregatable else { return }
+    if field.type.isText {
+      throw .illegalArgument(
+        "Text fields are not optimised for operations that require per-document field data like "
+          + "aggregations and sorting, so these operations are disabled by default. Please use a "
+          + "keyword field instead. Alternatively, set fielddata=true on [\(field.name)] in order "
+          + "to load field data by uninverting the inverted index. Note that this can use "
+          + "significant memory.")
+    }
+    throw .illegalArgument(
+      "Can't load fielddata on [\(field.name)] because fielddata is unsupported on fields of type "
+        + "[\(field.type.rawValue)]. Use doc values instead.")
+  }
+
+  private var mode: SortKey.Mode { key.mode ?? (key.isDescending ? .max : .min) }
+  private var isFloating: Bool { (key.numericType ?? field?.type)?.isFloating ?? false }
+
+  func value(_ segment: Segment, _ document: UInt32, score: Float) throws(SearchFault) -> SortValue
+  {
+    let stored = segment.stored[Int(document)]
+    switch key.subject {
+    case .score: return .float(score)
+    // Documents are in the order in which they were indexed, whichever segments they are in.
+    case .position: return .int(stored?.sequenceNumber ?? Int64(document))
+    case .field("_id"): return .text(Array((stored?.id ?? "").utf8))
+    case .field("_index"): return .text(Array(index.name.utf8))
+    case .field("_seq_no"): return .int(stored?.sequenceNumber ?? 0)
+    case .script(let script, let isNumber):
+      let values = try sources(segment, document).map { (document) throws(SearchFault) in
+        var variables = DocumentValues.variables(segment, document)
+        variables["_score"] = .double(Double(score))
+        return try script.run(variables)
+      }
+      if isNumber {
+        return .double(
+          mode.reduce(values.map { $0.number ?? 0 }) ?? (key.isDescending ? -.infinity : .infinity))
+      }
+      let texts = values.map { Array($0.text.utf8) }.sorted { $0.lexicographicallyPrecedes($1) }
+      return (mode == .max ? texts.last : texts.first).map { .text($0) } ?? missing
+    case .distance(_, let points, let unit, let isPlane):
+      let column = field.flatMap { segment.fields[$0.name]?.numbers }
+      let distances = try sources(segment, document).flatMap { column?[$0] ?? [] }.flatMap {
+        stored in
+        let place = GeoPoint(stored: stored)
+        return points.map {
+          (isPlane ? $0.planeDistance(to: place) : $0.distance(to: place)) / unit
+        }
+      }
+      return .double(mode.reduce(distances) ?? .infinity)
+    case .field: return try fieldValue(segment, document)
+    }
+  }
+
+  /// The documents that provide the values: the hit, or those of its objects that pass the filters.
+  private func sources(_ segment: Segment, _ document: UInt32) throws(SearchFault) -> [UInt32] {
+    var documents = [document]
+    for (level, filter) in zip(key.nested, filters)
+    where segment.nested[document]?.path != level.path {
+      let objects = try documents.flatMap { segment.objects(of: $0, at: level.path) }.kept {
+        (object) throws(SearchFault) in try filter?.contains(object, in: segment) ?? true
+      }
+      documents = Array(objects.prefix(level.countMax))
+    }
+    return documents
+  }
+
+  private func fieldValue(_ segment: Segment, _ document: UInt32) throws(SearchFault) -> SortValue {
+    guard let field, let index = segment.fields[field.name] else { return missing }
+    let documents = try sources(segment, document)
+    if let numbers = index.numbers {
+      let values =
+        documents.count == 1 ? numbers[documents[0]] : documents.flatMap { numbers[$0] }[...]
+      if mode == .min || mode == .max {
+        return (mode == .min ? values.min() : values.max()).map { typed($0, field) } ?? missing
+      }
+      guard let result = mode.reduce(values.map(field.double)) else { return missing }
+      return isFloating
+        ? floating(result) : typed(field.stored((result + 0.5).rounded(.down)), field)
+    }
+    let ordinals = documents.flatMap { index.ordinals?[$0] ?? [] }
+    guard let picked = mode == .max ? ordinals.max() : ordinals.min() else { return missing }
+    let term = Array(index.terms[Int(picked)])
+    return field.type == .ip ? .address(term) : .text(term)
+  }
+
+  private func floating(_ value: Double) -> SortValue {
+    let type = key.numericType ?? field?.type
+    return type == .float || type == .halfFloat ? .float(Float(value)) : .double(value)
+  }
+
+  private func typed(_ stored: Int64, _ field: Field) -> SortValue {
+    if isFloating { return floating(field.double(of: stored)) }
+    switch (field.type, key.numericType) {
+    case (.date, .dateNanos): return .int(Instant(milliseconds: stored).nanosecondCount ?? .max)
+    case (.dateNanos, .date): return .int(stored / 1_000_000)
+    default:
+      return .int(field.type.isFloating ? Int64(clampedTo: field.double(of: stored)) : stored)
+    }
+  }
+
+  /// A value of `search_after` as this key has it.
+  func value(after json: JSON) throws(SearchFault) -> SortValue {
+    if json == .null { return .missing(isFirst: key.missing == "_first") }
+    switch key.subject {
+    case .field("_id"), .field("_index"), .script(_, isNumber: false):
+      return .text(Array((json.text ?? "").utf8))
+    default:
+      if let field, case .field = key.subject { return try parse(json, field, readsDates: true) }
+      guard let number = json.double else { throw unparsable(json) }
+      if key.isScore { return .float(Float(number)) }
+      return json.text.flatMap { Int64($0) }.map { .int($0) } ?? .double(number)
+    }
+  }
+
+  private func parse(_ json: JSON, _ field: Field, readsDates: Bool) throws(SearchFault)
+    -> SortValue
+  {
+    guard let text = json.text else { throw unparsable(json) }
+    if field.type == .ip {
+      guard let bytes = IPAddress.bytes(of: text) else { throw unparsable(json) }
+      return .address(bytes)
+    }
+    guard field.type.isNumeric else { return .text(Array(text.utf8)) }
+    if field.type == .boolean, let flag = json.bool { return .int(flag ? 1 : 0) }
+    if field.type.isDate,
+      Int64(text) == nil || readsDates && key.format != nil && json.stringValue != nil
+    {
+      let moment = try ValueReader.date(
+        json, field, format: key.format, roundsUp: false, now: key.context.now)
+      let isNanos = (key.numericType ?? field.type) == .dateNanos
+      return .int(isNanos ? moment.nanosecondCount ?? .max : moment.milliseconds)
+    }
+    guard let number = json.double, !number.isNaN else { throw unparsable(json) }
+    return isFloating ? floating(number) : .int(Int64(text) ?? Int64(clampedTo: number))
+  }
+
+  private func unparsable(_ json: JSON) -> SearchFault {
+    .illegalArgument(
+      "Failed to parse the sort value [\(json.javaText)] for field [\(field?.name ?? "")].")
+  }
+}
