@@ -21,6 +21,7 @@ extension Decimal128 {
 
   package static func + (a: Decimal128, b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big else { return special(a, b, +) ?? .notANumber }
+    if a.isZero, b.isZero { return Decimal128(first + second).signed(a.isNegative && b.isNegative) }
     return Decimal128(first + second)
   }
 
@@ -28,17 +29,20 @@ extension Decimal128 {
 
   package static func * (a: Decimal128, b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big else { return special(a, b, *) ?? .notANumber }
-    return Decimal128(first * second)
+    return Decimal128(first * second).signed(a.isNegative != b.isNegative)
   }
 
   package static func / (a: Decimal128, b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big, !b.isZero else {
+      if a.isFinite, b.isInfinite { return underflow.signed(a.isNegative != b.isNegative) }
       if let special = special(a, b, /) { return special }
       if a.isZero { return .notANumber }
       return a.isNegative != b.isNegative ? infinity.negated : infinity
     }
     let preferred = first.displayScale - second.displayScale
-    if first.isZero { return Decimal128(BigDecimal(zeroWithScale: preferred)) }
+    if first.isZero {
+      return Decimal128(BigDecimal(zeroWithScale: preferred)).signed(a.isNegative != b.isNegative)
+    }
     let position = first.leadingDecimalPosition - second.leadingDecimalPosition
     var result = BigDecimal.divide(
       first, second, scale: digitCountMax + 2 - position, .halfEven)
@@ -52,13 +56,39 @@ extension Decimal128 {
     guard let first = a.big, let second = b.big, !b.isZero else {
       return a.isFinite && b.isInfinite ? a : .notANumber
     }
-    return Decimal128(BigDecimal.remainder(first, second))
+    return Decimal128(BigDecimal.remainder(first, second)).signed(a.isNegative)
   }
 
   /// With so many decimals; a negative scale rounds before the point.
   package func cut(toScale scale: Int, _ rounding: BigDecimal.Rounding) -> Decimal128 {
-    guard let big, big.displayScale > scale else { return self }
-    return Decimal128(big.cut(toScale: scale, rounding))
+    guard var result = big?.cut(toScale: scale, rounding) else { return self }
+    result.displayScale = scale
+    return Decimal128(result).signed(isNegative)
+  }
+
+  /// The integer that `body` rounds this number to.
+  package func whole(_ body: (BigDecimal) -> BigDecimal) -> Decimal128 {
+    guard let big else { return self }
+    return Decimal128(body(big)).cut(toScale: 0, .halfEven).signed(isNegative)
+  }
+
+  /// The zero that stands for a result too small to represent.
+  package static let underflow = Decimal128(
+    isNegative: false, coefficient: 0, exponent: exponentMin)
+
+  /// `BigDecimal` has no negative zero, so results get their sign back here.
+  private func signed(_ isNegative: Bool) -> Decimal128 {
+    isNegative ? magnitude.negated : magnitude
+  }
+
+  /// A double rounded to 34 digits instead of 15, without trailing zeros after the point.
+  package init(allDigitsOf value: Double) {
+    guard var exact = BigDecimal(exactly: value) else {
+      self.init(value)
+      return
+    }
+    exact.displayScale = exact.minimalScale
+    self.init(exact)
   }
 
   package var squareRoot: Decimal128 {

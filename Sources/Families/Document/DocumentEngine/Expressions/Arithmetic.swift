@@ -75,7 +75,7 @@ extension BSONNumber {
 ///
 /// **Source:** Knuth's TwoSum, as in MongoDB 7.0, summation.cpp.
 struct RunningSum {
-  private var whole: Int64 = 0
+  private var whole: Int128 = 0
   private var double = 0.0
   private var lost = 0.0
   private var decimal: Decimal128?
@@ -85,25 +85,14 @@ struct RunningSum {
   @inline(__always)
   mutating func add(_ number: BSONNumber) {
     switch number {
-    case .int32(let value): add(whole: Int64(value))
+    case .int32(let value): whole &+= Int128(value)
     case .int64(let value):
       hasLong = true
-      add(whole: value)
+      whole &+= Int128(value)
     case .double(let value):
       hasDouble = true
       add(double: value)
     case .decimal(let value): decimal = (decimal ?? .zero) + value
-    }
-  }
-
-  @inline(__always)
-  private mutating func add(whole value: Int64) {
-    let (sum, overflow) = whole.addingReportingOverflow(value)
-    if overflow {
-      hasDouble = true
-      add(double: Double(value))
-    } else {
-      whole = sum
     }
   }
 
@@ -116,19 +105,25 @@ struct RunningSum {
     if error.isFinite { lost += error }
   }
 
-  var asDouble: Double {
-    if let decimal { return decimal.double + double + lost + Double(whole) }
-    return double + (lost + Double(whole))
+  /// The integers and doubles together, as a double and the remainder that it cannot hold.
+  private var binary: (sum: Double, remainder: Double) {
+    var copy = self
+    let high = Double(whole)
+    copy.add(double: high)
+    copy.add(double: Double(whole - Int128(high)))
+    let sum = copy.double + copy.lost
+    return (sum, sum.isFinite ? copy.lost - (sum - copy.double) : 0)
   }
 
   var number: BSONNumber {
+    let integer = hasDouble ? nil : Int64(exactly: whole)
     if let decimal {
-      var total = decimal + Decimal128(whole)
-      if hasDouble { total = total + Decimal128(double + lost) }
-      return .decimal(total)
+      if let integer { return .decimal(decimal + Decimal128(integer)) }
+      let (sum, remainder) = binary
+      return .decimal(decimal + (Decimal128(allDigitsOf: sum) + Decimal128(allDigitsOf: remainder)))
     }
-    if hasDouble { return .double(asDouble) }
-    return hasLong ? .int64(whole) : Arithmetic.narrow(whole)
+    guard let integer else { return .double(binary.sum) }
+    return hasLong ? .int64(integer) : Arithmetic.narrow(integer)
   }
 
   /// The sum divided by a count.
@@ -136,6 +131,6 @@ struct RunningSum {
     if case .decimal(let total) = number {
       return .decimal128(total / Decimal128(Int64(count)))
     }
-    return .double(asDouble / Double(count))
+    return .double(binary.sum / Double(count))
   }
 }

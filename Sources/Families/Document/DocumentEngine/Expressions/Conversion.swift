@@ -29,13 +29,13 @@ enum Conversion {
     if type == .string, case .binary(let bytes, let subtype) = value {
       return .string(try BinaryFormat(format, subtype: subtype).text(of: bytes))
     }
-    if value.type == type { return value }
     switch type {
-    case .bool: return .bool(truth(value))
+    case .bool: return .bool(value.isTrue)
     case .string: return .string(try text(value))
     case .int32, .int64, .double, .decimal128: return try number(value, type)
     case .date: return try date(value)
     case .objectID:
+      if value.type == type { return value }
       guard let text = value.text else { throw unsupported(value, type) }
       guard let id = ObjectID(text) else {
         throw fail("Failed to parse objectId '\(text)'")
@@ -45,21 +45,18 @@ enum Conversion {
     }
   }
 
-  private static func truth(_ value: BSONValue) -> Bool {
-    value.number.map { $0.isNaN || $0.double != 0 } ?? value.isTrue
-  }
-
   /// A double as MongoDB prints it: `1`, `2.5`, `1e+30`.
   static func text(of number: Double) -> String {
     if number.isNaN { return "NaN" }
     if number.isInfinite { return number < 0 ? "-Infinity" : "Infinity" }
-    if number == number.rounded(), number.magnitude < 1e15 { return String(Int64(number)) }
+    if number == 0, number.sign == .minus { return "-0" }
+    if number == number.rounded(), number.magnitude < 1e16 { return String(Int64(number)) }
     return "\(number)"
   }
 
   private static func text(_ value: BSONValue) throws(EngineError) -> String {
     switch value {
-    case .symbol(let text): return text
+    case .string(let text), .symbol(let text): return text
     case .bool(let value): return value ? "true" : "false"
     case .int32(let number): return String(number)
     case .int64(let number): return String(number)
@@ -133,7 +130,11 @@ enum Conversion {
     default: found = Decimal128(text).map { .decimal128($0) }
     }
     guard let found else { throw fail("Failed to parse number '\(text)'") }
-    if case .double(let number) = found, number.isInfinite, !text.lowercased().contains("inf") {
+    if found.type == .double
+      ? found.double?.isInfinite == true
+      : found.number?.exact == nil && found.number?.isNaN == false,
+      !text.lowercased().contains("inf")
+    {
       throw fail("Failed to parse number '\(text)': Out of range")
     }
     return found
@@ -141,6 +142,7 @@ enum Conversion {
 
   private static func date(_ value: BSONValue) throws(EngineError) -> BSONValue {
     switch value {
+    case .date: return value
     case .objectID(let id): return .date(Int64(id.seconds) * 1000)
     case .timestamp(let timestamp): return .date(Int64(timestamp.seconds) * 1000)
     case .string(let text): return .date(try DateReader.moment(text, format: nil, zone: nil))

@@ -72,7 +72,7 @@ enum DateUnit: String {
     }
     guard let found else {
       throw .server(
-        .failedToParse,
+        5_439_016,
         "\(name) parameter 'startOfWeek' value cannot be recognized as a day of a"
           + " week: \(text)")
     }
@@ -107,6 +107,10 @@ enum DateUnit: String {
     throws(EngineError) -> Int64
   {
     let overflow = EngineError.server(5_166_406, "\(name) overflowed")
+    let perYear = months > 0 ? 12 / Double(months) : 31_556_952_000 / Double(milliseconds)
+    guard Double(amount).magnitude / perYear <= 584_942_417 else {
+      throw .server(5_976_500, "invalid dateAdd 'amount' parameter value: \(amount) \(rawValue)")
+    }
     if isClock {
       let (product, isLarge) = Int64(amount).multipliedReportingOverflow(by: milliseconds)
       let (result, isLarger) = moment.addingReportingOverflow(product)
@@ -124,7 +128,10 @@ enum DateUnit: String {
       time.date = CivilDate(daysSince1970: time.date.daysSince1970 + days)
     }
     guard (-290_000_000...290_000_000).contains(time.date.year) else { throw overflow }
-    return zone.universal(milliseconds: time.local)
+    // A local time that occurs twice keeps the UTC offset of the start.
+    let sameOffset = time.local &- Int64(zone.secondsEast(atMilliseconds: moment)) * 1000
+    return zone.local(milliseconds: sameOffset) == time.local
+      ? sameOffset : zone.universal(milliseconds: time.local)
   }
 
   // MARK: - Differences
@@ -278,7 +285,8 @@ enum DateParts {
     let foreign = isISO ? ["year", "month", "day"] : ["isoWeek", "isoDayOfWeek"]
     if let wrong = foreign.first(where: operands.has) {
       throw .server(
-        40489, "$dateFromParts does not allow mixing natural dates with ISO dates (\(wrong))")
+        isISO && wrong != "year" ? 40525 : 40489,
+        "$dateFromParts does not allow mixing natural dates with ISO dates (\(wrong))")
     }
     guard
       let zone = try ExpressionLibrary.zone(
@@ -319,7 +327,8 @@ enum DateParts {
     if name == "year" || name == "isoWeekYear" {
       guard (1...9999).contains(number) else {
         throw .server(
-          40523, "'\(name)' must evaluate to an integer in the range 1 to 9999, found \(number)")
+          name == "year" ? 40523 : 31095,
+          "'\(name)' must evaluate to an integer in the range 1 to 9999, found \(number)")
       }
     } else if name == "second" || name == "millisecond" {
       guard number.magnitude < 1 << 50 else {

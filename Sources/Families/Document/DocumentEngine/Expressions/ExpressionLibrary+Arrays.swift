@@ -102,7 +102,7 @@ extension ExpressionLibrary {
   private static func slice(_ operands: [BSONValue?], _: ExpressionScope)
     throws(EngineError) -> BSONValue?
   {
-    if operands.contains(where: isNull) { return .null }
+    if operands.prefix(2).contains(where: isNull) { return .null }
     guard let elements = operands[0]?.array else {
       throw .server(
         28724, "First argument to $slice must be an array, but is of type: \(typeName(operands[0]))"
@@ -111,15 +111,16 @@ extension ExpressionLibrary {
     let names = ["", "Second", "Third"]
     var numbers: [Int] = []
     for place in 1..<operands.count {
+      if isNull(operands[place]) { return .null }
       guard operands[place]?.isNumber == true else {
         throw .server(
-          28725,
+          place == 1 ? 28725 : 28727,
           "\(names[place]) argument to $slice must be a numeric value, but is of type: "
             + typeName(operands[place]))
       }
       guard let number = int32(operands[place]) else {
         throw .server(
-          28726,
+          place == 1 ? 28726 : 28728,
           "\(names[place]) argument to $slice can't be represented as a 32-bit integer: "
             + text(operands[place]))
       }
@@ -178,14 +179,15 @@ extension ExpressionLibrary {
         try scope.context.admit(operand)
         for element in try elements(operand, "$setUnion", 17043) { set.insert(element) }
       }
-      return .array(set.values)
+      return .array(ElementOrder.ascending.sorted(set.values, scope.context.collation))
     },
     "$setIntersection": ExpressionOperator(ExpressionOperator.anyCount, intersection),
     "$setDifference": ExpressionOperator(2...2) { (operands, scope) throws(EngineError) in
       if operands.contains(where: isNull) { return .null }
+      let first = try elements(operands[0], "$setDifference", 17048)
       var taken = ValueSet(
         try elements(operands[1], "$setDifference", 17049), scope.context.collation)
-      return .array(try elements(operands[0], "$setDifference", 17048).filter { taken.insert($0) })
+      return .array(first.filter { taken.insert($0) })
     },
     "$setEquals": ExpressionOperator(2...1_000_000) { (operands, scope) throws(EngineError) in
       let collation = scope.context.collation
@@ -200,9 +202,10 @@ extension ExpressionLibrary {
       return .bool(areEqual)
     },
     "$setIsSubset": ExpressionOperator(2...2) { (operands, scope) throws(EngineError) in
+      let part = try elements(operands[0], "$setIsSubset", 17046)
       let whole = ValueSet(
         try elements(operands[1], "$setIsSubset", 17042), scope.context.collation)
-      return .bool(try elements(operands[0], "$setIsSubset", 17046).allSatisfy(whole.contains))
+      return .bool(part.allSatisfy(whole.contains))
     },
     "$anyElementTrue": .one { (value) throws(EngineError) in
       .bool(try elements(value, "$anyElementTrue", 17041).contains(where: \.isTrue))
@@ -233,7 +236,7 @@ extension ExpressionLibrary {
         try elements(operand, "$setIntersection", 17047), scope.context.collation)
       result = result.map { $0.filter(set.contains) } ?? set.values
     }
-    return .array(result ?? [])
+    return .array(ElementOrder.ascending.sorted(result ?? [], scope.context.collation))
   }
 }
 

@@ -63,7 +63,7 @@ extension ExpressionLibrary {
       case .int32(let number)?: return .int32(~number)
       case .int64(let number)?: return .int64(~number)
       default:
-        if isNull(value) { return .null }
+        if try number(value, "$bitNot") == nil { return .null }
         throw .server(
           .typeMismatch, "$bitNot only supports int and long, not: \(typeName(value)).")
       }

@@ -3,8 +3,6 @@ import EngineAPI
 
 /// Parts of moments: `{$year: "$at"}`, `{$year: {date: "$at", timezone: "Europe/Paris"}}`.
 extension ExpressionLibrary {
-  static let dates: [String: ExpressionOperator] = [:]
-
   /// The moment that a value stands for, in milliseconds.
   static func moment(_ value: BSONValue?) throws(EngineError) -> Int64 {
     switch value {
@@ -16,14 +14,15 @@ extension ExpressionLibrary {
   }
 
   /// - Returns: nil for null.
-  static func zone(_ value: BSONValue?, isGiven: Bool, _ name: String) throws(EngineError)
+  static func zone(_ value: BSONValue?, isGiven: Bool, _ name: String, code: Int = 40517)
+    throws(EngineError)
     -> TimeZone?
   {
     guard isGiven else { return .utc }
     if isNull(value) { return nil }
     guard let text = value?.text else {
       throw .server(
-        40533,
+        code,
         "\(name) requires a string for the timezone argument, but was given a"
           + " \(typeName(value)) (\(self.text(value)))")
     }
@@ -47,41 +46,48 @@ extension SpecialExpressions {
     "$isoWeek": part("$isoWeek") { .integer($0.isoWeek.week) },
     "$isoWeekYear": part("$isoWeekYear") { .int64(Int64($0.isoWeek.year)) },
     "$dateToString": named(
-      "$dateToString", required: ["date"], optional: ["format", "timezone", "onNull"],
-      dateToString),
+      "$dateToString", unknown: 18534, notObject: 18629, required: ["date": 18628],
+      optional: ["format", "timezone", "onNull"], dateToString),
     "$dateFromString": named(
-      "$dateFromString", required: ["dateString"],
+      "$dateFromString", unknown: 40541, notObject: 40540, required: ["dateString": 40542],
       optional: ["format", "timezone", "onError", "onNull"], dateFromString),
     "$dateToParts": named(
-      "$dateToParts", required: ["date"], optional: ["timezone", "iso8601"], dateToParts),
+      "$dateToParts", unknown: 40520, notObject: 40524, required: ["date": 40522],
+      optional: ["timezone", "iso8601"], dateToParts),
     "$dateFromParts": named(
-      "$dateFromParts", required: [],
+      "$dateFromParts", unknown: 40518, notObject: 40519, required: [:],
       optional: DateParts.names + ["timezone"], DateParts.dateFromParts),
-    "$dateAdd": named(
-      "$dateAdd", required: ["startDate", "unit", "amount"], optional: ["timezone"]
-    ) { (operands, _) throws(EngineError) in try DateUnit.add(operands, "$dateAdd", sign: 1) },
-    "$dateSubtract": named(
-      "$dateSubtract", required: ["startDate", "unit", "amount"], optional: ["timezone"]
-    ) { (operands, _) throws(EngineError) in try DateUnit.add(operands, "$dateSubtract", sign: -1)
-    },
+    "$dateAdd": adding("$dateAdd", sign: 1), "$dateSubtract": adding("$dateSubtract", sign: -1),
     "$dateDiff": named(
-      "$dateDiff", required: ["startDate", "endDate", "unit"],
+      "$dateDiff", unknown: 5_166_302, notObject: 5_166_301,
+      required: ["startDate": 5_166_303, "endDate": 5_166_304, "unit": 5_166_305],
       optional: ["timezone", "startOfWeek"]
     ) { (operands, _) throws(EngineError) in try DateUnit.difference(operands) },
     "$dateTrunc": named(
-      "$dateTrunc", required: ["date", "unit"], optional: ["binSize", "timezone", "startOfWeek"]
+      "$dateTrunc", unknown: 5_439_008, notObject: 5_439_007,
+      required: ["date": 5_439_009, "unit": 5_439_010],
+      optional: ["binSize", "timezone", "startOfWeek"]
     ) { (operands, _) throws(EngineError) in try DateUnit.truncate(operands) },
     "$convert": conversion,
   ]
+
+  private static func adding(_ name: String, sign: Int) -> Parse {
+    named(
+      name, unknown: 5_166_401, notObject: 5_166_400,
+      required: ["startDate": 5_166_402, "unit": 5_166_402, "amount": 5_166_402],
+      optional: ["timezone"]
+    ) { (operands, _) throws(EngineError) in try DateUnit.add(operands, name, sign: sign) }
+  }
 
   private static func part(_ name: String, _ body: @escaping @Sendable (LocalTime) -> BSONValue)
     -> Parse
   {
     { (parser, value) throws(EngineError) in
       var (date, zone) = (value, BSONValue?.none)
-      if let document = value.document, document["date"] != nil || document["timezone"] != nil {
-        let given = try fields(value, name, required: ["date"], optional: ["timezone"])
-        (date, zone) = (given["date"] ?? .null, given["timezone"])
+      if let document = value.document, document.firstName?.hasPrefix("$") != true {
+        (date, zone) = try parser.arguments(value, of: name, unknown: 40535) {
+          ($0.required("date", missing: 40539), $0.value("timezone"))
+        }
       } else if let list = value.array {
         guard list.count == 1 else {
           throw .server(
@@ -96,7 +102,8 @@ extension SpecialExpressions {
       return try parser.folded(parts) { (values, _) throws(EngineError) in
         if ExpressionLibrary.isNull(values[0]) { return .null }
         let moment = try ExpressionLibrary.moment(values[0])
-        guard let zone = try ExpressionLibrary.zone(values[1], isGiven: hasZone, name) else {
+        guard let zone = try ExpressionLibrary.zone(values[1], isGiven: hasZone, name, code: 40533)
+        else {
           return .null
         }
         return body(LocalTime(zone.local(milliseconds: moment)))
@@ -118,14 +125,14 @@ extension SpecialExpressions {
       }
       try DateFormat.check(text)
     }
-    guard
-      let zone = try ExpressionLibrary.zone(
-        operands["timezone"], isGiven: operands.has("timezone"), "$dateToString")
-    else { return .null }
+    let zone = try ExpressionLibrary.zone(
+      operands["timezone"], isGiven: operands.has("timezone"), "$dateToString")
     if ExpressionLibrary.isNull(operands["date"]) {
       return operands.has("onNull") ? operands["onNull"] : .null
     }
-    if operands.has("format"), ExpressionLibrary.isNull(format) { return .null }
+    guard let zone, !operands.has("format") || !ExpressionLibrary.isNull(format) else {
+      return .null
+    }
     let moment = try ExpressionLibrary.moment(operands["date"])
     let usual = "%Y-%m-%dT%H:%M:%S.%LZ"
     return .string(try DateFormat.text(moment, format?.text ?? usual, zone))
@@ -143,7 +150,7 @@ extension SpecialExpressions {
         throw .server(
           40684, "$dateFromString requires that 'format' be a string, found: \(format.type.name)")
       }
-      try DateFormat.check(text)
+      try DateFormat.check(text, isForParsing: true)
     }
     if ExpressionLibrary.isNull(text) {
       return operands.has("onNull") ? operands["onNull"] : .null
@@ -210,14 +217,15 @@ extension SpecialExpressions {
   private static func conversion(_ parser: ExpressionParser, _ value: BSONValue)
     throws(EngineError) -> Expression
   {
-    let given = try fields(
-      value, "$convert", required: ["input", "to"], optional: ["onError", "onNull", "format"])
-    let input = try parser.parse(given["input"] ?? .null)
-    let target = try parser.parse(given["to"] ?? .null)
-    let onError = try given["onError"].map { (value) throws(EngineError) in try parser.parse(value)
+    let (input, target, onError, onNull, format) = try parser.arguments(value, of: "$convert") {
+      (options) throws(EngineError) in
+      (
+        try parser.parse(options.required("input")), try parser.parse(options.required("to")),
+        try parser.parse(ifPresent: options.value("onError")),
+        try parser.parse(ifPresent: options.value("onNull")),
+        try parser.parse(ifPresent: options.value("format"))
+      )
     }
-    let onNull = try given["onNull"].map { (value) throws(EngineError) in try parser.parse(value) }
-    let format = try given["format"].map { (value) throws(EngineError) in try parser.parse(value) }
     if target.isConstant, let type = target.constantValue, !type.isNull, type.document == nil {
       _ = try Conversion.type(type)
     }
@@ -226,13 +234,14 @@ extension SpecialExpressions {
       var to = try target.evaluate(scope)
       var subtype = 0
       if let document = to?.document {
-        to = document["type"]
-        subtype = document["subtype"]?.integer ?? 0
+        (to, subtype) = try Options.read(document, of: "$convert.to", errors: .custom()) {
+          (options) throws(EngineError) in
+          (options.required("type"), try options.wholeNumber("subtype") ?? 0)
+        }
       }
       guard let value, !value.isNull else {
-        return try onNull.map { (part) throws(EngineError) in
-          try part.evaluate(scope)
-        } ?? .null
+        guard let onNull else { return .null }
+        return try onNull.evaluate(scope)
       }
       guard let to, !to.isNull else { return .null }
       let type = try Conversion.type(to)

@@ -94,26 +94,27 @@ extension ExpressionLibrary {
       } else {
         guard let document = element.document else {
           throw .server(
-            40398,
+            elements[0].type == .document ? 40391 : 40398,
             "Unrecognised input type format for $arrayToObject: "
               + typeName(element))
         }
         (name, value) = (document["k"], document["v"])
         guard document.count == 2, name != nil, value != nil else {
           throw .server(
-            40392,
+            document.count == 2 ? 40393 : 40392,
             "$arrayToObject requires an object keys of 'k' and 'v'. Found"
               + " incorrect number of keys:\(document.count)")
         }
       }
       guard case .string(let word)? = name else {
         throw .server(
-          40394,
+          isPairs ? 40395 : 40394,
           "$arrayToObject requires an object with keys 'k' and 'v', where the"
             + " value of 'k' must be of type string. Found type: \(typeName(name))")
       }
       guard !word.utf8.contains(0) else {
-        throw .server(4_940_401, "Key field cannot contain an embedded null byte")
+        throw .server(
+          isPairs ? 4_940_400 : 4_940_401, "Key field cannot contain an embedded null byte")
       }
       merger.set(word, value ?? .null)
     }

@@ -2,9 +2,10 @@ import EngineAPI
 
 /// Powers, logarithms, angles.
 extension ExpressionLibrary {
-  /// A function of doubles, for decimals too.
-  private static func map(_ number: BSONNumber, _ body: (Double) -> Double) -> BSONValue {
-    if case .decimal(let value) = number { return .decimal128(value.mapDouble(body)) }
+  private static func map(
+    _ number: BSONNumber, _ body: (Double) -> Double, decimal: (Decimal128) -> Decimal128
+  ) -> BSONValue {
+    if case .decimal(let value) = number { return .decimal128(decimal(value)) }
     return .double(body(number.double))
   }
 
@@ -21,22 +22,13 @@ extension ExpressionLibrary {
       throw .server(28764, "$pow cannot take a base of 0 and a negative exponent")
     }
     if base.isDecimal || exponent.isDecimal {
-      if let exact = exactPower(base.decimal, exponent) { return .decimal128(exact) }
-      let other = exponent.double
-      return .decimal128(base.decimal.mapDouble { Math.pow($0, other) })
+      return .decimal128(DecimalMath.power(base.decimal, exponent.decimal))
     }
     let result = Math.pow(base.double, exponent.double)
     guard base.isWhole, exponent.isWhole else { return .double(result) }
     guard let whole = wholePower(base.whole, exponent.whole) else { return .double(result) }
     if case .int32 = base, case .int32 = exponent { return Arithmetic.narrow(whole).value }
     return .int64(whole)
-  }
-
-  private static func exactPower(_ base: Decimal128, _ exponent: BSONNumber) -> Decimal128? {
-    guard let count = exponent.value.integer, (0...64).contains(count) else { return nil }
-    var result = Decimal128(Int64(1))
-    for _ in 0..<count { result = result * base }
-    return result
   }
 
   /// - Returns: nil for fractions and what needs more than 64 bits.
@@ -56,14 +48,14 @@ extension ExpressionLibrary {
 
   @Sendable
   static func exponential(_ value: BSONValue?) throws(EngineError) -> BSONValue? {
-    try number(value, "$exp").map { map($0, Math.exp) } ?? .null
+    try number(value, "$exp").map { map($0, Math.exp, decimal: DecimalMath.exponential) } ?? .null
   }
 
   private static func positive(_ value: BSONValue?, _ name: String, _ code: Int)
     throws(EngineError) -> BSONNumber?
   {
     guard let number = try number(value, name) else { return nil }
-    guard number.isNaN || number.double > 0 else {
+    guard number.isNaN || BSONNumber.compare(number, .int32(0)) > 0 else {
       throw .server(code, "\(name)'s argument must be a positive number, but is \(text(value))")
     }
     return number
@@ -71,19 +63,23 @@ extension ExpressionLibrary {
 
   @Sendable
   static func naturalLogarithm(_ value: BSONValue?) throws(EngineError) -> BSONValue? {
-    try positive(value, "$ln", 28766).map { map($0, Math.log) } ?? .null
+    try positive(value, "$ln", 28766).map { map($0, Math.log) { DecimalMath.logarithm($0) } }
+      ?? .null
   }
 
   @Sendable
   static func decimalLogarithm(_ value: BSONValue?) throws(EngineError) -> BSONValue? {
-    try positive(value, "$log10", 28761).map { map($0, log10) } ?? .null
+    try positive(value, "$log10", 28761).map {
+      map($0, log10) { DecimalMath.logarithm($0, isCommon: true) }
+    } ?? .null
   }
 
+  /// log₁₀(m · 2^k) = k · log₁₀ 2 + log₁₀ m, with log₁₀ 2 in two parts to keep the last digit.
   private static func log10(_ value: Double) -> Double {
-    let result = Math.log(value) / Math.log(10)
-    // Powers of ten have whole logarithms, which a quotient of two roundings may miss.
-    let rounded = result.rounded()
-    return Math.pow(10, rounded) == value ? rounded : result
+    guard value.isFinite else { return value }
+    let power = Double(value < 1 ? value.exponent + 1 : value.exponent)
+    let rest = Math.log(value < 1 ? value.significand / 2 : value.significand)
+    return power * 3.694239077158931e-13 + rest * 0.4342944819032518 + power * 0.30102999566361177
   }
 
   @Sendable
@@ -102,11 +98,10 @@ extension ExpressionLibrary {
       throw .server(
         28759, "$log's base must be a positive number not equal to 1, but is \(text(b))")
     }
-    let divisor = Math.log(base.double)
-    if base.isDecimal, !value.isDecimal {
-      return map(.decimal(value.decimal)) { Math.log($0) / divisor }
+    guard base.isDecimal || value.isDecimal, !base.isNaN, !value.isNaN else {
+      return .double(Math.log(value.double) / Math.log(base.double))
     }
-    return map(value) { Math.log($0) / divisor }
+    return .decimal128(DecimalMath.logarithm(value.decimal) / DecimalMath.logarithm(base.decimal))
   }
 }
 
@@ -118,7 +113,11 @@ extension ExpressionLibrary {
     "$cos": angle("$cos", isBounded: true, Math.cos),
     "$tan": angle("$tan", isBounded: true, Math.tan),
     "$asin": angle("$asin", in: -1...1, Math.asin),
-    "$acos": angle("$acos", in: -1...1) { .pi / 2 - Math.asin($0) },
+    "$acos": angle("$acos", in: -1...1) {
+      $0 > 0.5
+        ? 2 * Math.asin(((1 - $0) / 2).squareRoot())
+        : .pi / 2 - (Math.asin($0) - 6.123233995736766e-17)
+    },
     "$atan": angle("$atan", Math.atan),
     "$sinh": angle("$sinh") { ($0.magnitude < 1e-5) ? $0 : (Math.exp($0) - Math.exp(-$0)) / 2 },
     "$cosh": angle("$cosh") { (Math.exp($0) + Math.exp(-$0)) / 2 },
@@ -128,10 +127,22 @@ extension ExpressionLibrary {
     "$atanh": angle("$atanh", in: -1...1) {
       $0.magnitude < 1e-3 ? $0 + $0 * $0 * $0 / 3 : Math.log((1 + $0) / (1 - $0)) / 2
     },
-    "$degreesToRadians": angle("$degreesToRadians") { $0 * .pi / 180 },
-    "$radiansToDegrees": angle("$radiansToDegrees") { $0 * 180 / .pi },
+    "$degreesToRadians": scaling(
+      "$degreesToRadians", .pi / 180, "0.01745329251994329576923690768488613"),
+    "$radiansToDegrees": scaling(
+      "$radiansToDegrees", 180 / .pi, "57.29577951308232087679815481410517"),
     "$atan2": .two(arcTangent),
   ]
+
+  private static func scaling(_ name: String, _ factor: Double, _ digits: String)
+    -> ExpressionOperator
+  {
+    let decimal = Decimal128(digits) ?? .zero
+    return .one { (value) throws(EngineError) in
+      guard let number = try number(value, name) else { return .null }
+      return map(number, { $0 * factor }, decimal: { $0 * decimal })
+    }
+  }
 
   /// - Parameters:
   ///   - isBounded: there is no value for what is infinite.
@@ -149,16 +160,21 @@ extension ExpressionLibrary {
         throw .server(
           50989, "cannot apply \(name) to \(text(value)), value must be in \(bounds)")
       }
-      return map(number, body)
+      return map(number, body) {
+        DecimalMath.apply($0, DecimalMath.trigonometry[name] ?? { _ in nil }, fallback: body)
+      }
     }
   }
 
   @Sendable
   private static func hyperbolicTangent(_ x: Double) -> Double {
-    if x.magnitude < 1e-5 { return x }
-    if x.magnitude > 20 { return x < 0 ? -1 : 1 }
-    let power = Math.exp(2 * x)
-    return (power - 1) / (power + 1)
+    if x.magnitude >= 1 {
+      return Double(signOf: x, magnitudeOf: 1 - 2 / (Math.exp(2 * x.magnitude) + 1))
+    }
+    // Kahan's form of e^t − 1, which keeps its digits near 0.
+    let power = Math.exp(-2 * x.magnitude)
+    let change = power == 1 ? -2 * x.magnitude : (power - 1) * (-2 * x.magnitude / Math.log(power))
+    return Double(signOf: x, magnitudeOf: change / (change + 2))
   }
 
   @Sendable
@@ -173,10 +189,15 @@ extension ExpressionLibrary {
   @Sendable
   private static func arcTangent(_ a: BSONValue?, _ b: BSONValue?) throws(EngineError) -> BSONValue?
   {
-    if isNull(a) || isNull(b) { return .null }
+    if isNull(a) || a?.isNumber == true && isNull(b) { return .null }
     guard let first = a?.number, let second = b?.number else {
       throw .server(
-        51044, "$atan2 only supports numeric types, not \(typeName(a)) and \(typeName(b))")
+        a?.isNumber == true ? 51045 : 51044,
+        "$atan2 only supports numeric types, not \(typeName(a)) and \(typeName(b))")
+    }
+    let isDecimal = first.isDecimal || second.isDecimal
+    if isDecimal, let angle = DecimalMath.angle(y: first.decimal, x: second.decimal) {
+      return .decimal128(angle)
     }
     let (y, x) = (first.double, second.double)
     let result: Double
@@ -193,7 +214,6 @@ extension ExpressionLibrary {
     } else {
       result = x.sign == .minus ? (y.sign == .minus ? -.pi : .pi) : y
     }
-    let isDecimal = first.isDecimal || second.isDecimal
     return isDecimal ? .decimal128(Decimal128.zero.mapDouble { _ in result }) : .double(result)
   }
 }

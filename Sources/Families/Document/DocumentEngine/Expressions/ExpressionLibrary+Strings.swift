@@ -48,15 +48,15 @@ extension ExpressionLibrary {
     case .string(let text), .symbol(let text), .javascript(let text): return text
     case .int32(let number): return String(number)
     case .int64(let number): return String(number)
-    case .double(let number): return Conversion.text(of: number)
+    case .double(let number): return Math.format(number, significantDigits: 6)
     case .decimal128(let number): return number.text
     case .date(let milliseconds): return InstantText.text(ofMilliseconds: milliseconds)
     case .timestamp(let timestamp):
       let time = LocalTime(Int64(timestamp.seconds) * 1000)
       func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
-      let increment = "00\(String(timestamp.increment, radix: 16))".suffix(3)
-      return "\(Calendar.monthNames[time.date.month - 1].prefix(3)) \(two(time.date.day))"
-        + " \(two(time.hour)):\(two(time.minute)):\(two(time.second)):\(increment)"
+      let day = time.date.day < 10 ? " \(time.date.day)" : "\(time.date.day)"
+      return "\(Calendar.monthNames[time.date.month - 1].prefix(3)) \(day)"
+        + " \(two(time.hour)):\(two(time.minute)):\(two(time.second)):\(timestamp.increment)"
     default:
       throw .server(16007, "can't convert from BSON type \(typeName(value)) to String")
     }
@@ -103,12 +103,15 @@ extension ExpressionLibrary {
         "$substrBytes:  length must be a numeric type (is BSON type"
           + " \(typeName(operands[2])))")
     }
-    guard first >= 0, !size.isNaN else {
+    guard first.magnitude < 0x1p63, size.magnitude < 0x1p63 else {
+      throw .server(31109, "Can't coerce out of range value to long")
+    }
+    guard first > -1 else {
       throw .server(50752, "$substrBytes:  starting index must be non-negative (got: \(first))")
     }
     // A length below 0 means all the rest.
     let start = Int(min(first, Double(text.count)))
-    let end = size < 0 ? text.count : Int(min(Double(start) + size, Double(text.count)))
+    let end = size <= -1 ? text.count : start + min(Int(size), text.count - start)
     func isInside(_ place: Int) -> Bool { place < text.count && text[place] & 0xC0 == 0x80 }
     if isInside(start) {
       throw .server(
@@ -164,14 +167,18 @@ extension ExpressionLibrary {
     if isNull(operands[0]) { return .null }
     guard let text = operands[0]?.text else {
       throw .server(
-        40091, "\(name) requires a string as the first argument, found: \(typeName(operands[0]))")
+        name == "$indexOfCP" ? 40093 : 40091,
+        "\(name) requires a string as the first argument, found: \(typeName(operands[0]))")
     }
     guard let word = operands[1]?.text else {
       throw .server(
-        40092, "\(name) requires a string as the second argument, found: \(typeName(operands[1]))")
+        name == "$indexOfCP" ? 40094 : 40092,
+        "\(name) requires a string as the second argument, found: \(typeName(operands[1]))")
     }
     let (whole, part) = (units(text), units(word))
     guard let bounds = try bounds(name, operands, count: whole.count) else { return .int32(-1) }
+    // `$indexOfCP` finds nothing, not even an empty string, from the end of a nonempty one.
+    if name == "$indexOfCP", bounds.isEmpty, !whole.isEmpty { return .int32(-1) }
     let searched = Array(whole[..<bounds.upperBound])
     return .integer(
       SubstringSearch.firstIndex(of: part, in: searched, from: bounds.lowerBound) ?? -1)

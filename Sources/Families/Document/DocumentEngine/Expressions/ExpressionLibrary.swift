@@ -6,7 +6,7 @@ enum ExpressionLibrary {
     var table: [String: ExpressionOperator] = [:]
     let topics = [
       arithmetic, trigonometry, comparisons, conditions, strings, arrays, sets, conversions, bits,
-      dates, accumulators, objects,
+      accumulators, objects,
     ]
     for topic in topics { table.merge(topic) { first, _ in first } }
     return table
@@ -45,7 +45,9 @@ extension ExpressionLibrary {
 
   @Sendable
   static func add(_ a: BSONValue?, _ b: BSONValue?) throws(EngineError) -> BSONValue? {
-    if let first = a?.number, let second = b?.number { return Arithmetic.add(first, second).value }
+    if let first = a?.number, let second = b?.number {
+      return Arithmetic.add(Arithmetic.add(.int32(0), first), second).value
+    }
     return try sum([a, b])
   }
 
@@ -54,36 +56,42 @@ extension ExpressionLibrary {
     throws(EngineError) -> BSONValue?
   { try sum(operands) }
 
+  /// Adds from left to right. After a date, each operand is rounded to milliseconds.
   private static func sum(_ operands: [BSONValue?]) throws(EngineError) -> BSONValue? {
-    var sum = RunningSum()
+    var total = BSONNumber.int32(0)
     var date: Int64?
-    var hasNull = false
     for operand in operands {
       if let number = operand?.number {
-        sum.add(number)
+        if let time = date {
+          date = try moved(time, by: number)
+        } else {
+          total = Arithmetic.add(total, number)
+        }
       } else if case .date(let milliseconds)? = operand {
         if date != nil { throw .server(16612, "only one date allowed in an $add expression") }
-        date = milliseconds
+        date = try moved(milliseconds, by: total)
       } else if isNull(operand) {
-        hasNull = true
+        return .null
       } else {
         throw .server(
           .typeMismatch, "$add only supports numeric or date types, not \(typeName(operand))")
       }
     }
-    if hasNull { return .null }
-    guard let date else { return sum.number.value }
-    return .date(try moved(date, by: sum.number, "$add"))
+    return date.map { .date($0) } ?? total.value
   }
 
-  /// A moment some milliseconds later.
-  static func moved(_ date: Int64, by number: BSONNumber, _ name: String) throws(EngineError)
-    -> Int64
+  private static func moved(_ date: Int64, by number: BSONNumber, sign: Int128 = 1)
+    throws(EngineError) -> Int64
   {
-    let rounded = number.double.rounded()
-    let offset = number.isWhole ? number.whole : Int64(exactly: rounded)
-    guard let offset, case let (result, overflow) = date.addingReportingOverflow(offset), !overflow
-    else { throw .server(.overflow, "date overflow in \(name)") }
+    let offset: Int64? =
+      switch number {
+      case .double(let value): Int64(exactly: value.rounded())
+      case .decimal(let value): value.cut(toScale: 0, .halfEven).integer
+      default: number.whole
+      }
+    guard let result = offset.flatMap({ Int64(exactly: Int128(date) + sign * Int128($0)) }) else {
+      throw .server(.overflow, "date overflow")
+    }
     return result
   }
 
@@ -101,10 +109,7 @@ extension ExpressionLibrary {
     guard let number = b?.number else {
       throw .server(.typeMismatch, "can't $subtract \(typeName(b)) from Date")
     }
-    guard let offset = FilterParser.truncated(number),
-      case let (result, overflow) = date.subtractingReportingOverflow(offset), !overflow
-    else { throw .server(.overflow, "date overflow in $subtract") }
-    return .date(result)
+    return .date(try moved(date, by: number, sign: -1))
   }
 
   @Sendable
@@ -112,7 +117,8 @@ extension ExpressionLibrary {
     if let first = a?.number, let second = b?.number {
       return Arithmetic.multiply(first, second).value
     }
-    for operand in [a, b] where !isNull(operand) && operand?.number == nil {
+    for operand in [a, b] where operand?.number == nil {
+      if isNull(operand) { break }
       throw .server(
         .typeMismatch, "$multiply only supports numeric types, not \(typeName(operand))")
     }
@@ -152,14 +158,15 @@ extension ExpressionLibrary {
         16611, "$mod only supports numeric types, not \(typeName(a)) and \(typeName(b))")
     }
     if first.isDecimal || second.isDecimal {
-      guard !second.decimal.isZero else { throw .server(16610, "can't $mod by zero") }
+      guard !second.decimal.isZero else { throw .server(5_733_415, "can't $mod by zero") }
       return .decimal128(.remainder(first.decimal, second.decimal))
     }
     guard second.double != 0 else { throw .server(16610, "can't $mod by zero") }
-    if first.isWhole, second.isWhole {
+    // A double without a fraction divides like an integer.
+    if first.isWhole, let divisor = second.value.integer.map({ Int64($0) }) {
       // -1 as divisor would overflow for the least number.
-      let result = second.whole == -1 ? 0 : first.whole % second.whole
-      if case .int32 = first, case .int32 = second { return .int32(Int32(result)) }
+      let result = divisor == -1 ? 0 : first.whole % divisor
+      if case .int32 = first, second.value.type != .int64 { return .int32(Int32(result)) }
       return .int64(result)
     }
     return .double(first.double.truncatingRemainder(dividingBy: second.double))
@@ -194,7 +201,7 @@ extension ExpressionLibrary {
     switch try number(value, "$ceil") {
     case nil: .null
     case .double(let number): .double(number.rounded(.up))
-    case .decimal(let number): .decimal128(number.big.map { Decimal128($0.ceiling) } ?? number)
+    case .decimal(let number): .decimal128(number.whole { $0.ceiling })
     default: value
     }
   }
@@ -204,7 +211,7 @@ extension ExpressionLibrary {
     switch try number(value, "$floor") {
     case nil: .null
     case .double(let number): .double(number.rounded(.down))
-    case .decimal(let number): .decimal128(number.big.map { Decimal128($0.floor) } ?? number)
+    case .decimal(let number): .decimal128(number.whole { $0.floor })
     default: value
     }
   }
@@ -222,12 +229,20 @@ extension ExpressionLibrary {
   private static func cut(
     _ operands: [BSONValue?], _ rounding: BigDecimal.Rounding, _ name: String
   ) throws(EngineError) -> BSONValue? {
-    guard let number = try number(operands[0], name) else { return .null }
+    if isNull(operands[0]) { return .null }
+    guard let number = operands[0]?.number else {
+      throw .server(51081, "\(name) only supports numeric types, not \(typeName(operands[0]))")
+    }
     var place = 0
     if operands.count == 2 {
       if isNull(operands[1]) { return .null }
+      guard let precision = operands[1]?.double else {
+        throw .server(16004, "can't convert from BSON type \(typeName(operands[1])) to long")
+      }
       guard let found = int32(operands[1]) else {
-        throw .server(51082, "precision argument to \(name) must be a integral value")
+        throw .server(
+          precision.magnitude < 0x1p63 ? 51082 : 31109,
+          "precision argument to \(name) must be a integral value")
       }
       guard (-20...100).contains(found) else {
         throw .server(
@@ -243,7 +258,7 @@ extension ExpressionLibrary {
         return .double(value.rounded(rounding == .halfEven ? .toNearestOrEven : .towardZero))
       }
       guard let exact = BigDecimal(exactly: value) else { return .double(value) }
-      return .double(exact.cut(toScale: place, rounding).double)
+      return .double(Double(signOf: value, magnitudeOf: exact.cut(toScale: place, rounding).double))
     case .int32, .int64:
       if place >= 0 { return operands[0] }
       let rounded = BigDecimal(number.whole).cut(toScale: place, rounding)

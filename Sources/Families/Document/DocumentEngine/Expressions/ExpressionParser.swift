@@ -31,16 +31,16 @@ struct ExpressionParser {
   /// - Throws: unless a user may define such a name.
   static func checkName(_ name: String) throws(EngineError) {
     guard let first = name.utf8.first else {
-      throw .server(16866, "empty variable names are not allowed")
+      throw .server(.failedToParse, "empty variable names are not allowed")
     }
     guard first >= 0x80 || ASCII.isLetter(first) && first >= 0x61 else {
       if name == "CURRENT" { return }
       throw .server(
-        16867, "'\(name)' starts with an invalid character for a user variable name")
+        .failedToParse, "'\(name)' starts with an invalid character for a user variable name")
     }
     for byte in name.utf8 where !(byte >= 0x80 || ASCII.isWord(byte)) {
       throw .server(
-        16868,
+        .failedToParse,
         "'\(name)' contains an invalid character for a variable name: '\(Unicode.Scalar(byte))'")
     }
   }
@@ -61,6 +61,26 @@ struct ExpressionParser {
     }
   }
 
+  func parse(ifPresent value: BSONValue?) throws(EngineError) -> Expression? {
+    guard let value else { return nil }
+    return try parse(value)
+  }
+
+  /// Reads the named arguments of an operator.
+  func arguments<Result>(
+    _ value: BSONValue, of name: String, unknown: Options.Code = .failedToParse,
+    notObject: Options.Code = .failedToParse, _ body: (Options) throws(EngineError) -> Result
+  ) throws(EngineError) -> Result {
+    try context.readOptions(
+      value, of: name, errors: .custom(unknown: unknown, notObject: notObject), body)
+  }
+
+  /// Operators that return null at their first null operand, without evaluating the others.
+  private static let stoppingAtNull: Set<String> = [
+    "$add", "$multiply", "$concat", "$concatArrays", "$setUnion", "$setIntersection", "$bitAnd",
+    "$bitOr", "$bitXor", "$round", "$trunc",
+  ]
+
   /// Operators whose result is an operand, or part of one. Measuring it again would only cost time.
   private static let selecting: Set<String> = ["$arrayElemAt", "$first", "$last", "$slice"]
 
@@ -68,12 +88,17 @@ struct ExpressionParser {
   ///
   /// Each evaluation polls the budget, and its result is checked against ``ValueLimits``.
   func folded(
-    _ parts: [Expression], isSelecting: Bool = false, _ body: @escaping OperatorBody
+    _ parts: [Expression], isSelecting: Bool = false, stopsAtNull: Bool = false,
+    _ body: @escaping OperatorBody
   ) throws(EngineError) -> Expression {
     let result = Expression { (scope) throws(EngineError) in
       var values: [BSONValue?] = []
       values.reserveCapacity(parts.count)
-      for part in parts { values.append(try part.evaluate(scope)) }
+      for part in parts {
+        let operand = try part.evaluate(scope)
+        values.append(operand)
+        if stopsAtNull, ExpressionLibrary.isNull(operand) { break }
+      }
       let value = try body(values, scope)
       try isSelecting
         ? scope.context.spend(bytes: value?.shallowSizeBytes ?? 0) : scope.context.admit(value)
@@ -87,11 +112,13 @@ struct ExpressionParser {
 
   private func parse(path text: String) throws(EngineError) -> Expression {
     guard text.hasPrefix("$$") else {
+      if text == "$" { throw .server(16872, "'$' by itself is not a valid FieldPath") }
+      if variables["CURRENT"] != nil { return try parse(path: "$$CURRENT." + text.dropFirst()) }
       return .field(try FieldPath(String(text.dropFirst())))
     }
     let name = text.dropFirst(2).prefix { $0 != "." }
     let rest = text.dropFirst(2 + name.count)
-    if name.isEmpty { throw .server(16866, "empty variable names are not allowed") }
+    if name.isEmpty { throw .server(.failedToParse, "empty variable names are not allowed") }
     if !rest.isEmpty, name == "CURRENT", variables["CURRENT"] == nil {
       return .field(try FieldPath(String(rest.dropFirst())))
     }
@@ -124,7 +151,7 @@ struct ExpressionParser {
       return .constant(.string(Self.redactMark + name))
     case "USER_ROLES": return .constant(.array([]))
     default:
-      try Self.checkName(name)
+      try Self.checkName(name.lowercased())
       throw .server(17276, "Use of undefined variable: \(name)")
     }
   }
@@ -181,11 +208,14 @@ struct ExpressionParser {
     }
     let body = found.body
     let isSelecting = Self.selecting.contains(name)
+    let stopsAtNull = Self.stoppingAtNull.contains(name)
     if parts.count == 2, let binary = found.binary {
       let (first, second) = (parts[0], parts[1])
       let result = Expression { (scope) throws(EngineError) in
+        let left = try first.evaluate(scope)
+        if stopsAtNull, ExpressionLibrary.isNull(left) { return .null }
         // No operator of this form nests its operands, or returns more than a multiple of them.
-        let value = try binary(try first.evaluate(scope), try second.evaluate(scope))
+        let value = try binary(left, try second.evaluate(scope))
         try scope.context.spend(bytes: value?.shallowSizeBytes ?? 0)
         return value
       }
@@ -199,7 +229,7 @@ struct ExpressionParser {
         return try body(values, scope)
       }
     }
-    return try folded(parts, isSelecting: isSelecting, body)
+    return try folded(parts, isSelecting: isSelecting, stopsAtNull: stopsAtNull, body)
   }
 
   /// `{x: "$a", y: 1}`; a field without a value is left out.
@@ -209,15 +239,10 @@ struct ExpressionParser {
     var names: [String] = []
     var parts: [Expression] = []
     for (name, value) in fields {
-      if name.hasPrefix("$") {
-        throw .server(
-          16404,
-          "FieldPath field names may not start with '$'. Consider using $getField or"
-            + " $setField.")
-      }
+      if name.hasPrefix("$") { _ = try FieldPath(name) }
       if name.contains(".") {
         throw .server(
-          16405,
+          16412,
           "FieldPath field names may not contain '.'. Consider using $getField"
             + " or $setField.")
       }

@@ -5,11 +5,12 @@ extension SpecialExpressions {
   static let fields: [String: Parse] = [
     "$getField": { (parser, value) throws(EngineError) in
       var (name, input) = (value, BSONValue.string("$$CURRENT"))
-      if let document = value.document, document["field"] != nil || document["input"] != nil {
-        let given = try fields(value, "$getField", required: ["field", "input"])
-        (name, input) = (given["field"] ?? .null, given["input"] ?? .null)
+      if let document = value.document, document.firstName?.hasPrefix("$") != true {
+        (name, input) = try parser.arguments(value, of: "$getField", unknown: 3_041_701) {
+          ($0.required("field", missing: 3_041_702), $0.required("input", missing: 3_041_703))
+        }
       }
-      let field = try constantName(parser, name, "$getField", 5_654_602)
+      let field = try constantName(parser, name, "$getField", (5_654_600, 5_654_601, 5_654_602))
       let source = try parser.parse(input)
       return Expression { (scope) throws(EngineError) in
         let value = try source.evaluate(scope)
@@ -23,22 +24,20 @@ extension SpecialExpressions {
     "$unsetField": { (parser, value) throws(EngineError) in
       try setting(parser, value, "$unsetField", isRemoving: true)
     },
-    "$meta": { (_, value) throws(EngineError) in
+    "$meta": { (parser, value) throws(EngineError) in
       guard let word = value.text else {
         throw .server(17307, "$meta only supports string arguments")
       }
+      if let field = MetadataField(rawValue: word) {
+        return Expression { (scope) throws(EngineError) in try field.value(in: scope.metadata) }
+      }
       switch word {
-      case "textScore":
-        return Expression { (scope) throws(EngineError) in
-          scope.metadata.textScore.map { .double($0) }
-        }
-      case "recordId":
-        return Expression { (scope) throws(EngineError) in .integer(scope.metadata.record) }
-      case "geoNearDistance":
-        return Expression { (scope) throws(EngineError) in
-          scope.metadata.distance.map { .double($0) }
-        }
-      case "indexKey", "randVal", "searchScore", "searchHighlights", "sortKey", "geoNearPoint":
+      case "recordId": return Expression { .int64(Int64($0.metadata.record)) }
+      // MongoDB sets these only in stages that Loupe lacks.
+      case "randVal", "searchScore", "searchHighlights": return .constant(nil)
+      case "indexKey", "sortKey", "geoNearPoint":
+        try parser.context.refuseUnlessStored(
+          .server(.commandNotSupported, "{$meta: '\(word)'} is not supported"))
         return .constant(nil)
       default: throw .server(17308, "Unsupported argument to $meta: \(word)")
       }
@@ -46,13 +45,13 @@ extension SpecialExpressions {
   ]
 
   private static func constantName(
-    _ parser: ExpressionParser, _ value: BSONValue, _ name: String, _ code: Int
+    _ parser: ExpressionParser, _ value: BSONValue, _ name: String,
+    _ codes: (path: Int, variable: Int, type: Int)
   ) throws(EngineError) -> String {
-    // `$name` would be a path, which is no constant.
     let expression = try parser.parse(value)
     guard let text = expression.constantValue?.text else {
       throw .server(
-        code,
+        expression.isConstant ? codes.type : value.text == nil ? codes.variable : codes.path,
         "\(name) requires 'field' to evaluate to a constant String, but got "
           + ExpressionLibrary.text(value))
     }
@@ -62,11 +61,15 @@ extension SpecialExpressions {
   private static func setting(
     _ parser: ExpressionParser, _ value: BSONValue, _ name: String, isRemoving: Bool
   ) throws(EngineError) -> Expression {
-    let given = try fields(
-      value, name, required: ["field", "input"] + (isRemoving ? [] : ["value"]))
-    let field = try constantName(parser, given["field"] ?? .null, name, 4_161_106)
-    let input = try parser.parse(given["input"] ?? .null)
-    let new = isRemoving ? .constant(nil) : try parser.parse(given["value"] ?? .null)
+    let given = try parser.arguments(value, of: name, unknown: 4_161_101, notObject: 4_161_100) {
+      (
+        field: $0.required("field", missing: 4_161_102),
+        input: $0.required("input", missing: 4_161_109),
+        value: isRemoving ? "$$REMOVE" : $0.required("value", missing: 4_161_103)
+      )
+    }
+    let field = try constantName(parser, given.field, name, (4_161_108, 4_161_106, 4_161_107))
+    let (input, new) = (try parser.parse(given.input), try parser.parse(given.value))
     return Expression { (scope) throws(EngineError) in
       let source = try input.evaluate(scope)
       if ExpressionLibrary.isNull(source) { return .null }
@@ -86,11 +89,14 @@ extension SpecialExpressions {
   // MARK: - Lists
 
   static let lists: [String: Parse] = [
-    "$zip": named("$zip", required: ["inputs"], optional: ["defaults", "useLongestLength"], zip),
+    "$zip": zip,
     "$sortArray": { (parser, value) throws(EngineError) in
-      let given = try fields(value, "$sortArray", required: ["input", "sortBy"])
-      let input = try parser.parse(given["input"] ?? .null)
-      let order = try ElementOrder(given["sortBy"] ?? .null, "$sortArray")
+      let (list, sortBy) = try parser.arguments(
+        value, of: "$sortArray", unknown: 2_942_501, notObject: 2_942_500
+      ) { ($0.required("input", missing: 2_942_502), $0.required("sortBy", missing: 2_942_503)) }
+      let input = try parser.parse(list)
+      let code = sortBy.type == .document ? 2_942_505 : sortBy.isNumber ? 2_942_506 : 2_942_507
+      let order = try ElementOrder(sortBy, "$sortArray", code: Options.Code(code))
       return Expression { (scope) throws(EngineError) in
         guard
           let elements = try elements(
@@ -131,33 +137,37 @@ extension SpecialExpressions {
   }
 
   @Sendable
-  private static func zip(_ operands: Operands, _ scope: ExpressionScope) throws(EngineError)
-    -> BSONValue?
+  private static func zip(_ parser: ExpressionParser, _ value: BSONValue) throws(EngineError)
+    -> Expression
   {
-    let given = operands["inputs"]
-    if ExpressionLibrary.isNull(given) { return .null }
-    guard let inputs = given?.array else {
-      throw .server(
-        34461,
-        "inputs must be an array of expressions, found "
-          + ExpressionLibrary.typeName(given))
+    let (inputs, defaults, isLong) = try parser.arguments(
+      value, of: "$zip", unknown: 34464, notObject: 34460
+    ) { (options) throws(EngineError) in
+      (
+        options.value("inputs") ?? [], options.value("defaults") ?? [],
+        try options.bool("useLongestLength", wrongType: 34463) ?? false
+      )
     }
-    guard !inputs.isEmpty else { throw .server(34465, "$zip requires at least one input array") }
-    let isLong: Bool
-    switch operands["useLongestLength"] {
-    case nil: isLong = false
-    case .bool(let value)?: isLong = value
-    default: throw .server(34463, "useLongestLength must be a bool")
+    for (code, list) in [(34461, inputs), (34462, defaults)] where list.array == nil {
+      try parser.context.refuseUnlessStored(
+        .server(code, "$zip needs an array of expressions, found \(list.type.name)"))
     }
-    let defaults = operands["defaults"]?.array
-    if operands.has("defaults") {
-      guard let defaults else { throw .server(34462, "defaults must be an array of expressions") }
-      guard isLong else {
-        throw .server(34466, "cannot specify defaults unless useLongestLength is true")
-      }
-      guard defaults.count == inputs.count else {
-        throw .server(34467, "defaults and inputs must have the same length")
-      }
+    if inputs == [] { throw .server(34465, "$zip requires at least one input array") }
+    if defaults != [], !isLong {
+      throw .server(34466, "cannot specify defaults unless useLongestLength is true")
+    }
+    return try parser.folded([try parser.parse(inputs), try parser.parse(defaults)]) {
+      (values, scope) throws(EngineError) in
+      guard let inputs = values[0]?.array else { return .null }
+      return try zipped(inputs, defaults: values[1]?.array ?? [], isLong: isLong, scope)
+    }
+  }
+
+  private static func zipped(
+    _ inputs: [BSONValue], defaults: [BSONValue], isLong: Bool, _ scope: ExpressionScope
+  ) throws(EngineError) -> BSONValue {
+    guard defaults.isEmpty || defaults.count == inputs.count else {
+      throw .server(34467, "defaults and inputs must have the same length")
     }
     var lists: [[BSONValue]] = []
     for input in inputs {
@@ -177,7 +187,7 @@ extension SpecialExpressions {
       (0..<count).map { row in
         .array(
           lists.enumerated().map { place, list in
-            row < list.count ? list[row] : defaults?[place] ?? .null
+            row < list.count ? list[row] : defaults.isEmpty ? .null : defaults[place]
           })
       })
   }
@@ -186,16 +196,20 @@ extension SpecialExpressions {
 
   static let scripts: [String: Parse] = [
     "$function": { (parser, value) throws(EngineError) in
-      let given = try fields(value, "$function", required: ["body", "args"], optional: ["lang"])
-      guard given["lang"]?.text == "js" else {
+      // MongoDB ignores unknown arguments here. Loupe has always refused them.
+      let (body, list, language) = try parser.arguments(value, of: "$function", notObject: 31260) {
+        (
+          $0.required("body", missing: 31261), $0.required("args", missing: 31263),
+          $0.required("lang", missing: 31418)
+        )
+      }
+      guard language == "js" else {
         throw .server(31419, "Currently the only supported language specifier is 'js'.")
       }
-      let source: String
-      switch given["body"] {
-      case .string(let text)?, .javascript(let text)?: source = text
-      default: throw .server(31262, "The body function must be specified.")
+      guard let source = body.scriptSource else {
+        throw .server(31262, "The body function must be a string or code.")
       }
-      let arguments = try parser.parse(given["args"] ?? .array([]))
+      let arguments = try parser.parse(list)
       return Expression { (scope) throws(EngineError) in
         guard let values = try arguments.evaluate(scope)?.array else {
           throw .server(31266, "The args field must be of type array")
@@ -206,66 +220,4 @@ extension SpecialExpressions {
       }
     }
   ]
-}
-
-/// The order that `$sortArray` and `$push` with `$sort` are given: of whole values, or of fields.
-struct ElementOrder: Sendable {
-  private let fields: [(path: String, isDescending: Bool)]
-
-  static let ascending = ElementOrder(fields: [("", false)])
-  static let descending = ElementOrder(fields: [("", true)])
-
-  private init(fields: [(path: String, isDescending: Bool)]) { self.fields = fields }
-
-  init(_ value: BSONValue, _ name: String) throws(EngineError) {
-    func direction(_ value: BSONValue) throws(EngineError) -> Bool {
-      guard let number = value.integer, number == 1 || number == -1 else {
-        throw .server(.badValue, "The \(name) element value must be either 1 or -1")
-      }
-      return number < 0
-    }
-    guard let document = value.document else {
-      fields = [("", try direction(value))]
-      return
-    }
-    guard !document.isEmpty else {
-      throw .server(.badValue, "The \(name) pattern is empty when it should be a set of fields.")
-    }
-    var fields: [(path: String, isDescending: Bool)] = []
-    for (path, value) in document {
-      guard !path.isEmpty, !path.hasPrefix("$"), !path.hasSuffix("."), !path.hasPrefix(".") else {
-        throw .server(.badValue, "FieldPath '\(path)' is not a valid sort path")
-      }
-      fields.append((path, try direction(value)))
-    }
-    self.fields = fields
-  }
-
-  /// Equal elements stay in their order.
-  func sorted(_ elements: [BSONValue], _ collation: Collation? = nil) -> [BSONValue] {
-    let keyed = elements.enumerated().map { index, element in
-      (index: index, element: element, keys: fields.map { Self.key(element, $0.path) })
-    }
-    return keyed.sorted { a, b in
-      for (place, field) in fields.enumerated() {
-        let order = ExpressionLibrary.compare(a.keys[place], b.keys[place], collation)
-        if order != 0 { return (order < 0) != field.isDescending }
-      }
-      return a.index < b.index
-    }.map(\.element)
-  }
-
-  /// What stands at a path; a number in it names an element of an array.
-  private static func key(_ element: BSONValue, _ path: String) -> BSONValue? {
-    if path.isEmpty { return element }
-    var found: BSONValue? = element
-    for part in path.split(separator: ".") {
-      if let elements = found?.array {
-        found = Int(part).flatMap { elements.indices.contains($0) ? elements[$0] : nil }
-      } else {
-        found = found?.document?[String(part)]
-      }
-    }
-    return found ?? .null
-  }
 }

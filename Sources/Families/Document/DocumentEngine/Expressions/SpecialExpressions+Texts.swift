@@ -34,7 +34,8 @@ extension SpecialExpressions {
   ]
 
   private static func trimming(_ name: String, atStart: Bool, atEnd: Bool) -> Parse {
-    named(name, required: ["input"], optional: ["chars"]) { (operands, _) throws(EngineError) in
+    named(name, unknown: 50694, notObject: 50696, required: ["input": 50695], optional: ["chars"]) {
+      (operands, _) throws(EngineError) in
       let input = operands["input"]
       if ExpressionLibrary.isNull(input) { return .null }
       guard let text = input?.text else {
@@ -63,7 +64,10 @@ extension SpecialExpressions {
   }
 
   private static func replacing(_ name: String, isEvery: Bool) -> Parse {
-    named(name, required: ["input", "find", "replacement"]) {
+    named(
+      name, unknown: 51750, notObject: 51751,
+      required: ["input": 51749, "find": 51748, "replacement": 51747]
+    ) {
       (operands, scope) throws(EngineError) in
       var texts: [String] = []
       var hasNull = false
@@ -110,7 +114,10 @@ extension SpecialExpressions {
         }
       }
       let ready = compiled
-      let read = namedWithoutSending(name, required: ["input", "regex"], optional: ["options"]) {
+      let signature = Signature(
+        name: name, unknown: 31024, notObject: 51103, required: ["input": 31022, "regex": 31023],
+        optional: ["options"])
+      return try signature.parse(parser, value) {
         (operands, scope) throws(EngineError) in
         let input = operands["input"]
         var pattern = ready
@@ -131,29 +138,6 @@ extension SpecialExpressions {
           }
         }
         return try body(Array(text.utf8), pattern)
-      }
-      return try read(parser, value)
-    }
-  }
-
-  /// ``named(_:required:optional:_:)`` for a body that holds what is made for one query.
-  private static func namedWithoutSending(
-    _ name: String, required: [String], optional: [String],
-    _ body: @escaping (Operands, ExpressionScope) throws(EngineError) -> BSONValue?
-  ) -> (ExpressionParser, BSONValue) throws(EngineError) -> Expression {
-    { (parser, value) throws(EngineError) in
-      let given = try fields(value, name, required: required, optional: optional)
-      let names = required + optional
-      var parts: [Expression] = []
-      for field in names {
-        parts.append(
-          try given[field].map { (value) throws(EngineError) in
-            try parser.parse(value)
-          } ?? .constant(nil))
-      }
-      return try parser.folded(parts) { (values, scope) throws(EngineError) in
-        try body(
-          Operands(names: names, values: values, given: names.map { given[$0] != nil }), scope)
       }
     }
   }

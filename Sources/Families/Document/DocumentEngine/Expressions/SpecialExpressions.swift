@@ -25,57 +25,43 @@ enum SpecialExpressions {
     func has(_ name: String) -> Bool { names.firstIndex(of: name).map { given[$0] } ?? false }
   }
 
-  /// An operator that names its operands.
-  /// - Parameters:
-  ///   - required: those without which there is no such operator.
-  static func named(
-    _ name: String, required: [String], optional: [String] = [],
-    _ body: @escaping @Sendable (Operands, ExpressionScope) throws(EngineError) -> BSONValue?
-  ) -> Parse {
-    { (parser, value) throws(EngineError) in
-      guard let document = value.document else {
-        throw .server(
-          .failedToParse,
-          "\(name) only supports an object as an argument, found: \(value.type.name)")
+  /// The named operands of an operator, and MongoDB's codes for the errors in them.
+  struct Signature: Sendable {
+    let name: String
+    let unknown: Options.Code
+    let notObject: Options.Code
+    /// Each operand with the code for its absence.
+    var required: KeyValuePairs<String, Options.Code> = [:]
+    var optional: [String] = []
+
+    /// Parses the operands, which `body` receives evaluated.
+    func parse(
+      _ parser: ExpressionParser, _ value: BSONValue,
+      _ body: @escaping (Operands, ExpressionScope) throws(EngineError) -> BSONValue?
+    ) throws(EngineError) -> Expression {
+      let names = required.map(\.key) + optional
+      let found = try parser.arguments(value, of: name, unknown: unknown, notObject: notObject) {
+        (options) -> [BSONValue?] in
+        required.map { options.required($0.key, missing: $0.value) } + optional.map(options.value)
       }
-      let names = required + optional
-      var parts = [Expression](repeating: .constant(nil), count: names.count)
-      var given = [Bool](repeating: false, count: names.count)
-      for (field, value) in document {
-        guard let place = names.firstIndex(of: field) else {
-          throw .server(.failedToParse, "Unrecognized argument to \(name): \(field)")
-        }
-        parts[place] = try parser.parse(value)
-        given[place] = true
-      }
-      for (place, field) in required.enumerated() where !given[place] {
-        throw .server(.failedToParse, "Missing '\(field)' parameter to \(name)")
-      }
+      var parts: [Expression] = []
+      for operand in found { parts.append(try parser.parse(ifPresent: operand) ?? .constant(nil)) }
+      let given = found.map { $0 != nil }
       return try parser.folded(parts) { (values, scope) throws(EngineError) in
         try body(Operands(names: names, values: values, given: given), scope)
       }
     }
   }
 
-  /// The fields of an argument that must be a document with such fields alone.
-  static func fields(
-    _ value: BSONValue, _ name: String, required: [String], optional: [String] = []
-  ) throws(EngineError) -> [String: BSONValue] {
-    guard let document = value.document else {
-      throw .server(
-        .failedToParse, "\(name) only supports an object as its argument, found \(value.type.name)")
-    }
-    var found: [String: BSONValue] = [:]
-    for (field, value) in document {
-      guard required.contains(field) || optional.contains(field) else {
-        throw .server(.failedToParse, "Unrecognized parameter to \(name): \(field)")
-      }
-      found[field] = value
-    }
-    for field in required where found[field] == nil {
-      throw .server(.failedToParse, "Missing '\(field)' parameter to \(name)")
-    }
-    return found
+  /// An operator whose named operands are all expressions.
+  static func named(
+    _ name: String, unknown: Options.Code, notObject: Options.Code,
+    required: KeyValuePairs<String, Options.Code>, optional: [String] = [],
+    _ body: @escaping @Sendable (Operands, ExpressionScope) throws(EngineError) -> BSONValue?
+  ) -> Parse {
+    let signature = Signature(
+      name: name, unknown: unknown, notObject: notObject, required: required, optional: optional)
+    return { (parser, value) throws(EngineError) in try signature.parse(parser, value, body) }
   }
 }
 
@@ -134,10 +120,13 @@ extension SpecialExpressions {
   {
     let parts: [Expression]
     if value.document != nil {
-      let fields = try fields(value, "$cond", required: ["if", "then", "else"])
-      var found: [Expression] = []
-      for name in ["if", "then", "else"] { found.append(try parser.parse(fields[name] ?? .null)) }
-      parts = found
+      let given = try parser.arguments(value, of: "$cond", unknown: 17083) {
+        [
+          $0.required("if", missing: 17080), $0.required("then", missing: 17081),
+          $0.required("else", missing: 17082),
+        ]
+      }
+      parts = try parser.operands(.array(given))
     } else {
       parts = try parser.operands(value)
       guard parts.count == 3 else {
@@ -155,23 +144,31 @@ extension SpecialExpressions {
   private static func choice(_ parser: ExpressionParser, _ value: BSONValue)
     throws(EngineError) -> Expression
   {
-    guard value.document != nil else {
-      throw .server(40060, "$switch requires an object as an argument, found: \(value.type.name)")
-    }
-    let given = try fields(value, "$switch", required: [], optional: ["branches", "default"])
-    guard let branches = given["branches"]?.array ?? (given["branches"] == nil ? [] : nil) else {
-      throw .server(40061, "$switch expected an array for 'branches'")
+    let (branches, fallback) = try parser.arguments(
+      value, of: "$switch", unknown: 40067, notObject: 40060
+    ) { (options) throws(EngineError) in
+      (try options.array("branches", wrongType: 40061) ?? [], options.value("default"))
     }
     guard !branches.isEmpty else {
       throw .server(40068, "$switch requires at least one branch.")
     }
     var cases: [(test: Expression, result: Expression)] = []
     for branch in branches {
-      let parts = try fields(branch, "$switch", required: ["case", "then"])
-      cases.append(
-        (try parser.parse(parts["case"] ?? .null), try parser.parse(parts["then"] ?? .null)))
+      let (test, result) = try parser.arguments(
+        branch, of: "$switch", unknown: 40063, notObject: 40062
+      ) { ($0.required("case", missing: 40064), $0.required("then", missing: 40065)) }
+      cases.append((try parser.parse(test), try parser.parse(result)))
     }
-    let other = try given["default"].map { (value) throws(EngineError) in try parser.parse(value) }
+    let other = try parser.parse(ifPresent: fallback)
+    if other == nil,
+      cases.allSatisfy({ $0.test.isConstant && $0.test.constantValue?.isTrue != true })
+    {
+      try parser.context.refuseUnlessStored(
+        .server(
+          40069,
+          "Cannot execute a switch statement where all the cases evaluate to false without a default"
+        ))
+    }
     let all = cases.flatMap { [$0.test, $0.result] } + (other.map { [$0] } ?? [])
     let body: Evaluator = { (scope) throws(EngineError) in
       for (test, result) in cases where try test.evaluate(scope)?.isTrue ?? false {
@@ -195,9 +192,13 @@ extension SpecialExpressions {
 extension SpecialExpressions {
   private static let variables: [String: Parse] = [
     "$let": { (parser, value) throws(EngineError) in
-      let given = try fields(value, "$let", required: ["vars", "in"])
-      guard let definitions = given["vars"]?.document else {
-        throw .server(16874, "invalid parameter: expected an object (vars)")
+      let (definitions, result) = try parser.arguments(
+        value, of: "$let", unknown: 16875, notObject: 16874
+      ) { (options) throws(EngineError) in
+        (
+          try options.requiredDocument("vars", missing: 16876, wrongType: 10065),
+          options.required("in", missing: 16877)
+        )
       }
       var inner = parser
       var slots: [(slot: Int, value: Expression)] = []
@@ -207,7 +208,7 @@ extension SpecialExpressions {
         let value = try parser.parse(value)
         slots.append((inner.define(name), value))
       }
-      let body = try inner.parse(given["in"] ?? .null)
+      let body = try inner.parse(result)
       if body.isConstant { return body }
       return Expression { (scope) throws(EngineError) in
         for (slot, value) in slots { scope.set(slot, try value.evaluate(scope)) }
@@ -215,9 +216,16 @@ extension SpecialExpressions {
       }
     },
     "$map": { (parser, value) throws(EngineError) in
-      let given = try fields(value, "$map", required: ["input", "in"], optional: ["as"])
-      let (input, slot, inner) = try loop(parser, given, "$map")
-      let body = try inner.parse(given["in"] ?? .null)
+      let (list, name, result) = try parser.arguments(
+        value, of: "$map", unknown: 16879, notObject: 16878
+      ) { (options) throws(EngineError) in
+        (
+          options.required("input", missing: 16880), try options.string("as"),
+          options.required("in", missing: 16882)
+        )
+      }
+      let (input, slot, inner) = try loop(parser, over: list, as: name)
+      let body = try inner.parse(result)
       return Expression { (scope) throws(EngineError) in
         guard let elements = try elements(input, scope, "input to $map", 16883) else {
           return .null
@@ -236,11 +244,17 @@ extension SpecialExpressions {
       }
     },
     "$filter": { (parser, value) throws(EngineError) in
-      let given = try fields(
-        value, "$filter", required: ["input", "cond"], optional: ["as", "limit"])
-      let (input, slot, inner) = try loop(parser, given, "$filter")
-      let test = try inner.parse(given["cond"] ?? .null)
-      let limit = try given["limit"].map { (value) throws(EngineError) in try parser.parse(value) }
+      let (list, name, condition, count) = try parser.arguments(
+        value, of: "$filter", unknown: 28647, notObject: 28646
+      ) { (options) throws(EngineError) in
+        (
+          options.required("input", missing: 28648), try options.string("as"),
+          options.required("cond", missing: 28650), options.value("limit")
+        )
+      }
+      let (input, slot, inner) = try loop(parser, over: list, as: name)
+      let test = try inner.parse(condition)
+      let limit = try parser.parse(ifPresent: count)
       return Expression { (scope) throws(EngineError) in
         guard let elements = try elements(input, scope, "input to $filter", 28651) else {
           return .null
@@ -249,8 +263,8 @@ extension SpecialExpressions {
         if let limit, let value = try limit.evaluate(scope), !value.isNull {
           guard let count = ExpressionLibrary.int32(value), count > 0 else {
             throw .server(
-              327_391,
-              "$filter: limit must be greater than 0: "
+              ExpressionLibrary.int32(value) == nil ? 327_391 : 327_392,
+              "$filter: limit must be a 32-bit integer greater than 0: "
                 + ExpressionLibrary.text(value))
           }
           countMax = count
@@ -265,12 +279,18 @@ extension SpecialExpressions {
       }
     },
     "$reduce": { (parser, value) throws(EngineError) in
-      let given = try fields(value, "$reduce", required: ["input", "initialValue", "in"])
-      let input = try parser.parse(given["input"] ?? .null)
-      let start = try parser.parse(given["initialValue"] ?? .null)
+      let (list, initial, result) = try parser.arguments(
+        value, of: "$reduce", unknown: 40076, notObject: 40075
+      ) {
+        (
+          $0.required("input", missing: 40077), $0.required("initialValue", missing: 40078),
+          $0.required("in", missing: 40079)
+        )
+      }
+      let (input, start) = (try parser.parse(list), try parser.parse(initial))
       var inner = parser
       let (this, sofar) = (inner.define("this"), inner.define("value"))
-      let body = try inner.parse(given["in"] ?? .null)
+      let body = try inner.parse(result)
       return Expression { (scope) throws(EngineError) in
         guard let elements = try elements(input, scope, "input to $reduce", 40080) else {
           return .null
@@ -288,16 +308,9 @@ extension SpecialExpressions {
 
   /// What `$map` and `$filter` share: the list, and a variable for its elements.
   private static func loop(
-    _ parser: ExpressionParser, _ given: [String: BSONValue], _ name: String
+    _ parser: ExpressionParser, over list: BSONValue, as name: String?
   ) throws(EngineError) -> (Expression, Int, ExpressionParser) {
-    let input = try parser.parse(given["input"] ?? .null)
-    var variable = "this"
-    if let value = given["as"] {
-      guard let word = value.text else {
-        throw .server(.failedToParse, "\(name): 'as' must be a string")
-      }
-      variable = word
-    }
+    let (input, variable) = (try parser.parse(list), name ?? "this")
     try ExpressionParser.checkName(variable)
     var inner = parser
     return (input, inner.define(variable), inner)
