@@ -26,9 +26,15 @@ extension Defining {
     let before = collection.indexes.count
     var all = collection.indexes.map(\.definition)
     for document in given {
-      let specification = try IndexSpecification(document, defaultCollation: collection.collation)
+      // Earlier releases built indexes without the default collation. Applications that create
+      // their indexes on every start must still find them.
+      let isEarlier = all.first.map { $0.isID && $0.collation != collection.collation } ?? false
+      let existing = isEarlier ? all.first { $0.name == document["name"]?.text } : nil
+      let specification = try IndexSpecification(
+        document, defaultCollation: existing.map(\.collation) ?? collection.collation)
       if specification.isOnID {
-        try specification.checkIsIDIndex(collation: collection.collation)
+        try specification.checkIsIDIndex(
+          collation: existing.map(\.collation) ?? collection.collation)
         continue
       }
       let definition = try IndexDefinition(specification.document)

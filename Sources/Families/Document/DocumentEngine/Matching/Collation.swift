@@ -34,8 +34,8 @@ struct Collation: Sendable, Equatable {
     self = found
   }
 
-  /// Reads the collation of a stored index, collection or view. Earlier releases stored any
-  /// locale, so an unknown one gets the root order.
+  /// Reads the collation of a stored index, collection or view. Earlier releases stored locales
+  /// and options that are now refused. An unknown locale gets the root order.
   init?(stored value: BSONValue?) {
     guard let document = value?.document, let found = try? Self.read(document, isStored: true)
     else { return nil }
