@@ -39,11 +39,13 @@ extension PipelineParser {
       _ = try SortPattern(order)
       sort = order
     }
+    let rest = sort.isEmpty ? used : used + 1
+    let limit = stages.dropFirst(rest).first?.document?["$limit"]?.integer
     // The stages behind are read first: a mistake in them is one, whatever the collection holds.
     let query = try PreparedQuery(
       collection, filter, sort: sort, hint: command?.hint,
-      neededPaths: needed(stages, from: used),
-      context, (expressions, scope))
+      neededPaths: needed(stages, from: rest), context, (expressions, scope),
+      options: PlanOptions(limit: max(1, limit ?? .max)))
     for case .script in query.filter.conjuncts {
       throw .server(.badValue, "$where is not allowed in this context")
     }
@@ -59,7 +61,11 @@ extension PipelineParser {
     if let projection = stages[index].document?["$project"]?.document {
       return Reading.neededPaths(projection)
     }
-    return stages[index].document?["$count"] != nil ? [] : nil
+    // Drivers count documents with a group of constants.
+    let isCounting =
+      stages[index].document?["$count"] != nil
+      || stages[index] == ["$group": ["_id": 1, "n": ["$sum": 1]]]
+    return isCounting ? [] : nil
   }
 
   /// A view's own pipeline goes first.

@@ -167,13 +167,9 @@ final class IndexKeys {
   private func makeFromArrays(
     _ document: UnsafeRawPointer, into list: inout KeyList
   ) throws(EngineError) {
-    var isThere = false
-    let places = try fields.map { (field) throws(EngineError) -> Place in
-      let place = try find(field, from: BSONView(.document, document), 0)
-      if case .missing = place {} else { isThere = true }
-      return place
+    let places = try fields.map { (field) throws(EngineError) in
+      try find(field, from: BSONView(.document, document), 0)
     }
-    if definition.isSparse, !isThere { return }
     try expand(places, into: &list)
   }
 
@@ -241,6 +237,9 @@ final class IndexKeys {
       list.noteArray(inField: index, depth: depth)
     }
     guard let shared else {
+      if definition.isSparse, places.allSatisfy({ if case .missing = $0 { true } else { false } }) {
+        return
+      }
       encoder.clear()
       var kinds: UInt8 = 0
       for (index, place) in places.enumerated() {

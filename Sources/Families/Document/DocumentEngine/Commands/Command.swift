@@ -71,6 +71,7 @@ struct CommandTrace {
   var command = ""
   var namespace = ""
   var filter = BSONDocument()
+  var parsedFilter: Filter?
   /// The chosen plan; nil for an insert.
   var way: QueryPlan?
   var keysExamined = 0
@@ -84,7 +85,7 @@ struct CommandTrace {
   var isHinted = false
   /// The query sorts by `$natural`.
   var isNaturalOrder = false
-  var hasCollation = false
+  var collation: Collation?
   /// `explain` chose a plan without running it.
   var isPlanOnly = false
 

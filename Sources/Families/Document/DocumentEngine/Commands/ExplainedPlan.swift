@@ -13,8 +13,12 @@ struct ExplainedPlan {
     /// 0 for none.
     var limit = 0
     var returnsKey = false
+    var isHinted = false
     /// The stage that consumes the results, such as `COUNT` or `UPDATE`.
     var root: String?
+
+    /// The collection knows how many documents it has.
+    var isFastCount: Bool { root == "COUNT" && filter.isEmpty && !isHinted }
   }
 
   let shape: Shape
@@ -45,6 +49,7 @@ struct ExplainedPlan {
   private var scan: IndexScan? { if case .index(let scan) = path { scan } else { nil } }
 
   var tree: BSONDocument {
+    if shape.isFastCount, collection != nil { return stage("RECORD_STORE_FAST_COUNT", returned: 0) }
     var tree = access
     var returned = counts?.returned ?? 0
     func wrap(_ name: String, _ fields: BSONDocument = [:]) {
@@ -53,6 +58,13 @@ struct ExplainedPlan {
     let order = scan?.order ?? .none
     var isOrdered = shape.sort.isEmpty || shape.sort["$natural"] != nil || order != .none
     if case .identity = path { isOrdered = true }
+    // Without a limit, sorting projected documents is cheaper, if they keep the sort's fields.
+    let kept = Reading.neededPaths(shape.projection) ?? []
+    let projectsFirst =
+      !isOrdered && shape.limit == 0 && shape.skip == 0
+      && shape.sort.names.allSatisfy(kept.contains)
+    let projection: BSONDocument = ["transformBy": .document(shape.projection)]
+    if projectsFirst { wrap(projectionName, projection) }
     if !isOrdered {
       if shape.limit > 0 { returned = min(returned, shape.limit.saturatingAdd(shape.skip)) }
       wrap("SORT", sortFields)
@@ -63,12 +75,13 @@ struct ExplainedPlan {
     }
     if shape.returnsKey {
       wrap("RETURN_KEY")
-    } else if !shape.projection.isEmpty {
-      wrap(projectionName, ["transformBy": .document(shape.projection)])
+    } else if !shape.projection.isEmpty, !projectsFirst {
+      wrap(projectionName, projection)
     }
     if shape.limit > 0, isOrdered, order != .keys {
       wrap("LIMIT", ["limitAmount": .integer(shape.limit)])
     }
+    if shape.filter.names == ["$or"], !shape.isHinted { wrap("SUBPLAN") }
     if let root = shape.root {
       returned = 0
       wrap(root)
@@ -125,10 +138,8 @@ struct ExplainedPlan {
     case .union(let scans):
       let either = combining("OR", scans)
       let needsFilter = scans.contains(where: \.filtersDocuments) || shape.filter.count > 1
-      let fetch = stage(
+      return stage(
         "FETCH", reading(needsFilter ? shape.filter : [:]), returned: returned, input: either)
-      return shape.filter.names == ["$or"]
-        ? stage("SUBPLAN", returned: returned, input: fetch) : fetch
     case .text(let text):
       let index = collection?.indexes.first { $0.definition.isText }
       var fields: BSONDocument = ["indexName": .string(index?.name ?? "")]

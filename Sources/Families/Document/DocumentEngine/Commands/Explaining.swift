@@ -26,7 +26,8 @@ enum Explaining {
       command.trace = told.trace
       let shape = ExplainedPlan.Shape(
         filter: request.filter, sort: request.sort, projection: request.projection,
-        skip: request.skip, limit: request.limit, returnsKey: request.returnsKey)
+        skip: request.skip, limit: request.limit, returnsKey: request.returnsKey,
+        isHinted: request.hint != nil)
       return reply(told, namespace, query, shape, returned: runs ? count : nil)
     case "aggregate":
       defer { command.trace = told.trace }
@@ -80,6 +81,7 @@ enum Explaining {
       (shape.filter, hint) = (request.filter, request.hint)
       if command.name == "count" {
         (shape.root, neededPaths) = ("COUNT", [])
+        if request.limit > 0 { options.limit = request.limit.saturatingAdd(request.skip) }
       } else {
         (options.distinctPath, neededPaths) = (request.key, [request.key])
         shape.projection = BSONDocument([("_id", 0), (request.key, 1)])
@@ -94,13 +96,15 @@ enum Explaining {
       options.limit = statement.isMulti ? .max : 1
     }
     if !shape.sort.isEmpty { shape.limit = 1 }
+    shape.isHinted = hint != nil
     let query = try PreparedQuery(
       collection, shape.filter, sort: shape.sort, hint: hint,
       neededPaths: neededPaths, command.context, try Query.scope(lets, command.context),
       options: options)
     query.trace(command, shape.filter)
     let count =
-      runs ? try query.records(limit: query.plan.needsSort ? .max : options.limit).count : 0
+      runs && !shape.isFastCount
+      ? try query.records(limit: query.plan.needsSort ? .max : options.limit).count : 0
     let returned = command.name == "findAndModify" ? min(count, 1) : shape.root == nil ? count : 0
     return reply(command, namespace, query, shape, returned: runs ? returned : nil)
   }

@@ -126,13 +126,14 @@ struct PreparedQuery {
   func trace(_ command: Command, _ filterDocument: BSONDocument) {
     command.trace.namespace = collection?.name ?? command.database
     command.trace.filter = filterDocument
+    command.trace.parsedFilter = filter
     command.trace.collectionCount = collection?.records.count ?? 0
     command.trace.way = plan
     command.trace.counts = counts
     command.trace.missingCollection = collection == nil ? command[command.name]?.text : nil
     command.trace.isHinted = isHinted
     command.trace.isNaturalOrder = isNaturalOrder
-    command.trace.hasCollation = context.collation != nil
+    command.trace.collation = context.collation
   }
 
   func traceCounts(_ command: Command) {

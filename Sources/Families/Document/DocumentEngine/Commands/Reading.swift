@@ -39,26 +39,32 @@ enum Reading {
         return try next.take(copy)
       }
     }
-    if !projection.isEmpty {
-      let found = try FindProjection(projection, filter: filter, context, scope)
+    let projector =
+      projection.isEmpty ? nil : try FindProjection(projection, filter: filter, context, scope)
+    if let projector, !request.returnsKey {
       next = MapStage(next) { (document, metadata, next) throws(EngineError) in
-        try found.project(document, metadata, next)
+        try projector.project(document, metadata, next)
       }
     }
-    if skip > 0 || limit != 0 {
-      next = SliceStage(skip: skip, limit: limit == 0 ? .max : limit, next)
+    func slicing(skip: Int, _ next: any Stage) -> any Stage {
+      skip > 0 || limit != 0 ? SliceStage(skip: skip, limit: limit == 0 ? .max : limit, next) : next
     }
     if collection == nil, let documents = try command.engine.virtualDocuments(namespace) {
       let test = FilterCompiler(context, scope: scope.scope).compile(
         try FilterParser(context, scope.parser).parse(filter))
-      let first = MatchStage(test, try sorting(sort, context, next))
+      let first = MatchStage(test, try sorting(sort, context, slicing(skip: skip, next)))
       let isBackward = sort["$natural"]?.double ?? 1 < 0
       let producer = ListProducer(isBackward ? documents.reversed() : documents)
       return (DocumentStream(producer, first, results), nil)
     }
+    let options = PlanOptions(
+      skip: skip, limit: limit == 0 ? .max : limit, min: request.minimum, max: request.maximum)
     let query = try PreparedQuery(
       collection, filter, sort: sort, hint: request.hint,
-      neededPaths: neededPaths(projection), context, scope)
+      neededPaths: request.returnsKey ? nil : neededPaths(projection), context, scope,
+      options: options)
+    if request.returnsKey, let collection { next = query.plan.returningKeys(of: collection, next) }
+    next = slicing(skip: skip - query.plan.skip, next)
     if query.plan.needsSort {
       next = try sorting(sort, limit: limit == 0 ? .max : limit.saturatingAdd(skip), context, next)
     } else if !sort.isEmpty, sort["$natural"] == nil {
@@ -78,8 +84,9 @@ enum Reading {
   /// The fields that a projection keeps, if it keeps some and computes nothing.
   static func neededPaths(_ projection: BSONDocument) -> [String]? {
     guard !projection.isEmpty else { return nil }
+    guard projection["_id"].map({ $0.isNumber || $0.type == .bool }) ?? true else { return nil }
     var paths = projection["_id"].map { $0.isTrue ? ["_id"] : [] } ?? ["_id"]
-    var isInclusion = false
+    var isInclusion = projection["_id"] == 1 || projection["_id"] == true
     for (name, value) in projection where name != "_id" {
       guard value.number != nil || value == true, value.isTrue, !name.hasSuffix(".$") else {
         return nil
@@ -218,8 +225,8 @@ enum Reading {
       }
     } else {
       let query = try PreparedQuery(
-        collection, filter, sort: [:], hint: nil, command.context,
-        try Query.scope([:], command.context))
+        collection, filter, sort: [:], hint: nil, neededPaths: [path], command.context,
+        try Query.scope([:], command.context), options: PlanOptions(distinctPath: path))
       query.trace(command, filter)
       _ = try query.producer().run(into: collecting) { false }
       query.traceCounts(command)

@@ -45,7 +45,7 @@ final class IndexProducer: DocumentProducer {
     open()
   }
 
-  var examinesLastKey: Bool { readers.last?.examinesLastKey ?? false }
+  var examinesLastKey: Bool { scan.isCountScan || readers[0].examinesLastKey }
 
   private func open() {
     readers = scan.parts.map { IndexReader(index.tree, $0) }
@@ -55,7 +55,11 @@ final class IndexProducer: DocumentProducer {
   func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
     var untilPoll = ScanProducer.pollInterval
     while !isEnough() {
-      if takenCount == ahead.count, try !readAhead() { return false }
+      if takenCount == ahead.count, try !readAhead() {
+        // MongoDB's COUNT_SCAN also counts the step that finds the end.
+        if scan.isCountScan { counts.keysExamined += 1 }
+        return false
+      }
       let entry = ahead[takenCount]
       takenCount += 1
       if scan.order == .none || scan.order == .index { counts.keysExamined += 1 }

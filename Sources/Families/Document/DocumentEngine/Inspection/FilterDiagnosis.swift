@@ -89,7 +89,7 @@ struct FilterDiagnosis {
       return "'\(path)' holds values of type \(kinds.sorted().joined(separator: " and ")), but "
         + "the filter compares it with a value of type \(kind(first))"
     }
-    guard !trace.hasCollation, let text = (term.operand.document?["$eq"] ?? term.operand).text
+    guard trace.collation == nil, let text = (term.operand.document?["$eq"] ?? term.operand).text
     else { return nil }
     let (texts, lowered) = (values.compactMap(\.text), text.lowercased())
     guard !texts.contains(text), let near = texts.first(where: { $0.lowercased() == lowered })
@@ -105,20 +105,17 @@ struct FilterDiagnosis {
     if let path = trace.scan?.fields.first?.path, trace.keysExamined > trace.returned + 1,
       terms.contains(where: { $0.path == path && Self.isUnanchored($0.operand) })
     {
-      return "the index cannot narrow the search, because \(Self.unanchored(path))"
+      return "the regular expression on '\(path)' is not a case-sensitive prefix match such as "
+        + "/^abc/, so it cannot narrow the index scan"
     }
     guard case .scan? = trace.way?.path else { return nil }
     if trace.isHinted { return "the hint forced a collection scan" }
     if trace.isNaturalOrder { return "sorting by $natural forces a collection scan" }
     for index in collection.indexes where index.definition.isPlain {
-      guard let reason = obstacle(to: index.definition, terms) else { continue }
+      guard let reason = obstacle(to: index, terms) else { continue }
       return "index \(index.name) was not used, because \(reason)"
     }
     return nil
-  }
-
-  private static func unanchored(_ path: String) -> String {
-    "the regular expression on '\(path)' is not a case-sensitive prefix match such as /^abc/"
   }
 
   private static func isUnanchored(_ operand: BSONValue) -> Bool {
@@ -131,9 +128,11 @@ struct FilterDiagnosis {
     return flags.contains("i") || !(source.hasPrefix("^") || source.hasPrefix("\\A"))
   }
 
-  private func obstacle(to index: IndexDefinition, _ terms: [Term]) -> String? {
+  private func obstacle(to stored: Index, _ terms: [Term]) -> String? {
+    let index = stored.definition
     guard let first = index.fields.first?.path else { return nil }
-    guard let term = terms.first(where: { $0.path == first }) else {
+    let own = QueryTerm.all(in: trace.parsedFilter?.conjuncts ?? []).filter { $0.path == first }
+    guard !own.isEmpty else {
       if index.fields.contains(where: { field in terms.contains { $0.path == field.path } }) {
         return "the filter has no condition on its first field, '\(first)'"
       }
@@ -149,16 +148,18 @@ struct FilterDiagnosis {
       return nil
     }
     if index.isHidden { return "it is hidden" }
-    if index.partialFilter != nil {
-      return "it is a partial index, and the query does not imply its filter"
+    let builder = FieldBounds(isMultikey: stored.isMultikey(0) || index.fields[0].namesElement)
+    let bounds = own.compactMap { builder.bounds(of: $0.filter) }
+    if bounds.isEmpty {
+      return "the planner cannot derive index bounds from the condition on '\(first)'"
     }
-    if index.isSparse, Self.comparedValues(term.operand).isEmpty {
-      return "it is sparse, and the filter may match documents without '\(first)'"
+    if index.isSparse, bounds.allSatisfy({ $0.intervals.contains(where: \.hasNull) }) {
+      return "it is sparse, and the bounds on '\(first)' include the key of a missing field"
     }
-    if index.collation != nil || trace.hasCollation, term.operand.text != nil {
+    if index.collation != trace.collation, index.partialFilter == nil {
       return "its collation differs from the query's"
     }
-    guard let name = term.operand.document?.firstName, name.hasPrefix("$") else { return nil }
-    return "the planner cannot derive index bounds from this \(name) condition"
+    guard index.partialFilter != nil else { return nil }
+    return "it is a partial index, and the planner cannot show that the query implies its filter"
   }
 }

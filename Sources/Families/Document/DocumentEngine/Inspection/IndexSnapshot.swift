@@ -20,6 +20,8 @@ struct IndexSnapshot: Snapshot {
   var multikeyPaths: [String]
   /// Its keys are in value order.
   var isPlain: Bool
+  /// A sort by its key pattern can read it in order.
+  var givesOrder: Bool
   var isHidden: Bool
   /// It is sparse or partial.
   var omitsDocuments: Bool
@@ -39,6 +41,9 @@ struct IndexSnapshot: Snapshot {
     multikeyPaths = definition.fields.indices.filter(index.isMultikey).map {
       definition.fields[$0].path
     }
+    givesOrder =
+      multikeyPaths.count <= 1 && !definition.fields.contains(where: \.namesElement)
+      && definition.collation == collection.collation
     root = Self.node(index.tree.root, definition)
   }
 
@@ -107,6 +112,14 @@ struct IndexSnapshot: Snapshot {
         "its keys are derived from the values (such as hashes, terms or collation keys), so "
           + "they are not in plain value order",
         .rule(source: "MongoDB manual, \"Index Types\""))
+    }
+    guard givesOrder else {
+      return Claim(
+        "its key order differs from the order of a sort by \(key), so that sort runs in memory",
+        shownBy: [
+          .run("\(script).find().sort(\(key)).hint(\"\(name)\").explain().ok"),
+          Experiment.Step(.why(session: "proof", value: "isSorted"), due: "true"),
+        ])
     }
     return Claim(
       "sorting by \(key) does not need a sort stage: an index scan reads "

@@ -103,7 +103,7 @@ struct SchemaSnapshot: Snapshot {
         + "'\(missing.name)' field; a query for null would match"
         + agreeing(count, " it", " them"),
       shownBy: [
-        .run("\(script).countDocuments({\(missing.name): {$exists: false}})", due: "\(count)")
+        .run("\(script).countDocuments({\"\(missing.name)\": {$exists: false}})", due: "\(count)")
       ])
   }
 }

@@ -52,8 +52,8 @@ struct FieldBounds {
     case .remainder: return Bounds(intervals: [KeyInterval(type: .double)], check: .key)
     case .types(let types):
       // An array has no key of its own.
-      guard !types.contains(.array) else { return nil }
-      let sorted = types.sorted { $0.name < $1.name }
+      guard !types.contains(.array) else { return Bounds(intervals: [.all], check: .document) }
+      let sorted = types.sorted { $0.rawValue < $1.rawValue }
       return union(
         sorted.map { type in
           type == .null || type == .undefined

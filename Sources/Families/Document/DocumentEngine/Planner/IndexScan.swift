@@ -135,8 +135,8 @@ struct PlanOptions {
   var skip = 0
   var limit = Int.max
   /// The index keys of `min()` and `max()`.
-  var min = BSONDocument()
-  var max = BSONDocument()
+  var min: BSONDocument?
+  var max: BSONDocument?
   /// The query needs only one document for each value at this path.
   var distinctPath: String?
 }

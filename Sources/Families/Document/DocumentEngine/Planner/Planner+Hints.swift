@@ -44,8 +44,8 @@ extension Planner {
 
   /// A scan of the hinted index from `min()`, inclusive, to `max()`, exclusive.
   func rangePlan() throws(EngineError) -> QueryPlan? {
-    let (min, max) = (options.min, options.max)
-    guard !min.isEmpty || !max.isEmpty else { return nil }
+    guard options.min != nil || options.max != nil else { return nil }
+    let (min, max) = (options.min ?? [:], options.max ?? [:])
     guard min.isEmpty || max.isEmpty || min.names == max.names else {
       throw .server(51176, "min and max must have the same field names")
     }

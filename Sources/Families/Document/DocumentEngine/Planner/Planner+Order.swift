@@ -48,7 +48,7 @@ extension Planner {
       return false
     }
     // An array sorts by its smallest or largest element, which bounds may exclude.
-    let hasRange = !options.min.isEmpty || !options.max.isEmpty
+    let hasRange = options.min != nil || options.max != nil
     return !scan.fields.indices.contains {
       (hasRange || scan.fields[$0].isBounded) && index.sharedArrayDepth(position, $0) != nil
     }

@@ -24,7 +24,9 @@ extension Planner {
         || expressionBounds.contains(where: { $0.path == first.path }),
       isHinted || impliesPartialFilter(of: definition)
     else { return [] }
-    let all = definition.fields.indices.flatMap { assignments(to: $0, of: index) }
+    let all = definition.fields.indices.flatMap { assignments(to: $0, of: index) }.filter {
+      !definition.isSparse || excludesMissing($0)
+    }
     var (found, used) = ([IndexScan](), Set<Int>())
     for lead in all.indices where all[lead].position == 0 && found.count < 4 {
       guard !used.contains(lead) else { continue }
@@ -36,9 +38,7 @@ extension Planner {
         chosen.append(other)
       }
       used.formUnion(chosen)
-      let assignments = chosen.map { all[$0] }
-      guard !definition.isSparse || assignments.contains(where: excludesMissing) else { continue }
-      found.append(scan(position, index, assignments))
+      found.append(scan(position, index, chosen.map { all[$0] }))
     }
     return found
   }

@@ -1,10 +1,19 @@
 import EngineAPI
 
 extension QueryPlan {
-  /// The index key through which this plan finds a document, for `returnKey`. It is empty after a
-  /// collection scan.
-  func indexKey(of document: UnsafeRawPointer, in collection: Collection) throws(EngineError)
-    -> BSONDocument
+  /// Replaces each document by its index key, for `returnKey`.
+  func returningKeys(of collection: Collection, _ next: any Stage) -> any Stage {
+    let definitions = collection.indexes.map(\.definition)
+    return MapStage(next) { (document, metadata, next) throws(EngineError) in
+      try indexKey(of: document, definitions).withView { (key) throws(EngineError) in
+        try next.take(key.start, metadata)
+      }
+    }
+  }
+
+  /// The key through which this plan finds a document. It is empty after a collection scan.
+  private func indexKey(of document: UnsafeRawPointer, _ definitions: [IndexDefinition])
+    throws(EngineError) -> BSONDocument
   {
     switch path {
     case .identity: return ["_id": BSONDocument(copying: document)["_id"] ?? .null]
@@ -13,7 +22,7 @@ extension QueryPlan {
     default: break
     }
     for scan in path.scans {
-      let definition = collection.indexes[scan.index].definition
+      let definition = definitions[scan.index]
       var key = BSONDocument()
       for field in scan.fields {
         let isHashed = definition.fields.contains { $0.path == field.path && $0.kind == .hashed }

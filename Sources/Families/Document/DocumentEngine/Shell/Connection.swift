@@ -40,7 +40,8 @@ final class Connection {
   /// Adds what holds for all commands, and what one within a transaction says.
   func completing(_ command: BSONDocument) -> BSONDocument {
     var command = command
-    if !defaults.isEmpty { addDefaults(to: &command) }
+    // A transaction has concerns of its own.
+    if !defaults.isEmpty, transaction == nil { addDefaults(to: &command) }
     guard let transaction else { return command }
     command.append("txnNumber", .int64(Int64(transaction)))
     command.append("autocommit", .bool(false))

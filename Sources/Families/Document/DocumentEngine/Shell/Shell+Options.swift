@@ -13,6 +13,32 @@ extension Shell {
     return try document(object)
   }
 
+  /// Passes options on to a command.
+  func add(_ options: ScriptValue, to command: inout BSONDocument) throws(ScriptFault) {
+    guard !options.isNothing else { return }
+    add(try self.options(options), to: &command)
+  }
+
+  /// Translates the options that drivers spell differently from commands.
+  func add(_ options: BSONDocument, to command: inout BSONDocument) {
+    for (name, value) in options {
+      switch (name, value) {
+      case ("readPreference", .string): command.set("$readPreference", ["mode": value])
+      case ("readPreference", _): command.set("$readPreference", value)
+      case ("readConcern", .string): command.set(name, ["level": value])
+      case ("writeConcern", .string), ("writeConcern", .int32): command.set(name, ["w": value])
+      default: command.set(name, value)
+      }
+    }
+  }
+
+  /// Adds an argument that is a write concern, if there is one.
+  func add(writeConcern: ScriptValue, to command: inout BSONDocument) throws(ScriptFault) {
+    guard !writeConcern.isNothing else { return }
+    let given = try options(writeConcern)
+    add(given["writeConcern"] == nil ? ["writeConcern": .document(given)] : given, to: &command)
+  }
+
   /// Reads options that the shell handles itself, and refuses all others.
   func read<Result>(
     _ value: ScriptValue, of method: String, _ body: (Options) throws(EngineError) -> Result

@@ -14,17 +14,6 @@ extension DocumentSession: RemoteExecution {
 }
 
 extension Shell {
-  /// Copies a read or write concern from a method's options to a command for a real server or a
-  /// replica set.
-  func addConcern(_ name: String, of options: ScriptValue, to command: inout BSONDocument)
-    throws(ScriptFault)
-  {
-    guard server != nil || engine.isClusterClient, case .object(let object) = options,
-      let value = try document(object)[name]
-    else { return }
-    command.append(name, value)
-  }
-
   /// - Throws: what the reply says with `ok: 0`, as the engine does, or its write concern error.
   func relay(
     _ command: BSONDocument, in database: String, _ connection: Connection,

@@ -1,3 +1,4 @@
+import Compression
 import EngineAPI
 import JavaScript
 
@@ -53,8 +54,12 @@ extension DocumentSession: ImportExportSupport {
 
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
     guard let format = FileFormat(file: file), format != .csv else { return nil }
-    let usual = file.split(separator: "/").last?.split(separator: ".").first.map(String.init)
-    return "db.getCollection(\(Self.quoted(name ?? usual ?? "import")))"
+    let parts = Codec.uncompressedName(file).split(separator: "/").last?.split(separator: ".") ?? []
+    // mongodump names its files after the collection, whose name may have dots.
+    let count = format == .bson ? parts.count - 1 : format == .metadata ? parts.count - 2 : 1
+    let usual = count > 0 ? parts.prefix(count).joined(separator: ".") : "import"
+    let prefix = usual.hasPrefix(TimeSeriesBuckets.prefix) ? TimeSeriesBuckets.prefix : ""
+    return "db.getCollection(\(Self.quoted(name.map { prefix + $0 } ?? usual)))"
       + ".importFile(\(Self.quoted(file)))"
   }
 

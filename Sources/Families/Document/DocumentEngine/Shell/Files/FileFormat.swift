@@ -52,8 +52,9 @@ extension CollectionObject {
   {
     if format == .metadata { return try restoreMetadata(content) }
     // A real server has transactions only if it is a replica set, and a shard router has none.
+    // A time series cannot be written in a transaction.
     guard database.connection.transaction == nil, shell.server == nil,
-      shell.engine.interceptor == nil
+      shell.engine.interceptor == nil, !name.hasPrefix(TimeSeriesBuckets.prefix)
     else {
       return try inserting(content, format)
     }
@@ -88,7 +89,9 @@ extension CollectionObject {
 
   private func metadata() throws(ScriptFault) -> ScriptValue {
     let info = try database.list(["listCollections": 1, "filter": ["name": .string(name)]]).first
-    let indexes = try database.list(["listIndexes": .string(name), "cursor": [:]])
+    let indexes =
+      info?["type"] == "view"
+      ? [] : try database.list(["listIndexes": .string(name), "cursor": [:]])
     let whole: BSONDocument = [
       "options": info?["options"] ?? [:], "indexes": .array(indexes.map { .document($0) }),
       "collectionName": .string(name), "type": info?["type"] ?? "collection",
@@ -110,8 +113,12 @@ extension CollectionObject {
       }
       _ = try run(command)
     }
-    let indexes = (whole.document?["indexes"]?.array ?? []).filter {
-      $0.document?["name"]?.text != "_id_"
+    let all = whole.document?["indexes"]?.array?.compactMap(\.document) ?? []
+    // An index without a collation must not inherit the collection's.
+    let hasCollation = whole.document?["options"]?.document?["collation"] != nil
+    let indexes = all.filter { $0["name"] != "_id_" }.map { index -> BSONValue in
+      guard hasCollation, index["collation"] == nil else { return .document(index) }
+      return .document(index.setting("collation", ["locale": "simple"]))
     }
     if !indexes.isEmpty {
       do throws(ScriptFault) {
@@ -121,7 +128,7 @@ extension CollectionObject {
         throw error
       }
     }
-    return .string("collection \(name): \(counted(indexes.count + 1, "index", "indexes"))")
+    return .string("collection \(name): \(counted(all.count, "index", "indexes"))")
   }
 }
 

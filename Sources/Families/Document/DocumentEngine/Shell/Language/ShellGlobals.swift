@@ -119,10 +119,8 @@ extension Shell {
       guard let database = call[0].object?.host as? DatabaseObject else {
         throw invalid("new GridFSBucket(db, {bucketName: 'fs'}) needs a database")
       }
-      var name = "fs"
-      if case .object(let options) = call[1] {
-        let given = try call.realm.get(options, "bucketName")
-        if !given.isNothing { name = try call.realm.text(of: given) }
+      let name = try read(call[1], of: "GridFSBucket") { (options) throws(EngineError) in
+        try options.string("bucketName") ?? "fs"
       }
       return .object(
         realm.object(of: BucketObject(database, name: name), prototype: prototype(.bucket)))

@@ -29,6 +29,7 @@ final class BucketObject: HostObject {
   private func upload(_ fileName: String, _ content: [UInt8], _ options: ScriptValue)
     throws(ScriptFault) -> BSONValue
   {
+    let metadata = try shell.read(options, of: "upload") { $0.value("metadata") }
     let id = BSONValue.objectID(shell.engine.makeObjectID())
     let chunks = (0..<(content.count + Self.chunkSizeBytes - 1) / Self.chunkSizeBytes).map {
       number -> BSONValue in
@@ -48,12 +49,9 @@ final class BucketObject: HostObject {
     }
     var file: BSONDocument = [
       "_id": id, "length": .int64(Int64(content.count)), "chunkSize": .integer(Self.chunkSizeBytes),
-      "uploadDate": .date(shell.realm.time.nowMilliseconds), "filename": .string(fileName),
+      "uploadDate": .date(shell.realm.nowMilliseconds), "filename": .string(fileName),
     ]
-    if case .object(let object) = options {
-      let metadata = try shell.realm.get(object, "metadata")
-      if !metadata.isNothing { file.append("metadata", try shell.bson(metadata)) }
-    }
+    if let metadata { file.append("metadata", metadata) }
     _ = try database.run(["insert": .string("\(name).files"), "documents": [.document(file)]])
     return id
   }

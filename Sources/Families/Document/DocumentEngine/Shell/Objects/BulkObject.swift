@@ -12,7 +12,7 @@ final class BulkObject: HostObject {
   }
 
   let collection: CollectionObject
-  var isOrdered: Bool
+  private let isOrdered: Bool
   private var operations: [Operation] = []
   private var insertedIDs: [(index: Int, id: BSONValue)] = []
   private var hasRun = false
@@ -59,13 +59,21 @@ final class BulkObject: HostObject {
       guard case .object(let document) = try shell.realm.get(details, "document") else {
         throw shell.invalid("insertOne needs a 'document'")
       }
+      if let extra = shell.realm.ownNames(of: details).first(where: { $0 != "document" }) {
+        throw shell.invalid("insertOne has no option '\(extra)'")
+      }
       return try insert(document)
     }
     let given = try shell.document(details)
-    var statement: BSONDocument = ["q": given["filter"] ?? [:]]
+    var statement: BSONDocument = ["q": given["filter"] ?? .null]
+    let changeName = name == "replaceOne" ? "replacement" : name.hasPrefix("update") ? "update" : ""
     switch name {
     case "updateOne", "updateMany", "replaceOne":
-      statement.append("u", given["update"] ?? given["replacement"] ?? [:])
+      guard let change = given[changeName] else {
+        throw shell.invalid("\(name) needs the field '\(changeName)'")
+      }
+      try shell.check(change, isReplacement: name == "replaceOne")
+      statement.append("u", change)
       statement.append("multi", .bool(name == "updateMany"))
     case "deleteOne", "deleteMany": statement.append("limit", name == "deleteOne" ? 1 : 0)
     default:
@@ -75,7 +83,8 @@ final class BulkObject: HostObject {
           "bulkWrite only supports insertOne, updateOne, updateMany, deleteOne, deleteMany"),
         named: "MongoInvalidArgumentError")
     }
-    for (field, value) in given where !["filter", "update", "replacement"].contains(field) {
+    guard given["filter"] != nil else { throw shell.invalid("\(name) needs the field 'filter'") }
+    for (field, value) in given where field != "filter" && field != changeName {
       statement.append(field, value)
     }
     let kind: Kind = name.hasPrefix("delete") ? .delete : .update
@@ -83,7 +92,7 @@ final class BulkObject: HostObject {
   }
 
   /// Runs everything; neighbours of one kind go together.
-  func execute(options: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  func execute(options: BSONDocument) throws(ScriptFault) -> ScriptValue {
     guard !hasRun, !operations.isEmpty else {
       throw shell.refusal(
         EngineError(
@@ -104,7 +113,9 @@ final class BulkObject: HostObject {
         kind.rawValue: .string(collection.name),
         field: .array(operations[start..<end].map(\.statement)), "ordered": .bool(isOrdered),
       ]
-      try shell.addConcern("writeConcern", of: options, to: &command)
+      // As in the driver, each kind of command gets the options that apply to it.
+      let other = kind == .insert ? "let" : kind == .delete ? "bypassDocumentValidation" : ""
+      shell.add(options.removing(other), to: &command)
       let reply = try collection.run(command)
       result.add(reply, isInsert: kind == .insert, isDelete: kind == .delete, from: start)
       start = end
@@ -166,7 +177,12 @@ final class BulkObject: HostObject {
       "replaceOne": change(.update, ["multi": false]), "deleteOne": change(.delete, ["limit": 1]),
       "delete": change(.delete, ["limit": 0]), "removeOne": change(.delete, ["limit": 1]),
       "remove": change(.delete, ["limit": 0]),
-      "execute": { call throws(ScriptFault) in try this(call).execute(options: call[0]) },
+      "execute": { call throws(ScriptFault) in
+        let bulk = try this(call)
+        var options = BSONDocument()
+        try bulk.shell.add(writeConcern: call[0], to: &options)
+        return try bulk.execute(options: options)
+      },
     ]
   }
 }

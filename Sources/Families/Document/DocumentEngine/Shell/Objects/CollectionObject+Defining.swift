@@ -18,25 +18,27 @@ extension CollectionObject {
     return try shell.document(object)
   }
 
-  private func createIndexes(_ all: [ScriptValue], _ options: ScriptValue) throws(ScriptFault)
+  /// The call's second argument has the options, and its third the commit quorum.
+  private func createIndexes(_ all: [ScriptValue], _ call: Invocation) throws(ScriptFault)
     -> [String]
   {
-    var indexes: [BSONValue] = []
-    var names: [String] = []
+    var (indexes, names) = ([BSONValue](), [String]())
+    var command: BSONDocument = ["createIndexes": .string(name)]
+    var options = try shell.options(call[1])
+    if !call[2].isNothing { options.set("commitQuorum", try shell.bson(call[2])) }
+    for field in ["commitQuorum", "writeConcern", "comment", "maxTimeMS"] {
+      if let value = options[field] { shell.add([field: value], to: &command) }
+      options = options.removing(field)
+    }
     for value in all {
       let keys = try keys(value)
       var index: BSONDocument = ["key": .document(keys)]
-      var name = Self.indexName(keys)
-      if case .object(let object) = options {
-        for (field, value) in try shell.document(object) {
-          if field == "name" { name = value.text ?? name } else { index.append(field, value) }
-        }
-      }
-      index.append("name", .string(name))
-      names.append(name)
+      for (field, value) in options { index.append(field, value) }
+      if index["name"] == nil { index.append("name", .string(Self.indexName(keys))) }
+      names.append(index["name"]?.text ?? "")
       indexes.append(.document(index))
     }
-    _ = try run(["createIndexes": .string(self.name), "indexes": .array(indexes)])
+    _ = try run(command.setting("indexes", .array(indexes)))
     return names
   }
 
@@ -47,13 +49,13 @@ extension CollectionObject {
   static var defining: KeyValuePairs<String, NativeFunction> {
     [
       "createIndex": { call throws(ScriptFault) in
-        .string(try this(call).createIndexes([call[0]], call[1])[0])
+        .string(try this(call).createIndexes([call[0]], call)[0])
       },
       "ensureIndex": { call throws(ScriptFault) in
-        .string(try this(call).createIndexes([call[0]], call[1])[0])
+        .string(try this(call).createIndexes([call[0]], call)[0])
       },
       "createIndexes": { call throws(ScriptFault) in
-        let names = try this(call).createIndexes(try call.realm.values(of: call[0]), call[1])
+        let names = try this(call).createIndexes(try call.realm.values(of: call[0]), call)
         return .object(try call.realm.array(names.map { .string($0) }))
       },
       "getIndexes": { call throws(ScriptFault) in
@@ -92,7 +94,7 @@ extension CollectionObject {
       "drop": { call throws(ScriptFault) in
         let collection = try this(call)
         var command: BSONDocument = ["drop": .string(collection.name)]
-        try collection.shell.addConcern("writeConcern", of: call[0], to: &command)
+        try collection.shell.add(call[0], to: &command)
         do throws(EngineError) {
           _ = try collection.shell.send(
             command, in: collection.database.name,
@@ -170,7 +172,9 @@ extension CollectionObject {
       },
       "latencyStats": { call throws(ScriptFault) in
         let collection = try this(call)
-        let stage: BSONValue = ["$collStats": ["latencyStats": [:]]]
+        let stage: BSONValue = [
+          "$collStats": ["latencyStats": .document(try collection.shell.options(call[0]))]
+        ]
         return collection.shell.cursor(
           CursorObject(
             collection.database,

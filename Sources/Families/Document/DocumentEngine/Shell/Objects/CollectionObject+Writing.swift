@@ -41,21 +41,22 @@ extension CollectionObject {
     ]
   }
 
-  private static let concerns: Set<String> = ["writeConcern", "comment", "let", "ordered"]
+  private static let commandOptions: Set<String> = [
+    "writeConcern", "comment", "let", "ordered", "bypassDocumentValidation", "maxTimeMS",
+  ]
 
   /// What an update or a deletion says of itself: `{q: …, u: …, multi: …}` with its options; those
   /// of the whole command go there.
-  private static func statement(
-    _ call: Invocation, _ options: Int, _ fields: BSONDocument, into command: inout BSONDocument
-  ) throws(ScriptFault) -> BSONValue {
+  func statement(_ fields: BSONDocument, _ options: BSONDocument, into command: inout BSONDocument)
+    -> BSONValue
+  {
     var statement = fields
-    if case .object(let object) = call[options] {
-      for (name, value) in try this(call).shell.document(object) {
-        if concerns.contains(name) || name == "bypassDocumentValidation" || name == "maxTimeMS" {
-          command.append(name, value)
-        } else {
-          statement.set(name, name == "multi" || name == "upsert" ? .bool(value.isTrue) : value)
-        }
+    for (name, value) in options {
+      if Self.commandOptions.contains(name) {
+        shell.add([name: value], to: &command)
+      } else {
+        // The server refuses an option that repeats one of the method's own fields.
+        statement.append(name, name == "multi" || name == "upsert" ? .bool(value.isTrue) : value)
       }
     }
     return .document(statement)
@@ -83,39 +84,15 @@ extension CollectionObject {
         try update(call, isMulti: true, "Collection.updateMany")
       },
       "replaceOne": { call throws(ScriptFault) in
-        let shell = try this(call).shell
-        let document = try shell.document(try shell.needObject(call, 1, "Collection.replaceOne"))
-        if document.names.first?.hasPrefix("$") == true {
-          throw shell.invalid("Replacement document must not contain atomic operators")
-        }
-        return try update(call, isMulti: false, "Collection.replaceOne")
+        try update(call, isMulti: false, "Collection.replaceOne")
       },
-      "update": { call throws(ScriptFault) in
-        let isMulti = try call[2].object.map { (options) throws(ScriptFault) in
-          try call.realm.get(options, "multi").isTrue
-        }
-        return try update(call, isMulti: isMulti ?? false, "Collection.update")
-      },
+      "update": { call throws(ScriptFault) in try update(call, isMulti: nil, "Collection.update") },
       "deleteOne": { call throws(ScriptFault) in try delete(call, limit: 1, "Collection.deleteOne")
       },
       "deleteMany": { call throws(ScriptFault) in
         try delete(call, limit: 0, "Collection.deleteMany")
       },
-      "remove": { call throws(ScriptFault) in
-        var isOne = call[1].isTrue
-        if case .object(let options) = call[1] {
-          isOne = try call.realm.get(options, "justOne").isTrue
-        }
-        let shell = try this(call).shell
-        var options: BSONDocument = [:]
-        try shell.addConcern("writeConcern", of: call[1], to: &options)
-        let arguments: [ScriptValue] = [call[0], .object(try shell.script(options))]
-        let result = try delete(
-          Invocation(realm: call.realm, this: call.this, arguments: arguments),
-          limit: isOne ? 1 : 0,
-          "Collection.remove")
-        return result
-      },
+      "remove": { call throws(ScriptFault) in try delete(call, limit: nil, "Collection.remove") },
     ]
   }
 
@@ -174,23 +151,46 @@ extension CollectionObject {
     return (writer.finish(), ids.finish(), count)
   }
 
-  private static func update(_ call: Invocation, isMulti: Bool, _ method: String)
+  /// - Parameter isMulti: nil if the options decide.
+  func updateCommand(_ call: Invocation, isMulti: Bool?, _ method: String) throws(ScriptFault)
+    -> BSONDocument
+  {
+    _ = try shell.needObject(call, 0, method)
+    _ = try shell.needObject(call, 1, method)
+    let update = try shell.bson(call[1])
+    var fields: BSONDocument = ["q": try shell.filter(call[0]), "u": update]
+    if let isMulti {
+      try shell.check(update, isReplacement: method == "Collection.replaceOne")
+      fields.append("multi", .bool(isMulti))
+    }
+    var command: BSONDocument = ["update": .string(name)]
+    let statement = statement(fields, try shell.options(call[2]), into: &command)
+    command.append("updates", .array([statement]))
+    return command
+  }
+
+  /// - Parameter limit: nil if `justOne` decides, which is an option or the second argument.
+  func deleteCommand(_ call: Invocation, limit: Int?, _ method: String) throws(ScriptFault)
+    -> BSONDocument
+  {
+    _ = try shell.needObject(call, 0, method)
+    let isFlag = limit == nil && call[1].object == nil
+    var options = isFlag ? ["justOne": .bool(call[1].isTrue)] : try shell.options(call[1])
+    let count = limit ?? (options["justOne"]?.isTrue == true ? 1 : 0)
+    if limit == nil { options = options.removing("justOne") }
+    var command: BSONDocument = ["delete": .string(name)]
+    let statement = statement(
+      ["q": try shell.filter(call[0]), "limit": .integer(count)], options, into: &command)
+    command.append("deletes", .array([statement]))
+    return command
+  }
+
+  private static func update(_ call: Invocation, isMulti: Bool?, _ method: String)
     throws(ScriptFault) -> ScriptValue
   {
     let collection = try this(call)
     let shell = collection.shell
-    _ = try shell.needObject(call, 0, method)
-    let update = try shell.needObject(call, 1, method)
-    let isReplacement = method == "Collection.replaceOne" || method == "Collection.update"
-    if !isReplacement, !update.isArray, shell.firstName(of: update)?.hasPrefix("$") != true {
-      throw shell.invalid("Update document requires atomic operators")
-    }
-    var command: BSONDocument = ["update": .string(collection.name)]
-    let statement = try statement(
-      call, 2,
-      ["q": try shell.filter(call[0]), "u": try shell.bson(call[1]), "multi": .bool(isMulti)],
-      into: &command)
-    command.append("updates", .array([statement]))
+    let command = try collection.updateCommand(call, isMulti: isMulti, method)
     let reply = try collection.write(command)
     let upserted = reply["upserted"]?.array ?? []
     let result: BSONDocument = [
@@ -202,17 +202,12 @@ extension CollectionObject {
     return .object(try shell.script(result))
   }
 
-  private static func delete(_ call: Invocation, limit: Int, _ method: String) throws(ScriptFault)
+  private static func delete(_ call: Invocation, limit: Int?, _ method: String) throws(ScriptFault)
     -> ScriptValue
   {
     let collection = try this(call)
     let shell = collection.shell
-    _ = try shell.needObject(call, 0, method)
-    var command: BSONDocument = ["delete": .string(collection.name)]
-    let statement = try statement(
-      call, 1, ["q": try shell.filter(call[0]), "limit": .integer(limit)], into: &command)
-    command.append("deletes", .array([statement]))
-    let reply = try collection.write(command)
+    let reply = try collection.write(try collection.deleteCommand(call, limit: limit, method))
     return .object(
       try shell.script(["acknowledged": true, "deletedCount": reply["n"] ?? 0]))
   }
@@ -238,13 +233,10 @@ extension CollectionObject {
       },
       "bulkWrite": { call throws(ScriptFault) in
         let collection = try this(call)
-        let bulk = BulkObject(collection, isOrdered: true)
-        if case .object(let options) = call[1] {
-          let ordered = try call.realm.get(options, "ordered")
-          if !ordered.isNothing { bulk.isOrdered = ordered.isTrue }
-        }
+        let options = try collection.shell.options(call[1])
+        let bulk = BulkObject(collection, isOrdered: options["ordered"]?.isTrue ?? true)
         for operation in try call.realm.values(of: call[0]) { try bulk.add(operation) }
-        return try bulk.execute(options: call[1])
+        return try bulk.execute(options: options.removing("ordered"))
       },
       "initializeOrderedBulkOp": { call throws(ScriptFault) in
         BulkObject.make(try this(call), isOrdered: true)
@@ -268,24 +260,37 @@ extension CollectionObject {
       command.append("remove", true)
     } else {
       _ = try shell.needObject(call, 1, method)
-      command.append("update", try shell.bson(call[1]))
+      let update = try shell.bson(call[1])
+      try shell.check(update, isReplacement: method == "Collection.findOneAndReplace")
+      command.append("update", update)
     }
-    var isWhole = false
-    if case .object(let given) = call[options] {
-      for (name, value) in try shell.document(given) {
-        switch name {
-        case "projection": command.append("fields", value)
-        case "returnDocument":
-          let isNew = value.text.map { $0 == "after" } ?? value.isTrue
-          command.append("new", .bool(isNew))
-        case "returnNewDocument", "returnOriginal":
-          command.append("new", .bool(value.isTrue == (name == "returnNewDocument")))
-        case "includeResultMetadata", "rawResult": isWhole = value.isTrue
-        default: command.append(name, value)
-        }
+    let (isWhole, rest) = try shell.read(call[options], of: method) {
+      (options) throws(EngineError) in
+      if let fields = options.value("projection") { command.append("fields", fields) }
+      let moment = try options.choice("returnDocument", among: ["before", "after"])
+      let (isNew, isOld) = (
+        try options.flag("returnNewDocument"), try options.flag("returnOriginal")
+      )
+      if let returnsNew = moment.map({ $0 == "after" }) ?? isNew ?? isOld.map(!) {
+        command.append("new", .bool(returnsNew))
       }
+      let flags = [try options.flag("includeResultMetadata"), try options.flag("rawResult")]
+      return (flags.contains(true), options.remainder())
     }
+    shell.add(rest, to: &command)
     let reply = try collection.run(command)
     return isWhole ? .object(try shell.script(reply)) : try shell.script(reply["value"] ?? .null)
+  }
+}
+
+extension Shell {
+  /// The server takes both forms, so only the client can notice that one was meant for the other.
+  func check(_ update: BSONValue, isReplacement: Bool) throws(ScriptFault) {
+    let hasOperators = update.array != nil || update.document?.firstName?.hasPrefix("$") == true
+    guard hasOperators == isReplacement else { return }
+    throw invalid(
+      isReplacement
+        ? "Replacement document must not contain atomic operators"
+        : "Update document requires atomic operators")
   }
 }

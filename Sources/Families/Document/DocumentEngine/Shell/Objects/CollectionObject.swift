@@ -52,11 +52,9 @@ final class CollectionObject: HostObject {
 
   // Reading.
 
-  private func findCommand(_ call: Invocation) throws(ScriptFault) -> BSONDocument {
+  func findCommand(_ call: Invocation) throws(ScriptFault) -> BSONDocument {
     var command: BSONDocument = ["find": .string(name), "filter": try shell.filter(call[0])]
-    if case .object(let projection) = call[1] {
-      command.append("projection", .document(try shell.document(projection)))
-    }
+    if !call[1].isNothing { command.append("projection", try shell.bson(call[1])) }
     try shell.add(call[2], to: &command)
     return command
   }
@@ -72,6 +70,7 @@ final class CollectionObject: HostObject {
         let collection = try this(call)
         let shell = collection.shell
         var command = try collection.findCommand(call)
+        if call.count > 2 { command = command.removing("limit").removing("singleBatch") }
         command.append("limit", 1)
         command.append("singleBatch", true)
         let reply = try collection.run(command)
@@ -94,21 +93,15 @@ final class CollectionObject: HostObject {
         let collection = try this(call)
         let shell = collection.shell
         var pipeline: [BSONValue] = [["$match": try shell.filter(call[0])]]
-        var options: BSONDocument = [:]
-        if case .object(let given) = call[1] {
-          for (name, value) in try shell.document(given) {
-            switch name {
-            case "skip": pipeline.append(["$skip": value])
-            case "limit": pipeline.append(["$limit": value])
-            default: options.append(name, value)
-            }
-          }
+        let options = try shell.options(call[1])
+        for name in ["skip", "limit"] {
+          if let value = options[name] { pipeline.append(.document(["$" + name: value])) }
         }
         pipeline.append(["$group": ["_id": 1, "n": ["$sum": 1]]])
         var command: BSONDocument = [
           "aggregate": .string(collection.name), "pipeline": .array(pipeline), "cursor": [:],
         ]
-        for (name, value) in options { command.append(name, value) }
+        shell.add(options.removing("skip").removing("limit"), to: &command)
         let counts = try collection.database.list(command)
         return .number(counts.first?["n"]?.double ?? 0)
       },

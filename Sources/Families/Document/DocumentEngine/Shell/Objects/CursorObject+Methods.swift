@@ -1,3 +1,4 @@
+import EngineAPI
 import JavaScript
 
 extension CursorObject {
@@ -25,6 +26,14 @@ extension CursorObject {
     }
   }
 
+  private static func refusing(_ method: String) -> NativeFunction {
+    { call throws(ScriptFault) in
+      throw call.realm.unsupported(
+        "\(method)() is not supported: use tailable() or noCursorTimeout()")
+    }
+  }
+
+  /// Results are always formatted, and a script never waits for new documents.
   private static var ignored: NativeFunction { { call in call.this } }
 
   static var methods: KeyValuePairs<String, NativeFunction> {
@@ -62,7 +71,14 @@ extension CursorObject {
       "collation": option("collation"), "comment": option("comment"),
       "maxTimeMS": option("maxTimeMS"), "min": option("min"), "max": option("max"),
       "allowDiskUse": flag("allowDiskUse"), "returnKey": flag("returnKey"),
-      "showRecordId": flag("showRecordId"), "tailable": flag("tailable"),
+      "showRecordId": flag("showRecordId"),
+      "tailable": { call throws(ScriptFault) in
+        let cursor = try this(call)
+        try cursor.shell.read(call[0].object == nil ? .undefined : call[0], of: "tailable") {
+          (options) throws(EngineError) in try options.ignoreHint("awaitData", .flag)
+        }
+        return try flag("tailable")(call)
+      },
       "noCursorTimeout": flag("noCursorTimeout"),
       "allowPartialResults": flag("allowPartialResults"),
       "readPref": { call throws(ScriptFault) in
@@ -71,7 +87,7 @@ extension CursorObject {
         return call.this
       },
       "pretty": ignored, "maxAwaitTimeMS": ignored,
-      "addOption": ignored, "addCursorFlag": ignored,
+      "addOption": refusing("addOption"), "addCursorFlag": refusing("addCursorFlag"),
       "toArray": { call throws(ScriptFault) in
         let cursor = try this(call)
         var values: [ScriptValue] = []

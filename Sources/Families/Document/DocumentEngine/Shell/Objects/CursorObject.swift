@@ -39,7 +39,13 @@ final class CursorObject: HostObject {
         EngineError("MongoCursorInUseError", .usage, "Cursor is already initialized"),
         named: "MongoCursorInUseError")
     }
-    command = command.setting(name, value)
+    let stage = ["sort": "$sort", "skip": "$skip", "limit": "$limit", "projection": "$project"][
+      name]
+    if let stage, let stages = command["pipeline"]?.array {
+      command.set("pipeline", .array(stages + [.document([stage: value])]))
+    } else {
+      command.set(name, value)
+    }
   }
 
   func addTransform(_ function: ScriptValue) { transforms.append(function) }
@@ -152,14 +158,12 @@ final class CursorObject: HostObject {
     ]
     var cursor: BSONValue = [:]
     var explains: BSONValue?
-    if case .object(let object) = options {
-      for (field, value) in try shell.document(object) {
-        switch field {
-        case "cursor": cursor = value
-        case "batchSize": cursor = ["batchSize": value]
-        case "explain": explains = value
-        default: command.append(field, value)
-        }
+    for (field, value) in try shell.options(options) {
+      switch field {
+      case "cursor": cursor = value
+      case "batchSize": cursor = ["batchSize": value]
+      case "explain": explains = value
+      default: shell.add([field: value], to: &command)
       }
     }
     command.append("cursor", cursor)
@@ -186,12 +190,18 @@ final class CursorObject: HostObject {
     if case .object(let object) = call[0] {
       if object.isArray { stages = try shell.bson(call[0]).array ?? [] } else { options = call[0] }
     }
-    var stream: BSONDocument = [:]
-    try shell.add(options, to: &stream)
-    let command: BSONDocument = [
-      "aggregate": collection.map { .string($0) } ?? 1,
-      "pipeline": .array([["$changeStream": .document(stream)]] + stages), "cursor": [:],
-    ]
+    var command: BSONDocument = ["aggregate": collection.map { .string($0) } ?? 1]
+    try shell.read(options, of: "watch") { (options) throws(EngineError) in
+      let size = try options.integer("batchSize", atLeast: 0)
+      command.append("cursor", size.map { ["batchSize": .integer($0)] } ?? [:])
+      // A script never waits for changes.
+      try options.ignoreHint("maxAwaitTimeMS", .number)
+      for name in ["collation", "comment"] {
+        if let value = options.value(name) { command.append(name, value) }
+      }
+      command.append(
+        "pipeline", .array([["$changeStream": .document(options.remainder())]] + stages))
+    }
     let cursor = CursorObject(database, command, isTailing: true)
     // Changes count from now, not from the first look.
     _ = try cursor.hasNext()

@@ -79,6 +79,23 @@ final class DatabaseObject: HostObject {
     }
   }
 
+  /// A command with the options of one argument.
+  private func command(_ fields: BSONDocument, options: ScriptValue) throws(ScriptFault)
+    -> BSONDocument
+  {
+    var command = fields
+    try shell.add(options, to: &command)
+    return command
+  }
+
+  private func command(_ fields: BSONDocument, writeConcern: ScriptValue) throws(ScriptFault)
+    -> BSONDocument
+  {
+    var command = fields
+    try shell.add(writeConcern: writeConcern, to: &command)
+    return command
+  }
+
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
       "getName": { call throws(ScriptFault) in .string(try this(call).name) },
@@ -112,6 +129,12 @@ final class DatabaseObject: HostObject {
         if case .object(let filter) = call[0] {
           command.append("filter", .document(try database.shell.document(filter)))
         }
+        // The second argument is `nameOnly` or the options.
+        if case .boolean(let isNameOnly) = call[1] {
+          command.append("nameOnly", .bool(isNameOnly))
+          command.append("authorizedCollections", .bool(call[2].isTrue))
+        }
+        try database.shell.add(call[1].object == nil ? call[3] : call[1], to: &command)
         var infos: [ScriptValue] = []
         for info in try database.list(command) {
           infos.append(.object(try database.shell.script(info)))
@@ -134,11 +157,7 @@ final class DatabaseObject: HostObject {
         try CursorObject.changes(call, try this(call), nil)
       },
       "dropDatabase": command { call, database throws(ScriptFault) in
-        var command: BSONDocument = ["dropDatabase": 1]
-        if case .object(let concern) = call[0] {
-          command.append("writeConcern", .document(try database.shell.document(concern)))
-        }
-        return command
+        try database.command(["dropDatabase": 1], writeConcern: call[0])
       },
       "createCollection": command { call, database throws(ScriptFault) in
         var command: BSONDocument = ["create": .string(try call.realm.text(of: call[0]))]
@@ -164,7 +183,9 @@ final class DatabaseObject: HostObject {
         }
         return command
       },
-      "serverStatus": adminCommand { _, _ in ["serverStatus": 1] },
+      "serverStatus": adminCommand { call, database throws(ScriptFault) in
+        try database.command(["serverStatus": 1], options: call[0])
+      },
       "hello": adminCommand { _, _ in ["hello": 1] },
       "isMaster": adminCommand { _, _ in ["isMaster": 1] },
       "serverBuildInfo": adminCommand { _, _ in ["buildInfo": 1] },
@@ -172,9 +193,8 @@ final class DatabaseObject: HostObject {
       "hostInfo": adminCommand { _, _ in ["hostInfo": 1] },
       "listCommands": adminCommand { _, _ in ["listCommands": 1] },
       "currentOp": adminCommand { call, database throws(ScriptFault) in
-        var command: BSONDocument = ["currentOp": 1]
-        try database.shell.add(call[0], to: &command)
-        return command
+        if case .boolean(let isAll) = call[0] { return ["currentOp": 1, "$all": .bool(isAll)] }
+        return try database.command(["currentOp": 1], options: call[0])
       },
       "killOp": adminCommand { call, database throws(ScriptFault) in
         ["killOp": 1, "op": try database.shell.bson(call[0])]
@@ -195,20 +215,24 @@ final class DatabaseObject: HostObject {
         return command
       },
       "createUser": command { call, database throws(ScriptFault) in
-        try database.shell.naming("createUser", "user", call[0])
+        try database.command(
+          try database.shell.naming("createUser", "user", call[0]), writeConcern: call[1])
       },
       "updateUser": command { call, database throws(ScriptFault) in
         var command: BSONDocument = ["updateUser": try database.shell.bson(call[0])]
         try database.shell.add(call[1], to: &command)
-        return command
+        return try database.command(command, writeConcern: call[2])
       },
       "dropUser": command { call, database throws(ScriptFault) in
-        ["dropUser": try database.shell.bson(call[0])]
+        try database.command(["dropUser": try database.shell.bson(call[0])], writeConcern: call[1])
       },
-      "getUsers": command { _, _ in ["usersInfo": 1] },
+      "getUsers": command { call, database throws(ScriptFault) in
+        try database.command(["usersInfo": 1], options: call[0])
+      },
       "getUser": { call throws(ScriptFault) in
         let database = try this(call)
-        let reply = try database.run(["usersInfo": try database.shell.bson(call[0])])
+        let reply = try database.run(
+          try database.command(["usersInfo": try database.shell.bson(call[0])], options: call[1]))
         guard let user = reply["users"]?.array?.first else { return .null }
         return try database.shell.script(user)
       },
@@ -219,9 +243,12 @@ final class DatabaseObject: HostObject {
         ]
       },
       "createRole": command { call, database throws(ScriptFault) in
-        try database.shell.naming("createRole", "role", call[0])
+        try database.command(
+          try database.shell.naming("createRole", "role", call[0]), writeConcern: call[1])
       },
-      "getRoles": command { _, _ in ["rolesInfo": 1] },
+      "getRoles": command { call, database throws(ScriptFault) in
+        try database.command(["rolesInfo": 1], options: call[0])
+      },
       "loadServerScripts": { call throws(ScriptFault) in
         let database = try this(call)
         for entry in try database.list(["find": "system.js"]) {
@@ -249,13 +276,9 @@ extension Shell {
     guard case .object(let object) = value else {
       throw invalid("Missing required argument at position 0 (Database.runCommand)")
     }
-    return try document(object)
-  }
-
-  /// Adds the fields of an object of options.
-  func add(_ options: ScriptValue, to command: inout BSONDocument) throws(ScriptFault) {
-    guard case .object(let object) = options else { return }
-    for (name, value) in try document(object) { command.set(name, value) }
+    var command = try document(object)
+    try add(options, to: &command)
+    return command
   }
 
   /// `{user: "ann", …}` becomes `{createUser: "ann", …}`.

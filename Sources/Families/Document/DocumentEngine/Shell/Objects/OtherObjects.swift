@@ -43,7 +43,9 @@ final class ConnectionObject: HostObject {
       },
       "getDBs": { call throws(ScriptFault) in
         let own = try this(call)
-        return .object(try own.shell.script(try own.shell.run(["listDatabases": 1], in: "admin")))
+        var command: BSONDocument = ["listDatabases": 1]
+        try own.shell.add(call[0], to: &command)
+        return .object(try own.shell.script(try own.shell.run(command, in: "admin")))
       },
       "getDBNames": { call throws(ScriptFault) in
         let own = try this(call)
@@ -52,18 +54,20 @@ final class ConnectionObject: HostObject {
       },
       "startSession": { call throws(ScriptFault) in
         let own = try this(call)
-        var options: BSONDocument = [:]
-        try own.shell.add(call[0], to: &options)
-        let session = SessionObject(own.shell)
-        session.connection.client.isCausal = options["causalConsistency"]?.isTrue ?? true
-        if own.shell.engine.isClusterClient {
-          session.connection.defaults = own.connection.defaults
-          for (name, value) in options where name.hasSuffix("Concern") || name == "readPreference" {
-            let field = name == "readPreference" ? "$" + name : name
-            session.connection.defaults.removeAll { $0.field == field }
-            session.connection.defaults.append((field, value))
+        var (defaults, isCausal) = (BSONDocument(), true)
+        try own.shell.read(call[0], of: "startSession") { (options) throws(EngineError) in
+          isCausal = try options.flag("causalConsistency") ?? true
+          try options.refuse("snapshot", unless: false, hint: "Read in a transaction instead.")
+          try options.ignoreHint("retryWrites", .flag)
+          for name in ["readConcern", "writeConcern", "readPreference"] {
+            if let value = options.value(name) { own.shell.add([name: value], to: &defaults) }
           }
         }
+        let session = SessionObject(own.shell)
+        session.connection.client.isCausal = isCausal
+        session.connection.defaults =
+          own.connection.defaults.filter { defaults[$0.field] == nil }
+          + defaults.map { ($0.name, $0.value) }
         return .object(call.realm.object(of: session, prototype: own.shell.prototype(.session)))
       },
       "setReadPref": { call throws(ScriptFault) in
@@ -85,6 +89,7 @@ final class ConnectionObject: HostObject {
         } else if !call[0].isNothing {
           concern.append("w", try own.shell.bson(call[0]))
           if !call[1].isNothing { concern.append("wtimeout", try own.shell.bson(call[1])) }
+          if !call[2].isNothing { concern.append("j", try own.shell.bson(call[2])) }
         }
         own.set("writeConcern", concern.isEmpty ? nil : .document(concern))
         return .undefined
@@ -119,14 +124,14 @@ final class ExplainableObject: HostObject {
 
   /// A method that makes a command and has it explained.
   private static func explaining(
-    _ make: @escaping (Invocation, Shell, String) throws(ScriptFault) -> BSONDocument
+    _ make: @escaping (Invocation, CollectionObject) throws(ScriptFault) -> BSONDocument
   ) -> NativeFunction {
     { call throws(ScriptFault) in
       guard let own = call.this.object?.host as? ExplainableObject else {
         throw call.realm.typeError("this method needs an explainable collection")
       }
       let shell = own.collection.shell
-      let command = try make(call, shell, own.collection.name)
+      let command = try make(call, own.collection)
       return .object(
         try shell.script(
           try own.collection.run([
@@ -135,36 +140,34 @@ final class ExplainableObject: HostObject {
     }
   }
 
-  private static func change(_ field: String, _ statement: BSONDocument, _ name: String)
-    -> BSONDocument
-  {
-    [String(field.dropLast()): .string(name), field: .array([.document(statement)])]
+  /// A method whose arguments are fields of a command, followed by its options.
+  private static func explaining(_ name: String, _ fields: [String]) -> NativeFunction {
+    explaining { call, collection throws(ScriptFault) in
+      let shell = collection.shell
+      var command: BSONDocument = [name: .string(collection.name)]
+      if name == "aggregate" { command.append("cursor", [:]) }
+      for (position, field) in fields.enumerated() {
+        command.append(
+          field,
+          field == "query" ? try shell.filter(call[position]) : try shell.bson(call[position]))
+      }
+      try shell.add(call[fields.count], to: &command)
+      return command
+    }
   }
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "find": explaining { call, shell, name throws(ScriptFault) in
-        var command: BSONDocument = ["find": .string(name), "filter": try shell.filter(call[0])]
-        if !call[1].isNothing { command.append("projection", try shell.bson(call[1])) }
-        return command
+      "find": explaining { call, collection throws(ScriptFault) in try collection.findCommand(call)
       },
-      "aggregate": explaining { call, shell, name throws(ScriptFault) in
-        ["aggregate": .string(name), "pipeline": try shell.bson(call[0]), "cursor": [:]]
+      "aggregate": explaining("aggregate", ["pipeline"]), "count": explaining("count", ["query"]),
+      "distinct": explaining("distinct", ["key", "query"]),
+      "findAndModify": explaining("findAndModify", []),
+      "update": explaining { call, collection throws(ScriptFault) in
+        try collection.updateCommand(call, isMulti: nil, "Explainable.update")
       },
-      "count": explaining { call, shell, name throws(ScriptFault) in
-        ["count": .string(name), "query": try shell.filter(call[0])]
-      },
-      "distinct": explaining { call, shell, name throws(ScriptFault) in
-        [
-          "distinct": .string(name), "key": try shell.bson(call[0]),
-          "query": try shell.filter(call[1]),
-        ]
-      },
-      "update": explaining { call, shell, name throws(ScriptFault) in
-        change("updates", ["q": try shell.filter(call[0]), "u": try shell.bson(call[1])], name)
-      },
-      "remove": explaining { call, shell, name throws(ScriptFault) in
-        change("deletes", ["q": try shell.filter(call[0]), "limit": 0], name)
+      "remove": explaining { call, collection throws(ScriptFault) in
+        try collection.deleteCommand(call, limit: nil, "Explainable.remove")
       },
     ]
   }

@@ -59,8 +59,20 @@ final class SessionObject: HostObject {
   private func start(options: ScriptValue) throws(ScriptFault) {
     if connection.transaction != nil { throw fault("Transaction already in progress") }
     (endingFields, connection.startingFields) = ([:], [:])
-    try shell.addConcern("writeConcern", of: options, to: &endingFields)
-    try shell.addConcern("readConcern", of: options, to: &connection.startingFields)
+    let (ending, starting) = try shell.read(options, of: "startTransaction") {
+      (options) throws(EngineError) in
+      var (ending, starting) = (BSONDocument(), BSONDocument())
+      if let concern = options.value("writeConcern") { ending.append("writeConcern", concern) }
+      if let limit = options.value("maxCommitTimeMS") { ending.append("maxTimeMS", limit) }
+      if let concern = options.value("readConcern") { starting.append("readConcern", concern) }
+      let preference = options.value("readPreference") ?? "primary"
+      guard preference.document?["mode"] ?? preference == "primary" else {
+        throw .server(.invalidOptions, "Read preference in a transaction must be primary")
+      }
+      return (ending, starting)
+    }
+    shell.add(ending, to: &endingFields)
+    shell.add(starting, to: &connection.startingFields)
     connection.startTransaction()
   }
 
