@@ -73,7 +73,10 @@ struct CypherType: Equatable, Sendable {
     if Kind.allCases.dropLast().allSatisfy({ members.contains(CypherType($0).members[0]) }) {
       members = [Member(kind: .any)]
     }
-    members.sort { $0.order.lexicographicallyPrecedes($1.order) }
+    members.sort {
+      $0.kind == $1.kind
+        ? $0.order.lexicographicallyPrecedes($1.order) : $0.kind.rank < $1.kind.rank
+    }
     self.init(members: members, isNullable: types.contains(where: \.isNullable))
   }
 

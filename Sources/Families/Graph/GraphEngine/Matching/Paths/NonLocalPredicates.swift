@@ -43,6 +43,8 @@ extension QueryCompiler {
       pattern.hops[index].link = link
       try move(&pattern.hops[index].node)
     }
+    // They may become one chain of ANDs, which is walked recursively.
+    guard moved.count <= 1000 else { throw .tooDeep() }
     edge.pattern.group = .path(pattern, where: condition)
     edge.nonLocal = moved
   }
