@@ -73,13 +73,13 @@ struct DateFormat: Equatable, Sendable {
 
   /// - Parameters:
   ///   - zone: of a text that names none.
-  ///   - end: what is missing stands for its last value: `2024-02` for the end of February.
+  ///   - end: a missing time of day takes its last value: `2024-02` is the end of February 1.
   func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
     for pattern in patterns {
       let moment: Instant? =
         switch pattern {
         case .iso: Instant(iso: text, in: zone, end: end)
-        case .epoch(let perSecond): Self.epoch(text, perSecond)
+        case .epoch(let perSecond): Self.epoch(text, perSecond, end: end)
         case .letters(let pattern): Instant(text, pattern: pattern, in: zone, end: end)
         }
       if let moment, moment.isValid { return moment }
@@ -87,14 +87,17 @@ struct DateFormat: Equatable, Sendable {
     return nil
   }
 
-  private static func epoch(_ text: String, _ perSecond: Int64) -> Instant? {
+  private static func epoch(_ text: String, _ perSecond: Int64, end: Bool) -> Instant? {
     let parts = text.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     guard let whole = parts.first.flatMap({ Int64($0) }), whole.magnitude < 1 << 61 else {
       return nil
     }
     var moment =
       perSecond == 1 ? Instant(seconds: whole) : Instant(milliseconds: whole)
-    guard parts.count == 2 else { return moment }
+    guard parts.count == 2 else {
+      if end { moment.nanoseconds += 1_000_000_000 / perSecond - 1 }
+      return moment
+    }
     let digits = parts[1].prefix(perSecond == 1 ? 9 : 6)
     guard !digits.isEmpty, parts[1].allSatisfy(\.isNumber), let fraction = Int64(digits) else {
       return nil

@@ -92,6 +92,13 @@ struct GeoBox {
 
   /// By two corners, or by its sides.
   init(_ json: JSON) throws(SearchFault) {
+    try Options.read(json, of: .query("geo_bounding_box")) { (options) throws(SearchFault) in
+      try options.unsupported("wkt")
+      for name in ["top_left", "top_right", "bottom_left", "bottom_right"] {
+        _ = options.json(name)
+      }
+      for name in ["top", "left", "bottom", "right"] { _ = try options.double(name) }
+    }
     func corner(_ name: String) -> GeoPoint? { json[name].flatMap { GeoPoint($0) } }
     let (north, west) = (
       corner("top_left")?.latitude ?? corner("top_right")?.latitude ?? json["top"]?.double,
@@ -105,6 +112,9 @@ struct GeoBox {
     )
     guard let north, let west, let south, let east else {
       throw .parsing("failed to parse bounding box")
+    }
+    if north < south {
+      try Options.reject(.illegalArgument("top is below bottom corner: \(north) vs. \(south)"))
     }
     (self.north, self.west, self.south, self.east) = (north, west, south, east)
   }

@@ -14,37 +14,40 @@ extension Router {
 
   private static func termVectors(_ call: Call) throws(SearchFault) -> Response {
     let beginning = call.nanoseconds
-    let index = try call.single(call.arguments["index"] ?? "")
-    let vectors = TermVectors(index, try call.body(), call)
-    let answer = try vectors.json(
-      id: call.arguments["id"], took: call.milliseconds(since: beginning))
+    let request = try TermVectors.Request(id: call.arguments["id"]).reading(call.url).reading(
+      call.body())
+    let answer = try TermVectors(request, call).json(took: call.milliseconds(since: beginning))
     return Response(status: 200, answer)
   }
 
   private static func severalVectors(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    let shared = body["parameters"] ?? .object([])
-    let ids =
-      (body["ids"]?.list ?? call.parameters["ids"].map { JSON.string($0) }?.names.map {
-        .string($0)
-      } ?? []).map { JSON.object([.init("_id", $0)]) }
-    let wanted = body["docs"]?.list ?? ids
+    let (named, standard) = (try call.url.names("ids"), try TermVectors.Request().reading(call.url))
+    let wanted = try Options.read(try call.body(), of: .object("mtermvectors")) {
+      (options) throws(SearchFault) in
+      let shared = try standard.reading(options.object("parameters"))
+      let ids = (try options.texts("ids") ?? named ?? []).map {
+        JSON.object([.init("_id", .string($0))])
+      }
+      return try ((options.array("docs") ?? []) + ids).map { (json) throws(SearchFault) in
+        try shared.reading(json)
+      }
+    }
     guard !wanted.isEmpty else { throw .validation("multi term vectors: no documents requested") }
-    let documents = try wanted.map { (item) throws(SearchFault) -> JSON in
-      let name = item["_index"]?.text ?? call.arguments["index"] ?? ""
-      let options = JSON.object(shared.members + item.members)
-      let index = try call.single(name)
-      return try TermVectors(index, options, call).json(id: item["_id"]?.text, took: 0)
+    let documents = try wanted.map { (request) throws(SearchFault) in
+      try TermVectors(request, call).json(took: 0)
     }
     return Response(status: 200, ["docs": .array(documents)])
   }
 
   private static func evaluate(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    guard let requests = body["requests"]?.list, !requests.isEmpty else {
-      throw .illegalArgument("Required [requests]")
+    try call.url.hint(.text, "search_type")
+    let (requests, metric) = try Options.read(try call.body(), of: .object("rank_eval")) {
+      (options) throws(SearchFault) in
+      try options.hint(.int, "max_concurrent_searches")
+      try options.unsupported("templates")
+      return (try options.array("requests") ?? [], try RankEvaluation(options.required("metric")))
     }
-    let metric = try RankEvaluation(body["metric"] ?? .object([]))
+    guard !requests.isEmpty else { throw .illegalArgument("Required [requests]") }
     return Response(
       status: 200,
       try metric.run(requests, try call.searched(call.arguments["index"]), call))

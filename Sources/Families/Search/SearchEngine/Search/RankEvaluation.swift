@@ -10,14 +10,16 @@ struct RankEvaluation {
   }
 
   private let name: String
-  private let options: JSON
+  /// `ignore_unlabeled` of `precision`, or `normalize` of `dcg`.
+  private let isAdjusted: Bool
+  private let relevanceMax: Int?
   private let count: Int
   private let threshold: Int
 
   init(_ json: JSON) throws(SearchFault) {
     guard let metric = json.members.first else { throw .parsing("Required [metric]") }
-    name = metric.name
-    options = metric.value
+    let name = metric.name
+    self.name = name
     let known = [
       "precision", "recall", "mean_reciprocal_rank", "dcg", "expected_reciprocal_rank",
     ]
@@ -26,8 +28,17 @@ struct RankEvaluation {
       throw .parsing(
         "unknown metric [\(name)]" + (nearest.map { " did you mean [\($0)]?" } ?? ""))
     }
-    count = try options.count("k", 10, from: 1)
-    threshold = try options.count("relevant_rating_threshold", 1)
+    (count, threshold, isAdjusted, relevanceMax) = try Options.read(metric.value, of: .object(name))
+    {
+      (options) throws(SearchFault) in
+      let isGraded = name == "dcg" || name == "expected_reciprocal_rank"
+      let flag = ["precision": "ignore_unlabeled", "dcg": "normalize"][name]
+      try options.unsupported("unknown_doc_rating")
+      let threshold = isGraded ? nil : try options.int("relevant_rating_threshold", from: 0)
+      let most = isGraded && flag == nil ? try options.int("maximum_relevance") : nil
+      let isAdjusted = flag == nil ? nil : try options.flag(flag ?? "")
+      return (try options.int("k", from: 1) ?? 10, threshold ?? 1, isAdjusted ?? false, most)
+    }
   }
 
   func run(_ requests: [JSON], _ indices: [ResolvedIndex], _ call: Call) throws(SearchFault) -> JSON
@@ -35,8 +46,9 @@ struct RankEvaluation {
     var details: [JSON.Member] = []
     var scores: [Double] = []
     for request in requests {
-      guard request["template_id"] == nil else {
-        throw .unsupported("[template_id] in [_rank_eval]")
+      try Options.read(request, of: .object("request")) { (options) throws(SearchFault) in
+        try options.unsupported("template_id", "params", "summary_fields")
+        _ = (try options.text("id"), try options.object("request"), try options.array("ratings"))
       }
       var body = request["request"] ?? .object([])
       body.set("size", .int(count))
@@ -45,7 +57,11 @@ struct RankEvaluation {
       let hits = answer["hits"]?["hits"]?.list ?? []
       var judged: [String: Int] = [:]
       for rating in request["ratings"]?.list ?? [] {
-        judged[Self.key(rating)] = try rating.count("rating", 0)
+        judged[Self.key(rating)] = try Options.read(rating, of: .object("rated_document")) {
+          (options) throws(SearchFault) in
+          _ = (try options.text("_index"), try options.requiredText("_id"))
+          return try options.int("rating") ?? 0
+        }
       }
       let outcome = Outcome(
         ratings: hits.map { judged[Self.key($0)] }, judged: Array(judged.values))
@@ -83,8 +99,7 @@ struct RankEvaluation {
     let found = relevant.count { $0 }
     switch name {
     case "precision":
-      let ignores = options["ignore_unlabeled"]?.bool ?? false
-      let shown = ignores ? outcome.ratings.count { $0 != nil } : outcome.ratings.count
+      let shown = isAdjusted ? outcome.ratings.count { $0 != nil } : outcome.ratings.count
       return (
         shown == 0 ? 0 : Double(found) / Double(shown),
         ["relevant_docs_retrieved": .int(found), "docs_retrieved": .int(shown)]
@@ -113,7 +128,7 @@ struct RankEvaluation {
     }
     let own = sum(outcome.ratings.map { $0 ?? 0 })
     let unknown = JSON.int(outcome.ratings.count { $0 == nil })
-    guard options["normalize"]?.bool == true else {
+    guard isAdjusted else {
       return (own, ["dcg": .double(own), "unrated_docs": unknown])
     }
     let ideal = sum(Array(outcome.judged.sorted(by: >).prefix(count)))
@@ -129,7 +144,7 @@ struct RankEvaluation {
 
   /// **Source:** Chapelle and others, "Expected Reciprocal Rank for Graded Relevance".
   private func expectedRank(_ outcome: Outcome) throws(SearchFault) -> (Double, JSON) {
-    guard let most = options["maximum_relevance"]?.int, most > 0 else {
+    guard let most = relevanceMax, most > 0 else {
       throw .illegalArgument("Required [maximum_relevance]")
     }
     var (left, score) = (1.0, 0.0)

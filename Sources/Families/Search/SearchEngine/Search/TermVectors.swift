@@ -4,35 +4,67 @@ import RegularExpressions
 /// The words of a document, field by field: `_termvectors`.
 struct TermVectors {
   private let index: SearchIndex
-  private let options: JSON
-  private let parameters: RequestParameters
+  private let options: Request
   private let budget: StatementBudget
 
-  init(_ index: SearchIndex, _ options: JSON, _ call: Call) {
-    (self.index, self.options) = (index, options)
-    (parameters, budget) = (call.parameters, call.context.budget)
+  /// The options of one document. The URL and `parameters` provide defaults for them.
+  struct Request {
+    var index: String?
+    var id: String?
+    var routing: String?
+    var document: JSON?
+    var fields: [String]?
+    var flags = [
+      "positions": true, "offsets": true, "field_statistics": true, "term_statistics": false,
+      "realtime": true,
+    ]
+
+    func reading(_ options: Options) throws(SearchFault) -> Request {
+      var request = self
+      try options.unsupported("filter", "per_field_analyzer", "version", "version_type")
+      try options.hint(.text, "preference", "_type")
+      // No analyzer produces payloads.
+      try options.hint(.flag, "payloads")
+      request.index = try options.text("_index") ?? index
+      request.id = try options.text("_id") ?? id
+      request.routing = try options.text("routing") ?? routing
+      request.document = try options.object("doc") ?? document
+      request.fields = try options.names("fields") ?? fields
+      for name in flags.keys.sorted() {
+        request.flags[name] = try options.flag(name) ?? flags[name]
+      }
+      return request
+    }
+
+    func reading(_ json: JSON?) throws(SearchFault) -> Request {
+      try Options.read(json, of: .object("termvectors")) { (options) throws(SearchFault) in
+        try reading(options)
+      }
+    }
   }
 
-  private func flag(_ name: String, _ standard: Bool) -> Bool {
-    options[name]?.bool ?? parameters.flag(name, standard)
+  init(_ options: Request, _ call: Call) throws(SearchFault) {
+    index = try call.single(options.index ?? call.arguments["index"] ?? "")
+    (self.options, budget) = (options, call.context.budget)
   }
 
-  /// - Parameter id: nil for a document that stands in the request.
-  func json(id: String?, took: JSON) throws(SearchFault) -> JSON {
-    guard options["filter"] == nil else { throw .unsupported("[filter] in [_termvectors]") }
-    let routing = options["routing"]?.text ?? parameters["routing"]
+  private func flag(_ name: String) -> Bool { options.flags[name] == true }
+
+  func json(took: JSON) throws(SearchFault) -> JSON {
+    let (id, routing) = (options.id, options.routing)
     var document: StoredDocument?
     if let id { document = try index.document(id, routing: routing) }
+    if !flag("realtime"), document?.place == nil { document = nil }
     var members: [JSON.Member] = [.init("_index", .string(index.name)), .init("_type", "_doc")]
     if let id { members.append(.init("_id", .string(id))) }
-    let given = options["doc"]
+    let given = options.document
     guard let source = given ?? document.flatMap({ try? JSON(parsing: $0.source) }) else {
       return .object(members + [.init("found", false), .init("took", took)])
     }
     members += [
       .init("_version", .int(document?.version ?? 0)), .init("found", true), .init("took", took),
     ]
-    let wanted = options["fields"]?.names ?? parameters["fields"].map { JSON.string($0).names }
+    let wanted = options.fields
     var vectors: [JSON.Member] = []
     for (name, field) in index.mapping.fields.sorted(by: { $0.key < $1.key })
     where field.type.isText || field.type.isKeyword {
@@ -62,10 +94,10 @@ struct TermVectors {
       let offsets = TextOffsets(text)
       for token in own {
         var members: [JSON.Member] = []
-        if flag("positions", true) {
+        if flag("positions") {
           members.append(.init("position", .int(position + token.position)))
         }
-        if flag("offsets", true) {
+        if flag("offsets") {
           members.append(.init("start_offset", .int(offset + offsets[token.start])))
           members.append(.init("end_offset", .int(offset + offsets[token.end])))
         }
@@ -75,9 +107,9 @@ struct TermVectors {
       offset += text.utf16.count + 1
     }
     var json = JSON.object([])
-    if flag("field_statistics", true) { json.set("field_statistics", statistics(of: field)) }
+    if flag("field_statistics") { json.set("field_statistics", statistics(of: field)) }
     let terms = tokens.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { term, places in
-      var members = flag("term_statistics", false) ? statistics(of: term, in: field) : []
+      var members = flag("term_statistics") ? statistics(of: term, in: field) : []
       members.append(.init("term_freq", .int(places.count)))
       if places[0] != .object([]) { members.append(.init("tokens", .array(places))) }
       return JSON.Member(String(decoding: term, as: UTF8.self), .object(members))
