@@ -19,8 +19,11 @@ final class CompiledExpression: Sendable {
     guard Set(flags).count == flags.count, flags.allSatisfy("dgimsuvxy".contains) else {
       throw Fault(message: "Invalid flags supplied to RegExp constructor '\(flags)'")
     }
+    guard !flags.contains("d") else {
+      throw Fault(message: "the regular expression flag 'd' is not supported")
+    }
     pattern = Result { () throws(RegularExpressionFault) in
-      try PCREPattern(source, .ecmaScript, flags: flags.filter { $0 != "d" })
+      try PCREPattern(source, .ecmaScript, flags: flags)
     }
     if case .failure(.invalid(let reason)) = pattern {
       throw Fault(message: "Invalid regular expression: /\(source)/\(flags): \(reason)")

@@ -79,7 +79,9 @@ struct LocaleDate {
     let parts = DateText.Parts(Double(zone.local(milliseconds: Int64(time))))
     let (date, clock) = (dateText(parts), clockText(parts))
     guard !date.isEmpty, !clock.isEmpty else { return date + clock }
-    let isWeekdayOnly = weekday != nil && day == nil
+    let isWeekdayOnly =
+      weekday != nil && day == nil && hour != nil
+      && (minute != nil || hourCycle == "h12")
     return date + (month == "long" ? " at " : isWeekdayOnly ? " " : ", ") + clock
   }
 

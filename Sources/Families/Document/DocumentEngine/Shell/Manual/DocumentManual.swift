@@ -47,7 +47,7 @@ enum DocumentManual {
       ("printjson", "(value)", "Prints one value.", []),
       ("load", "(file)", "Runs a script file. Its variables and functions stay defined.", []),
       (
-        "sleep", "(milliseconds)", "Has no effect: the clock does not advance during a statement.",
+        "sleep", "(milliseconds)", "Wait for the given time, unless the clock is virtual.",
         []
       ),
       (

@@ -82,11 +82,6 @@ extension Shell {
     return writer.finish()
   }
 
-  /// The name of an object's first property, which need not be made for that.
-  func firstName(of object: ScriptObject) -> String? {
-    encoded(object)?.document.firstName ?? realm.ownNames(of: object).first
-  }
-
   /// Goes one level down; whoever reads documents counts on their being no deeper.
   private func enterNesting() throws(ScriptFault) {
     try realm.checkDepth()
