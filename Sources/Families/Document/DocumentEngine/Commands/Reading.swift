@@ -206,15 +206,11 @@ enum Reading {
     let collection = command.catalog.collection(namespace)
     let request = try SummaryRequest(command, on: collection)
     let (path, filter) = (request.key, request.filter)
-    let steps = MatchPath(path)
+    let steps = try FieldPath(path)
     let collation = command.context.collation
     var set = ValueSet([], collation)
     let collecting = MapStage(CountingStage()) { (document, _, _) throws(EngineError) in
-      // Elements come first and the array last: it is left out.
-      _ = try steps.any(in: document) { (view) throws(EngineError) in
-        if let view, view.type != .array { set.insert(view.value) }
-        return false
-      }
+      try steps.visitElements(in: document) { set.insert($0.value) }
       return true
     }
     if try isComputed(collection, namespace, command) {

@@ -195,13 +195,13 @@ extension Writing {
     let parsed = try FilterParser(command.context).parse(filter)
     var draft: Draft? = .value(.document([:]))
     let given = equalities(parsed)
-    for (place, part) in given.enumerated()
-    where given[..<place].contains(where: { $0.path == part.path }) {
+      .filter { !plan.isReplacement || ($0.path + ".").hasPrefix("_id.") }
+      .sorted { UpdatePlan.isBefore($0.path, $1.path) }
+    for (a, b) in zip(given, given.dropFirst()) where (b.path + ".").hasPrefix(a.path + ".") {
       throw .server(
-        .notSingleValueField,
-        "cannot infer query fields to set, path '\(part.path)' is matched twice")
+        .notSingleValueField, "cannot infer query fields to set, path '\(a.path)' is matched twice")
     }
-    for (path, value) in given where !plan.isReplacement || path == "_id" {
+    for (path, value) in given {
       let walker = DraftWalker(
         isCreating: true, matchedElement: nil, filters: [:], path: path, context: command.context)
       let parts = path.split(separator: ".").map { UpdatePart.name(String($0)) }

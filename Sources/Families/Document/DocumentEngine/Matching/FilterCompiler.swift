@@ -33,10 +33,13 @@ struct FilterCompiler {
   func compile(_ filter: Filter) -> DocumentTest {
     switch filter {
     case .constant(let value): return { (_) throws(EngineError) in value }
-    case .and(let parts): return all(compile(list: parts))
-    case .or(let parts): return any(compile(list: parts))
-    case .nor(let parts): return negated(any(compile(list: parts)))
-    case .not(let part): return negated(compile(part))
+    case .and(let parts):
+      return all(compile(list: details == nil ? parts : Self.inMatchOrder(filter.conjuncts)))
+    case .or(let parts) where parts.count == 1: return compile(parts[0])
+    // As in MongoDB, alternatives and negations do not tell `$` which element matched.
+    case .or(let parts): return any(withoutDetails.compile(list: parts))
+    case .nor(let parts): return negated(any(withoutDetails.compile(list: parts)))
+    case .not(let part): return negated(withoutDetails.compile(part))
     case .path(let text, let condition): return compile(text, condition)
     case .schema(let schema):
       return { (document) throws(EngineError) in try schema.accepts(document) }
@@ -54,6 +57,31 @@ struct FilterCompiler {
         return try context.function(source)(this, []).isTrue
       }
     }
+  }
+
+  private var withoutDetails: FilterCompiler { FilterCompiler(context, scope: scope) }
+
+  /// The order in which MongoDB tests conditions: by operator, then by path. The last one that
+  /// matches an array element decides what `$` stands for.
+  private static func inMatchOrder(_ parts: [Filter]) -> [Filter] {
+    func key(_ filter: Filter) -> (Int, String) {
+      guard case .path(let path, let condition) = filter else { return (0, "") }
+      let comparisons: [Condition.Comparison] = [
+        .equal, .lessOrEqual, .less, .greater, .greaterOrEqual,
+      ]
+      switch condition {
+      case .elementMatches: return (1, path)
+      case .elementMeets: return (2, path)
+      case .compare(let comparison, _):
+        return (3 + (comparisons.firstIndex(of: comparison) ?? 0), path)
+      case .pattern: return (8, path)
+      case .remainder: return (9, path)
+      case .exists: return (10, path)
+      case .oneOf: return (11, path)
+      default: return (12, path)
+      }
+    }
+    return parts.sorted { key($0) < key($1) }
   }
 
   /// Each test may go through a large array, so those of a long list poll the budget.

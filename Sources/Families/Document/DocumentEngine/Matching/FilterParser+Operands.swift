@@ -132,7 +132,7 @@ extension FilterParser {
     }
     let first = document.firstName ?? ""
     // These ask something of documents, the others of values.
-    let isAboutDocuments = ["$and", "$or", "$nor", "$where", "$expr"].contains(first)
+    let isAboutDocuments = ["$and", "$or", "$nor", "$where", "$expr", "$comment"].contains(first)
     guard Self.hasOperators(document), !isAboutDocuments else {
       if first == "$where" {
         throw .server(.badValue, "$elemMatch cannot contain $where expression")
@@ -140,7 +140,16 @@ extension FilterParser {
       if document["$expr"] != nil {
         throw .server(.badValue, "$expr can only be applied to the top-level document")
       }
-      return .elementMatches(try parse(document))
+      let filter = try parse(document)
+      for leaf in filter.leaves {
+        switch leaf {
+        case .expression, .script, .text:
+          try context.refuseUnlessStored(
+            .server(.badValue, "$expr, $text and $where only apply to the top-level document"))
+        default: break
+        }
+      }
+      return .elementMatches(filter)
     }
     return .elementMeets(try conditions(document, path).map(\.condition))
   }

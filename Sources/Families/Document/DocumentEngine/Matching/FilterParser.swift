@@ -51,8 +51,13 @@ struct FilterParser {
         throw .server(.typeMismatch, "$jsonSchema must be an object")
       }
       return .schema(try JSONSchema(document, context))
-    case "$alwaysTrue": return .constant(true)
-    case "$alwaysFalse": return .constant(false)
+    case "$alwaysTrue", "$alwaysFalse":
+      if value.integer != 1 {
+        try context.refuseUnlessStored(
+          .server(.failedToParse, "\(name) must be an integer value of 1"))
+      }
+      return .constant(name == "$alwaysTrue")
+    case "$ref", "$id", "$db": return .and(try parse(path: name, value))
     case "$sampleRate":
       guard let rate = value.double, (0...1).contains(rate) else {
         throw .server(.badValue, "argument to $sampleRate must be a number between 0 and 1")
@@ -162,7 +167,8 @@ struct FilterParser {
         guard document.names.contains(where: ["$near", "$nearSphere", "$geoNear"].contains) else {
           throw .server(.badValue, "\(name) needs $near or $nearSphere")
         }
-      case "$uniqueDocs": continue
+      case "$uniqueDocs":
+        try context.refuseUnlessStored(.server(.badValue, "unknown operator: \(name)"))
       case "$not": parts += try negated(value, path)
       case "$all": parts += try all(value, path)
       case "$ne":

@@ -26,7 +26,7 @@ final class JSONSchema {
   private let not: JSONSchema?
 
   /// A number that something is held against.
-  private struct Bound {
+  struct Bound {
     enum Kind { case minimum, maximum, length, items, properties }
 
     var kind: Kind
@@ -35,104 +35,25 @@ final class JSONSchema {
     var value: BSONValue
   }
 
-  private static let keywords: Set<String> = [
-    "bsonType", "type", "properties", "patternProperties", "required", "additionalProperties",
-    "dependencies", "items", "additionalItems", "minimum", "maximum", "exclusiveMinimum",
-    "exclusiveMaximum", "minLength", "maxLength", "minItems", "maxItems", "minProperties",
-    "maxProperties", "enum", "pattern", "multipleOf", "uniqueItems", "allOf", "anyOf", "oneOf",
-    "not", "title", "description", "encrypt", "encryptMetadata",
-  ]
-
-  /// - Throws: `FailedToParse` for what is no schema.
-  init(_ document: BSONDocument, _ context: CommandContext, depth: Int = 0) throws(EngineError) {
+  /// - Throws: `FailedToParse` or `TypeMismatch` for an invalid schema.
+  convenience init(_ document: BSONDocument, _ context: CommandContext, depth: Int = 0)
+    throws(EngineError)
+  {
     guard depth < BSONChecker.depthMax else {
       throw .server(.overflow, "$jsonSchema is nested too deeply")
     }
-    for name in document.names where !Self.keywords.contains(name) {
-      throw .server(
-        .failedToParse,
-        name.hasPrefix("$") || name == "default" || name == "definitions"
-          || name == "format" || name == "id"
-          ? "$jsonSchema keyword '\(name)' is not currently supported"
-          : "Unknown $jsonSchema keyword: \(name)")
-    }
-    let parts = SchemaParts(document: document, context: context, depth: depth)
-    types = try Self.types(document)
-    properties = try parts.named("properties")
-    var patterns: [(pattern: Pattern, schema: JSONSchema)] = []
-    for (name, schema) in try parts.named("patternProperties") {
-      patterns.append((try Pattern(name, "", context), schema))
-    }
-    patternProperties = patterns
-    required = try parts.required()
-    allowsOthers = document["additionalProperties"] != false
-    others = try parts.optional("additionalProperties")
-    dependencies = try parts.dependencies()
-    itemList = document["items"]?.array == nil ? nil : try parts.list("items")
-    items = itemList == nil ? try parts.one("items") : nil
-    allowsMoreItems = document["additionalItems"] != false
-    moreItems = try parts.optional("additionalItems")
-    bounds = try Self.bounds(document)
-    values = document["enum"]?.array
-    pattern = try document["pattern"]?.text.map { (text) throws(EngineError) in
-      try Pattern(text, "", context)
-    }
-    multipleOf = document["multipleOf"]?.number
-    isUnique = document["uniqueItems"]?.isTrue ?? false
-    all = try parts.list("allOf")
-    any = try parts.list("anyOf")
-    one = try parts.list("oneOf")
-    not = try parts.one("not")
+    try self.init(SchemaParts(document, context, depth: depth))
   }
 
-  private static func types(_ document: BSONDocument) throws(EngineError) -> Set<BSONType>? {
-    guard document["type"] == nil || document["bsonType"] == nil else {
-      throw .server(
-        .failedToParse, "Cannot specify both $jsonSchema keywords 'type' and 'bsonType'")
-    }
-    guard let value = document["bsonType"] ?? document["type"] else { return nil }
-    let isJSON = document["type"] != nil
-    let names: [String: String] = isJSON ? ["boolean": "bool"] : [:]
-    var types: Set<BSONType> = []
-    for value in value.array ?? [value] {
-      guard let name = value.text else {
-        throw .server(
-          .typeMismatch, "$jsonSchema keyword 'type' must be a string or a list of them")
-      }
-      if name == "number" {
-        types.formUnion([.int32, .int64, .double, .decimal128])
-      } else if name == "integer" {
-        throw .server(
-          .badValue, "$jsonSchema type 'integer' is not currently supported.")
-      } else if let found = BSONType.named.first(where: { $0.name == names[name] ?? name }) {
-        types.insert(found.type)
-      } else {
-        throw .server(.badValue, "Unknown type name alias: \(name)")
-      }
-    }
-    return types
-  }
-
-  private static func bounds(_ document: BSONDocument) throws(EngineError) -> [Bound] {
-    let rows: [(String, Bound.Kind, Bool)] = [
-      ("minimum", .minimum, false), ("maximum", .maximum, true), ("minLength", .length, false),
-      ("maxLength", .length, true), ("minItems", .items, false), ("maxItems", .items, true),
-      ("minProperties", .properties, false), ("maxProperties", .properties, true),
-    ]
-    var bounds: [Bound] = []
-    for (name, kind, isMaximum) in rows {
-      guard let value = document[name] else { continue }
-      guard value.isNumber else {
-        throw .server(.typeMismatch, "$jsonSchema keyword '\(name)' must be a number")
-      }
-      let isExclusive = document[isMaximum ? "exclusiveMaximum" : "exclusiveMinimum"]?.isTrue
-      let isAboutValue = kind == .minimum || kind == .maximum
-      bounds.append(
-        Bound(
-          kind: kind, isMaximum: isMaximum, isExclusive: isAboutValue && isExclusive ?? false,
-          value: value))
-    }
-    return bounds
+  private init(_ parts: SchemaParts) {
+    (types, properties, patternProperties) = (parts.types, parts.properties, parts.patterns)
+    (required, dependencies) = (parts.required, parts.dependencies)
+    (allowsOthers, others) = parts.additionalProperties
+    (items, itemList) = (parts.items, parts.itemList)
+    (allowsMoreItems, moreItems) = parts.additionalItems
+    (bounds, values, pattern) = (parts.bounds, parts.values, parts.pattern)
+    (multipleOf, isUnique) = (parts.multipleOf, parts.isUnique)
+    (all, any, one, not) = (parts.all, parts.any, parts.one, parts.not)
   }
 
   // MARK: - Checking

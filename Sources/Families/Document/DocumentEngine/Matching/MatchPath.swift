@@ -67,7 +67,10 @@ final class MatchPath {
     while let element = elements.next() {
       if try any(at: element.view, index, next, test) {
         // The outermost array counts: it is left last.
-        details?.elementIndex = index
+        // An element that the path names by its position does not count.
+        if let details, next == names.count || numbers[next] != index {
+          details.elementIndex = index
+        }
         return true
       }
       index += 1

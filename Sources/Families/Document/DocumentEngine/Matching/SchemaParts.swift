@@ -1,10 +1,53 @@
 import EngineAPI
 
-/// Reads the schemas that a schema is made of.
+/// The parsed keywords of one `$jsonSchema`.
 struct SchemaParts {
-  let document: BSONDocument
-  let context: CommandContext
-  let depth: Int
+  private let context: CommandContext
+  private let depth: Int
+
+  var types: Set<BSONType>?
+  var properties: [(name: String, schema: JSONSchema)] = []
+  var patterns: [(pattern: Pattern, schema: JSONSchema)] = []
+  var required: [String] = []
+  var dependencies: [(name: String, fields: [String], schema: JSONSchema?)] = []
+  var additionalProperties: (Bool, JSONSchema?) = (true, nil)
+  var additionalItems: (Bool, JSONSchema?) = (true, nil)
+  var items: JSONSchema?
+  var itemList: [JSONSchema]?
+  var bounds: [JSONSchema.Bound] = []
+  var values: [BSONValue]?
+  var pattern: Pattern?
+  var multipleOf: BSONNumber?
+  var isUnique = false
+  var all: [JSONSchema] = []
+  var any: [JSONSchema] = []
+  var one: [JSONSchema] = []
+  var not: JSONSchema?
+
+  init(_ document: BSONDocument, _ context: CommandContext, depth: Int) throws(EngineError) {
+    self.context = context
+    self.depth = depth
+    let errors = Options.Errors.custom(noun: "keyword", wrongType: .typeMismatch)
+    try context.readOptions(.document(document), of: "$jsonSchema", errors: errors) {
+      (options) throws(EngineError) in
+      try readTypes(options)
+      try readFields(options)
+      try readItems(options)
+      try readValues(options)
+      try readBounds(options)
+      all = try list("allOf", options)
+      any = try list("anyOf", options)
+      one = try list("oneOf", options)
+      if let value = options.value("not") { not = try schema(value, "not") }
+      // Validation reports quote these two.
+      for name in ["title", "description"] { _ = try options.string(name) }
+      for name in ["encrypt", "encryptMetadata"] { try options.refuse(name) }
+    }
+  }
+
+  private func refuse(_ name: String, _ rule: String) throws(EngineError) {
+    try context.refuseUnlessStored(.server(.failedToParse, "$jsonSchema keyword '\(name)' \(rule)"))
+  }
 
   private func schema(_ value: BSONValue, _ name: String) throws(EngineError) -> JSONSchema {
     guard let document = value.document else {
@@ -13,58 +56,133 @@ struct SchemaParts {
     return try JSONSchema(document, context, depth: depth + 1)
   }
 
-  /// The schema of a keyword; nil if it is not there.
-  func one(_ name: String) throws(EngineError) -> JSONSchema? {
-    guard let value = document[name] else { return nil }
-    return try schema(value, name)
+  private func schemas(_ values: [BSONValue], _ name: String) throws(EngineError) -> [JSONSchema] {
+    try values.map { (value) throws(EngineError) in try schema(value, name) }
   }
 
-  /// The same where a yes or no may stand instead.
-  func optional(_ name: String) throws(EngineError) -> JSONSchema? {
-    if case .bool? = document[name] { return nil }
-    return try one(name)
-  }
-
-  func list(_ name: String) throws(EngineError) -> [JSONSchema] {
-    guard let value = document[name] else { return [] }
-    guard let elements = value.array, !elements.isEmpty else {
+  private func list(_ name: String, _ options: Options) throws(EngineError) -> [JSONSchema] {
+    guard let elements = try options.array(name) else { return [] }
+    if elements.isEmpty {
       throw .server(.badValue, "$jsonSchema keyword '\(name)' must be a nonempty array")
     }
-    var schemas: [JSONSchema] = []
-    for element in elements { schemas.append(try schema(element, name)) }
-    return schemas
+    return try schemas(elements, name)
   }
 
-  /// Schemas by the names of fields, or by patterns for them.
-  func named(_ name: String) throws(EngineError) -> [(name: String, schema: JSONSchema)] {
-    var schemas: [(name: String, schema: JSONSchema)] = []
-    for (field, value) in document[name]?.document ?? [:] {
-      schemas.append((field, try schema(value, name)))
-    }
-    return schemas
-  }
-
-  func required() throws(EngineError) -> [String] {
-    guard let value = document["required"] else { return [] }
-    guard let names = value.array, !names.isEmpty, names.allSatisfy({ $0.text != nil }) else {
-      throw .server(
-        .failedToParse, "$jsonSchema keyword 'required' must be an array of one or more strings")
-    }
-    return names.compactMap(\.text)
-  }
-
-  /// What must be there beside a field: other fields, or a schema.
-  func dependencies() throws(EngineError)
-    -> [(name: String, fields: [String], schema: JSONSchema?)]
+  /// A keyword whose value is a boolean or a schema.
+  private func additional(_ name: String, _ options: Options) throws(EngineError)
+    -> (Bool, JSONSchema?)
   {
-    var found: [(name: String, fields: [String], schema: JSONSchema?)] = []
-    for (name, value) in document["dependencies"]?.document ?? [:] {
-      if let fields = value.array {
-        found.append((name, fields.compactMap(\.text), nil))
+    let value = options.value(name) ?? true
+    return value.type == .bool ? (value.isTrue, nil) : (true, try schema(value, name))
+  }
+
+  private func checkSet(_ values: [BSONValue], _ name: String) throws(EngineError) {
+    guard values.isEmpty || ValueSet(values).values.count < values.count else { return }
+    try refuse(name, "must be a nonempty array without duplicates")
+  }
+
+  private func names(_ values: [BSONValue], _ name: String) throws(EngineError) -> [String] {
+    if values.contains(where: { $0.text == nil }) {
+      try context.refuseUnlessStored(
+        .server(.typeMismatch, "$jsonSchema keyword '\(name)' must contain only strings"))
+    }
+    try checkSet(values, name)
+    return values.compactMap(\.text)
+  }
+
+  private mutating func readTypes(_ options: Options) throws(EngineError) {
+    let (json, bson) = (options.value("type"), options.value("bsonType"))
+    guard json == nil || bson == nil else {
+      throw .server(
+        .failedToParse, "Cannot specify both $jsonSchema keywords 'type' and 'bsonType'")
+    }
+    guard let value = json ?? bson else { return }
+    var found: Set<BSONType> = []
+    for name in try names(value.array ?? [value], json == nil ? "bsonType" : "type") {
+      let alias = json != nil && name == "boolean" ? "bool" : name
+      let unknown = EngineError.server(.badValue, "Unknown type name alias: \(name)")
+      if name == "number" {
+        found.formUnion([.int32, .int64, .double, .decimal128])
+      } else if name == "integer" {
+        throw .server(.failedToParse, "$jsonSchema type 'integer' is not currently supported.")
+      } else if let known = BSONType.named.first(where: { $0.name == alias }) {
+        if json != nil, !["object", "array", "string", "boolean", "null"].contains(name) {
+          try context.refuseUnlessStored(unknown)
+        }
+        found.insert(known.type)
       } else {
-        found.append((name, [], try schema(value, "dependencies")))
+        throw unknown
       }
     }
-    return found
+    types = found
+  }
+
+  private mutating func readFields(_ options: Options) throws(EngineError) {
+    for (name, value) in try options.document("properties") ?? [:] {
+      properties.append((name, try schema(value, "properties")))
+    }
+    for (source, value) in try options.document("patternProperties") ?? [:] {
+      patterns.append((try Pattern(source, "", context), try schema(value, "patternProperties")))
+    }
+    if let values = try options.array("required") { required = try names(values, "required") }
+    for (name, value) in try options.document("dependencies") ?? [:] {
+      if let fields = value.array {
+        dependencies.append((name, try names(fields, "dependencies"), nil))
+      } else {
+        dependencies.append((name, [], try schema(value, "dependencies")))
+      }
+    }
+    additionalProperties = try additional("additionalProperties", options)
+  }
+
+  private mutating func readItems(_ options: Options) throws(EngineError) {
+    if let value = options.value("items") {
+      if let list = value.array {
+        itemList = try schemas(list, "items")
+      } else {
+        items = try schema(value, "items")
+      }
+    }
+    additionalItems = try additional("additionalItems", options)
+    isUnique = try flag("uniqueItems", options)
+  }
+
+  /// Earlier releases took any value for a boolean, so a stored schema may have a number here.
+  private func flag(_ name: String, _ options: Options) throws(EngineError) -> Bool {
+    try (options.isStored ? options.value(name)?.isTrue : options.bool(name)) ?? false
+  }
+
+  private mutating func readValues(_ options: Options) throws(EngineError) {
+    values = try options.array("enum")
+    if let values { try checkSet(values, "enum") }
+    if let source = try options.string("pattern") { pattern = try Pattern(source, "", context) }
+    multipleOf = try options.typed("multipleOf", expected: "number", \.number)
+    if let multipleOf, !(multipleOf.double > 0) { try refuse("multipleOf", "must be positive") }
+  }
+
+  private mutating func readBounds(_ options: Options) throws(EngineError) {
+    for (name, exclusive) in [("minimum", "exclusiveMinimum"), ("maximum", "exclusiveMaximum")] {
+      let isExclusive = try flag(exclusive, options)
+      guard let number = try options.typed(name, expected: "number", \.number) else {
+        if options.has(exclusive) { try refuse(exclusive, "requires '\(name)'") }
+        continue
+      }
+      let isMaximum = name == "maximum"
+      bounds.append(
+        .init(
+          kind: isMaximum ? .maximum : .minimum, isMaximum: isMaximum, isExclusive: isExclusive,
+          value: number.value))
+    }
+    let counts: [(String, JSONSchema.Bound.Kind)] = [
+      ("Length", .length), ("Items", .items), ("Properties", .properties),
+    ]
+    for (suffix, kind) in counts {
+      for prefix in ["min", "max"] {
+        guard let value = options.value(prefix + suffix) else { continue }
+        if value.integer ?? -1 < 0 { try refuse(prefix + suffix, "must be a non-negative integer") }
+        bounds.append(
+          .init(kind: kind, isMaximum: prefix == "max", isExclusive: false, value: value))
+      }
+    }
   }
 }

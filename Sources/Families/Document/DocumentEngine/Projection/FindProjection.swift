@@ -95,18 +95,26 @@ final class FindProjection {
       guard let value = document[path], let test else { return document }
       for element in value.array ?? [] {
         let held = HeldValue(element)
-        if try test(held.view) { return document.setting(path, .array([element])) }
+        guard try test(held.view) else { continue }
+        // In an inclusion, the field follows all others.
+        let rest = projection.kind == .inclusion ? document.removing(path) : document
+        return rest.setting(path, .array([element]))
       }
       return document.removing(path)
     case .positional(let path):
+      // The position applies to the first array on the path.
+      let parts = path.split(separator: ".").map(String.init)
+      let count = parts.indices.first {
+        document.value(at: parts[...$0].joined(separator: "."))?.type == .array
+      }
+      guard let count else { return document }
       guard let element else {
         throw .server(
           51246,
           "Executor error during find command :: caused by :: positional operator '.$'"
             + " couldn't find a matching element in the array")
       }
-      return try Self.changing(document, path.split(separator: ".").map(String.init)[...]) {
-        (value) throws(EngineError) in
+      return try Self.changing(document, parts[...count]) { (value) throws(EngineError) in
         guard let elements = value.array else { return value }
         guard elements.indices.contains(element) else {
           throw .server(

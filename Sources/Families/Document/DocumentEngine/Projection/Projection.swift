@@ -59,7 +59,7 @@ final class Projection {
   }
 
   private func write(_ node: Node, _ view: BSONView) throws(EngineError) {
-    var seen: UInt64 = 0
+    var (seen, seenLater) = (0 as UInt64, Set<Int>())
     var elements = view.elements
     while let element = elements.next() {
       guard let place = node.names.firstIndex(where: { $0.matches(element) }) else {
@@ -75,13 +75,18 @@ final class Projection {
         guard let value = try expression.evaluate(scope) else { break }
         try spend(on: value)
         writer.append(element.nameBytes, value)
-      case .inner(let inner): try write(inner, element)
+      case .inner(let inner):
+        // An inclusion drops a scalar, so what is computed below it comes last.
+        if kind == .inclusion, element.view.type != .document, element.view.type != .array {
+          continue
+        }
+        try write(inner, element)
       }
-      seen |= 1 << UInt64(min(place, 63))
+      if place < 64 { seen |= 1 << UInt64(place) } else { seenLater.insert(place) }
     }
     guard node.hasComputed else { return }
     for (place, content) in node.contents.enumerated()
-    where seen & 1 << UInt64(min(place, 63)) == 0 || place >= 63 {
+    where place < 64 ? seen & 1 << UInt64(place) == 0 : !seenLater.contains(place) {
       try writeNew(content, node.names[place].text)
     }
   }

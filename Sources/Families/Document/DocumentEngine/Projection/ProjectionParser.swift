@@ -8,7 +8,8 @@ struct ProjectionParser {
   private let scope: ExpressionScope
   private let root = Projection.Node()
   private var kind: Projection.Kind?
-  private var idContent: Projection.Node.Content?
+  /// Set by `_id: 1` or `_id: 0`, which fit both kinds of projection.
+  private var includesID: Bool?
   /// What `find` does behind the projection: `$slice`, `$elemMatch`, `a.$`.
   private(set) var finders: [FindOperator] = []
   private let isFind: Bool
@@ -38,28 +39,9 @@ struct ProjectionParser {
       try add(name, value, to: root, path: "")
     }
     let kind = kind ?? usualKind
-    for case .slice(let path, _) in finders {
-      for name in document.names
-      where name != path
-        && (name.hasPrefix(path + ".")
-          || path.hasPrefix(name + "."))
-      { throw Self.collision(name) }
-    }
-    if kind == .inclusion {
-      // An array that is cut is there, too.
-      for case .slice(let path, _) in finders where root.index(of: path) == nil {
-        try Self.put(.kept, path.split(separator: ".").map(String.init), in: root, path: path)
-      }
-    }
-    if root.index(of: "_id") == nil {
-      if let idContent {
-        // An excluded _id has nothing to say in an inclusion that never names it.
-        root.names.insert(FieldName("_id"), at: 0)
-        root.contents.insert(idContent, at: 0)
-      } else if kind == .inclusion {
-        root.names.insert(FieldName("_id"), at: 0)
-        root.contents.insert(.kept, at: 0)
-      }
+    if kind == .inclusion, root.index(of: "_id") == nil {
+      root.names.insert(FieldName("_id"), at: 0)
+      root.contents.insert(.kept, at: 0)
     }
     return Projection(kind, root, scope)
   }
@@ -69,7 +51,12 @@ struct ProjectionParser {
     -> Projection
   {
     kind = .addition
-    for (field, value) in document { try add(computed: field, value, to: root, path: "") }
+    do throws(EngineError) {
+      for (field, value) in document { try add(computed: field, value, to: root, path: "") }
+    } catch {
+      guard ["Location31249", "Location31250"].contains(error.code) else { throw error }
+      throw .server(40176, "Invalid \(name) :: caused by :: " + error.message)
+    }
     return Projection(.addition, root, scope)
   }
 
@@ -86,11 +73,10 @@ struct ProjectionParser {
 
   /// What it is if only `_id` and the operators of `find` are named.
   private var usualKind: Projection.Kind {
+    if includesID == true { return .inclusion }
     for case .slice in finders { return .exclusion }
-    return finders.isEmpty && isIDExcluded || hasMeta ? .exclusion : .inclusion
+    return finders.isEmpty || hasMeta ? .exclusion : .inclusion
   }
-
-  private var isIDExcluded: Bool { if case .removed? = idContent { true } else { false } }
 
   // MARK: - Fields
 
@@ -109,6 +95,9 @@ struct ProjectionParser {
   ) throws(EngineError) {
     let whole = try joined(path, name)
     if isFind, whole.hasSuffix(".$") {
+      guard value.isTrue else {
+        throw .server(31395, "positional projection cannot be used with exclusion")
+      }
       try note(.inclusion, whole)
       let field = String(whole.dropLast(2))
       finders.append(.positional(field))
@@ -120,10 +109,10 @@ struct ProjectionParser {
     case .bool, .int32, .int64, .double, .decimal128:
       let content: Projection.Node.Content = value.isTrue ? .kept : .removed
       if whole == "_id" {
-        idContent = content
-        return
+        includesID = value.isTrue
+      } else {
+        try note(value.isTrue ? .inclusion : .exclusion, whole)
       }
-      try note(value.isTrue ? .inclusion : .exclusion, whole)
       try Self.put(content, parts, in: node, path: whole)
     case .document(let document):
       if document.isEmpty {
@@ -151,11 +140,11 @@ struct ProjectionParser {
     if isMeta { hasMeta = true }
     if kind == .exclusion, !isMeta {
       throw .server(
-        31252,
+        value.type == .document ? 31252 : 31310,
         "Cannot use an expression \(whole): "
           + "\(ExtendedJSONWriter.text(of: value)) in an exclusion projection")
     }
-    if whole != "_id", !isMeta { try note(.inclusion, whole) }
+    if !isMeta { try note(.inclusion, whole) }
     try Self.put(.computed(try expressions.parse(value)), parts, in: node, path: whole)
   }
 
@@ -193,7 +182,9 @@ struct ProjectionParser {
     var node = node
     for part in parts {
       if let place = node.index(of: part) {
-        guard case .inner(let found) = node.contents[place] else { throw collision(path) }
+        guard case .inner(let found) = node.contents[place] else {
+          throw .server(31249, "Path collision at \(path) remaining portion after \(part)")
+        }
         node = found
       } else {
         let made = Projection.Node()
@@ -262,6 +253,11 @@ struct ProjectionParser {
       if whole32.count == 2, whole32[1] <= 0 {
         throw .server(28724, "Third argument to $slice must be positive: \(whole32[1])")
       }
+      // After a path collision, MongoDB too tries the aggregation operator instead.
+      guard
+        (try? Self.put(.kept, whole.split(separator: ".").map(String.init), in: root, path: whole))
+          != nil
+      else { return false }
       finders.append(.slice(whole, whole32))
       return true
     case "$elemMatch":

@@ -40,6 +40,9 @@ enum UpdatePart: Equatable {
 
   var isName: Bool { if case .name = self { true } else { false } }
 
+  /// `$[]` or `$[x]`.
+  var isArrayUpdate: Bool { !isName && self != .matched }
+
   init(_ text: String) {
     if text == "$" {
       self = .matched
@@ -72,15 +75,19 @@ struct DraftWalker {
   let filters: [String: ElementTest]
   let path: String
   let context: CommandContext
+  /// A path through a scalar is an error even though nothing is created, as for `$pop`.
+  var requiresViablePath = false
 
+  /// - Parameter original: the value before the whole update, on which array filters are tested.
   func change(
-    _ draft: inout Draft?, _ parts: ArraySlice<UpdatePart>, _ body: Body
+    _ draft: inout Draft?, _ parts: ArraySlice<UpdatePart>, original: BSONValue? = nil, _ body: Body
   ) throws(EngineError) {
     guard let part = parts.first else { return try body(&draft) }
     let rest = parts.dropFirst()
     guard var found = draft else {
+      if parts.contains(where: \.isArrayUpdate) { throw notAnArray(nil) }
       guard isCreating else { return }
-      guard case .name(let name) = part else { throw notAnArray(nil) }
+      guard let name = name(of: part) else { throw notAnArray(nil) }
       guard parts.count <= ValueLimits.depthMax else { throw ValueLimits.tooDeep }
       var inner: Draft?
       try change(&inner, rest, body)
@@ -90,20 +97,25 @@ struct DraftWalker {
     found.open()
     switch found {
     case .fields(var fields):
-      guard case .name(let name) = part else { throw notAnArray(found) }
+      guard let name = name(of: part) else { throw notAnArray(found) }
       draft = nil
-      try change(&fields, name, rest, body)
+      try change(&fields, name, rest, original?.document?[name], body)
       draft = .fields(fields)
     case .elements(var elements):
       draft = nil
-      do throws(EngineError) { try change(&elements, part, rest, body) } catch {
+      do throws(EngineError) {
+        try change(&elements, part, rest, original?.array ?? [], body)
+      } catch {
         draft = .elements(elements)
         throw error
       }
       draft = .elements(elements)
     case .value(let value):
-      guard isCreating else { return }
-      guard case .name(let name) = part else { throw notAnArray(found) }
+      guard let name = name(of: part) else { throw notAnArray(found) }
+      guard isCreating || requiresViablePath else {
+        if rest.contains(where: \.isArrayUpdate) { throw notAnArray(nil) }
+        return
+      }
       throw .server(
         .pathNotViable,
         "Cannot create field '\(name)' in element {\(path.split(separator: ".").first ?? ""):"
@@ -111,13 +123,19 @@ struct DraftWalker {
     }
   }
 
+  /// `$` stands for the matched position, which in a document is a field name.
+  private func name(of part: UpdatePart) -> String? {
+    if case .name(let name) = part { return name }
+    return part == .matched ? matchedElement.map(String.init) : nil
+  }
+
   private func change(
     _ fields: inout [(name: String, draft: Draft)], _ name: String, _ rest: ArraySlice<UpdatePart>,
-    _ body: Body
+    _ original: BSONValue?, _ body: Body
   ) throws(EngineError) {
     let place = fields.firstIndex { $0.name == name }
     var inner = place.map { fields[$0].draft }
-    try change(&inner, rest, body)
+    try change(&inner, rest, original: original, body)
     switch (place, inner) {
     case (let place?, let inner?): fields[place].draft = inner
     case (let place?, nil): fields.remove(at: place)
@@ -127,7 +145,8 @@ struct DraftWalker {
   }
 
   private func change(
-    _ elements: inout [Draft], _ part: UpdatePart, _ rest: ArraySlice<UpdatePart>, _ body: Body
+    _ elements: inout [Draft], _ part: UpdatePart, _ rest: ArraySlice<UpdatePart>,
+    _ original: [BSONValue], _ body: Body
   ) throws(EngineError) {
     let places: [Int]
     switch part {
@@ -138,7 +157,7 @@ struct DraftWalker {
           .badValue, "No array filter found for identifier '\(name)' in path '\(path)'")
       }
       var found: [Int] = []
-      for (place, element) in elements.enumerated() where try filter(element.value) {
+      for (place, element) in original.enumerated() where try filter(element) {
         found.append(place)
       }
       places = found
@@ -150,7 +169,7 @@ struct DraftWalker {
       places = [matchedElement]
     case .name(let name):
       guard let place = Int(name), place >= 0 else {
-        guard isCreating else { return }
+        guard isCreating || requiresViablePath else { return }
         throw .server(
           .pathNotViable,
           "Cannot create field '\(name)' in element"
@@ -159,11 +178,14 @@ struct DraftWalker {
       }
       places = [place]
     }
-    for place in places { try change(&elements, at: place, rest, body) }
+    for place in places {
+      try change(&elements, at: place, rest, place < original.count ? original[place] : nil, body)
+    }
   }
 
   private func change(
-    _ elements: inout [Draft], at place: Int, _ rest: ArraySlice<UpdatePart>, _ body: Body
+    _ elements: inout [Draft], at place: Int, _ rest: ArraySlice<UpdatePart>,
+    _ original: BSONValue?, _ body: Body
   ) throws(EngineError) {
     var inner: Draft? = place < elements.count ? elements[place] : nil
     if inner == nil, !isCreating { return }
@@ -171,7 +193,7 @@ struct DraftWalker {
       throw .server(.badValue, "can't backfill more than \(Self.paddingMax) elements")
     }
     try context.spend(bytes: max(0, place - elements.count) * Self.elementSizeBytes)
-    try change(&inner, rest, body)
+    try change(&inner, rest, original: original, body)
     while elements.count <= place, inner != nil { elements.append(.value(.null)) }
     // An element that is taken away leaves its place.
     if place < elements.count { elements[place] = inner ?? .value(.null) }

@@ -57,14 +57,10 @@ enum UpdateOperator {
     case .set(let value): draft = .value(value)
     case .unset: draft = nil
     case .increment(let amount):
-      draft = .value(try sum(draft?.value, amount, "$inc", id, start: .int32(0), Arithmetic.add))
+      draft = .value(try sum(draft?.value, amount, "$inc", id, missing: amount, Arithmetic.add))
     case .multiply(let factor):
-      // Nothing counts as 0 of the factor's type.
-      let zero = Arithmetic.subtract(factor, factor)
-      draft = .value(
-        try sum(
-          draft?.value, factor, "$mul", id, start: zero.isNaN ? .double(0) : zero,
-          Arithmetic.multiply))
+      let zero = Arithmetic.multiply(.int32(0), factor)
+      draft = .value(try sum(draft?.value, factor, "$mul", id, missing: zero, Arithmetic.multiply))
     case .least(let value):
       if draft.map({ context.compare(value, $0.value) < 0 }) ?? true { draft = .value(value) }
     case .greatest(let value):
@@ -110,9 +106,9 @@ enum UpdateOperator {
 
   private func sum(
     _ value: BSONValue?, _ operand: BSONNumber, _ name: String, _ id: () -> String,
-    start: BSONNumber, _ body: (BSONNumber, BSONNumber) -> BSONNumber
+    missing: BSONNumber, _ body: (BSONNumber, BSONNumber) -> BSONNumber
   ) throws(EngineError) -> BSONValue {
-    guard let value else { return body(start, operand).value }
+    guard let value else { return missing.value }
     guard let number = value.number else { throw Self.collide(name, id(), value) }
     let result = body(number, operand)
     // Pipelines go on with doubles; here whole numbers stay whole, or are refused.
@@ -122,7 +118,9 @@ enum UpdateOperator {
         "Failed to apply \(name) operations to current value"
           + " (\(ExtendedJSONWriter.text(of: value))) for document {_id: \(id())}")
     }
-    return result.value
+    // An equal decimal keeps its digits, and zero its sign.
+    let isSame = !result.isWhole && result.value.type == value.type
+    return isSame && BSONNumber.compare(result, number) == 0 ? value : result.value
   }
 
   private func elements(_ draft: Draft?, _ id: () -> String, _ words: String) throws(EngineError)

@@ -63,26 +63,13 @@ struct UpdateParser {
     }
   }
 
-  /// Whether one path leads to the other, or beyond it. `$[]` meets every number.
+  /// Whether one path is a prefix of the other, or only one of them updates all elements of an array.
   private static func meet(_ a: String, _ b: String) -> Bool {
-    func isElement(_ part: Substring) -> Bool { part == "$" || Int(part) != nil }
-    for (first, second) in zip(a.split(separator: "."), b.split(separator: ".")) {
-      if first == second { continue }
-      if first == "$[]", isElement(second) { continue }
-      if second == "$[]", isElement(first) { continue }
-      return false
+    for (first, second) in zip(a.split(separator: "."), b.split(separator: "."))
+    where first != second {
+      return first.hasPrefix("$[") != second.hasPrefix("$[")
     }
     return true
-  }
-
-  /// Whether a path names an element of an array.
-  static func goesThroughArray(_ path: String, _ document: BSONDocument) -> Bool {
-    var value: BSONValue? = .document(document)
-    for part in path.split(separator: ".") {
-      if value?.array != nil { return true }
-      value = value?.document?[String(part)]
-    }
-    return false
   }
 
   static func target(ofRename path: String, _ value: BSONValue) throws(EngineError) -> String {
@@ -97,7 +84,13 @@ struct UpdateParser {
       throw .server(
         .badValue, "The source and target field for $rename must differ: \(path): \"\(target)\"")
     }
-    if path.contains("$") || target.contains("$") {
+    if target.hasPrefix(path + ".") || path.hasPrefix(target + ".") {
+      throw .server(
+        .badValue,
+        "The source and target field for $rename must not be on the same path: \(path): \"\(target)\""
+      )
+    }
+    if !(path + "." + target).split(separator: ".").allSatisfy({ UpdatePart(String($0)).isName }) {
       throw .server(.badValue, "The fields of $rename may not be dynamic: \(path): \"\(target)\"")
     }
     return target
@@ -118,22 +111,15 @@ struct UpdateParser {
     case "$currentDate": return .now(isTimestamp: try isTimestamp(value, path))
     case "$push": return .push(try pushOptions(value))
     case "$addToSet":
-      guard let document = value.document, let each = document["$each"] else {
+      guard let document = value.document, document.firstName == "$each" else {
         return .addToSet([value])
       }
-      guard let values = each.array else {
-        throw .server(
-          .typeMismatch,
-          "The argument to $each in $addToSet must be an array but it was of type "
-            + each.type.name)
-      }
-      guard document.count == 1 else {
-        throw .server(
-          .badValue,
-          "Found unexpected fields after $each in $addToSet: "
-            + ExtendedJSONWriter.text(of: value))
-      }
-      return .addToSet(values)
+      let errors = Options.Errors.custom(
+        noun: "clause", unknown: .badValue, wrongType: .typeMismatch)
+      return .addToSet(
+        try Options.read(document, of: name, errors: errors) { (options) throws(EngineError) in
+          try options.requiredArray("$each")
+        })
     case "$pop":
       guard let number = value.double, number == 1 || number == -1 else {
         throw .server(
@@ -166,9 +152,15 @@ struct UpdateParser {
     return number
   }
 
+  private static let clauseErrors = Options.Errors.custom(
+    noun: "clause", unknown: .badValue, notObject: .badValue, wrongType: .badValue)
+
   private func isTimestamp(_ value: BSONValue, _ path: String) throws(EngineError) -> Bool {
     if case .bool = value { return false }
-    switch value.document?["$type"]?.text {
+    let type = try Options.read(value: value, of: "$currentDate", errors: Self.clauseErrors) {
+      (options) throws(EngineError) in try options.string("$type")
+    }
+    switch type {
     case "timestamp": return true
     case "date": return false
     default:
@@ -180,32 +172,18 @@ struct UpdateParser {
   }
 
   private func pushOptions(_ value: BSONValue) throws(EngineError) -> UpdateOperator.PushOptions {
-    guard let document = value.document, let each = document["$each"] else {
+    guard let document = value.document, document["$each"] != nil else {
       return .init(values: [value])
     }
-    guard let values = each.array else {
-      throw .server(
-        .badValue,
-        "The argument to $each in $push must be an array but it was of type: "
-          + each.type.name)
+    return try Options.read(document, of: "$push", errors: Self.clauseErrors) {
+      (options) throws(EngineError) in
+      UpdateOperator.PushOptions(
+        values: try options.requiredArray("$each"), position: try options.wholeNumber("$position"),
+        slice: try options.wholeNumber("$slice"),
+        order: try options.value("$sort").map { (order) throws(EngineError) in
+          try ElementOrder(order, "$sort")
+        })
     }
-    var options = UpdateOperator.PushOptions(values: values)
-    for (name, value) in document {
-      switch name {
-      case "$each": break
-      case "$position", "$slice":
-        guard let number = value.integer else {
-          throw .server(
-            .badValue,
-            "The value for \(name) must be an integer value but was given type: "
-              + value.type.name)
-        }
-        if name == "$slice" { options.slice = number } else { options.position = number }
-      case "$sort": options.order = try ElementOrder(value, "$sort")
-      default: throw .server(.badValue, "Unrecognized clause in $push: \(name)")
-      }
-    }
-    return options
   }
 
   /// What `$pull` takes away: equal elements, or those that match a query.
@@ -278,6 +256,10 @@ struct UpdateParser {
           "Cannot use an expression without a top-level field name in"
             + " arrayFilters")
       }
+      let parsed = try FilterParser(context).parse(document)
+      for case .expression in parsed.leaves {
+        throw .server(.queryFeatureNotAllowed, "$expr is not allowed in this context")
+      }
       let names = Set(Self.identifiers(document))
       guard names.count == 1, let name = names.first else {
         throw .server(
@@ -299,7 +281,7 @@ struct UpdateParser {
         throw .server(
           .failedToParse, "Found multiple array filters with the same top-level field name \(name)")
       }
-      let test = FilterCompiler(context).compile(try FilterParser(context).parse(document))
+      let test = FilterCompiler(context).compile(parsed)
       let filter: ElementTest = { (element) throws(EngineError) in
         let wrapped = BSONDocument([(name, element)])
         return try wrapped.withView { (view) throws(EngineError) in try test(view.start) }

@@ -59,6 +59,7 @@ final class UpdatePlan {
           throw .server(.invalidOptions, "\(name) is not allowed to be used within an update")
         }
       }
+      _ = try Self.parser(lets, context).build(stages, into: ResultList())
       kind = .pipeline(stages)
       filters = [:]
       needsMatch = false
@@ -118,7 +119,7 @@ final class UpdatePlan {
   }
 
   /// Numbers by value, names by their bytes: in this order new fields are added.
-  private static func isBefore(_ a: String, _ b: String) -> Bool {
+  static func isBefore(_ a: String, _ b: String) -> Bool {
     for (first, second) in zip(a.split(separator: "."), b.split(separator: ".")) {
       if first == second { continue }
       if let one = Int(first), let other = Int(second) { return one < other }
@@ -168,22 +169,8 @@ final class UpdatePlan {
         throw .server(
           .badValue, "The positional operator did not find the match needed from the query.")
       }
-      var draft: Draft? = .value(.document(old))
-      // Through `$[]` one value is added once for each element.
-      var addedSizeBytes = 0
-      for step in steps where isInsert || !step.isForInsert {
-        let walker = DraftWalker(
-          isCreating: step.action.isCreating, matchedElement: matched, filters: filters,
-          path: step.path, context: context)
-        try walker.change(&draft, step.parts[...]) { (draft) throws(EngineError) in
-          for value in step.action.addedValues {
-            try ValueLimits.measure(value, adding: &addedSizeBytes)
-          }
-          try step.action.apply(&draft, context, id: id)
-        }
-      }
-      for (from, to) in renames { try rename(&draft, from, to, context) }
-      new = draft?.value.document ?? [:]
+      let active = steps.filter { isInsert || !$0.isForInsert }
+      new = try change(old, paths: try adding(renames, to: active, old), matched, context, id)
     }
     if let before = old["_id"], new["_id"].map({ BSONOrder.compare($0, before) != 0 }) ?? true {
       throw .server(
@@ -213,45 +200,63 @@ final class UpdatePlan {
     return document
   }
 
-  private func rename(
-    _ draft: inout Draft?, _ from: String, _ to: String, _ context: CommandContext
-  ) throws(EngineError) {
-    func parts(_ path: String) -> [UpdatePart] {
-      path.split(separator: ".").map { .name(String($0)) }
-    }
-    func walker(_ path: String, isCreating: Bool) -> DraftWalker {
-      DraftWalker(
-        isCreating: isCreating, matchedElement: nil, filters: [:], path: path, context: context)
-    }
-    if let document = draft?.value.document {
-      for path in [from, to] where UpdateParser.goesThroughArray(path, document) {
-        let id = ExtendedJSONWriter.text(of: document["_id"] ?? .null)
-        throw .server(
-          .badValue,
-          "The \(path == from ? "source" : "destination") field cannot be an array element,"
-            + " '\(path)' in doc with _id: \(id)")
+  /// A `$rename` is an `$unset` of its source and a `$set` of its target.
+  private func adding(
+    _ renames: [(from: String, to: String)], to steps: [Step], _ old: BSONDocument
+  )
+    throws(EngineError) -> [Step]
+  {
+    if renames.isEmpty { return steps }
+    var steps = steps
+    for (from, to) in renames {
+      guard let value = try UpdatePaths.renamedValue(from: from, to: to, in: old) else { continue }
+      for (path, action) in [(from, UpdateOperator.unset), (to, .set(value))] {
+        let parts = path.split(separator: ".").map { UpdatePart.name(String($0)) }
+        steps.append(Step(path: path, parts: parts, action: action))
       }
     }
-    var moved: Draft?
-    try walker(from, isCreating: false).change(&draft, parts(from)[...]) {
-      (draft) throws(EngineError) in
-      moved = draft
-      draft = nil
+    return steps.sorted { Self.isBefore($0.path, $1.path) }
+  }
+
+  private func change(
+    _ old: BSONDocument, paths steps: [Step], _ matched: Int?, _ context: CommandContext,
+    _ id: () -> String
+  ) throws(EngineError) -> BSONDocument {
+    if steps.count > 1, steps.contains(where: { !$0.parts.allSatisfy(\.isName) }) {
+      try UpdatePaths.checkConflicts(
+        steps.map(\.parts), in: old, matched: matched, filters, context)
     }
-    guard let moved else { return }
-    // It comes last, where there was no field of the name.
-    try walker(to, isCreating: true).change(&draft, parts(to)[...]) { (draft) throws(EngineError) in
-      draft = moved
+    var draft: Draft? = .value(.document(old))
+    // Through `$[]` one value is added once for each element.
+    var addedSizeBytes = 0
+    for step in steps {
+      let isUnset = if case .unset = step.action { true } else { false }
+      let walker = DraftWalker(
+        isCreating: step.action.isCreating, matchedElement: matched, filters: filters,
+        path: step.path, context: context, requiresViablePath: !isUnset)
+      try walker.change(&draft, step.parts[...], original: filters.isEmpty ? nil : .document(old)) {
+        (draft) throws(EngineError) in
+        for value in step.action.addedValues {
+          try ValueLimits.measure(value, adding: &addedSizeBytes)
+        }
+        try step.action.apply(&draft, context, id: id)
+      }
     }
+    return draft?.value.document ?? [:]
+  }
+
+  private static func parser(_ lets: BSONDocument, _ context: CommandContext) throws(EngineError)
+    -> PipelineParser
+  {
+    PipelineParser(
+      context, try Query.scope(lets, context), writer: nil, Namespace(database: "", collection: ""))
   }
 
   private func run(_ stages: [BSONValue], _ old: BSONDocument, _ context: CommandContext)
     throws(EngineError) -> BSONDocument
   {
     let results = ResultList()
-    let parser = PipelineParser(
-      context, try Query.scope(lets, context), writer: nil, Namespace(database: "", collection: ""))
-    let first = try parser.build(stages, into: results)
+    let first = try Self.parser(lets, context).build(stages, into: results)
     _ = try first.take(old)
     try first.finish()
     let made = results.takeBatch(countMax: 1).first ?? [:]
