@@ -1,4 +1,6 @@
 import EngineAPI
+import Storage
+import TestKit
 import Testing
 
 @testable import SearchEngine
@@ -12,7 +14,7 @@ import Testing
       ("czech", "Pokud mluvime o volnem", "mluvim voln"), ("bulgarian", "градове", "град"),
       ("italian", "abbandonata", "abbandonat"), ("french", "sécuritaires", "securitair"),
       ("portuguese", "quilométricas", "quilometric"), ("greek", "Μία", "μια"),
-      ("hindi", "हिन्दी", "हिंद"), ("galician", "corresponderá", "correspond"),
+      ("hindi", "हिन्दी", "हिंद"), ("spanish", "luces", "luz"),
     ] {
       let answer = asking.ask(
         "GET /_analyze {\"analyzer\": \"\(language)\", \"text\": \"\(text)\"}")
@@ -23,6 +25,38 @@ import Testing
       asking.ask(
         "GET /_analyze?filter_path=tokens.token {\"tokenizer\": \"thai\", \"text\": \"ภาษาไทย\"}")
         == "{\"tokens\":[{\"token\":\"ภาษา\"},{\"token\":\"ไทย\"}]}")
+  }
+
+  @Test func `definitions that earlier releases stored still find their documents`() throws {
+    let analysis = try JSON(
+      parsing: #"""
+        {"filter": {"none": {"type": "stemmer_override"}, "wide": {"type": "shingle",
+        "max_shingle_size": 9}, "file": {"type": "synonym", "synonyms_path": "a.txt"}},
+        "analyzer": {"old": {"tokenizer": "icu_tokenizer", "filter": ["kstem", "none", "wide",
+        "file"]}}}
+        """#)
+    let body: JSON = [
+      "settings": ["index": ["analysis": analysis]],
+      "mappings": ["properties": ["t": ["type": "text", "analyzer": "old"]]],
+    ]
+    let disk = MemoryDisk()
+    func open() throws -> SearchEngine {
+      try SearchEngine(
+        Environment(time: VirtualClock(), disk: disk, interrupt: InterruptFlag(), seed: 1))
+    }
+    func ask(_ request: String) throws -> String {
+      String(decoding: try open().answer(RESTRequest(Array(request.utf8))).body, as: UTF8.self)
+    }
+    #expect(try ask("PUT /a " + body.serialized()).contains("illegal_argument_exception"))
+    var record: [UInt8] = []
+    let description: JSON = [
+      "uuid": "x", "settings": IndexSettings(body["settings"] ?? .null).flat,
+      "mappings": body["mappings"] ?? .null,
+    ]
+    SearchChange.index("a", description).append(to: &record)
+    try open().log.commit(record)
+    #expect(try ask(#"PUT /a/_doc/1?refresh {"t": "running dogs"}"#).contains("created"))
+    #expect(try ask("GET /a/_count?q=t:dog").contains(#""count":1"#))
   }
 
   /// Pairs of words stand beside them: who looks for two words finds a text that has one.

@@ -9,7 +9,8 @@ import EngineAPI
 final class AnalysisRegistry {
   private let settings: JSON
   private let limits: [JSON.Member]
-  private let isStored: Bool
+  /// The definitions that are checked strictly. The others were accepted earlier.
+  private let newSettings: JSON
   private var analyzers: [String: Analyzer] = [:]
   /// The filters that are being made, so that none is made of itself.
   private var openFilters: Set<String> = []
@@ -21,47 +22,64 @@ final class AnalysisRegistry {
     "hunspell", "hyphenation_decompounder", "min_hash", "phonetic", "kuromoji", "nori", "smartcn",
     "polish", "ukrainian",
   ]
+  private static let notFound = "failed to find global"
   private static let pluginPrefixes = ["icu_", "kuromoji_", "nori_", "smartcn_", "polish_"]
 
   /// - Parameters:
   ///   - index: the settings of an index, below `index`.
   ///   - isStored: the settings were accepted earlier, possibly by another release.
-  init(_ index: JSON = .object([]), isStored: Bool = false) throws(SearchFault) {
-    (settings, self.isStored) = (index["analysis"] ?? .object([]), isStored)
+  convenience init(_ index: JSON = .object([]), isStored: Bool = false) throws(SearchFault) {
+    try self.init(index, new: isStored ? .null : index)
+  }
+
+  /// Checks the definitions in a request, which can refer to those of an index or of templates.
+  /// - Parameter all: the settings with those of the request merged in.
+  static func check(_ new: IndexSettings, among all: IndexSettings) throws(SearchFault) {
+    _ = try AnalysisRegistry(all.nested["index"] ?? .null, new: new.nested["index"] ?? .null)
+  }
+
+  /// Checks the definitions in a template, which can refer to those of other templates.
+  static func check(template settings: IndexSettings) throws(SearchFault) {
+    do throws(SearchFault) { try check(settings, among: settings) } catch {
+      guard error.reason.hasPrefix(notFound) else { throw error }
+    }
+  }
+
+  private init(_ index: JSON, new: JSON) throws(SearchFault) {
+    (settings, newSettings) = (index["analysis"] ?? .null, new["analysis"] ?? .null)
     limits = [
       .init(GramSizes.limitKeys.grams, index["max_ngram_diff"] ?? .null),
       .init(GramSizes.limitKeys.shingles, index["max_shingle_diff"] ?? .null),
     ]
-    func names(_ kind: String) -> [String] { settings[kind]?.members.map(\.name) ?? [] }
-    for name in names("analyzer") {
-      if name.hasPrefix("_"), !isStored {
-        try Options.reject(
-          .illegalArgument("analyzer name must not start with '_'. got \"\(name)\""))
-      }
-      _ = try analyzer(name)
+    func names(_ kind: String) -> [String] {
+      (settings[kind]?.members.map(\.name) ?? []).filter { isNew(kind, $0) }
     }
-    guard !isStored else { return }
-    let plain = Analyzer("", [], Tokenizers.standard())
+    let plain = Analyzer("", [], Tokenizers.keyword)
     for name in names("tokenizer") { _ = try tokenizer(.string(name)) }
     for name in names("char_filter") { _ = try characterFilter(.string(name)) }
-    // The rules of synonyms are checked with the analyzers that use them.
-    for name in names("filter") where settings["filter"]?[name]?["synonyms"] == nil {
-      _ = try filter(.string(name), after: plain)
-    }
+    for name in names("filter") { _ = try filter(.string(name), after: plain) }
     for name in names("normalizer") { _ = try normalizer(name) }
+    for name in names("analyzer") where name.hasPrefix("_") {
+      try Options.reject(.illegalArgument("analyzer name must not start with '_'. got \"\(name)\""))
+    }
+    for member in settings["analyzer"]?.members ?? [] { _ = try analyzer(member.name) }
   }
 
-  /// Runs code that reads the definitions of the index.
-  private func readingSettings<Value>(_ body: () throws(SearchFault) -> Value) throws(SearchFault)
-    -> Value
+  private func isNew(_ kind: String, _ name: String) -> Bool { newSettings[kind]?[name] != nil }
+
+  /// Runs code that reads a definition, leniently if that is a stored one.
+  private func reading<Value>(
+    _ kind: String, _ name: String, _ body: () throws(SearchFault) -> Value
+  )
+    throws(SearchFault) -> Value
   {
-    isStored ? try Options.readingStored(body) : try body()
+    settings[kind]?[name] == nil || isNew(kind, name) ? try body() : try Options.readingStored(body)
   }
 
   func analyzer(_ name: String) throws(SearchFault) -> Analyzer {
     if let known = analyzers[name] { return known }
     let definition = settings["analyzer"]?[name]
-    let analyzer = try readingSettings { () throws(SearchFault) in
+    let analyzer = try reading("analyzer", name) { () throws(SearchFault) in
       try Options.read(definition, of: .component(name)) { (options) throws(SearchFault) in
         let type =
           try options.text("type")
@@ -127,7 +145,7 @@ final class AnalysisRegistry {
       let definition = settings["normalizer"]?[name]
         ?? (name == "lowercase" ? ["filter": .string(name)] : nil)
     else { throw SearchFault("mapper_parsing_exception", "normalizer [\(name)] not found") }
-    return try readingSettings { () throws(SearchFault) in
+    return try reading("normalizer", name) { () throws(SearchFault) in
       try Options.read(definition, of: .component(name)) { (options) throws(SearchFault) in
         let type = try options.choice("type", ["custom", "lowercase"])
         if options.has("tokenizer") {
@@ -150,7 +168,7 @@ final class AnalysisRegistry {
       return .unsupported("the \(kind) [\(type)]")
     }
     guard isDefined else {
-      return .illegalArgument("failed to find global \(kind) under [\(name)]")
+      return .illegalArgument("\(notFound) \(kind) under [\(name)]")
     }
     return .illegalArgument(
       type.isEmpty
@@ -166,7 +184,7 @@ final class AnalysisRegistry {
       return ("__anonymous__" + type, type, json)
     }
     guard let definition = settings[kind]?[name] else { return (name, name, nil) }
-    return (name, definition["type"]?.text ?? (isStored ? name : ""), definition)
+    return (name, definition["type"]?.text ?? (isNew(kind, name) ? "" : name), definition)
   }
 
   /// - Parameter fallback: replaces a stored component that an earlier release accepted and that
@@ -186,12 +204,15 @@ final class AnalysisRegistry {
         guard let value else { throw Self.unknown(kind, name, type, isDefined: definition != nil) }
         return value
       } catch {
+        // No release accepted an unknown name, except those of stemmers and normalizations.
+        let wasKnown = name.hasSuffix("_stem") || name.hasSuffix("_normalization")
+        if error.reason.hasPrefix(Self.notFound), !wasKnown { throw error }
         try Options.reject(error)
         return fallback()
       }
     }
     return (
-      name, definition != nil && json.stringValue != nil ? try readingSettings(read) : try read()
+      name, try reading(kind, name, read)
     )
   }
 

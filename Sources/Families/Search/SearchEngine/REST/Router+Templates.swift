@@ -31,7 +31,11 @@ extension Router {
     ),
     (
       "PUT,POST /_component_template/:name",
-      { (call) throws(SearchFault) in try entry(call, "component_template", "name") }
+      { (call) throws(SearchFault) in
+        let settings = try call.body()["template"]?["settings"] ?? .object([])
+        try AnalysisRegistry.check(template: IndexSettings(settings))
+        return try entry(call, "component_template", "name")
+      }
     ),
     (
       "GET /_component_template",
@@ -53,7 +57,7 @@ extension Router {
       throw .validation("index patterns are missing")
     }
     let inner = kind == "template" ? body : body["template"] ?? .object([])
-    _ = try IndexMaker.Outline([inner])
+    try AnalysisRegistry.check(template: IndexMaker.Outline([inner]).settings)
     return try entry(call, kind, "name")
   }
 

@@ -28,7 +28,7 @@ enum MovingFunctions {
       }
       return .double(average)
     case "holt", "holtWinters":
-      let factors = arguments.dropFirst().compactMap(\.number)
+      let factors = arguments.dropFirst().prefix(4).compactMap(\.number)
       if name == "holt" { return factors.count == 2 ? .double(holt(values, factors)) : nil }
       guard factors.count == 4, case .bool(let isMultiplicative)? = arguments.last else {
         return nil

@@ -68,9 +68,10 @@ final class ScriptList {
     }
   }
 
-  /// In a set, `1` and `1.0` are two elements.
+  /// `1` and `1L` are two elements, and in a set, so are `1` and `1.0`.
   private func isSame(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
-    switch (a.plain, b.plain) {
+    if a.integer != nil, b.integer != nil, a.isLong != b.isLong { return false }
+    return switch (a.plain, b.plain) {
     case (.int, .double), (.double, .int): !isSet && a == b
     case (.bool(let x), .bool(let y)): x == y
     case (.bool, _), (_, .bool): false

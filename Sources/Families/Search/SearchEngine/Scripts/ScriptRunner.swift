@@ -236,6 +236,16 @@ struct ScriptRunner {
     }
   }
 
+  /// The value of an assignment. A compound one keeps the type of an integer.
+  private mutating func combine(_ old: ScriptValue, _ sign: String, _ value: ScriptNode)
+    throws(SearchFault) -> ScriptValue
+  {
+    guard !sign.isEmpty else { return try run(value) }
+    let new = try arithmetic(sign, old, try run(value))
+    guard old.integer != nil, case .double = new else { return new }
+    return new.cast(to: old.isLong ? "long" : "int")
+  }
+
   /// The target's owner and index are evaluated once, and before the value.
   private mutating func assign(
     _ target: ScriptNode, _ sign: String, _ value: ScriptNode, as type: String?
@@ -246,7 +256,7 @@ struct ScriptRunner {
     switch target {
     case .variable(let name):
       let old = sign.isEmpty ? .null : try run(target)
-      var new = sign.isEmpty ? try run(value) : try arithmetic(sign, old, try run(value))
+      var new = try combine(old, sign, value)
       if let type { new = new.cast(to: type) }
       variables[name] = new
       return (old, new)
@@ -255,9 +265,7 @@ struct ScriptRunner {
     default: throw fault("invalid assignment")
     }
     let old = sign.isEmpty ? .null : try element(of: owner, index)
-    var new = sign.isEmpty ? try run(value) : try arithmetic(sign, old, try run(value))
-    // A compound assignment keeps the type of an integer.
-    if old.integer != nil, case .double = new { new = new.cast(to: old.isLong ? "long" : "int") }
+    let new = try combine(old, sign, value)
     switch owner {
     case .map(let map): map[try key(index, in: map)] = new
     case .list(let list):
