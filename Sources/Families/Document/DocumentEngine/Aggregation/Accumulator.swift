@@ -208,6 +208,8 @@ final class MergingAccumulator: Accumulator {
 final class TopAccumulator: Accumulator {
   private let output: Expression
   private let order: SortPattern
+  /// Set if `sortBy` has dotted paths, which MongoDB evaluates here as expressions.
+  private let flatOrder: SortPattern?
   /// Nil for the forms that return a single value.
   private let count: GroupArgument?
   private let isBottom: Bool
@@ -219,7 +221,8 @@ final class TopAccumulator: Accumulator {
   init(
     _ output: Expression, _ order: SortPattern, count: GroupArgument?, isBottom: Bool,
     _ collation: Collation?
-  ) {
+  ) throws(EngineError) {
+    flatOrder = order.fields.contains { $0.path.names.count > 1 } ? try order.flattened() : nil
     self.output = output
     self.order = order
     self.count = count
@@ -233,7 +236,17 @@ final class TopAccumulator: Accumulator {
   }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
-    try order.key(scope.current, scope.metadata, &encoder)
+    if let flatOrder {
+      var writer = BSONWriter()
+      for (index, field) in order.fields.enumerated() {
+        writer.append(String(index), ifThere: field.path.value(in: scope.current))
+      }
+      try writer.finish().withView { (view) throws(EngineError) in
+        try flatOrder.key(view.start, scope.metadata, &encoder)
+      }
+    } else {
+      try order.key(scope.current, scope.metadata, &encoder)
+    }
     number += 1
     lists[group].append((encoder.bytes, number, try output.evaluate(scope) ?? .null))
     if (lists[group].count - 16) / 2 > counts[group] { cut(group) }

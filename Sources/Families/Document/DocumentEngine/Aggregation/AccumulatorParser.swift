@@ -68,7 +68,7 @@ struct AccumulatorParser {
     return try context.readOptions(value, of: name, errors: errors) {
       (options) throws(EngineError) in
       let number = name.hasSuffix("N") ? options.required("n", missing: 5_788_003) : nil
-      return TopAccumulator(
+      return try TopAccumulator(
         try expressions.parse(options.required("output", missing: 5_788_004)),
         try SortPattern(try options.requiredDocument("sortBy", missing: 5_788_005)),
         count: try number.map(count), isBottom: name.hasPrefix("$bottom"), context.collation)

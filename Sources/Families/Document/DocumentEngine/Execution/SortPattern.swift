@@ -14,7 +14,7 @@ struct SortPattern {
     var metadata: MetadataField?
   }
 
-  let fields: [Field]
+  private(set) var fields: [Field]
 
   init(_ document: BSONDocument) throws(EngineError) {
     guard document.count <= 32 else {
@@ -38,6 +38,13 @@ struct SortPattern {
       fields.append(Field(path: try FieldPath(name), isDescending: number < 0))
     }
     self.fields = fields
+  }
+
+  /// The same order over a document that has the value of each field under its position.
+  func flattened() throws(EngineError) -> SortPattern {
+    var result = self
+    for index in fields.indices { result.fields[index].path = try FieldPath(String(index)) }
+    return result
   }
 
   private static func metadata(_ specification: BSONDocument) throws(EngineError) -> MetadataField {

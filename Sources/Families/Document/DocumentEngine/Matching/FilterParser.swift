@@ -162,13 +162,12 @@ struct FilterParser {
         guard document["$regex"] != nil else {
           throw .server(.badValue, "$options needs a $regex")
         }
-      case "$maxDistance", "$minDistance":
+      case "$maxDistance", "$minDistance", "$uniqueDocs":
         // The near operator reads them.
         guard document.names.contains(where: ["$near", "$nearSphere", "$geoNear"].contains) else {
-          throw .server(.badValue, "\(name) needs $near or $nearSphere")
+          try context.refuseUnlessStored(.server(.badValue, "\(name) needs $near or $nearSphere"))
+          continue
         }
-      case "$uniqueDocs":
-        try context.refuseUnlessStored(.server(.badValue, "unknown operator: \(name)"))
       case "$not": parts += try negated(value, path)
       case "$all": parts += try all(value, path)
       case "$ne":
