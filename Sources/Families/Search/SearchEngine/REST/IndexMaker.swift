@@ -93,7 +93,7 @@ struct IndexMaker {
     settings["index.creation_date"] = .string("\(call.now)")
     settings["index.provided_name"] = .string(name)
     settings["index.version.created"] = "7100099"
-    try AnalysisRegistry.check(IndexSettings(body["settings"] ?? .object([])), among: settings)
+    _ = try AnalysisRegistry(settings.nested["index"] ?? .object([]))
     for filter in outline.aliasList.members.compactMap({ $0.value["filter"] }) {
       let empty = try SearchIndex(
         name: name, uuid: uuid, creationMilliseconds: 0, settings: settings,

@@ -161,7 +161,7 @@ extension Router {
       }
       try IndexSettings.check(merged)
       if settings.values.keys.contains(where: { $0.hasPrefix("index.analysis.") }) {
-        try AnalysisRegistry.check(settings, among: merged)
+        _ = try AnalysisRegistry(merged.nested["index"] ?? .object([]))
       }
       try index.change(settings: merged)
       call.note(.index(index.name, index.description))

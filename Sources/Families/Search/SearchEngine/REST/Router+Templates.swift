@@ -31,11 +31,7 @@ extension Router {
     ),
     (
       "PUT,POST /_component_template/:name",
-      { (call) throws(SearchFault) in
-        let settings = try call.body()["template"]?["settings"] ?? .object([])
-        try AnalysisRegistry.check(template: IndexSettings(settings))
-        return try entry(call, "component_template", "name")
-      }
+      { (call) throws(SearchFault) in try entry(call, "component_template", "name") }
     ),
     (
       "GET /_component_template",
@@ -57,7 +53,7 @@ extension Router {
       throw .validation("index patterns are missing")
     }
     let inner = kind == "template" ? body : body["template"] ?? .object([])
-    try AnalysisRegistry.check(template: IndexMaker.Outline([inner]).settings)
+    _ = try IndexMaker.Outline([inner])
     return try entry(call, kind, "name")
   }
 
