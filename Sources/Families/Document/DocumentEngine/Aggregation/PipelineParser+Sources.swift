@@ -46,9 +46,7 @@ extension PipelineParser {
       collection, filter, sort: sort, hint: command?.hint,
       neededPaths: needed(stages, from: rest), context, (expressions, scope),
       options: PlanOptions(limit: max(1, limit ?? .max)))
-    for case .script in query.filter.conjuncts {
-      throw .server(.badValue, "$where is not allowed in this context")
-    }
+    if !context.parsesStoredDefinition { try query.filter.checkIsPlain(allowsText: true) }
     if !sort.isEmpty, !query.plan.needsSort { used += 1 }
     let first = try build(Array(stages[used...]), into: results)
     if let command { query.trace(command, filter) }

@@ -233,9 +233,7 @@ struct PipelineParser {
       throw .server(15959, "the match filter must be an expression in an object")
     }
     let filter = try FilterParser(context, expressions).parse(document)
-    for case .script in filter.conjuncts {
-      throw .server(.badValue, "$where is not allowed in this context")
-    }
+    if !context.parsesStoredDefinition { try filter.checkIsPlain(allowsText: true) }
     return FilterCompiler(context, scope: scope).compile(filter)
   }
 }

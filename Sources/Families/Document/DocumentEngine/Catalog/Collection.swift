@@ -176,10 +176,18 @@ final class Collection {
   /// `E11000 duplicate key error collection: test.users index: _id_ dup key: { _id: 1 }`
   private func duplicate(_ index: Index, _ document: UnsafeRawPointer, _ other: Int) -> EngineError
   {
+    func values(_ path: String, _ document: UnsafeRawPointer) -> [BSONValue] {
+      let found = BSONView(.document, document).value.values(at: path.split(separator: ".")[...])
+      return found.flatMap { $0.array ?? [$0] }
+    }
     var parts: [String] = []
     var key = BSONDocument()
     for field in index.definition.fields {
-      let value = BSONDocument(copying: document).value(at: field.path) ?? .null
+      // Of the elements of an array, the one that the other document also has.
+      let candidates = values(field.path, document)
+      let taken = ValueSet(
+        records.document(other).map { values(field.path, $0) } ?? [], index.definition.collation)
+      let value = candidates.first(where: taken.contains) ?? .null
       parts.append("\(field.path): \(ExtendedJSONWriter.text(of: value))")
       key.append(field.path, value)
     }

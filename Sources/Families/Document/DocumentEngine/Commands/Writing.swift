@@ -222,9 +222,9 @@ enum Writing {
       collection, filter, sort: [:], hint: hint, command.context,
       try Query.scope(lets, command.context))
     let records = try query.records(limit: isSingle ? 1 : .max)
+    guard let collection else { return 0 }
     query.trace(command, filter)
     query.traceCounts(command)
-    guard let collection else { return 0 }
     for record in records { try command.writer.remove(record, from: collection) }
     return records.count
   }

@@ -157,7 +157,7 @@ extension Defining {
     let context = command.context
     context.collation = Collation(stored: options["collation"])
     if let validator = options["validator"]?.document, options["validator"] != old["validator"] {
-      for part in try FilterParser(context).parse(validator).leaves { try check(validator: part) }
+      try FilterParser(context).parse(validator).checkIsPlain(allowsText: false)
     }
     guard let source = options["viewOn"]?.text else { return }
     guard !source.isEmpty else { throw .server(.badValue, "'viewOn' cannot be empty") }
@@ -180,15 +180,5 @@ extension Defining {
       context, try Query.scope([:], context), writer: nil,
       Namespace(database: namespace.database, collection: source))
     _ = try parser.build(pipeline.array ?? [], into: ResultList())
-  }
-
-  private static func check(validator: Filter) throws(EngineError) {
-    switch validator {
-    case .script: throw .server(.badValue, "$where is not allowed in this context")
-    case .text: throw .server(.badValue, "$text is not allowed in this context")
-    case .path(_, .within(.near)):
-      throw .server(5_626_500, "$geoNear, $near, and $nearSphere are not allowed in this context")
-    default: break
-    }
   }
 }

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// A query as a tree, from which planner and matcher are made.
 indirect enum Filter {
   case and([Filter])
@@ -17,6 +19,21 @@ indirect enum Filter {
   var conjuncts: [Filter] {
     if case .and(let parts) = self { return parts.flatMap(\.conjuncts) }
     return [self]
+  }
+
+  /// Refuses the operators that only `find` and writes may use, for `$match` and validators.
+  func checkIsPlain(allowsText: Bool) throws(EngineError) {
+    for leaf in leaves {
+      switch leaf {
+      case .script: throw .server(.badValue, "$where is not allowed in this context")
+      case .text where !allowsText: throw .server(.badValue, "$text is not allowed in this context")
+      case .path(_, .within(.near)):
+        throw .server(
+          5_626_500, "$geoNear, $near, and $nearSphere are not allowed in this context",
+          hint: "Use $geoWithin, or the $geoNear stage.")
+      default: break
+      }
+    }
   }
 
   /// The conditions below all logical operators.
