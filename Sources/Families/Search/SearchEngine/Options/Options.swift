@@ -45,7 +45,10 @@ final class Options {
   ) throws(SearchFault) -> Value {
     if let json, !json.isObject, json != .null, !isLenient { throw owner.notAnObject(json) }
     let options = Options(json?.members ?? [], owner)
-    let value = try body(options)
+    let value: Value
+    do throws(SearchFault) { value = try body(options) } catch {
+      throw options.misspelling() ?? error
+    }
     try options.refuseUnread()
     return value
   }
@@ -70,6 +73,18 @@ final class Options {
   func refuseUnread() throws(SearchFault) {
     guard isConsumed.contains(false), !Self.isLenient else { return }
     if let fault = owner.unknown(unread, known: knownNames) { throw fault }
+  }
+
+  /// The error for an unread key that resembles an absent one. It explains more than the error that
+  /// the absent key causes.
+  private func misspelling() -> SearchFault? {
+    guard !Self.isLenient, case .object = owner else { return nil }
+    let absent = knownNames.filter { !has($0) }
+    let member = unread.first { member in
+      NearestName.find(member.name, among: absent).map { abs($0.count - member.name.count) < 2 }
+        ?? false
+    }
+    return member.flatMap { owner.unknown([$0], known: absent) }
   }
 
   private var unread: [JSON.Member] { zip(members, isConsumed).filter { !$1 }.map(\.0) }
