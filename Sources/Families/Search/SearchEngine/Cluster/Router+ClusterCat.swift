@@ -8,14 +8,14 @@ extension Router {
     ("GET /_cat/master", masterTable), ("GET /_cat/allocation", allocationTable),
   ]
 
-  private static func healthTable(_ call: Call) -> Response {
+  private static func healthTable(_ call: Call) throws(SearchFault) -> Response {
     let (state, (epoch, time)) = (clusterView(call).state, clock(call))
     let health = state.health()
     let counts = [
       state.members.count, state.members.count, health.activeCount, health.primaryCount,
       health.relocatingCount, health.initializingCount, health.unassignedCount,
     ]
-    return CatTable(
+    return try CatTable(
       columns: [
         .init("epoch", "t,time", "seconds since 1970-01-01 00:00:00"),
         .init("timestamp", "ts", "time in HH:MM:SS"), .init("cluster", "cl", "cluster name"),
@@ -28,7 +28,7 @@ extension Router {
         .init("unassign", "u", "number of unassigned shards"),
       ],
       rows: [[epoch, time, ClusterNames.cluster, health.status.rawValue] + counts.map { "\($0)" }]
-    ).response(call.parameters)
+    ).response(call)
   }
 
   private static func shardTable(_ call: Call) throws(SearchFault) -> Response {
@@ -49,17 +49,17 @@ extension Router {
         }
       }
     }
-    return CatTable(
+    return try CatTable(
       columns: [
         .init("index", "i,idx", "index name"), .init("shard", "s,sh", "shard name"),
         .init("prirep", "p,pr", "primary or replica"), .init("state", "st", "shard state"),
         .init("docs", "d,dc", "number of docs in shard"),
         .init("store", "sto", "store size of shard"), .init("node", "n", "name of node"),
       ], rows: lines
-    ).response(call.parameters)
+    ).response(call)
   }
 
-  private static func nodeTable(_ call: Call) -> Response {
+  private static func nodeTable(_ call: Call) throws(SearchFault) -> Response {
     let view = clusterView(call)
     let rows = view.state.nodes.map { node -> [String] in
       let (host, port) = view.addresses[node] ?? ("", 0)
@@ -68,31 +68,31 @@ extension Router {
         ClusterNames.name(of: node),
       ]
     }
-    return CatTable(
+    return try CatTable(
       columns: [
         .init("id", "nodeId", "unique node id", isHidden: true), .init("ip", "i", "ip address"),
         .init("http_address", "http", "bound http address", isHidden: true),
         .init("node.role", "r,role", "roles"), .init("master", "m", "*:current master"),
         .init("name", "n", "node name"),
       ], rows: rows
-    ).response(call.parameters)
+    ).response(call)
   }
 
-  private static func masterTable(_ call: Call) -> Response {
+  private static func masterTable(_ call: Call) throws(SearchFault) -> Response {
     let view = clusterView(call)
     let row = view.master.map { node -> [String] in
       let host = view.addresses[node]?.host ?? ""
       return [ClusterNames.id(of: node), host, host, ClusterNames.name(of: node)]
     }
-    return CatTable(
+    return try CatTable(
       columns: [
         .init("id", "", "node id"), .init("host", "h", "host name"), .init("ip", "", "ip address"),
         .init("node", "n", "node name"),
       ], rows: [row ?? ["-", "-", "-", "-"]]
-    ).response(call.parameters)
+    ).response(call)
   }
 
-  private static func allocationTable(_ call: Call) -> Response {
+  private static func allocationTable(_ call: Call) throws(SearchFault) -> Response {
     let state = clusterView(call).state
     let copies = call.catalog.indices.sorted { $0.key < $1.key }.flatMap(\.value.copies)
     let shards = state.shards
@@ -103,11 +103,11 @@ extension Router {
     }
     let unassignedCount = state.health().unassignedCount
     if unassignedCount > 0 { rows.append(["\(unassignedCount)", "", "UNASSIGNED"]) }
-    return CatTable(
+    return try CatTable(
       columns: [
         .init("shards", "s", "number of shards on node"),
         .init("disk.indices", "di", "disk used by indices"), .init("node", "n", "name of node"),
       ], rows: rows
-    ).response(call.parameters)
+    ).response(call)
   }
 }

@@ -4,7 +4,8 @@ import EngineAPI
 extension Router {
   static let clusterStatusRoutes: [(String, Handler)] = [
     ("GET /_cluster/health", clusterHealth), ("GET /_cluster/health/:index", clusterHealth),
-    ("GET /_cluster/state", clusterState), ("GET /_cluster/stats", statsOfCluster),
+    ("GET /_cluster/state", clusterState), ("GET /_cluster/state/:metric", clusterState),
+    ("GET /_cluster/state/:metric/:index", clusterState), ("GET /_cluster/stats", statsOfCluster),
     ("GET /_nodes", nodesInfo), ("GET /_nodes/:nodes", nodesInfo),
     ("GET /_nodes/:nodes/:metric", nodesInfo),
     ("GET,POST /_cluster/allocation/explain", explainAllocation),
@@ -24,11 +25,9 @@ extension Router {
 
   /// The routing tables of the indices that the path names, also hidden and closed ones.
   static func routedIndices(_ call: Call) throws(SearchFault) -> [IndexRouting] {
-    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
-    expansion.includesHidden = true
     let state = clusterView(call).state
-    return try call.indices(call.arguments["index"], expansion).compactMap {
-      state.indices[$0.index.name]
+    return try call.namedIndices(or: .init(closed: true, hidden: true)).compactMap {
+      state.indices[$0.name]
     }
   }
 
@@ -36,7 +35,12 @@ extension Router {
     let (view, indices) = (clusterView(call), try routedIndices(call))
     let health = view.state.health(of: indices.map(\.name))
     let nodeCount = view.state.members.count
-    let isMet = try meets(call.parameters, health, nodeCount: nodeCount)
+    let request = try HealthRequest(call)
+    let isMet =
+      try request.isMet(
+        status: health.status, activeCount: health.activeCount, nodeCount: nodeCount)
+      && !(request.forbidsRelocating && health.relocatingCount > 0)
+      && !(request.forbidsInitializing && health.initializingCount > 0)
     var members: [JSON.Member] = [
       .init("cluster_name", .string(ClusterNames.cluster)),
       .init("status", .string(health.status.rawValue)), .init("timed_out", .bool(!isMet)),
@@ -49,8 +53,10 @@ extension Router {
       .init("number_of_in_flight_fetch", 0), .init("task_max_waiting_in_queue_millis", 0),
       .init("active_shards_percent_as_number", .double(health.activePercent)),
     ]
-    if let level = call.parameters["level"], level != "cluster" {
-      let parts = indices.map { JSON.Member($0.name, json($0, showsShards: level == "shards")) }
+    if request.level != "cluster" {
+      let parts = indices.map {
+        JSON.Member($0.name, json($0, showsShards: request.level == "shards"))
+      }
       members.append(.init("indices", .object(parts)))
     }
     return Response(status: isMet ? 200 : 408, .object(members))
@@ -76,49 +82,16 @@ extension Router {
     return json
   }
 
-  /// Whether the `wait_for_…` conditions hold.
-  private static func meets(
-    _ parameters: RequestParameters, _ health: ClusterHealth, nodeCount: Int
-  ) throws(SearchFault) -> Bool {
-    var conditions = [
-      !parameters.flag("wait_for_no_relocating_shards") || health.relocatingCount == 0,
-      !parameters.flag("wait_for_no_initializing_shards") || health.initializingCount == 0,
-    ]
-    if let text = parameters["wait_for_status"] {
-      guard let wanted = ClusterHealth.Status(rawValue: text.lowercased()) else {
-        throw .illegalArgument("unknown cluster health status [\(text)]")
-      }
-      conditions.append(health.status.rank <= wanted.rank)
-    }
-    if let text = parameters["wait_for_active_shards"] {
-      conditions.append(Int(text).map { health.activeCount >= $0 } ?? (health.status == .green))
-    }
-    if let text = parameters["wait_for_nodes"] {
-      let relations: [String: Bool]? = Int(text.filter(\.isNumber)).map { count in
-        let (isMore, isFewer) = (nodeCount > count, nodeCount < count)
-        return [
-          "": nodeCount == count, ">=": !isFewer, "ge()": !isFewer, "<=": !isMore, "le()": !isMore,
-          ">": isMore, "gt()": isMore, "<": isFewer, "lt()": isFewer,
-        ]
-      }
-      guard let isMet = relations?[text.filter { !$0.isNumber }] else {
-        throw .illegalArgument("cannot parse wait_for_nodes [\(text)]")
-      }
-      conditions.append(isMet)
-    }
-    return !conditions.contains(false)
-  }
-
   private static func nodeID(_ node: Int?) -> JSON {
     node.map { .string(ClusterNames.id(of: $0)) } ?? .null
   }
 
-  private static func clusterState(_ call: Call) -> Response {
+  private static func clusterState(_ call: Call) throws(SearchFault) -> Response {
     let view = clusterView(call)
-    var json = (try? JSON(parsing: state(call).body)) ?? .object([])
+    var json = try wholeState(call)
     var metadata = json["metadata"]?["indices"] ?? .object([])
     var tables: [JSON.Member] = []
-    for index in view.state.sortedIndices {
+    for index in view.state.sortedIndices where metadata[index.name] != nil {
       func byShard(_ value: (ShardRouting) -> JSON) -> JSON {
         .object(index.shards.map { .init("\($0.id.number)", value($0)) })
       }
@@ -146,7 +119,7 @@ extension Router {
     json.set("metadata", ["indices": metadata])
     json.set("version", .int(view.state.version))
     json.set("routing_table", ["indices": .object(tables)])
-    return Response(status: 200, json)
+    return try selectedState(json, call)
   }
 
   /// A shard's assigned and unassigned copies, the primary first.
@@ -162,7 +135,8 @@ extension Router {
     return rows
   }
 
-  private static func statsOfCluster(_ call: Call) -> Response {
+  private static func statsOfCluster(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptNodeOptions()
     let state = clusterView(call).state
     let indices = call.catalog.indices.sorted { $0.key < $1.key }.map(\.value)
     let count = indices.flatMap(\.copies).filter(\.isPrimary).reduce(0) { $0 + $1.visibleCount }
@@ -179,6 +153,7 @@ extension Router {
   /// Clients that sniff read the nodes' addresses here.
   private static func nodesInfo(_ call: Call) throws(SearchFault) -> Response {
     let view = clusterView(call)
+    try call.acceptNodeOptions()
     let words = JSON.string(call.arguments["nodes"] ?? "_all").names
     let metrics = JSON.string(call.arguments["metric"] ?? "").names
     if let name = (words + metrics).first(where: ["stats", "usage", "hot_threads"].contains) {
@@ -209,13 +184,19 @@ extension Router {
   }
 
   private static func explainAllocation(_ call: Call) throws(SearchFault) -> Response {
-    let (body, state) = (try call.body(), clusterView(call).state)
-    let name = body["index"]?.text
+    try call.url.hint(.flag, "include_disk_info", "include_yes_decisions")
+    let state = clusterView(call).state
+    let (name, number, isPrimary) = try Options.read(
+      try call.body(), of: .object("cluster/allocation/explain")
+    ) { (body) throws(SearchFault) in
+      try body.unsupported("current_node")
+      return (try body.text("index"), try body.int("shard"), try body.flag("primary"))
+    }
     if let name, state.indices[name] == nil { throw .noIndex(name) }
     for index in state.sortedIndices where name ?? index.name == index.name {
-      for shard in index.shards where body["shard"]?.int ?? shard.id.number == shard.id.number {
+      for shard in index.shards where number ?? shard.id.number == shard.id.number {
         let rows = Self.rows(of: shard, in: index).filter {
-          (body["primary"]?.bool ?? $0.isPrimary) == $0.isPrimary
+          (isPrimary ?? $0.isPrimary) == $0.isPrimary
         }
         guard let row = rows.first(where: { $0.node == nil }) ?? (name == nil ? nil : rows.first)
         else { continue }

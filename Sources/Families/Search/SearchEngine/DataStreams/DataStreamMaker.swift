@@ -47,14 +47,15 @@ struct DataStreamMaker {
 
   private func makeIndex(_ name: String, for stream: String) throws(SearchFault) {
     let isDescribed = IndexMaker(call).templates(for: stream).contains {
-      $0["mappings"]?["properties"]?[DataStream.timestamp] != nil
+      $0.mappings?["properties"]?[DataStream.timestamp] != nil
     }
     let date: [JSON.Member] = isDescribed ? [] : [.init(DataStream.timestamp, ["type": "date"])]
     let mappings: JSON = [
       "_data_stream_timestamp": ["enabled": true], "properties": .object(date),
     ]
     try IndexMaker(call).make(
-      name, ["settings": ["index": ["hidden": true]]], like: stream, beneath: mappings)
+      name, .init(settings: IndexSettings(["hidden": true])), like: stream,
+      beneath: .init(mappings: mappings))
   }
 
   /// Gives a stream a new index to write to.

@@ -1,4 +1,5 @@
 import EngineAPI
+import RegularExpressions
 
 /// Settings by their full names: `index.number_of_replicas: "1"`. All values are texts, as
 /// Elasticsearch keeps them, or lists of texts.
@@ -40,7 +41,12 @@ struct IndexSettings {
   /// - Parameter other: a value of null takes a setting away.
   mutating func merge(_ other: IndexSettings) {
     for (name, value) in other.values {
-      if case .null = value { values[name] = nil } else { values[name] = value }
+      guard case .null = value else { continue }
+      let glob = Glob(name)
+      values = values.filter { !glob.matches($0.key) }
+    }
+    for (name, value) in other.values where value != .null {
+      values[name] = value
     }
   }
 
@@ -67,21 +73,18 @@ struct IndexSettings {
     json.set(first, inner)
   }
 
-  /// Those that a request may name, with what they are without it.
-  static func check(_ settings: IndexSettings) throws(SearchFault) {
-    for (name, range) in [
-      ("index.number_of_shards", 1...1024), ("index.number_of_replicas", 0...Int(Int32.max)),
-    ] {
-      guard let value = settings[name] else { continue }
-      if case .null = value { continue }
-      guard let count = value.int else {
-        throw .illegalArgument("Failed to parse value [\(value.text ?? "")] for setting [\(name)]")
-      }
-      guard range.contains(count) else {
-        let bound = count < range.lowerBound ? ">= \(range.lowerBound)" : "<= \(range.upperBound)"
-        throw .illegalArgument(
-          "Failed to parse value [\(count)] for setting [\(name)] must be \(bound)")
-      }
+  func json(isFlat: Bool) -> JSON { isFlat ? flat : nested }
+
+  /// Applies `index.auto_expand_replicas` for a single node, which can hold no replica.
+  mutating func expandReplicas() throws(SearchFault) {
+    guard let text = values["index.auto_expand_replicas"]?.text, text != "false" else { return }
+    let bounds = text.split(separator: "-")
+    guard bounds.count == 2, let least = Int32(bounds[0]),
+      bounds[1] == "all" || Int(bounds[1]) != nil
+    else {
+      return try Options.reject(
+        .illegalArgument("failed to parse [index.auto_expand_replicas] from value: [\(text)]"))
     }
+    values["index.number_of_replicas"] = .string("\(least)")
   }
 }

@@ -93,7 +93,7 @@ final class SearchIndex {
   }
 
   /// - Throws: if a field's analyzer can't be made.
-  private static func check(_ mapping: Mapping, _ analysis: FieldAnalysis) throws(SearchFault) {
+  static func check(_ mapping: Mapping, _ analysis: FieldAnalysis) throws(SearchFault) {
     for field in mapping.fields.values.sorted(by: { $0.name < $1.name }) {
       _ = try analysis.indexAnalyzer(for: field)
       _ = try analysis.searchAnalyzer(for: field)

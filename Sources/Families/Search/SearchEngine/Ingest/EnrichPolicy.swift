@@ -30,8 +30,12 @@ struct EnrichPolicy {
       }
       throw .unsupported("the policy type [\(member.name)]")
     }
-    for name in ["indices", "match_field", "enrich_fields"] where member.value[name] == nil {
-      throw .illegalArgument("Required [\(name)]")
+    if let other = body.members.dropFirst().first {
+      throw .illegalArgument("a policy has only one type, but found [\(other.name)]")
+    }
+    try Options.read(member.value, of: .object("policy")) { (options) throws(SearchFault) in
+      _ = (try options.requiredTexts("indices"), try options.requiredText("match_field"))
+      _ = (try options.requiredTexts("enrich_fields"), try options.object("query"))
     }
     self.init(name, member.value)
   }
@@ -43,12 +47,12 @@ struct EnrichPolicy {
     if call.catalog.indices[indexName] != nil { try call.change(.deleted(indexName)) }
     try IndexMaker(call).make(
       indexName,
-      [
+      .init(stored: [
         "settings": ["index": ["hidden": true]],
         "mappings": [
           "dynamic": false, "properties": .object([.init(matchField, ["type": "keyword"])]),
         ],
-      ])
+      ]))
     let fields = [JSON.string(matchField)] + (json["enrich_fields"]?.list ?? [])
     let request: JSON = [
       "source": [

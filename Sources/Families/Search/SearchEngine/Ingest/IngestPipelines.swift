@@ -80,7 +80,7 @@ final class IngestPipelines {
     if let target { return target.settings }
     var settings = IndexSettings()
     for part in IndexMaker(call).templates(for: name) {
-      settings.merge(IndexSettings(part["settings"] ?? .object([])))
+      settings.merge(part.settings)
     }
     return settings
   }

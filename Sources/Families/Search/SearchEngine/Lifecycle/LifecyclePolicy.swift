@@ -39,9 +39,12 @@ struct LifecyclePolicy {
   /// - Parameter json: as requests write it: `{"phases": …}`.
   init(_ name: String, _ json: JSON) throws(SearchFault) {
     self.name = name
-    guard let members = json["phases"], members.isObject else {
-      throw .illegalArgument("Required [phases]")
+    let members = try Options.read(json, of: .object("lifecycle_policy")) {
+      (options) throws(SearchFault) in
+      try options.hint(.object, "_meta")
+      return try options.required("phases")
     }
+    guard members.isObject else { throw .illegalArgument("Required [phases]") }
     if let unknown = members.members.first(where: { !Self.phaseNames.contains($0.name) }) {
       throw .illegalArgument("Timeseries lifecycle does not support phase [\(unknown.name)]")
     }
@@ -51,8 +54,11 @@ struct LifecyclePolicy {
   }
 
   private static func phase(_ name: String, _ json: JSON) throws(SearchFault) -> Phase {
-    let age = try Duration.milliseconds(json["min_age"]?.text ?? "0ms", of: "min_age")
-    let actions = json["actions"] ?? .object([])
+    let (text, actions) = try Options.read(json, of: .object("phase")) {
+      (options) throws(SearchFault) in
+      (try options.text("min_age") ?? "0ms", try options.object("actions") ?? .object([]))
+    }
+    let age = try Duration.milliseconds(text, of: "min_age")
     for action in actions.members {
       guard actionNames[name]?.contains(action.name) == true else {
         throw .illegalArgument("invalid action [\(action.name)] defined in phase [\(name)]")
@@ -64,16 +70,34 @@ struct LifecyclePolicy {
         guard !action.value.members.isEmpty else {
           throw .illegalArgument("At least one rollover condition must be set.")
         }
-        try RolloverConditions.check(action.value)
-      }
-      if action.name == "forcemerge" {
-        _ = try action.value.count("max_num_segments", 0, from: 1)
+        _ = try RolloverConditions(action.value)
+      } else {
+        try Options.read(action.value, of: .object(action.name)) { (options) throws(SearchFault) in
+          try check(action: action.name, options)
+        }
       }
     }
     var whole = json
-    whole.set("min_age", .string(json["min_age"]?.text ?? "0ms"))
+    whole.set("min_age", .string(text))
     whole.set("actions", actions)
     return Phase(name: name, ageMinMilliseconds: age, actions: actions, json: whole)
+  }
+
+  /// The actions that move shards have no effect on one node.
+  private static func check(action: String, _ options: Options) throws(SearchFault) {
+    switch action {
+    case "forcemerge":
+      _ = try options.int("max_num_segments", from: 1)
+      try options.hint(.text, "index_codec")
+    case "set_priority": _ = try options.int("priority", from: 0)
+    case "allocate":
+      _ = try options.int("number_of_replicas", from: 0)
+      try options.hint(.object, "include", "exclude", "require")
+    case "shrink": try options.hint(.int, "number_of_shards")
+    case "migrate": try options.hint(.flag, "enabled")
+    case "delete": try options.hint(.flag, "delete_searchable_snapshot")
+    default: break
+    }
   }
 
   var json: JSON { ["phases": .object(phases.map { .init($0.name, $0.json) })] }
@@ -82,7 +106,9 @@ struct LifecyclePolicy {
 extension Catalog {
   func lifecyclePolicy(_ name: String) -> LifecyclePolicy? {
     entries[LifecyclePolicy.kind]?[name].flatMap { entry in
-      try? LifecyclePolicy(name, entry["policy"] ?? .null)
+      try? Options.readingStored { () throws(SearchFault) in
+        try LifecyclePolicy(name, entry["policy"] ?? .null)
+      }
     }
   }
 }

@@ -36,6 +36,9 @@ struct LifecycleRunner {
       }
       beginning = end
     }
+    if let origin = index.settings["index.lifecycle.origination_date"]?.int, origin >= 0 {
+      beginning = Instant.nearest(Int64(origin))
+    }
     let age = Double(max(0, engine.now - beginning))
     return State(
       policy: policy, beginningMilliseconds: beginning,
@@ -111,6 +114,10 @@ struct LifecycleRunner {
       case "set_priority" where index.settings["index.priority"]?.text != options["priority"]?.text:
         requests.append(
           ("PUT", path + "/_settings", ["index.priority": options["priority"] ?? .null]))
+      case "allocate"
+      where options["number_of_replicas"]?.int ?? index.replicaCount != index.replicaCount:
+        let count = options["number_of_replicas"] ?? .null
+        requests.append(("PUT", path + "/_settings", ["index.number_of_replicas": count]))
       case "forcemerge":
         let most = options["max_num_segments"]?.int ?? 1
         guard index.access != nil || index.readers.count > most else { continue }

@@ -1,46 +1,40 @@
 import EngineAPI
 
-/// What an index must be like for the next one to take its place; one condition is enough.
-enum RolloverConditions {
-  private static let names = ["max_age", "max_docs", "max_size"]
+/// When an index is rolled over. One condition is enough.
+struct RolloverConditions {
+  private var age: (text: String, milliseconds: Double)?
+  private var documentCount: Int?
+  private var size: (text: String, bytes: Int)?
 
-  static func check(_ json: JSON) throws(SearchFault) {
-    for condition in json.members {
-      let text = condition.value.text ?? ""
-      switch condition.name {
-      case "max_age": _ = try Duration.milliseconds(text, of: "max_age")
-      case "max_docs": _ = try json.count("max_docs", 1, from: 1)
-      case "max_size":
-        guard ByteSize.bytes(of: text) != nil else {
-          throw SearchFault(
-            "parse_exception",
-            "failed to parse setting [max_size] with value [\(text)] as a size in bytes: unit is "
-              + "missing or unrecognized")
-        }
-      default:
-        let nearest = NearestName.find(condition.name, among: names)
-        throw SearchFault(
-          "x_content_parse_exception",
-          "[conditions] unknown field [\(condition.name)]"
-            + (nearest.map { " did you mean [\($0)]?" } ?? ""))
+  init(_ json: JSON?) throws(SearchFault) {
+    try Options.read(json, of: .object("conditions")) { (options) throws(SearchFault) in
+      if let text = try options.text("max_age") {
+        age = (text, try Duration.milliseconds(text, of: "max_age"))
       }
+      documentCount = try options.long("max_docs")
+      guard let text = try options.text("max_size") else { return }
+      guard let bytes = ByteSize.bytes(of: text) else {
+        throw SearchFault(
+          "parse_exception",
+          "failed to parse setting [max_size] with value [\(text)] as a size in bytes: unit is "
+            + "missing or unrecognized")
+      }
+      size = (text, bytes)
     }
   }
 
-  /// Each as answers name it.
-  static func met(_ json: JSON, by index: SearchIndex, now: Int64) -> [(name: String, isMet: Bool)]
-  {
-    json.members.map { condition in
-      let text = condition.value.text ?? ""
-      let isMet =
-        switch condition.name {
-        case "max_age":
-          Double(now - index.creationMilliseconds) >= Duration.milliseconds(text) ?? .infinity
-        case "max_docs": index.documentCount >= condition.value.int ?? .max
-        default:
-          index.readers.reduce(0) { $0 + $1.segment.sizeBytes } >= ByteSize.bytes(of: text) ?? .max
-        }
-      return ("[\(condition.name): \(text)]", isMet)
-    }
+  /// Each condition as responses name it.
+  func met(by index: SearchIndex, now: Int64) -> [(name: String, isMet: Bool)] {
+    let ageMilliseconds = Double(now - index.creationMilliseconds)
+    return [
+      age.map { ("[max_age: \($0.text)]", ageMilliseconds >= $0.milliseconds) },
+      documentCount.map { ("[max_docs: \($0)]", index.documentCount >= $0) },
+      size.map {
+        (
+          "[max_size: \($0.text)]",
+          index.readers.reduce(0) { $0 + $1.segment.sizeBytes } >= $0.bytes
+        )
+      },
+    ].compactMap { $0 }
   }
 }

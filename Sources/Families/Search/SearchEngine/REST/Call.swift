@@ -76,7 +76,13 @@ final class Call {
     try url.hint(.duration, "timeout", "master_timeout", "cluster_manager_timeout")
   }
 
-  /// The same for a request that reads metadata.
+  /// The options of a request about nodes, whose response has no settings.
+  func acceptNodeOptions() throws(SearchFault) {
+    try url.hint(.duration, "timeout")
+    try url.hint(.flag, "flat_settings")
+  }
+
+  /// The options of a request that reads metadata.
   func acceptLocal() throws(SearchFault) {
     try url.hint(.flag, "local")
     try url.hint(.duration, "master_timeout", "cluster_manager_timeout")

@@ -65,7 +65,7 @@ extension DocumentWriter {
       return try checked(index)
     }
     try checkAutomatic(name)
-    try IndexMaker(call).make(given, .object([]))
+    try IndexMaker(call).make(given)
     guard let index = call.catalog.indices[name] else { throw .noIndex(name) }
     return index
   }

@@ -16,6 +16,7 @@ struct IndexMaker {
     guard !name.contains(where: { "\\/*?\"<>| ,#".contains($0) }) else {
       throw refuse("must not contain the following characters [ , \", *, \\, <, |, ,, >, /, ?]")
     }
+    guard !name.contains(":") else { throw refuse("must not contain ':'") }
     guard let first = name.first, !"_-+".contains(first) else {
       throw refuse("must not start with '_', '-', or '+'")
     }
@@ -39,6 +40,39 @@ struct IndexMaker {
       index: name)
   }
 
+  /// The settings, mappings and aliases of a request or a template.
+  struct Definition {
+    var settings = IndexSettings()
+    var mappings: JSON?
+    var aliases: [JSON.Member] = []
+    /// It was accepted earlier, perhaps with options that are now refused.
+    var isStored = false
+
+    init(settings: IndexSettings = IndexSettings(), mappings: JSON? = nil, isStored: Bool = false) {
+      (self.settings, self.mappings, self.isStored) = (settings, mappings, isStored)
+    }
+
+    init(stored json: JSON) {
+      self.init(
+        settings: IndexSettings(json["settings"] ?? .null), mappings: json["mappings"],
+        isStored: true)
+      aliases = json["aliases"]?.members ?? []
+    }
+
+    init(_ options: Options, takesMappings: Bool = true) throws(SearchFault) {
+      settings = IndexSettings(try options.object("settings") ?? .null)
+      if takesMappings { mappings = try options.object("mappings") }
+      aliases = try options.object("aliases")?.members ?? []
+      try Setting.checkIndex(settings)
+    }
+
+    fileprivate func read<Value>(_ body: () throws(SearchFault) -> Value) throws(SearchFault)
+      -> Value
+    {
+      isStored ? try Options.readingStored(body) : try body()
+    }
+  }
+
   /// What an index is to be like.
   struct Outline {
     var settings = IndexSettings()
@@ -46,22 +80,25 @@ struct IndexMaker {
     var aliases: [String: JSON] = [:]
 
     /// - Parameter parts: of templates and of the request; later ones count more.
-    init(_ parts: [JSON]) throws(SearchFault) {
-      for part in parts { settings.merge(IndexSettings(part["settings"] ?? .object([]))) }
-      do throws(SearchFault) {
-        mapping = try Mapping(settings: MappingSettings(settings))
-        for own in parts.compactMap({ $0["mappings"] }) {
-          try mapping.merge(own, isNew: true)
-        }
-      } catch {
-        guard error.type != "illegal_argument_exception" else { throw error }
-        throw SearchFault(
-          "mapper_parsing_exception", "Failed to parse mapping [_doc]: \(error.reason)",
-          cause: error)
-      }
+    init(_ parts: [Definition]) throws(SearchFault) {
+      for part in parts { settings.merge(part.settings) }
+      mapping = try Mapping(settings: MappingSettings(settings))
       for part in parts {
-        for alias in part["aliases"]?.members ?? [] {
-          aliases[alias.name] = try AliasDescription.normalized(alias.value, name: alias.name)
+        do throws(SearchFault) {
+          try part.read { () throws(SearchFault) in
+            if let own = part.mappings { try mapping.merge(own, isNew: true) }
+          }
+        } catch {
+          let isLimit = error.reason.hasPrefix("Limit of") || error.reason.contains("[_doc]")
+          guard !isLimit, error.status == 400 else { throw error }
+          throw MappingReader.fault(
+            "Failed to parse mapping [_doc]: \(error.reason)", cause: error)
+        }
+        for alias in part.aliases {
+          aliases[alias.name] = try part.read { () throws(SearchFault) in
+            try AliasDescription.check(name: alias.name.components(separatedBy: "{index}").joined())
+            return try Options.read(alias.value, of: .object("aliases"), AliasDescription.read)
+          }
         }
       }
     }
@@ -71,42 +108,83 @@ struct IndexMaker {
     }
   }
 
+  /// Checks everything about a new index, and changes nothing.
   /// - Parameters:
-  ///   - body: `settings`, `mappings` and `aliases`, each of which may be missing.
+  ///   - given: a name, which may have date math.
   ///   - stream: the data stream that it is made for; templates are for that name.
-  ///   - standard: what templates may describe in another way.
-  func make(
-    _ name: String, _ body: JSON, like stream: String? = nil, beneath standard: JSON = .object([])
-  ) throws(SearchFault) {
+  ///   - standard: what templates may describe in another way; nil to apply no templates.
+  func prepare(
+    _ given: String, _ own: Definition, like stream: String? = nil,
+    beneath standard: Definition? = Definition()
+  ) throws(SearchFault) -> (name: String, description: JSON) {
+    let name = try DateMathName.resolved(given, now: call.now)
     if stream == nil { try Self.check(name: name) }
     try checkFree(name)
-    for member in body.members where !["settings", "mappings", "aliases"].contains(member.name) {
-      throw SearchFault("parse_exception", "unknown key [\(member.name)] for create index")
+    let usual = Definition(stored: ["settings": ["number_of_shards": 1, "number_of_replicas": 1]])
+    let inherited = standard.map { [$0] + templates(for: stream ?? name) } ?? []
+    var outline = try Outline([usual] + inherited + [own])
+    for (alias, description) in outline.aliases where alias.contains("{") {
+      outline.aliases[alias] = nil
+      outline.aliases[alias.components(separatedBy: "{index}").joined(separator: name)] =
+        description
     }
-    let usual: JSON = ["settings": ["number_of_shards": 1, "number_of_replicas": 1]]
-    let outline = try Outline(
-      [usual, ["mappings": standard]] + templates(for: stream ?? name) + [body])
     var settings = outline.settings
-    try IndexSettings.check(settings)
+    try Options.readingStored { () throws(SearchFault) in try Setting.checkIndex(settings) }
+    try settings.expandReplicas()
     let uuid = makeUUID()
     settings["index.uuid"] = .string(uuid)
     settings["index.creation_date"] = .string("\(call.now)")
-    settings["index.provided_name"] = .string(name)
+    settings["index.provided_name"] = .string(given)
     settings["index.version.created"] = "7100099"
-    _ = try AnalysisRegistry(settings.nested["index"] ?? .object([]))
-    for filter in outline.aliasList.members.compactMap({ $0.value["filter"] }) {
-      let empty = try SearchIndex(
-        name: name, uuid: uuid, creationMilliseconds: 0, settings: settings,
-        mapping: outline.mapping, aliases: [:])
-      _ = try QueryCompiler(empty, [], call.context).compile(filter)
+    let hasAnalysis = own.settings.values.keys.contains { $0.hasPrefix("index.analysis.") }
+    try Definition(isStored: own.isStored || !hasAnalysis).read { () throws(SearchFault) in
+      _ = try AnalysisRegistry(settings.nested["index"] ?? .object([]))
     }
-    try call.change(
-      .index(
-        name,
-        [
-          "uuid": .string(uuid), "created": .int(call.now), "settings": settings.flat,
-          "mappings": outline.mapping.description, "aliases": outline.aliasList, "closed": false,
-        ]))
+    let empty = try Options.readingStored { () throws(SearchFault) in
+      try SearchIndex(
+        name: name, uuid: uuid, creationMilliseconds: call.now, settings: settings,
+        mapping: outline.mapping, aliases: outline.aliases)
+    }
+    try Self.checkLayout(of: empty)
+    for alias in outline.aliasList.members {
+      let isOwn = own.aliases.contains { $0.name == alias.name }
+      try Definition(isStored: !isOwn).read { () throws(SearchFault) in
+        try AliasDescription.check(alias, of: empty, call)
+      }
+      let others = call.catalog.owners(ofAlias: alias.name).map {
+        ($0.name, $0.aliases[alias.name])
+      }
+      try AliasDescription.checkWriters(of: alias.name, others + [(name, alias.value)])
+    }
+    return (name, empty.description)
+  }
+
+  /// The settings that refer to shards and fields.
+  private static func checkLayout(of index: SearchIndex) throws(SearchFault) {
+    let routingCount = index.settings.int("index.number_of_routing_shards", index.shardCount)
+    guard routingCount >= index.shardCount, routingCount % index.shardCount == 0 else {
+      throw .illegalArgument(
+        "the number of source shards [\(index.shardCount)] must be a factor of [\(routingCount)]")
+    }
+    for name in index.settings["index.sort.field"]?.names ?? [] {
+      guard let field = index.mapping.field(name) else {
+        throw .illegalArgument("unknown index sort field:[\(name)]")
+      }
+      guard field.hasDocValues else {
+        throw .illegalArgument("docvalues not found for index sort field:[\(name)]")
+      }
+    }
+  }
+
+  /// - Returns: the name, after date math.
+  @discardableResult
+  func make(
+    _ given: String, _ own: Definition = Definition(), like stream: String? = nil,
+    beneath standard: Definition? = Definition()
+  ) throws(SearchFault) -> String {
+    let (name, description) = try prepare(given, own, like: stream, beneath: standard)
+    try call.change(.index(name, description))
+    return name
   }
 
   /// One that no index has had, though all of them may be drawn from the same seed.
@@ -132,44 +210,18 @@ struct IndexMaker {
   }
 
   /// A template with the parts that it is composed of, the most important one last.
-  func parts(of template: JSON) -> [JSON] {
+  func parts(of template: JSON) -> [Definition] {
     let components = (template["composed_of"]?.list.compactMap(\.text) ?? []).compactMap {
       call.catalog.entries["component_template"]?[$0]?["template"]
     }
-    return components + [template["template"]].compactMap { $0 }
+    return (components + [template["template"]].compactMap { $0 }).map { Definition(stored: $0) }
   }
 
   /// What templates add, the most important one last.
-  func templates(for name: String) -> [JSON] {
+  func templates(for name: String) -> [Definition] {
     if let template = composableTemplate(for: name)?.template { return parts(of: template) }
     return (call.catalog.entries["template"] ?? [:]).filter { Self.fits($0.value, name) }
       .sorted { ($0.value["order"]?.int ?? 0, $0.key) < ($1.value["order"]?.int ?? 0, $1.key) }
-      .map(\.value)
-  }
-}
-
-/// What another name of an index says besides.
-enum AliasDescription {
-  /// `routing` stands for both kinds of it.
-  static func normalized(_ json: JSON, name: String) throws(SearchFault) -> JSON {
-    guard !name.contains(where: { "*?\\/\"<>| ,#".contains($0) }), !name.isEmpty else {
-      throw SearchFault(
-        "invalid_alias_name_exception",
-        "Invalid alias name [\(name)]: must not contain the following characters [ , \", *, \\, <, "
-          + "|, ,, >, /, ?]")
-    }
-    var members: [JSON.Member] = []
-    if let filter = json["filter"], filter != .null { members.append(.init("filter", filter)) }
-    let routing = json["routing"]
-    if let own = json["index_routing"] ?? routing, let text = own.text {
-      members.append(.init("index_routing", .string(text)))
-    }
-    if let own = json["search_routing"] ?? routing, let text = own.text {
-      members.append(.init("search_routing", .string(text)))
-    }
-    for name in ["is_write_index", "is_hidden"] {
-      if let flag = json[name]?.bool { members.append(.init(name, .bool(flag))) }
-    }
-    return .object(members)
+      .map { Definition(stored: $0.value) }
   }
 }

@@ -6,14 +6,15 @@ extension Router {
     ("HEAD,GET /_alias", get), ("GET /_alias/:name", get), ("GET /:index/_alias", get),
     ("GET /:index/_alias/:name", get), ("GET /:index/_aliases", get), ("GET /_aliases", get),
     ("PUT,POST /:index/_alias/:name", put), ("PUT,POST /:index/_aliases/:name", put),
+    ("PUT /:index/_alias", put), ("PUT /:index/_aliases", put), ("PUT /_alias", put),
+    ("PUT,POST /_alias/:name", put), ("PUT,POST /_aliases/:name", put),
     ("DELETE /:index/_alias/:name", delete), ("DELETE /:index/_aliases/:name", delete),
     ("POST /_aliases", change),
   ]
 
   private static func get(_ call: Call) throws(SearchFault) -> Response {
-    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
-    if call.parameters["expand_wildcards"] == nil { expansion.includesHidden = true }
-    let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
+    try call.acceptLocal()
+    let indices = try call.namedIndices(or: .init(closed: true, hidden: true))
       .sorted { $0.name < $1.name }
     guard let text = call.arguments["name"] else {
       return Response(
@@ -50,7 +51,7 @@ extension Router {
       return own.isEmpty ? nil : .init(index.name, ["aliases": list(index, own.sorted())])
     }
     guard !missing.isEmpty else {
-      let isFound = !members.isEmpty || hadPattern || call.request.method == "GET"
+      let isFound = !members.isEmpty || call.request.method == "GET"
       return Response(status: isFound ? 200 : 404, .object(members))
     }
     let names = missing.sorted().joined(separator: ",")
@@ -64,108 +65,124 @@ extension Router {
     .object(names.map { .init($0, index.aliases[$0] ?? .object([])) })
   }
 
-  /// - Parameter free: names of indices that are about to go.
-  private static func add(
-    _ name: String, _ json: JSON, to index: SearchIndex, _ call: Call, free: Set<String> = []
-  ) throws(SearchFault) {
-    if call.catalog.indices[name] != nil, !free.contains(name) {
-      throw SearchFault(
-        "invalid_alias_name_exception",
-        "Invalid alias name [\(name)]: an index or data stream exists with the same name as the "
-          + "alias"
-      )
+  /// An element of `actions`.
+  private struct AliasAction {
+    let kind: String
+    var indices: [String]
+    var aliases: [String] = []
+    var description = JSON.object([])
+    var mustExist: Bool?
+
+    /// - Parameter path: the index and the alias that the URL names.
+    init(_ kind: String, _ options: Options, path: [String: String] = [:]) throws(SearchFault) {
+      func names(_ one: String, _ several: String, _ standard: String?) throws(SearchFault)
+        -> [String]
+      {
+        let (single, list) = (try options.names(one), try options.texts(several))
+        guard single == nil || list == nil else {
+          throw .illegalArgument("Only one of [\(one)] and [\(several)] is supported")
+        }
+        let names = single ?? list ?? JSON.string(standard ?? "").names
+        guard !names.isEmpty else {
+          throw .illegalArgument(
+            list == nil
+              ? "One of [\(one)] or [\(several)] is required" : "[\(several)] can't be empty"
+          )
+        }
+        return names
+      }
+      self.kind = kind
+      indices = try names("index", "indices", path["index"])
+      if kind != "remove_index" { aliases = try names("alias", "aliases", path["name"]) }
+      if kind == "add" { description = try AliasDescription.read(options) }
+      if kind == "remove" { mustExist = try options.flag("must_exist") }
     }
-    index.aliases[name] = try AliasDescription.normalized(json, name: name)
-    call.note(.index(index.name, index.description))
   }
 
   private static func put(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    for resolved in try call.indices(call.arguments["index"], try Call.Expansion(call.url)) {
-      try add(call.arguments["name"] ?? "", body, to: resolved.index, call)
+    let action = try Options.read(try call.body(), of: .object("alias")) {
+      (options) throws(SearchFault) in try AliasAction("add", options, path: call.arguments)
     }
-    return Response(status: 200, done)
+    return try apply([action], call)
   }
 
   private static func delete(_ call: Call) throws(SearchFault) -> Response {
-    let names = call.arguments["name"] ?? ""
-    let indices = try call.indices(call.arguments["index"], try Call.Expansion(call.url))
-    guard try remove(names, from: indices.map(\.index), call) else { throw missing(names) }
-    return Response(status: 200, done)
-  }
-
-  private static func missing(_ names: String) -> SearchFault {
-    SearchFault("aliases_not_found_exception", "aliases [\(names)] missing", status: 404)
-  }
-
-  /// - Returns: whether there were any.
-  private static func remove(_ names: String, from indices: [SearchIndex], _ call: Call)
-    throws(SearchFault) -> Bool
-  {
-    let globs = names.split(separator: ",").map { Glob($0 == "_all" ? "*" : String($0)) }
-    var isAny = false
-    for index in indices {
-      let found = index.aliases.keys.filter { name in globs.contains { $0.matches(name) } }
-      guard !found.isEmpty else { continue }
-      isAny = true
-      for name in found { index.aliases[name] = nil }
-      call.note(.index(index.name, index.description))
+    let action = try Options.read(nil, of: .object("alias")) { (options) throws(SearchFault) in
+      try AliasAction("remove", options, path: call.arguments)
     }
-    return isAny
+    return try apply([action], call)
   }
 
-  /// Several changes at once: all of them, or none.
   private static func change(_ call: Call) throws(SearchFault) -> Response {
-    let actions = try call.body()["actions"]?.list ?? []
-    guard !actions.isEmpty else { throw .validation("Must specify at least one alias action") }
-    let before = call.catalog.indices.values.map { ($0, $0.aliases) }
-    let removed: Set<String>
-    do throws(SearchFault) { removed = try change(actions.flatMap(\.members), call) } catch {
-      for (index, aliases) in before.sorted(by: { $0.0.name < $1.0.name })
-      where index.aliases != aliases {
-        index.aliases = aliases
-        call.note(.index(index.name, index.description))
+    let list = try Options.read(try call.body(), of: .object("aliases")) {
+      (options) throws(SearchFault) in options.json("actions")?.list ?? []
+    }
+    guard !list.isEmpty else { throw .illegalArgument("No action specified") }
+    let actions = try list.map { (json) throws(SearchFault) in
+      let found = try Options.read(json, of: .object("alias_action")) {
+        (options) throws(SearchFault) in
+        try ["add", "remove", "remove_index"].gathered { (kind) throws(SearchFault) in
+          try options.nested(kind) { (options) throws(SearchFault) in try AliasAction(kind, options)
+          }
+        }
       }
-      throw error
+      guard let action = found.first, found.count == 1 else {
+        throw .illegalArgument("An entry of [actions] must declare exactly one operation")
+      }
+      return action
+    }
+    return try apply(actions, call)
+  }
+
+  private static func missing(_ names: [String]) -> SearchFault {
+    SearchFault(
+      "aliases_not_found_exception", "aliases [\(names.joined(separator: ","))] missing",
+      status: 404)
+  }
+
+  /// Applies all actions, or none.
+  private static func apply(_ actions: [AliasAction], _ call: Call) throws(SearchFault) -> Response
+  {
+    try call.acceptTimeouts()
+    var expansion = Call.Expansion(closed: true)
+    (expansion.allowsNone, expansion.includesAliases) = (false, false)
+    let targets = try actions.map { (action) throws(SearchFault) in
+      try call.indices(action.indices.joined(separator: ","), expansion).map(\.index)
+    }
+    let removed = Set(
+      zip(actions, targets).flatMap { $0.kind == "remove_index" ? $1.map(\.name) : [] })
+    var planned = call.catalog.indices.mapValues(\.aliases)
+    var hasEffect = !removed.isEmpty
+    for (action, indices) in zip(actions, targets) {
+      let globs = globs(action.aliases.joined(separator: ","))
+      var isFound = action.kind != "remove"
+      for index in indices {
+        try index.checkBlocks(for: action.kind == "remove_index" ? .deleteIndex : .writeMetadata)
+        for name in action.aliases where action.kind == "add" {
+          let name = try DateMathName.resolved(name, now: call.now)
+          try AliasDescription.check(
+            .init(name, action.description), of: index, call, free: removed)
+          planned[index.name]?[name] = action.description
+        }
+        for name in planned[index.name]?.keys.sorted() ?? []
+        where action.kind == "remove" && globs.contains(where: { $0.matches(name) }) {
+          planned[index.name]?[name] = nil
+          isFound = true
+        }
+      }
+      if !isFound, action.mustExist == true { throw missing(action.aliases) }
+      hasEffect = hasEffect || isFound || action.mustExist == false
+    }
+    guard hasEffect else { throw missing(actions.flatMap(\.aliases)) }
+    let kept = planned.filter { !removed.contains($0.key) }.sorted { $0.key < $1.key }
+    for name in actions.filter({ $0.kind == "add" }).flatMap(\.aliases) {
+      try AliasDescription.checkWriters(of: name, kept.map { ($0.key, $0.value[name]) })
+    }
+    for (name, aliases) in kept {
+      guard let index = call.catalog.indices[name], index.aliases != aliases else { continue }
+      try call.edit(index) { index.aliases = aliases }
     }
     for name in removed.sorted() { try call.change(.deleted(name)) }
     return Response(status: 200, done)
-  }
-
-  /// - Returns: indices that are to go.
-  private static func change(_ actions: [JSON.Member], _ call: Call) throws(SearchFault)
-    -> Set<String>
-  {
-    func indices(_ options: JSON) throws(SearchFault) -> [SearchIndex] {
-      let names = (options["index"] ?? options["indices"])?.names ?? []
-      guard !names.isEmpty else {
-        throw .illegalArgument("One of [index] or [indices] is required")
-      }
-      return try call.indices(
-        names.joined(separator: ","), Call.Expansion(closed: true)
-      ).map(\.index)
-    }
-    // Their names may be wanted for others.
-    var removed: Set<String> = []
-    for action in actions where action.name == "remove_index" {
-      removed.formUnion(try indices(action.value).map(\.name))
-    }
-    for action in actions where action.name != "remove_index" {
-      let options = action.value
-      let indices = try indices(options)
-      let aliases = (options["alias"] ?? options["aliases"])?.names ?? []
-      switch action.name {
-      case "add":
-        for index in indices {
-          for alias in aliases { try add(alias, options, to: index, call, free: removed) }
-        }
-      case "remove":
-        let text = aliases.joined(separator: ",")
-        let isAny = try remove(text, from: indices, call)
-        guard isAny || options["must_exist"]?.bool == false else { throw missing(text) }
-      default: throw .parsing("[aliases] unknown field [\(action.name)]")
-      }
-    }
-    return removed
   }
 }

@@ -5,16 +5,12 @@ extension Router {
   static let clusterRoutes: [(String, Handler)] = [
     ("GET /", root), ("GET /_cluster/health", health), ("GET /_cluster/health/:index", health),
     ("GET /_cluster/settings", settings), ("PUT /_cluster/settings", changeSettings),
-    ("GET /_cluster/state", state), ("GET /_cluster/stats", clusterStats),
+    ("GET /_cluster/state", state), ("GET /_cluster/state/:metric", state),
+    ("GET /_cluster/state/:metric/:index", state), ("GET /_cluster/stats", clusterStats),
     ("GET /_nodes", nodes), ("GET /_nodes/:metric", nodes),
     ("GET /_cluster/pending_tasks", noTasks),
-    ("PUT,POST /_scripts/:id", { (call) throws(SearchFault) in try entry(call, "script", "id") }),
-    ("GET,POST /_scripts/painless/_execute", executeScript),
-    ("GET /_scripts/:id", { (call) throws(SearchFault) in try storedScript(call) }),
-    (
-      "DELETE /_scripts/:id",
-      { (call) throws(SearchFault) in try removeEntry(call, "script", "id") }
-    ),
+    ("GET,POST /_scripts/painless/_execute", executeScript), ("PUT,POST /_scripts/:id", putScript),
+    ("GET /_scripts/:id", storedScript), ("DELETE /_scripts/:id", deleteScript),
   ]
 
   private static func root(_ call: Call) -> Response {
@@ -33,9 +29,8 @@ extension Router {
   }
 
   private static func health(_ call: Call) throws(SearchFault) -> Response {
-    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
-    expansion.includesHidden = true
-    let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
+    let request = try HealthRequest(call)
+    let indices = try call.namedIndices(or: .init(closed: true, hidden: true))
     func members(_ indices: [SearchIndex]) -> [JSON.Member] {
       let shards = indices.reduce(0) { $0 + $1.shardCount }
       let copies = indices.reduce(0) { $0 + $1.shardCount * $1.replicaCount }
@@ -48,16 +43,11 @@ extension Router {
       ]
     }
     let own = members(indices)
-    let wantedNodes = call.parameters["wait_for_nodes"]?.filter(\.isNumber)
-    let wantedShards = call.parameters["wait_for_active_shards"]
-    let active = indices.reduce(0) { $0 + $1.shardCount }
-    let ranks = ["green": 0, "yellow": 1, "red": 2]
-    let status = own[0].value.text ?? "green"
-    let isLate =
-      wantedNodes.flatMap { Int($0) }.map { $0 > 1 } ?? false
-      || wantedShards.flatMap { Int($0) }.map { $0 > active } ?? false
-      || wantedShards == "all" && own[5].value.int ?? 0 > 0
-      || call.parameters["wait_for_status"].map { ranks[$0] ?? 2 < ranks[status] ?? 0 } ?? false
+    let isLate = try !request.isMet(
+      status: own[0].value == "green" ? .green : .yellow, activeCount: own[1].value.int ?? 0,
+      nodeCount: 1)
+    let active = own[1].value.double ?? 0
+    let total = active + (own[5].value.double ?? 0)
     var answer: [JSON.Member] = [
       .init("cluster_name", .string(ClusterNames.cluster)), own[0],
       .init("timed_out", .bool(isLate)),
@@ -67,8 +57,9 @@ extension Router {
     answer += [
       .init("delayed_unassigned_shards", 0), .init("number_of_pending_tasks", 0),
       .init("number_of_in_flight_fetch", 0), .init("task_max_waiting_in_queue_millis", 0),
+      .init("active_shards_percent_as_number", .double(total == 0 ? 100 : 100 * active / total)),
     ]
-    let level = call.parameters["level"] ?? "cluster"
+    let level = request.level
     if level != "cluster" {
       let parts = indices.map { index in
         var inner: [JSON.Member] = [
@@ -89,77 +80,125 @@ extension Router {
     return Response(status: isLate ? 408 : 200, .object(answer))
   }
 
-  // Settings of all.
+  // Cluster settings.
 
-  private static func settings(_ call: Call) -> Response {
-    Response(status: 200, shownSettings(call))
+  private static let lifetimes = ["persistent", "transient"]
+
+  private static func clusterSettings(_ lifetime: String, _ call: Call) -> IndexSettings {
+    var own = IndexSettings()
+    for (name, value) in call.catalog.entries["setting"] ?? [:] where name.hasPrefix(lifetime + ".")
+    {
+      own[String(name.dropFirst(lifetime.count + 1))] = value
+    }
+    return own
   }
 
-  private static func shownSettings(_ call: Call) -> JSON {
-    let entries = call.catalog.entries["setting"] ?? [:]
-    let isFlat = call.parameters.flag("flat_settings")
-    return .object(
-      ["persistent", "transient"].map { kind in
-        var own = IndexSettings()
-        for (name, value) in entries where name.hasPrefix(kind + ".") {
-          own[String(name.dropFirst(kind.count + 1))] = value
-        }
-        return .init(kind, isFlat ? own.flat : own.nested)
-      })
+  private static func settings(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
+    let isFlat = try call.url.flag("flat_settings") ?? false
+    var (json, all) = (JSON.object([]), IndexSettings())
+    for lifetime in lifetimes {
+      json.set(lifetime, clusterSettings(lifetime, call).json(isFlat: isFlat))
+      all.merge(clusterSettings(lifetime, call))
+    }
+    if try call.url.flag("include_defaults") == true {
+      json.set("defaults", Setting.defaults(Setting.ofCluster, except: all).json(isFlat: isFlat))
+    }
+    return Response(status: 200, json)
   }
 
   private static func changeSettings(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    for kind in ["persistent", "transient"] {
-      let names = IndexSettings(body[kind] ?? .object([]), prefix: "").values.keys.sorted()
-      guard let name = names.first(where: { $0.hasPrefix("xpack.security.") }) else { continue }
-      throw .unsupported("the security setting [\(name)]")
-    }
-    for kind in ["persistent", "transient"] {
-      let settings = IndexSettings(body[kind] ?? .object([]), prefix: "")
-      for (name, value) in settings.values.sorted(by: { $0.key < $1.key }) {
-        try call.change(.entry(kind: "setting", name: kind + "." + name, value))
+    try call.acceptTimeouts()
+    let isFlat = try call.url.flag("flat_settings") ?? false
+    let updates = try Options.read(try call.body(), of: .object("cluster_update_settings_request"))
+    {
+      (body) throws(SearchFault) in
+      try lifetimes.map { (name) throws(SearchFault) in
+        IndexSettings(try body.object(name) ?? .null, prefix: "")
       }
     }
-    return Response(
-      status: 200, .object([.init("acknowledged", true)] + shownSettings(call).members))
+    guard updates.contains(where: { !$0.values.isEmpty }) else {
+      throw .validation("no settings to update")
+    }
+    for update in updates { try Setting.checkCluster(update) }
+    var json = done
+    for (lifetime, update) in zip(lifetimes, updates) {
+      let old = clusterSettings(lifetime, call)
+      var (new, given) = (old, IndexSettings())
+      new.merge(update)
+      given.merge(update)
+      for name in Set(old.values.keys).union(new.values.keys).sorted() where old[name] != new[name]
+      {
+        try call.change(.entry(kind: "setting", name: lifetime + "." + name, new[name] ?? .null))
+      }
+      json.set(lifetime, given.json(isFlat: isFlat))
+    }
+    return Response(status: 200, json)
   }
 
   /// Tries a script out.
   private static func executeScript(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    if let context = body["context"]?.text, context != "painless_test" {
-      throw .unsupported("the context [\(context)] of scripts")
+    let script = try Options.read(try call.body(), of: .object("painless_execute_request")) {
+      (body) throws(SearchFault) in
+      if let context = try body.text("context"), context != "painless_test" {
+        throw .unsupported("the context [\(context)] of scripts")
+      }
+      try body.unsupported("context_setup")
+      return try body.required("script")
     }
-    let result = try call.context.script(body["script"] ?? .null).run([:])
+    let result = try call.context.script(script).run([:])
     return Response(status: 200, ["result": .string(result.text)])
   }
 
-  static func state(_ call: Call) -> Response {
-    let indices = call.catalog.indices.values.sorted { $0.name < $1.name }.map { index in
+  private static func state(_ call: Call) throws(SearchFault) -> Response {
+    try selectedState(try wholeState(call), call)
+  }
+
+  /// The cluster state of the indices that the path names.
+  static func wholeState(_ call: Call) throws(SearchFault) -> JSON {
+    try call.acceptLocal()
+    try call.url.unsupported("wait_for_metadata_version", "wait_for_timeout")
+    let isFlat = try call.url.flag("flat_settings") ?? false
+    var standard = Call.Expansion(closed: true, hidden: true)
+    standard.ignoresMissing = true
+    let indices = try call.namedIndices(or: standard).map { index in
       JSON.Member(
         index.name,
         [
           "state": index.isClosed ? "close" : "open",
+          "settings": index.settings.json(isFlat: isFlat),
           "mappings": ["_doc": index.mapping.description],
           "aliases": .array(index.aliases.keys.sorted().map { .string($0) }),
         ])
     }
-    return Response(
-      status: 200,
-      [
-        "cluster_name": .string(ClusterNames.cluster), "master_node": .string(ClusterNames.nodeID),
-        "nodes": .object([.init(ClusterNames.nodeID, ["name": .string(ClusterNames.node)])]),
-        "metadata": ["indices": .object(indices)],
-      ])
+    return [
+      "cluster_name": .string(ClusterNames.cluster), "cluster_uuid": .string(ClusterNames.nodeID),
+      "master_node": .string(ClusterNames.nodeID),
+      "nodes": .object([.init(ClusterNames.nodeID, ["name": .string(ClusterNames.node)])]),
+      "metadata": ["indices": .object(indices)],
+    ]
   }
 
-  private static func clusterStats(_ call: Call) -> Response {
+  /// The sections of a cluster state that the path names.
+  static func selectedState(_ state: JSON, _ call: Call) throws(SearchFault) -> Response {
+    let names = JSON.string(call.arguments["metric"] ?? "_all").names
+    guard !names.contains("_all") else { return Response(status: 200, state) }
+    if let name = names.first(where: { state[$0] == nil }) {
+      throw .unsupported("the metric [\(name)] of [_cluster/state]")
+    }
+    return Response(
+      status: 200,
+      .object(state.members.filter { $0.name.hasPrefix("cluster_") || names.contains($0.name) }))
+  }
+
+  private static func clusterStats(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptNodeOptions()
     let indices = Array(call.catalog.indices.values)
     return Response(
       status: 200,
       [
-        "cluster_name": .string(ClusterNames.cluster), "status": "green",
+        "cluster_name": .string(ClusterNames.cluster),
+        "status": indices.allSatisfy { $0.replicaCount == 0 } ? "green" : "yellow",
         "indices": [
           "count": .int(indices.count),
           "docs": ["count": .int(indices.reduce(0) { $0 + $1.visibleCount })],
@@ -167,7 +206,11 @@ extension Router {
       ])
   }
 
-  private static func nodes(_ call: Call) -> Response {
+  private static func nodes(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptNodeOptions()
+    if let name = call.arguments["metric"], ["stats", "usage", "hot_threads"].contains(name) {
+      throw .unsupported("[_nodes/\(name)]")
+    }
     let node: JSON = [
       "name": .string(ClusterNames.node), "version": "7.10.2",
       "roles": ["data", "ingest", "master"],
@@ -181,44 +224,42 @@ extension Router {
       ])
   }
 
-  private static func noTasks(_ call: Call) -> Response { Response(status: 200, ["tasks": []]) }
+  private static func noTasks(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptLocal()
+    return Response(status: 200, ["tasks": []])
+  }
 
-  // Scripts and templates are kept by their names.
+  // Stored scripts.
 
-  static func entry(_ call: Call, _ kind: String, _ argument: String) throws(SearchFault)
-    -> Response
-  {
-    var body = try call.body()
-    if kind == "script" {
-      guard let script = body["script"] else {
-        throw .illegalArgument("must specify <script>")
-      }
-      if script["lang"]?.text == "mustache" {
-        let source = script["source"] ?? .null
-        _ = try MustacheTemplate(source.stringValue ?? source.serialized())
-      } else {
-        _ = try Script(script, call.context.budget)
-      }
-      body = script
+  private static func putScript(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
+    try call.url.hint(.text, "context")
+    let script = try Options.read(try call.body(), of: .object("stored script")) {
+      (body) throws(SearchFault) in try body.required("script")
     }
-    try call.change(.entry(kind: kind, name: call.arguments[argument] ?? "", body))
+    if script["lang"]?.text == "mustache" {
+      let source = script["source"] ?? .null
+      _ = try MustacheTemplate(source.stringValue ?? source.serialized())
+    } else {
+      _ = try Script(script, call.context.budget)
+    }
+    try call.change(.entry(kind: "script", name: call.arguments["id"] ?? "", script))
     return Response(status: 200, done)
   }
 
-  static func removeEntry(_ call: Call, _ kind: String, _ argument: String) throws(SearchFault)
-    -> Response
-  {
-    let glob = Glob(call.arguments[argument] ?? "")
-    let found = (call.catalog.entries[kind] ?? [:]).keys.filter(glob.matches).sorted()
-    guard !found.isEmpty else {
+  private static func deleteScript(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
+    let id = call.arguments["id"] ?? ""
+    guard call.catalog.entries["script"]?[id] != nil else {
       throw SearchFault(
-        "resource_not_found_exception", "\(kind) [\(glob.pattern)] missing", status: 404)
+        "resource_not_found_exception", "stored script [\(id)] does not exist", status: 404)
     }
-    for name in found { try call.change(.entry(kind: kind, name: name, .null)) }
+    try call.change(.entry(kind: "script", name: id, .null))
     return Response(status: 200, done)
   }
 
   private static func storedScript(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     let id = call.arguments["id"] ?? ""
     let script = call.catalog.entries["script"]?[id]
     return Response(

@@ -9,61 +9,107 @@ extension Router {
     ("POST /:index/_rollover/:target", rollOver), ("GET /_resolve/index/:name", resolve),
   ]
 
-  private static func copy(_ source: SearchIndex, to name: String, _ body: JSON, _ call: Call)
-    throws(SearchFault)
-  {
-    var settings = source.settings
-    for name in ["uuid", "creation_date", "provided_name", "version.created", "blocks.write"] {
-      settings["index." + name] = nil
-    }
-    settings.merge(IndexSettings(body["settings"] ?? .object([])))
-    try IndexMaker(call).make(
-      name,
-      [
-        "settings": settings.flat, "mappings": source.mapping.description,
-        "aliases": body["aliases"] ?? .object([]),
-      ])
-    guard let target = call.catalog.indices[name] else { return }
-    for (number, id) in source.documents.ids.enumerated() {
-      if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
-      guard let document = source.documents[id] else { continue }
-      try call.change(SearchChange(document, in: name))
-    }
-    target.refresh(now: call.now, call.context.budget)
-  }
-
+  /// `_clone`, `_shrink` and `_split`.
   private static func clone(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
+    let copies = try call.url.activeShards()
+    if try call.url.flag("copy_settings") == false {
+      throw .illegalArgument("parameter [copy_settings] can not be explicitly set to [false]")
+    }
+    let own = try Options.read(try call.body(), of: .object("resize_request")) {
+      (body) throws(SearchFault) in try IndexMaker.Definition(body, takesMappings: false)
+    }
     let source = try call.single(call.arguments["index"] ?? "")
-    let target = call.arguments["target"] ?? ""
-    guard source.settings["index.blocks.write"]?.bool == true else {
+    guard source.blocks.contains(.write) || source.blocks.contains(.readOnly) else {
       throw SearchFault(
         "illegal_state_exception",
         "index \(source.name) must be read-only to resize index. use \"index.blocks.write=true\"",
         status: 500)
     }
-    try copy(source, to: target, try call.body(), call)
+    var definition = own
+    definition.settings = source.settings
+    definition.settings.merge(own.settings)
+    definition.settings["index.number_of_shards"] = .string(
+      "\(try shardCount(after: call.request.path[1], of: source, own.settings))")
+    if definition.settings["index.number_of_replicas"] == nil {
+      definition.settings["index.number_of_replicas"] = "1"
+    }
+    if call.request.path[1] == "_split", source.shardCount == 1 {
+      definition.settings["index.number_of_routing_shards"] =
+        own.settings["index.number_of_routing_shards"]
+    }
+    (definition.mappings, definition.isStored) = (source.mapping.description, true)
+    for alias in own.aliases {
+      _ = try Options.read(alias.value, of: .object("aliases"), AliasDescription.read)
+    }
+    let name = try IndexMaker(call).make(call.arguments["target"] ?? "", definition, beneath: nil)
+    for (number, id) in source.documents.ids.enumerated() {
+      if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
+      if let document = source.documents[id] { try call.change(SearchChange(document, in: name)) }
+    }
+    call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
     return Response(
-      status: 200, ["acknowledged": true, "shards_acknowledged": true, "index": .string(target)])
+      status: 200,
+      [
+        "acknowledged": true, "shards_acknowledged": hasCopies(copies, of: name, call),
+        "index": .string(name),
+      ])
+  }
+
+  private static func shardCount(
+    after operation: String, of source: SearchIndex, _ settings: IndexSettings
+  ) throws(SearchFault) -> Int {
+    let (old, given) = (source.shardCount, settings["index.number_of_shards"]?.int)
+    switch operation {
+    case "_shrink":
+      guard old % (given ?? 1) == 0 else {
+        throw .illegalArgument(
+          "the number of source shards [\(old)] must be a multiple of [\(given ?? 1)]")
+      }
+      return given ?? 1
+    case "_split":
+      guard let new = given else {
+        throw .validation("index.number_of_shards is required for split operations")
+      }
+      guard new > old, new % old == 0 else {
+        throw .illegalArgument(
+          "the number of source shards [\(old)] must be "
+            + (new > old ? "a factor of" : "less that the number of target shards") + " [\(new)]")
+      }
+      if old > 1, settings["index.number_of_routing_shards"] != nil {
+        throw .illegalArgument("cannot provide index.number_of_routing_shards on resize")
+      }
+      let routingCount = source.settings.int("index.number_of_routing_shards", new)
+      guard old == 1 || routingCount % new == 0 else {
+        throw SearchFault(
+          "illegal_state_exception",
+          "the number of routing shards [\(routingCount)] must be a multiple of the target shards "
+            + "[\(new)]", status: 500)
+      }
+      return new
+    default:
+      guard given ?? old == old else {
+        throw .illegalArgument(
+          "the number of target shards (\(given ?? old)) must be the same as the number of source "
+            + "shards (\(old))")
+      }
+      return old
+    }
   }
 
   /// A new index for the same name, when the old one has become large or old.
   private static func rollOver(_ call: Call) throws(SearchFault) -> Response {
-    let alias = call.arguments["index"] ?? ""
-    let body = try call.body()
-    let stream = call.catalog.dataStream(alias)
-    let old: SearchIndex
-    if let stream {
-      old = try call.single(stream.writeIndex)
-    } else {
-      guard let index = call.catalog.writeIndex(ofAlias: alias) else {
-        throw .illegalArgument("rollover target [\(alias)] does not point to a write index")
-      }
-      old = index
+    try call.acceptTimeouts()
+    try acceptTypeless(call)
+    let (alias, copies) = (call.arguments["index"] ?? "", try call.url.activeShards())
+    let isDry = try call.url.flag("dry_run") ?? false
+    let (wanted, definition) = try Options.read(try call.body(), of: .object("rollover")) {
+      (body) throws(SearchFault) in
+      (try RolloverConditions(body.json("conditions")), try IndexMaker.Definition(body))
     }
-    let wanted = body["conditions"] ?? .object([])
-    try RolloverConditions.check(wanted)
-    let conditions = RolloverConditions.met(wanted, by: old, now: call.now)
-    let isDry = call.parameters.flag("dry_run")
+    let stream = call.catalog.dataStream(alias)
+    let old = try writeIndex(of: alias, call)
+    let conditions = wanted.met(by: old, now: call.now)
     let isDone = !isDry && (conditions.isEmpty || conditions.contains { $0.isMet })
     var name: String
     if let stream {
@@ -71,60 +117,91 @@ extension Router {
         throw .illegalArgument(
           "rollover on data streams does not support specifying a new index name")
       }
+      guard definition.settings.values.isEmpty, definition.mappings == nil,
+        definition.aliases.isEmpty
+      else {
+        throw .illegalArgument(
+          "aliases, mappings, and index settings may not be specified when rolling over a data "
+            + "stream")
+      }
       name = DataStream.index(of: alias, generation: stream.generation + 1)
       if isDone { name = try DataStreamMaker(call).rollOver(stream) }
     } else {
-      name = try nextName(after: old, call)
-      if isDone { try replace(old, by: name, for: alias, body.without("conditions"), call) }
+      let new = try IndexMaker(call).prepare(try nextName(after: old, call), definition)
+      name = new.name
+      if isDone { try replace(old, by: new, for: alias, call) }
     }
     return Response(
       status: 200,
       [
-        "acknowledged": .bool(isDone), "shards_acknowledged": .bool(isDone),
+        "acknowledged": .bool(isDone),
+        "shards_acknowledged": isDone ? hasCopies(copies, of: name, call) : false,
         "old_index": .string(old.name), "new_index": .string(name), "rolled_over": .bool(isDone),
         "dry_run": .bool(isDry),
         "conditions": .object(conditions.map { .init($0.name, .bool($0.isMet)) }),
       ])
   }
 
-  /// `logs-000002` behind `logs-000001`, or what the request says.
+  private static func writeIndex(of target: String, _ call: Call) throws(SearchFault) -> SearchIndex
+  {
+    if let stream = call.catalog.dataStream(target) { return try call.single(stream.writeIndex) }
+    if let index = call.catalog.writeIndex(ofAlias: target) { return index }
+    guard call.catalog.indices[target] == nil else {
+      throw .illegalArgument(
+        "rollover target is a [concrete index] but one of [alias,data_stream] was expected")
+    }
+    let exists = !call.catalog.owners(ofAlias: target).isEmpty
+    throw .illegalArgument(
+      "rollover target [\(target)] does not \(exists ? "point to a write index" : "exist")")
+  }
+
+  /// `logs-000002` after `logs-000001`, or the name in the request. Date math is kept.
   private static func nextName(after old: SearchIndex, _ call: Call) throws(SearchFault) -> String {
     if let target = call.arguments["target"] { return target }
-    let digits = String(old.name.reversed().prefix { $0.isNumber }.reversed())
-    guard let number = Int(digits), number < .max else {
-      throw .illegalArgument("index name [\(old.name)] does not match pattern '^.*-\\d+$'")
+    let name = old.settings["index.provided_name"]?.text ?? old.name
+    let end = name.hasSuffix(">") ? ">" : ""
+    let digits = String(name.dropLast(end.count).reversed().prefix { $0.isNumber }.reversed())
+    let prefix = name.dropLast(end.count + digits.count)
+    guard let number = Int(digits), number < .max, prefix.hasSuffix("-") else {
+      throw .illegalArgument("index name [\(name)] does not match pattern '^.*-\\d+$'")
     }
-    return old.name.dropLast(digits.count) + zeroPadded(number + 1, width: 6)
+    return prefix + zeroPadded(number + 1, width: 6) + end
   }
 
   private static func replace(
-    _ old: SearchIndex, by name: String, for alias: String, _ body: JSON, _ call: Call
+    _ old: SearchIndex, by new: (name: String, description: JSON), for alias: String, _ call: Call
   ) throws(SearchFault) {
-    try IndexMaker(call).make(name, body)
-    guard let new = call.catalog.indices[name] else { throw .noIndex(name) }
-    var description = old.aliases[alias] ?? .object([])
-    new.aliases[alias] = description
-    if description["is_write_index"] != nil {
-      description.set("is_write_index", false)
-      old.aliases[alias] = description
-    } else {
-      old.aliases[alias] = nil
+    var (description, own) = (new.description, old.aliases[alias] ?? .object([]))
+    var aliases = description["aliases"] ?? .object([])
+    aliases.set(alias, own)
+    description.set("aliases", aliases)
+    try call.change(.index(new.name, description))
+    try call.edit(old) {
+      let stays = own["is_write_index"] != nil
+      own.set("is_write_index", false)
+      (old.aliases[alias], old.rolledOverMilliseconds) = (stays ? own : nil, call.now)
     }
-    old.rolledOverMilliseconds = call.now
-    for index in [old, new] { call.note(.index(index.name, index.description)) }
   }
 
   private static func resolve(_ call: Call) throws(SearchFault) -> Response {
-    let globs = (call.arguments["name"] ?? "").split(separator: ",").map { Glob(String($0)) }
+    let globs = globs(call.arguments["name"])
     func isMeant(_ name: String) -> Bool { globs.contains { $0.matches(name) } }
+    var expansion = Call.Expansion()
+    try expansion.readWildcards(call.url)
+    (expansion.ignoresMissing, expansion.includesAliases) = (true, false)
     let indices = call.catalog.indices.values.sorted { $0.name < $1.name }
-    let found = indices.filter { isMeant($0.name) }.map { index -> JSON in
-      var members: [JSON.Member] = [.init("name", .string(index.name))]
+    let named = try call.indices(call.arguments["name"], expansion).map(\.index)
+    let found = named.sorted { $0.name < $1.name }.map { index -> JSON in
+      var json: JSON = ["name": .string(index.name)]
       if !index.aliases.isEmpty {
-        members.append(.init("aliases", .array(index.aliases.keys.sorted().map { .string($0) })))
+        json.set("aliases", .array(index.aliases.keys.sorted().map { .string($0) }))
       }
-      members.append(.init("attributes", [index.isClosed ? "closed" : "open"]))
-      return .object(members)
+      let attributes = [index.isClosed ? "closed" : "open"] + (index.isHidden ? ["hidden"] : [])
+      json.set("attributes", .array(attributes.sorted().map { .string($0) }))
+      if let stream = call.catalog.dataStream(ofIndex: index.name) {
+        json.set("data_stream", .string(stream.name))
+      }
+      return json
     }
     let aliases = Set(indices.flatMap { $0.aliases.keys.filter(isMeant) }).sorted().map {
       alias -> JSON in

@@ -10,16 +10,21 @@ extension Router {
   ]
 
   private static func createStream(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     try DataStreamMaker(call).make(call.arguments["name"] ?? "")
     return Response(status: 200, done)
   }
 
   private static func meantStreams(_ call: Call) throws(SearchFault) -> [DataStream] {
+    try call.acceptTimeouts()
+    // A data stream is never closed or hidden.
+    var expansion = Call.Expansion()
+    try expansion.readWildcards(call.url)
     let parts = (call.arguments["name"] ?? "*").split(separator: ",").map(String.init)
     for part in parts where !part.contains("*") && call.catalog.dataStream(part) == nil {
       throw .noIndex(part)
     }
-    let globs = parts.map { Glob($0) }
+    let globs = parts.filter { expansion.includesOpen || !$0.contains("*") }.map { Glob($0) }
     return call.catalog.dataStreams.filter { stream in globs.contains { $0.matches(stream.name) } }
   }
 

@@ -51,6 +51,9 @@ extension Router {
   }
 
   private static func executePolicy(_ call: Call) throws(SearchFault) -> Response {
+    if try call.url.flag("wait_for_completion") == false {
+      try call.url.unsupported("wait_for_completion")
+    }
     try policy(call).execute(call)
     return Response(status: 200, ["status": ["phase": "COMPLETE"]])
   }

@@ -4,95 +4,122 @@ import RegularExpressions
 extension Router {
   static let indexRoutes: [(String, Handler)] = [
     ("PUT /:index", create), ("GET /:index", describe), ("DELETE /:index", delete),
-    (
-      "POST /:index/_close",
-      { (call) throws(SearchFault) in try switchIndices(call, isClosed: true) }
-    ),
-    (
-      "POST /:index/_open",
-      { (call) throws(SearchFault) in try switchIndices(call, isClosed: false) }
-    ),
+    ("POST /:index/_close", close), ("POST /:index/_open", open),
+    ("PUT /:index/_block/:block", addBlock),
     ("GET /_settings", settings), ("GET /:index/_settings", settings),
     ("GET /_settings/:name", settings), ("GET /:index/_settings/:name", settings),
     ("PUT /_settings", changeSettings), ("PUT /:index/_settings", changeSettings),
     ("GET /_mapping", mapping), ("GET /:index/_mapping", mapping),
+    ("GET /_mappings", mapping), ("GET /:index/_mappings", mapping),
     ("GET /_mapping/field/:fields", fieldMapping),
     ("GET /:index/_mapping/field/:fields", fieldMapping),
     ("PUT,POST /:index/_mapping", changeMapping), ("PUT,POST /:index/_mappings", changeMapping),
+    ("PUT,POST /_mapping", { (_) throws(SearchFault) in throw .validation("index is missing") }),
+    ("PUT,POST /:index/_mapping/:name", refuseType),
+    ("PUT,POST /:index/:name/_mapping", refuseType),
   ]
 
   static let done: JSON = ["acknowledged": true]
 
+  /// Mappings have no types, so `include_type_name` must be false.
+  static func acceptTypeless(_ call: Call) throws(SearchFault) {
+    guard try call.url.flag("include_type_name") == true else { return }
+    try call.url.unsupported("include_type_name")
+  }
+
+  private static func refuseType(_ call: Call) throws(SearchFault) -> Response {
+    try acceptTypeless(call)
+    throw .illegalArgument(
+      "Types cannot be provided in put mapping requests, unless the include_type_name parameter "
+        + "is set to true.")
+  }
+
+  /// Whether `wait_for_active_shards` is met. A single node has only primaries.
+  static func hasCopies(_ wanted: String?, of name: String, _ call: Call) -> JSON {
+    guard call.catalog.access == nil, let wanted else { return true }
+    return .bool(Int(wanted) ?? 1 + (call.catalog.indices[name]?.replicaCount ?? 0) <= 1)
+  }
+
   private static func create(_ call: Call) throws(SearchFault) -> Response {
-    let name = call.arguments["index"] ?? ""
-    let body = try call.body()
-    try IndexSettings(body["settings"] ?? .object([])).checkNames()
-    try IndexMaker(call).make(name, body)
+    try call.acceptTimeouts()
+    try acceptTypeless(call)
+    let copies = try call.url.activeShards()
+    let owner = Options.Owner.custom("create index", type: "parse_exception") {
+      "unknown key [\($0.name)] for create index"
+    }
+    let definition = try Options.read(try call.body(), of: owner) { (body) throws(SearchFault) in
+      try IndexMaker.Definition(body)
+    }
+    let name = try IndexMaker(call).make(call.arguments["index"] ?? "", definition)
     return Response(
-      status: 200, ["acknowledged": true, "shards_acknowledged": true, "index": .string(name)])
+      status: 200,
+      [
+        "acknowledged": true, "shards_acknowledged": hasCopies(copies, of: name, call),
+        "index": .string(name),
+      ])
   }
 
-  /// Indices with settings and fields; those that are closed, too.
-  static func meant(_ call: Call) throws(SearchFault) -> [SearchIndex] {
-    try call.indices(call.arguments["index"], try Call.Expansion(call.url)).map(\.index)
+  /// The indices whose metadata a request reads.
+  private static func described(_ call: Call, closed: Bool = false) throws(SearchFault)
+    -> [SearchIndex]
+  {
+    try call.acceptLocal()
+    let indices = try call.namedIndices(or: .init(closed: closed))
+    for index in indices { try index.checkBlocks(for: .readMetadata) }
+    return indices
   }
 
-  private static func flag(_ call: Call) -> Bool { call.parameters.flag("flat_settings") }
-
-  private static func json(_ settings: IndexSettings, isFlat: Bool) -> JSON {
-    isFlat ? settings.flat : settings.nested
-  }
-
-  private static func aliases(_ index: SearchIndex) -> JSON {
-    .object(index.aliases.sorted { $0.key < $1.key }.map { .init($0.key, $0.value) })
+  /// The indices whose metadata a request changes.
+  private static func changed(_ call: Call, or standard: Call.Expansion) throws(SearchFault)
+    -> [SearchIndex]
+  {
+    try call.acceptTimeouts()
+    return try call.namedIndices(or: standard)
   }
 
   private static func describe(_ call: Call) throws(SearchFault) -> Response {
-    let members = try meant(call).map { index in
-      JSON.Member(
-        index.name,
-        [
-          "aliases": aliases(index), "mappings": index.mapping.description,
-          "settings": json(index.settings, isFlat: flag(call)),
-        ])
+    try acceptTypeless(call)
+    let view = try SettingsView(call)
+    let indices = try described(call)
+    let members = indices.map { index in
+      var json: JSON = [
+        "aliases": index.description["aliases"] ?? .null, "mappings": index.mapping.description,
+      ]
+      for member in view.members(of: index) { json.set(member.name, member.value) }
+      if let stream = call.catalog.dataStream(ofIndex: index.name) {
+        json.set("data_stream", .string(stream.name))
+      }
+      return JSON.Member(index.name, json)
     }
-    return Response(status: 200, .object(members))
+    let isMissing = indices.isEmpty && call.request.method == "HEAD"
+    return Response(status: isMissing ? 404 : 200, .object(members))
+  }
+
+  /// Applies `action.destructive_requires_name`.
+  private static func requireNames(_ call: Call) throws(SearchFault) {
+    guard call.catalog.clusterSetting("action.destructive_requires_name")?.bool == true,
+      JSON.string(call.arguments["index"] ?? "").names.contains(where: {
+        $0 == "_all" || $0.contains("*")
+      })
+    else { return }
+    throw .illegalArgument("Wildcard expressions or all indices are not allowed")
   }
 
   private static func delete(_ call: Call) throws(SearchFault) -> Response {
-    let text = call.arguments["index"] ?? ""
-    var names: [String] = []
-    for part in text.split(separator: ",").map(String.init) {
-      if call.catalog.indices[part] != nil {
-        if let stream = call.catalog.dataStream(ofIndex: part), stream.writeIndex == part {
-          throw .illegalArgument(
-            "index [\(part)] is the write index for data stream [\(stream.name)] and cannot be "
-              + "deleted")
-        }
-        names.append(part)
-      } else if call.catalog.dataStream(part) != nil {
+    try requireNames(call)
+    var standard = Call.Expansion(closed: true)
+    standard.includesAliases = false
+    let indices = try changed(call, or: standard)
+    for index in indices {
+      try index.checkBlocks(for: .deleteIndex)
+      if let stream = call.catalog.dataStream(ofIndex: index.name), stream.writeIndex == index.name
+      {
         throw .illegalArgument(
-          "The provided expression [\(part)] matches a data stream, specify the corresponding "
-            + "concrete indices instead.")
-      } else if part.contains("*") || part == "_all" {
-        let glob = Glob(part == "_all" ? "*" : part)
-        // Other names are not what is deleted.
-        let found = call.catalog.indices.keys.filter {
-          glob.matches($0) && call.catalog.dataStream(ofIndex: $0) == nil
-        }.sorted()
-        guard !found.isEmpty || call.parameters.flag("allow_no_indices", true) else {
-          throw .noIndex(part)
-        }
-        names += found
-      } else if call.catalog.indices.values.contains(where: { $0.aliases[part] != nil }) {
-        throw .illegalArgument(
-          "The provided expression [\(part)] matches an alias, specify the corresponding concrete "
-            + "indices instead.")
-      } else if !call.parameters.flag("ignore_unavailable") {
-        throw .noIndex(part)
+          "index [\(index.name)] is the write index for data stream [\(stream.name)] and cannot be "
+            + "deleted")
       }
     }
-    for name in names {
+    for name in indices.map(\.name) {
       if let stream = call.catalog.dataStream(ofIndex: name) {
         try DataStreamMaker(call).forget(name, in: stream)
       }
@@ -101,114 +128,236 @@ extension Router {
     return Response(status: 200, done)
   }
 
-  private static func switchIndices(_ call: Call, isClosed: Bool) throws(SearchFault) -> Response {
-    var expansion = try Call.Expansion(call.url, or: .init(closed: true))
-    expansion.includesOpen = true
-    for resolved in try call.indices(call.arguments["index"], expansion) {
-      let index = resolved.index
-      index.refresh(now: call.now, call.context.budget)
-      index.isClosed = isClosed
-      call.note(.index(index.name, index.description))
+  private static func close(_ call: Call) throws(SearchFault) -> Response {
+    if call.catalog.clusterSetting("cluster.indices.close.enable")?.bool == false {
+      throw SearchFault(
+        "illegal_state_exception",
+        "closing indices is disabled - set [cluster.indices.close.enable: true] to enable it",
+        status: 500)
+    }
+    let closed = try switchIndices(call, isClosed: true).map {
+      JSON.Member($0.name, ["closed": true])
     }
     return Response(
-      status: 200, ["acknowledged": true, "shards_acknowledged": true])
+      status: 200,
+      [
+        "acknowledged": true, "shards_acknowledged": .bool(!closed.isEmpty),
+        "indices": .object(closed),
+      ]
+    )
+  }
+
+  private static func open(_ call: Call) throws(SearchFault) -> Response {
+    _ = try switchIndices(call, isClosed: false)
+    return Response(status: 200, ["acknowledged": true, "shards_acknowledged": true])
+  }
+
+  /// - Returns: the indices whose state changed.
+  private static func switchIndices(_ call: Call, isClosed: Bool) throws(SearchFault)
+    -> [SearchIndex]
+  {
+    try requireNames(call)
+    _ = try call.url.activeShards()
+    let indices = try changed(call, or: .init(closed: true)).filter { $0.isClosed != isClosed }
+    for index in indices { try index.checkBlocks(for: .writeMetadata) }
+    for index in indices {
+      try call.edit(index) {
+        index.refresh(now: call.now, call.context.budget)
+        index.isClosed = isClosed
+      }
+    }
+    return indices
+  }
+
+  private static func addBlock(_ call: Call) throws(SearchFault) -> Response {
+    let name = call.arguments["block"] ?? ""
+    guard let block = IndexBlock(rawValue: name) else {
+      throw .illegalArgument("No block found with name \(name)")
+    }
+    guard block != .readOnlyAllowDelete else {
+      throw .validation("read_only_allow_delete block is for internal use only")
+    }
+    try requireNames(call)
+    let indices = try changed(call, or: .init()).filter { !$0.blocks.contains(block) }
+    for index in indices {
+      var settings = index.settings
+      settings[block.setting] = "true"
+      try call.edit(index) { () throws(SearchFault) in try index.change(settings: settings) }
+    }
+    return Response(
+      status: 200,
+      [
+        "acknowledged": true, "shards_acknowledged": .bool(!indices.isEmpty),
+        "indices": .array(indices.map { ["name": .string($0.name), "blocked": true] }),
+      ])
   }
 
   // Settings.
 
-  private static func settings(_ call: Call) throws(SearchFault) -> Response {
-    let globs = (call.arguments["name"] ?? "*").split(separator: ",").map {
-      Glob($0 == "_all" ? "*" : String($0))
+  /// Which settings a response has, and in which form.
+  private struct SettingsView {
+    let isFlat: Bool
+    let showsDefaults: Bool
+    let globs: [Glob]
+
+    init(_ call: Call) throws(SearchFault) {
+      isFlat = try call.url.flag("flat_settings") ?? false
+      showsDefaults = try call.url.flag("include_defaults") ?? false
+      globs = Router.globs(call.arguments["name"])
     }
-    let members = try meant(call).map { index in
-      var shown = IndexSettings()
-      for (name, value) in index.settings.values where globs.contains(where: { $0.matches(name) }) {
-        shown[name] = value
+
+    func members(of index: SearchIndex) -> [JSON.Member] {
+      func shown(_ settings: IndexSettings) -> JSON {
+        var shown = IndexSettings()
+        for (name, value) in settings.values where globs.contains(where: { $0.matches(name) }) {
+          shown[name] = value
+        }
+        return shown.json(isFlat: isFlat)
       }
-      return JSON.Member(index.name, ["settings": json(shown, isFlat: flag(call))])
+      let own = JSON.Member("settings", shown(index.settings))
+      guard showsDefaults else { return own.value.members.isEmpty ? [] : [own] }
+      return [
+        own, .init("defaults", shown(Setting.defaults(Setting.ofIndex, except: index.settings))),
+      ]
     }
-    return Response(status: 200, .object(members))
+  }
+
+  /// - Parameter names: patterns with commas between them; nil and `_all` match everything.
+  static func globs(_ names: String?) -> [Glob] {
+    JSON.string(names ?? "*").names.map { Glob($0 == "_all" ? "*" : $0) }
+  }
+
+  private static func settings(_ call: Call) throws(SearchFault) -> Response {
+    let view = try SettingsView(call)
+    let members = try described(call, closed: true).map {
+      JSON.Member($0.name, .object(view.members(of: $0)))
+    }
+    return Response(status: 200, .object(members.filter { !$0.value.members.isEmpty }))
   }
 
   private static func changeSettings(_ call: Call) throws(SearchFault) -> Response {
     let body = try call.body()
-    let settings = IndexSettings(body["settings"] ?? body)
-    try settings.checkNames()
-    let fixed = [
-      "index.number_of_shards", "index.uuid", "index.creation_date", "index.provided_name",
-    ]
-    for resolved in try call.indices(
-      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
-    {
-      let index = resolved.index
-      for name in settings.values.keys.sorted() {
-        if fixed.contains(name) {
-          throw .illegalArgument("final \(index.name) setting [\(name)], not updateable")
-        }
-        guard index.isClosed || !name.hasPrefix("index.analysis.") else {
-          throw .illegalArgument(
-            "Can't update non dynamic settings [[\(name)]] for open indices [[\(index.name)/"
-              + "\(index.uuid)]]")
-        }
+    let given = IndexSettings(body.members.count == 1 ? body["settings"] ?? body : body)
+    let preserves = try call.url.flag("preserve_existing") ?? false
+    try call.url.hint(.flag, "flat_settings")
+    guard !given.values.isEmpty else { throw .validation("no settings to update") }
+    let indices = try changed(call, or: .init(closed: true))
+    var checked = given
+    for (name, value) in given.values where value == .null {
+      // An earlier release stored names that are now unknown, and these can be reset.
+      if indices.contains(where: { $0.settings[name] != nil }) { checked[name] = nil }
+    }
+    try Setting.checkIndex(checked)
+    let updates = try indices.map { (index) throws(SearchFault) in
+      (index, try settings(of: index, updatedBy: given, preserves: preserves))
+    }
+    for (index, settings) in updates {
+      try call.edit(index) { () throws(SearchFault) in
+        try Options.readingStored { () throws(SearchFault) in try index.change(settings: settings) }
       }
-      var merged = index.settings
-      if call.parameters.flag("preserve_existing") {
-        var missing = settings
-        for name in merged.values.keys { missing[name] = merged[name] }
-        merged.merge(missing)
-      } else {
-        merged.merge(settings)
-      }
-      try IndexSettings.check(merged)
-      if settings.values.keys.contains(where: { $0.hasPrefix("index.analysis.") }) {
-        _ = try AnalysisRegistry(merged.nested["index"] ?? .object([]))
-      }
-      try index.change(settings: merged)
-      call.note(.index(index.name, index.description))
     }
     return Response(status: 200, done)
   }
 
-  // Fields.
+  private static func settings(
+    of index: SearchIndex, updatedBy given: IndexSettings, preserves: Bool
+  ) throws(SearchFault) -> IndexSettings {
+    let names = given.values.keys.sorted()
+    // A block can always be lifted.
+    if !names.allSatisfy({ $0.hasPrefix("index.blocks.") }) {
+      try index.checkBlocks(for: .writeMetadata)
+    }
+    var merged = index.settings
+    merged.merge(given)
+    for (name, value) in index.settings.values {
+      let isFinal =
+        ["uuid", "creation_date", "provided_name", "version.created", "number_of_shards"]
+        .contains(name.dropFirst(6)) || name.hasPrefix("index.sort.")
+        || name == "index.number_of_routing_shards"
+      if isFinal, given[name] != nil, index.isClosed || !name.hasSuffix("shards") {
+        throw .illegalArgument("final \(index.name) setting [\(name)], not updateable")
+      }
+      if isFinal || preserves { merged[name] = value }
+    }
+    let statics = names.filter { name in
+      Setting.definitionGroups.contains(where: name.hasPrefix)
+        || Setting.ofIndex.contains { $0.name == name && !$0.isDynamic }
+    }
+    guard index.isClosed || statics.isEmpty else {
+      throw .illegalArgument(
+        "Can't update non dynamic settings [[\(statics.joined(separator: ", "))]] for open indices "
+          + "[[\(index.name)/\(index.uuid)]]")
+    }
+    if merged["index.number_of_replicas"] == nil { merged["index.number_of_replicas"] = "1" }
+    if given["index.auto_expand_replicas"] != nil { try merged.expandReplicas() }
+    if names.contains(where: { $0.hasPrefix("index.analysis.") }) {
+      _ = try AnalysisRegistry(merged.nested["index"] ?? .object([]))
+    }
+    return merged
+  }
+
+  // Mappings.
 
   private static func mapping(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try meant(call)
+    try acceptTypeless(call)
     return Response(
       status: 200,
-      .object(indices.map { .init($0.name, ["mappings": $0.mapping.description]) }))
+      .object(try described(call).map { .init($0.name, ["mappings": $0.mapping.description]) }))
   }
 
   private static func changeMapping(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    guard body.isObject, !body.members.isEmpty else {
-      throw .validation("mapping source is missing")
+    try acceptTypeless(call)
+    guard call.request.hasBody else {
+      throw SearchFault("parse_exception", "request body is required")
     }
-    for resolved in try call.indices(
-      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
-    {
-      var mapping = resolved.index.mapping
+    let body = try call.body()
+    if body["_doc"] != nil { return try refuseType(call) }
+    var standard = Call.Expansion(closed: true)
+    standard.allowsNone = false
+    var indices = try changed(call, or: standard)
+    if try call.url.flag("write_index_only") == true {
+      let names = JSON.string(call.arguments["index"] ?? "").names.map { name in
+        call.catalog.dataStream(name)?.writeIndex ?? call.catalog.writeIndex(ofAlias: name)?.name
+          ?? name
+      }
+      indices = try call.indices(names.joined(separator: ","), standard).map(\.index)
+    }
+    let updates = try indices.map { (index) throws(SearchFault) in
+      try index.checkBlocks(for: .writeMetadata)
+      var mapping = index.mapping
       try mapping.merge(body)
-      try resolved.index.change(mapping: mapping)
-      call.note(.index(resolved.index.name, resolved.index.description))
+      try SearchIndex.check(mapping, FieldAnalysis(index.analysis.registry))
+      return (index, mapping)
+    }
+    for (index, mapping) in updates {
+      try call.edit(index) { () throws(SearchFault) in try index.change(mapping: mapping) }
     }
     return Response(status: 200, done)
   }
 
   private static func fieldMapping(_ call: Call) throws(SearchFault) -> Response {
-    let globs = (call.arguments["fields"] ?? "*").split(separator: ",").map { Glob(String($0)) }
-    let members = try meant(call).map { index in
-      let fields = index.mapping.fields.values.filter { field in
-        field.shingleSize == 1 && !field.isPrefixField && globs.contains { $0.matches(field.name) }
-      }.sorted { $0.name < $1.name }
-      let mappings = fields.map { field in
-        let own = field.name.split(separator: ".").last.map(String.init) ?? field.name
-        return JSON.Member(
-          field.name,
-          [
-            "full_name": .string(field.name),
-            "mapping": .object([.init(own, field.parameters)]),
-          ])
+    try acceptTypeless(call)
+    let globs = globs(call.arguments["fields"])
+    let showsDefaults = try call.url.flag("include_defaults") ?? false
+    let members = try described(call).map { index in
+      var fields = index.mapping.aliases.map {
+        ($0.key, ["type": "alias", "path": .string($0.value)] as JSON)
       }
+      for field in index.mapping.fields.values where field.shingleSize == 1 && !field.isPrefixField
+      {
+        var json = field.parameters
+        for parameter in showsDefaults ? FieldParameter.all(of: field.type) : []
+        where json[parameter.name] == nil && parameter.standard != .null {
+          json.set(parameter.name, parameter.standard)
+        }
+        fields.append((field.name, json))
+      }
+      let mappings = fields.filter { name, _ in globs.contains { $0.matches(name) } }
+        .sorted { $0.0 < $1.0 }.map { name, json in
+          let own = String(name.split(separator: ".").last ?? "")
+          return JSON.Member(
+            name, ["full_name": .string(name), "mapping": .object([.init(own, json)])])
+        }
       return JSON.Member(index.name, ["mappings": .object(mappings)])
     }
     return Response(status: 200, .object(members))

@@ -11,6 +11,7 @@ extension Router {
   ]
 
   private static func putPipeline(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     let body = try call.body()
     _ = try IngestPipelines.Definition(body, call.context.budget)
     try call.change(
@@ -24,7 +25,8 @@ extension Router {
       .filter { entry in globs.contains { $0.matches(entry.key) } }.sorted { $0.key < $1.key }
   }
 
-  private static func pipelines(_ call: Call) -> Response {
+  private static func pipelines(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     let found = meantPipelines(call)
     let isMissing = found.isEmpty && call.arguments["id"].map { !$0.contains("*") } ?? false
     return Response(
@@ -32,6 +34,7 @@ extension Router {
   }
 
   private static func deletePipelines(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     let (id, found) = (call.arguments["id"] ?? "", meantPipelines(call))
     guard !found.isEmpty || id == "*" else {
       throw SearchFault(
@@ -43,7 +46,9 @@ extension Router {
     return Response(status: 200, done)
   }
 
-  private static func grokPatterns(_ call: Call) -> Response {
+  private static func grokPatterns(_ call: Call) throws(SearchFault) -> Response {
+    // The patterns are always sorted.
+    try call.url.hint(.flag, "s")
     let members = GrokLibrary.patterns.sorted { $0.key < $1.key }.map {
       JSON.Member($0.key, .string($0.value))
     }
@@ -54,25 +59,27 @@ extension Router {
 
   /// Shows what a pipeline makes of documents, and keeps none.
   private static func simulate(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
+    let (given, documents) = try Options.read(try call.body(), of: .object("simulate")) {
+      (body) throws(SearchFault) in (try body.object("pipeline"), try body.array("docs") ?? [])
+    }
     let pipelines = IngestPipelines(call)
     let definition: IngestPipelines.Definition
-    if let json = body["pipeline"] {
+    if let json = given {
       definition = try .init(json, call.context.budget)
     } else if let id = call.arguments["id"] {
-      guard let json = call.catalog.entries[IngestPipelines.kind]?[id] else {
+      guard pipelines.has(id) else {
         throw .illegalArgument("pipeline [\(id)] does not exist")
       }
-      definition = try .init(json, call.context.budget)
+      definition = try pipelines.definition(id)
     } else {
       throw SearchFault(
         "parse_exception", "[pipeline] required property is missing",
         details: [.init("property_name", "pipeline")])
     }
-    guard let documents = body["docs"]?.list, !documents.isEmpty else {
+    guard !documents.isEmpty else {
       throw .illegalArgument("must specify at least one document in [docs]")
     }
-    let isVerbose = call.parameters.flag("verbose")
+    let isVerbose = try call.url.flag("verbose") ?? false
     let results = try documents.map { (json) throws(SearchFault) -> JSON in
       guard let source = json["_source"], source.isObject else {
         throw SearchFault(
@@ -81,7 +88,8 @@ extension Router {
       }
       var document = IngestDocument(
         source, index: json["_index"]?.text ?? "_index", id: json["_id"]?.text ?? "_id",
-        routing: json["_routing"]?.text, now: call.now)
+        routing: json["_routing"]?.text, version: json["_version"]?.int.map { Int64($0) },
+        now: call.now)
       if isVerbose { return try steps(definition.processors, &document, pipelines) }
       do throws(SearchFault) { try pipelines.run(definition, &document) } catch {
         if error.engineError != nil { throw error }
@@ -125,6 +133,7 @@ extension Router {
           try pipelines.run(handlers, &document)
         }
       }
+      if let text = processor.description { members.append(.init("description", .string(text))) }
       if let tag = processor.tag { members.append(.init("tag", .string(tag))) }
       if !document.isDropped, !isEnd { members += shown(document).members }
       results.append(.object(members))

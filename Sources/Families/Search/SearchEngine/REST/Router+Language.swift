@@ -7,25 +7,40 @@ extension Router {
     ("GET,POST /_sql", sql),
   ]
 
-  private static let queryNames: Set<String> = [
-    "query", "params", "filter", "columnar", "locale", "profile", "version", "time_zone",
-    "include_ccs_metadata", "allow_partial_results", "pragma",
-  ]
+  /// The options that ES|QL and SQL share.
+  private struct TableRequest {
+    let text: String
+    let parameters: [JSON]
+    let filter: JSON?
+    let isColumnar: Bool
+
+    init(_ body: Options) throws(SearchFault) {
+      text = try body.text("query") ?? ""
+      (parameters, filter) = (body.json("params")?.list ?? [], try body.object("filter"))
+      isColumnar = try body.flag("columnar") ?? false
+      try body.hint(.text, "version")
+      if let zone = try body.text("time_zone"), zone != "Z", zone != "UTC" {
+        try body.unsupported("time_zone")
+      }
+    }
+  }
 
   /// ES|QL.
   private static func query(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    for member in body.members where !queryNames.contains(member.name) {
-      throw SearchFault(
-        "x_content_parse_exception", "[1:2] [esql/query] unknown field [\(member.name)]")
+    let request = try Options.read(try call.body(), of: .object("esql/query")) {
+      (body) throws(SearchFault) in
+      if let locale = try body.text("locale"), !DateFormat.isEnglish(locale: locale) {
+        try body.unsupported("locale")
+      }
+      if try body.flag("profile") == true { try body.unsupported("profile") }
+      try body.hint(.flag, "include_ccs_metadata", "allow_partial_results")
+      try body.hint(.object, "pragma")
+      return try TableRequest(body)
     }
-    guard let text = body["query"]?.text, !text.trimmed.isEmpty else {
-      throw .validation("[query] is required")
-    }
+    guard !request.text.trimmed.isEmpty else { throw .validation("[query] is required") }
     let beginning = call.nanoseconds
-    let table = try ESQLRunner.run(
-      text, body["params"]?.list ?? [], call, filter: body["filter"])
-    return try response(table, call) { columns, values in
+    let table = try ESQLRunner.run(request.text, request.parameters, call, filter: request.filter)
+    return try response(table, request, call) { columns, values in
       [
         "took": call.milliseconds(since: beginning), "is_partial": false, "columns": columns,
         "values": values,
@@ -33,28 +48,27 @@ extension Router {
     }
   }
 
-  private static let sqlNames: Set<String> = [
-    "query", "params", "filter", "columnar", "fetch_size", "time_zone",
-    "field_multi_value_leniency",
-    "request_timeout", "page_timeout", "mode", "version", "index_include_frozen",
-  ]
-
   private static func sql(_ call: Call) throws(SearchFault) -> Response {
-    let body = try call.body()
-    for member in body.members where !sqlNames.contains(member.name) {
-      if member.name == "cursor" { throw .unsupported("[cursor] in [_sql]") }
-      throw SearchFault(
-        "x_content_parse_exception", "[1:2] [sql/query] unknown field [\(member.name)]")
+    let (request, countMax) = try Options.read(try call.body(), of: .object("sql/query")) {
+      (body) throws(SearchFault) in
+      if body.has("cursor") { throw .unsupported("[cursor] in [_sql]") }
+      if try body.flag("field_multi_value_leniency") == true {
+        try body.unsupported("field_multi_value_leniency")
+      }
+      try body.hint(.duration, "request_timeout", "page_timeout")
+      try body.hint(.text, "mode")
+      try body.hint(.flag, "index_include_frozen")
+      return (try TableRequest(body), try body.int("fetch_size", from: 1) ?? .max)
     }
-    guard let text = body["query"]?.text, !text.trimmed.isEmpty else {
+    guard !request.text.trimmed.isEmpty else {
       throw .validation("one of [query] or [cursor] is required")
     }
-    let query = try SQLQuery(text, body["params"]?.list ?? [])
-    let table = try ESQLRunner.run(query.commands, query.lexer, call, filter: body["filter"])
-    guard table.rows.count <= (try body.count("fetch_size", .max, from: 1)) else {
+    let query = try SQLQuery(request.text, request.parameters)
+    let table = try ESQLRunner.run(query.commands, query.lexer, call, filter: request.filter)
+    guard table.rows.count <= countMax else {
       throw .unsupported("paging with [fetch_size] instead of LIMIT")
     }
-    return try response(table, call) { columns, values in
+    return try response(table, request, call) { columns, values in
       [
         "columns": .array(
           columns.list.map {
@@ -67,20 +81,20 @@ extension Router {
 
   /// A table as the request wants it.
   private static func response(
-    _ table: ESQLTable, _ call: Call, _ json: (_ columns: JSON, _ values: JSON) -> JSON
+    _ table: ESQLTable, _ request: TableRequest, _ call: Call,
+    _ json: (_ columns: JSON, _ values: JSON) -> JSON
   ) throws(SearchFault) -> Response {
     let columns = JSON.array(
       table.columns.map { ["name": .string($0.name), "type": .string($0.type.rawValue)] })
-    switch call.parameters["format"] ?? "json" {
+    switch try call.url.text("format") ?? "json" {
     case "json":
-      let isColumnar = try call.body()["columnar"]?.bool ?? false
       func cell(_ row: [ESQLValue], _ column: Int) -> JSON {
         guard table.columns[column].type == .source else { return row[column].json }
         return (try? JSON(parsing: row[column].text)) ?? .null
       }
       let places = table.columns.indices
       let values =
-        isColumnar
+        request.isColumnar
         ? places.map { column in JSON.array(table.rows.map { cell($0, column) }) }
         : table.rows.map { row in JSON.array(places.map { cell(row, $0) }) }
       return Response(status: 200, json(columns, .array(values)))

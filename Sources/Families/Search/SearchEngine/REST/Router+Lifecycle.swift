@@ -25,7 +25,10 @@ extension Router {
 
   private static func putPolicy(_ call: Call) throws(SearchFault) -> Response {
     let name = call.arguments["name"] ?? ""
-    guard let body = try call.body()["policy"] else { throw .illegalArgument("Required [policy]") }
+    try call.acceptTimeouts()
+    let body = try Options.read(try call.body(), of: .object("put_lifecycle_request")) {
+      (options) throws(SearchFault) in try options.required("policy")
+    }
     let policy = try LifecyclePolicy(name, body)
     let version = call.catalog.entries[LifecyclePolicy.kind]?[name]?["version"]?.int ?? 0
     try call.change(
@@ -41,6 +44,7 @@ extension Router {
   }
 
   private static func policies(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     let known = call.catalog.entries[LifecyclePolicy.kind] ?? [:]
     let wanted = call.arguments["name"].map { JSON.string($0).names }
     for name in wanted ?? [] where known[name] == nil && Glob(name).isPlain {
@@ -66,6 +70,7 @@ extension Router {
   }
 
   private static func deletePolicy(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     let name = call.arguments["name"] ?? ""
     guard call.catalog.entries[LifecyclePolicy.kind]?[name] != nil else {
       throw missingPolicy(name)
@@ -82,6 +87,7 @@ extension Router {
   }
 
   private static func switchLifecycles(_ call: Call, isOn: Bool) throws(SearchFault) -> Response {
+    try call.acceptTimeouts()
     try call.change(
       .entry(kind: "lifecycle_mode", name: "stopped", isOn ? .null : .bool(true)))
     return Response(status: 200, done)
@@ -90,14 +96,14 @@ extension Router {
   // Indices.
 
   private static func explainLifecycle(_ call: Call) throws(SearchFault) -> Response {
+    try call.acceptLocal()
+    let isManagedOnly = try call.url.flag("only_managed") ?? false
+    let isErrorsOnly = try call.url.flag("only_errors") ?? false
     var members: [JSON.Member] = []
-    for resolved in try call.indices(
-      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
-    {
-      let index = resolved.index
+    for index in try call.namedIndices(or: .init(closed: true)) {
       let own = explanation(of: index, call)
-      if call.parameters.flag("only_managed"), own["managed"]?.bool == false { continue }
-      if call.parameters.flag("only_errors"), own["step"] != "ERROR" { continue }
+      if isManagedOnly, own["managed"]?.bool == false { continue }
+      if isErrorsOnly, own["step"] != "ERROR" { continue }
       members.append(.init(index.name, own))
     }
     return Response(status: 200, ["indices": .object(members)])
@@ -151,24 +157,21 @@ extension Router {
   }
 
   private static func leavePolicy(_ call: Call) throws(SearchFault) -> Response {
-    for resolved in try call.indices(
-      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
-    {
-      var settings = resolved.index.settings
+    for index in try call.namedIndices(or: .init(closed: true)) {
+      var settings = index.settings
       for name in settings.values.keys where name.hasPrefix("index.lifecycle.") {
         settings[name] = nil
       }
-      try resolved.index.change(settings: settings)
-      call.note(.index(resolved.index.name, resolved.index.description))
+      try call.edit(index) { () throws(SearchFault) in
+        try index.change(settings: settings)
+      }
     }
     return Response(status: 200, ["has_failures": false, "failed_indexes": []])
   }
 
   private static func retryLifecycle(_ call: Call) throws(SearchFault) -> Response {
-    for resolved in try call.indices(
-      call.arguments["index"], try Call.Expansion(call.url, or: .init(closed: true)))
-    {
-      let name = resolved.index.name
+    for index in try call.namedIndices(or: .init(closed: true)) {
+      let name = index.name
       guard call.engine.lifecycleFailures[name] != nil else {
         throw .illegalArgument(
           "cannot retry an action for an index [\(name)] that has not encountered an error when "

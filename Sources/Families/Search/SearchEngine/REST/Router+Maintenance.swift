@@ -4,11 +4,12 @@ import EngineAPI
 extension Router {
   static let upkeepRoutes: [(String, Handler)] = [
     ("GET,POST /_refresh", refreshAll), ("GET,POST /:index/_refresh", refreshAll),
-    ("GET,POST /_flush", refreshNothing), ("GET,POST /:index/_flush", refreshNothing),
+    ("GET,POST /_flush", flush), ("GET,POST /:index/_flush", flush),
     ("POST /_forcemerge", merge), ("POST /:index/_forcemerge", merge),
-    ("POST /_cache/clear", refreshNothing), ("POST /:index/_cache/clear", refreshNothing),
+    ("POST /_cache/clear", clearCache), ("POST /:index/_cache/clear", clearCache),
     ("GET /_stats", stats), ("GET /:index/_stats", stats), ("GET /:index/_stats/:metric", stats),
-    ("GET /_segments", segments), ("GET /:index/_segments", segments),
+    ("GET /_stats/:metric", stats), ("GET /_segments", segments),
+    ("GET /:index/_segments", segments),
     ("GET /_recovery", recovery), ("GET /:index/_recovery", recovery),
   ]
 
@@ -20,23 +21,52 @@ extension Router {
     return ["total": .int(count), "successful": .int(own), "failed": 0]
   }
 
+  private static func openIndices(_ call: Call) throws(SearchFault) -> [SearchIndex] {
+    let expansion = try Call.Expansion(call.url)
+    let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
+    if !expansion.ignoresMissing, let closed = indices.first(where: \.isClosed) {
+      throw .closed(closed.name)
+    }
+    try call.finishReading()
+    return indices.filter { !$0.isClosed }
+  }
+
   private static func refreshAll(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try meant(call)
+    let indices = try openIndices(call)
     for index in indices { index.refresh(now: call.now, call.context.budget) }
     return Response(status: 200, ["_shards": shards(indices, .refresh)])
   }
 
-  private static func refreshNothing(_ call: Call) throws(SearchFault) -> Response {
-    Response(status: 200, ["_shards": shards(try meant(call))])
+  /// Every write is durable already.
+  private static func flush(_ call: Call) throws(SearchFault) -> Response {
+    let (forces, waits) = (try call.url.flag("force"), try call.url.flag("wait_if_ongoing"))
+    if forces == true, waits == false {
+      throw .validation("wait_if_ongoing must be true for a force flush")
+    }
+    return Response(status: 200, ["_shards": shards(try openIndices(call))])
+  }
+
+  /// There are no caches.
+  private static func clearCache(_ call: Call) throws(SearchFault) -> Response {
+    try call.url.hint(.flag, "query", "request", "fielddata")
+    try call.url.hint(.text, "fields")
+    return Response(status: 200, ["_shards": shards(try openIndices(call))])
   }
 
   private static func merge(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try meant(call)
+    let countMax = try call.url.int("max_num_segments", from: -1) ?? -1
+    let expungesOnly = try call.url.flag("only_expunge_deletes") ?? false
+    try call.url.hint(.flag, "flush")
+    let indices = try openIndices(call)
     for index in indices where index.access == nil {
       index.refresh(now: call.now, call.context.budget)
-      try PlanRunner.poll(
-        call.context.budget, taking: index.mergeSizeBytes(0..<index.readers.count))
-      index.merge(0..<index.readers.count)
+      let count = index.readers.count
+      try PlanRunner.poll(call.context.budget, taking: index.mergeSizeBytes(0..<count))
+      if expungesOnly {
+        for position in 0..<count { index.merge(position..<position + 1) }
+      } else {
+        index.merge(min(max(0, countMax - 1), count)..<count)
+      }
     }
     return Response(status: 200, ["_shards": shards(indices, .merge)])
   }
@@ -58,25 +88,60 @@ extension Router {
     ]
   }
 
-  private static func stats(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try meant(call)
-    func both(_ indices: [SearchIndex]) -> JSON {
-      let copies = indices.flatMap(\.copies)
-      return ["primaries": numbers(copies.filter(\.isPrimary)), "total": numbers(copies)]
+  /// Reads the sections that `/_stats/METRIC` names.
+  /// - Returns: nil for all.
+  private static func statsSections(_ call: Call) throws(SearchFault) -> [String]? {
+    guard let names = call.arguments["metric"].map({ JSON.string($0).names }), names != ["_all"]
+    else { return nil }
+    let missing = [
+      "indexing", "get", "flush", "warmer", "query_cache", "fielddata", "completion", "translog",
+      "request_cache", "recovery",
+    ]
+    let sections = names.map { $0 == "merge" ? "merges" : $0 }
+    for name in sections where numbers([])[name] == nil {
+      if missing.contains(name) { throw .unsupported("the metric [\(name)] of [_stats]") }
+      let nearest = NearestName.find(name, among: numbers([]).members.map(\.name) + missing)
+      throw .illegalArgument(
+        "request [/\(call.request.path.joined(separator: "/"))] contains unrecognized metric: "
+          + "[\(name)]" + (nearest.map { " -> did you mean [\($0)]?" } ?? ""))
     }
-    return Response(
-      status: 200,
-      [
-        "_shards": shards(indices), "_all": both(indices),
-        "indices": .object(
-          indices.map { index in
-            .init(index.name, .object([.init("uuid", .string(index.uuid))] + both([index]).members))
-          }),
-      ])
+    return sections
+  }
+
+  private static func stats(_ call: Call) throws(SearchFault) -> Response {
+    let sections = try statsSections(call)
+    let level = try call.url.choice("level", ["cluster", "indices", "shards"]) ?? "indices"
+    try call.url.unsupported("fields", "completion_fields", "fielddata_fields", "groups", "types")
+    try call.url.hint(.flag, "include_unloaded_segments", "forbid_closed_indices")
+    if try call.url.flag("include_segment_file_sizes") == true {
+      try call.url.unsupported("include_segment_file_sizes")
+    }
+    let indices = try openIndices(call)
+    func shown(_ copies: [ShardReply]) -> JSON {
+      .object(numbers(copies).members.filter { sections?.contains($0.name) ?? true })
+    }
+    func both(_ copies: [ShardReply]) -> JSON {
+      ["primaries": shown(copies.filter(\.isPrimary)), "total": shown(copies)]
+    }
+    var json: JSON = ["_shards": shards(indices), "_all": both(indices.flatMap(\.copies))]
+    let members = indices.map { index in
+      var own = JSON.object([.init("uuid", .string(index.uuid))] + both(index.copies).members)
+      if level == "shards" { own.set("shards", byShard(index) { shown([$0]) }) }
+      return JSON.Member(index.name, own)
+    }
+    if level != "cluster" { json.set("indices", .object(members)) }
+    return Response(status: 200, json)
+  }
+
+  private static func byShard(_ index: SearchIndex, _ json: (ShardReply) -> JSON) -> JSON {
+    .object(
+      Dictionary(grouping: index.copies, by: \.shard).sorted { $0.key < $1.key }
+        .map { .init("\($0.key)", .array($0.value.map(json))) })
   }
 
   private static func segments(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try meant(call)
+    try call.url.hint(.flag, "verbose")
+    let indices = try openIndices(call)
     func json(_ copy: ShardReply) -> JSON {
       let segments = copy.readers.map { reader in
         JSON.Member(
@@ -87,26 +152,28 @@ extension Router {
             "size_in_bytes": .int(reader.segment.sizeBytes), "search": true,
           ])
       }
-      guard let node = copy.node else { return ["segments": .object(segments)] }
       let routing: JSON = [
         "state": "STARTED", "primary": .bool(copy.isPrimary),
-        "node": .string(ClusterNames.id(of: node)),
+        "node": .string(copy.node.map { ClusterNames.id(of: $0) } ?? ClusterNames.nodeID),
       ]
-      return ["routing": routing, "segments": .object(segments)]
+      return [
+        "routing": routing, "num_search_segments": .int(segments.count),
+        "segments": .object(segments),
+      ]
     }
-    let members = indices.map { index in
-      let shards = Dictionary(grouping: index.copies, by: \.shard).sorted { $0.key < $1.key }
-        .map { JSON.Member("\($0.key)", .array($0.value.map(json))) }
-      return JSON.Member(index.name, ["shards": .object(shards)])
-    }
+    let members = indices.map { JSON.Member($0.name, ["shards": byShard($0, json)]) }
     return Response(status: 200, ["_shards": shards(indices), "indices": .object(members)])
   }
 
   private static func recovery(_ call: Call) throws(SearchFault) -> Response {
-    let members = try meant(call).map { index in
-      JSON.Member(
-        index.name,
-        ["shards": [["id": 0, "type": "EMPTY_STORE", "stage": "DONE", "primary": true]]])
+    try call.url.hint(.flag, "detailed")
+    let indices = try call.namedIndices(or: .init(closed: true))
+    // Recovery ends before the first request.
+    let members = (try call.url.flag("active_only") == true ? [] : indices).map { index in
+      let shards = (0..<index.shardCount).map { number -> JSON in
+        ["id": .int(number), "type": "EMPTY_STORE", "stage": "DONE", "primary": true]
+      }
+      return JSON.Member(index.name, ["shards": .array(shards)])
     }
     return Response(status: 200, .object(members))
   }

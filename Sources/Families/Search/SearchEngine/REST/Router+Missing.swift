@@ -11,7 +11,8 @@ extension Router {
     "_connector", "_fleet", "_mvt", "_shutdown", "_freeze", "_unfreeze", "_terms_enum",
     "_search_shards", "_profiling", "_dangling", "_text_structure", "_features", "hot_threads",
     "painless", "thread_pool", "fielddata", "nodeattrs", "plugins", "repositories", "snapshots",
-    "pending_tasks", "transforms",
+    "pending_tasks", "transforms", "_shard_stores", "_upgrade", "synced",
+    "_reload_search_analyzers",
   ]
 
   /// - Returns: nil for what Elasticsearch does not know either.

@@ -1,0 +1,69 @@
+import EngineAPI
+
+/// The options of an alias, in the form that an index stores.
+enum AliasDescription {
+  static func check(name: String) throws(SearchFault) {
+    func refuse(_ reason: String) -> SearchFault {
+      SearchFault("invalid_alias_name_exception", "Invalid alias name [\(name)]: \(reason)")
+    }
+    guard !name.contains(where: { "*?\\/\"<>| ,#".contains($0) }) else {
+      throw refuse("must not contain the following characters [ , \", *, \\, <, |, ,, >, /, ?]")
+    }
+    if name.hasPrefix("_") || name.hasPrefix("+") {
+      try Options.reject(refuse("must not start with '_', '-', or '+'"))
+    }
+  }
+
+  /// `routing` stands for both kinds of routing.
+  static func read(_ options: Options) throws(SearchFault) -> JSON {
+    var json = JSON.object([])
+    if let filter = try options.object("filter"), !filter.members.isEmpty {
+      json.set("filter", filter)
+    }
+    let routing = try options.text("routing")
+    for name in ["index_routing", "search_routing"] {
+      if let text = try options.text(name) ?? routing { json.set(name, .string(text)) }
+    }
+    for name in ["is_write_index", "is_hidden"] {
+      if let flag = try options.flag(name) { json.set(name, .bool(flag)) }
+    }
+    return json
+  }
+
+  /// - Parameter free: the names of indices that the same request deletes.
+  static func check(
+    _ alias: JSON.Member, of index: SearchIndex, _ call: Call, free: Set<String> = []
+  ) throws(SearchFault) {
+    let name = alias.name
+    guard !name.isEmpty else { throw .illegalArgument("[alias] can't be empty string") }
+    try check(name: name)
+    let isIndex = call.catalog.indices[name] != nil || name == index.name
+    if isIndex && !free.contains(name) || call.catalog.dataStream(name) != nil {
+      throw SearchFault(
+        "invalid_alias_name_exception",
+        "Invalid alias name [\(name)]: an index or data stream exists with the same name as the "
+          + "alias")
+    }
+    if alias.value["index_routing"]?.text?.contains(",") == true {
+      throw .illegalArgument(
+        "alias [\(name)] has several index routing values associated with it")
+    }
+    guard let filter = alias.value["filter"] else { return }
+    do throws(SearchFault) { _ = try QueryCompiler(index, [], call.context).compile(filter) } catch
+    {
+      throw .illegalArgument("failed to parse filter for alias [\(name)]", cause: error)
+    }
+  }
+
+  /// An alias has at most one write index.
+  static func checkWriters(of name: String, _ owners: [(index: String, alias: JSON?)])
+    throws(SearchFault)
+  {
+    let writers = owners.filter { $0.alias?["is_write_index"]?.bool == true }.map(\.index)
+    guard writers.count > 1 else { return }
+    throw SearchFault(
+      "illegal_state_exception",
+      "alias [\(name)] has more than one write index [\(writers.joined(separator: ","))]",
+      status: 500)
+  }
+}
