@@ -74,14 +74,15 @@ struct Highlighter {
     }
   }
 
-  private func marked(_ value: String, _ target: Target) throws(SearchFault) -> MarkedText {
+  private func marked(_ written: String, _ target: Target) throws(SearchFault) -> MarkedText {
     let (field, style) = (target.field, target.style)
     let most = index.settings.int("index.highlight.max_analyzed_offset", 1_000_000)
     let hasOffsets =
       field.parameters["index_options"]?.text == "offsets"
       || field.parameters["term_vector"]?.text?.contains("offsets") == true
     guard
-      min(value.utf16.count, style.offsetMax ?? .max) <= most || hasOffsets && style.kind != .plain
+      min(written.utf16.count, style.offsetMax ?? .max) <= most
+        || hasOffsets && style.kind != .plain
     else {
       throw .illegalArgument(
         "The length of [\(field.name)] field of a doc has exceeded [\(most)] - maximum allowed "
@@ -89,6 +90,8 @@ struct Highlighter {
           + "[index.highlight.max_analyzed_offset] index level setting. For large texts, "
           + "indexing with offsets or term vectors is recommended!")
     }
+    let normalizer = field.type.isKeyword ? try index.analysis.indexAnalyzer(for: field) : nil
+    let value = try normalizer?.tokens(in: written, budget).first?.text ?? written
     var result: MarkedText?
     for (field, terms) in target.terms {
       let whole = AnalyzedToken(

@@ -61,13 +61,12 @@ struct UnifiedFragmenter {
         passages[passages.count - 1].marks.append(mark)
         continue
       }
-      let center = start + (end - start) / 2
-      let offset = max(start + 1, center)
+      let offset = start + 1
       if isBounded, let words {
         advance(&window, &inner, to: offset, main, words)
       } else {
         let first = main.preceding(offset)
-        inner = first..<max(first, main.following(min(end - 1, center)))
+        inner = first..<max(first, main.following(start))
       }
       let range = min(start, max(inner.lowerBound, lastEnd))..<max(end, inner.upperBound)
       passages.append(Passage(text: number, range: range, marks: [mark]))

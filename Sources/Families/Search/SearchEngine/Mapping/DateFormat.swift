@@ -66,6 +66,7 @@ struct DateFormat: Equatable, Sendable {
     "hour": "HH", "hour_minute": "HH:mm", "hour_minute_second": "HH:mm:ss",
     "hour_minute_second_millis": "HH:mm:ss.SSS", "ordinal_date": "uuuu-DDD",
     "time": "HH:mm:ss.SSSXXX", "time_no_millis": "HH:mm:ssXXX", "year": "uuuu",
+    "week_date": "YYYY-'W'ww-e", "basic_week_date": "YYYY'W'wwe", "weekyear_week": "YYYY-'W'ww",
     "year_month": "uuuu-MM", "year_month_day": "uuuu-MM-dd",
   ]
 

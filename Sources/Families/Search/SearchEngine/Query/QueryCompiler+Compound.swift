@@ -13,9 +13,11 @@ extension QueryCompiler {
     plan.must = try compileAll(options.json("must"), boost: boost)
     plan.filter = try compileAll(options.json("filter"))
     plan.should = try compileAll(options.json("should"), boost: boost)
+    let innerHits = traces.innerHits
     plan.not = try withoutHighlights { () throws(SearchFault) in
       try compileAll(options.json("must_not") ?? options.json("mustNot"))
     }
+    traces.innerHits = innerHits
     let minimum = try MinimumMatch(options)
     let allowsOnlyNegative = try options.flag("adjust_pure_negative") ?? true
     if plan.must.isEmpty, plan.filter.isEmpty, plan.should.isEmpty {

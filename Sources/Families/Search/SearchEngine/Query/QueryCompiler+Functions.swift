@@ -230,14 +230,15 @@ extension QueryCompiler {
   }
 
   /// The distances of a document's values from an origin: a number, milliseconds or meters.
-  private func distances(_ field: Field, origin: JSON?) throws(SearchFault)
+  private func distances(_ field: Field, origin: JSON?, roundsUp: Bool = false) throws(SearchFault)
     -> (SegmentReader, UInt32) -> [Double]
   {
     let measure: (Int64) -> Double
     if field.type == .geoPoint, let point = origin.flatMap({ GeoPoint($0) }) {
       measure = { GeoPoint(stored: $0).distance(to: point) }
     } else if field.type.isDate {
-      let moment = try ValueReader.date(origin ?? "now", field, roundsUp: false, now: context.now)
+      let moment = try ValueReader.date(
+        origin ?? "now", field, roundsUp: roundsUp, now: context.now)
       let isNanos = field.type == .dateNanos
       let center = Double(isNanos ? moment.nanosecondCount ?? 0 : moment.milliseconds)
       measure = { (Double($0) - center).magnitude * (isNanos ? 1e-6 : 1) }
@@ -252,7 +253,7 @@ extension QueryCompiler {
     }
   }
 
-  /// A distance in the unit that ``distances(_:origin:)`` has for the field.
+  /// A distance in the unit that ``distances(_:origin:roundsUp:)`` has for the field.
   private func distance(_ options: Options, _ name: String, _ field: Field) throws(SearchFault)
     -> Double?
   {
@@ -312,7 +313,7 @@ extension QueryCompiler {
     guard let pivot = try distance(options, "pivot", field), pivot > 0 else {
       throw queryFault(.illegalArgument("pivotDistance must be > 0"))
     }
-    let distances = try distances(field, origin: origin)
+    let distances = try distances(field, origin: origin, roundsUp: true)
     return .scored(
       try exists(name, boost: 0),
       { reader, document, _ in

@@ -20,8 +20,10 @@ struct TextPlanner {
     }
     switch query.kind {
     case .words, .wordsWithPrefix:
+      // A word that is followed by anything, even a space, is complete.
+      let isOpen = graph.hasSidePath || graph.parts.last?.paths.last?.last?.end == text.utf8.count
       let plans = try graph.parts.indices.map { (index) throws(SearchFault) in
-        let isPrefix = query.kind == .wordsWithPrefix && index == graph.parts.count - 1
+        let isPrefix = query.kind == .wordsWithPrefix && isOpen && index == graph.parts.count - 1
         return try plan(graph.parts[index], isPrefix: isPrefix)
       }
       if plans.count == 1, !first.hasSidePath { return plans[0] }

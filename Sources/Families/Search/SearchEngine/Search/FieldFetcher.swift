@@ -77,7 +77,8 @@ struct FieldFetcher {
       variables["_source"] = whole
       do throws(SearchFault) {
         let json = try script.run(variables, parameters: ScriptMap([("_source", whole)])).json()
-        return JSON.Member(field.name, json == .null ? [.null] : .array(json.list))
+        return json == []
+          ? nil : JSON.Member(field.name, json == .null ? [.null] : .array(json.list))
       } catch {
         guard field.ignoresFailure, error.engineError == nil else { throw error }
         return nil

@@ -57,6 +57,10 @@ struct SearchRequest {
       fetch.showsNamedScores = fetch.showsNamedScores || transport.showsNamedScores
       aggregations = try options.object("aggs").or(options.object("aggregations"))
       suggest = try options.object("suggest")
+      // A request with only suggesters does not search.
+      if suggest != nil, aggregations == nil, !options.has("query") {
+        query = ["match_none": .object([])]
+      }
       isProfiled = try options.flag("profile") ?? false
     }
     try checkCombinations()

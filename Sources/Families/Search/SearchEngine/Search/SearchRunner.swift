@@ -54,7 +54,7 @@ final class SearchRunner {
       try keys.map { (key) throws(SearchFault) in try SortReader(key, target.index) }
     }
     (self.keys, self.sorters) = (keys, sorters)
-    try Self.checkOrder(request, keys, sorters)
+    try Self.checkOrder(request, keys)
     after = try request.after.map { (values) throws(SearchFault) in
       try sorters.map { (readers) throws(SearchFault) in
         try zip(readers, values).map { (reader, json) throws(SearchFault) in
@@ -110,11 +110,10 @@ final class SearchRunner {
   }
 
   private static func checkOrder(
-    _ request: SearchRequest, _ keys: [SortKey], _ sorters: [[SortReader]]
+    _ request: SearchRequest, _ keys: [SortKey]
   )
     throws(SearchFault)
   {
-    for sorter in sorters.joined() { try sorter.checkTopLevel() }
     guard keys.isEmpty || request.rescorers.isEmpty else {
       throw .illegalArgument("Cannot use [sort] option in conjunction with [rescore].")
     }

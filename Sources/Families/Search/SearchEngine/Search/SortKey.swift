@@ -144,7 +144,10 @@ struct SortKey {
       }
       return point
     }
-    subject = .distance(name, points, metersPerUnit: meters, isPlane: isPlane)
+    // For the nearest first, in meters, Elasticsearch always measures along the great circle.
+    let isNearest =
+      !isDescending && mode ?? .min == .min && meters == 1 && points.count == 1 && nested.isEmpty
+    subject = .distance(name, points, metersPerUnit: meters, isPlane: isPlane && !isNearest)
   }
 
   var isScore: Bool { if case .score = subject { true } else { false } }

@@ -82,15 +82,6 @@ struct SortReader {
     return field
   }
 
-  /// - Throws: if top-level hits are sorted by a nested field without saying how.
-  func checkTopLevel() throws(SearchFault) {
-    guard let field, field.nestedPath != nil, key.nested.isEmpty else { return }
-    throw SearchFault(
-      "query_shard_exception",
-      "it is mandatory to set the [nested] option on the nested sort field: [\(field.name)].",
-      index: index.name)
-  }
-
   /// - Throws: if a field's values are not there by document.
   static func check(_ field: Field) throws(SearchFault) {
     guard !field.isAggregatable else { return }

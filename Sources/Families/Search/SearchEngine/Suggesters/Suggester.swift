@@ -30,7 +30,10 @@ struct Suggester {
     guard let text = prefix ?? own ?? standard else {
       throw .illegalArgument("The required text option is missing")
     }
-    let entries = try outer.nested(kind) { (options) throws(SearchFault) -> [JSON] in
+    let owner = Options.Owner.custom(kind, type: "parsing_exception") {
+      "suggester[\(kind)] doesn't support field [\($0.name)]"
+    }
+    let entries = try outer.nested(kind, of: owner) { (options) throws(SearchFault) -> [JSON] in
       guard let field = try options.text("field") else {
         throw SearchFault("parse_exception", "the required field option is missing")
       }
