@@ -73,7 +73,8 @@ import Testing
       return bench.run(
         "r = db.runCommand(\(json)); out = [];"
           + " while (r.cursor) { out.push(r.cursor.firstBatch ?? r.cursor.nextBatch);"
-          + " r = r.cursor.id == 0 ? {} : db.runCommand({getMore: r.cursor.id, batchSize: 3}) };"
+          + " r = r.cursor.id == 0 ? {} : db.runCommand({getMore: r.cursor.id, batchSize: 3,"
+          + " collection: r.cursor.ns.slice('test.'.length)}) };"
           + " EJSON.stringify([out.filter(batch => batch.length), r])")
     }
     var command = try #require(try ExtendedJSONReader.value(json).document)
@@ -89,7 +90,8 @@ import Testing
       guard let id = cursor?["id"], id.integer != 0 else {
         return ExtendedJSONWriter.text(of: .array(parts), .canonical)
       }
-      command = ["getMore": id, "batchSize": 3]
+      let collection = (cursor?["ns"]?.text ?? "").dropFirst("test.".count)
+      command = ["getMore": id, "collection": .string(String(collection)), "batchSize": 3]
     }
   }
 }
@@ -167,7 +169,8 @@ private struct RandomCommands {
         + some(["'batchSize': \(random.below(3))", "'projection': {'_id': 0, 'a': 1}"]) + "}",
       "{'find': 't', 'filter': {'$text': {'$search': \(word())}}, 'sort': \(sort)\(slice)}",
       "{'count': \(name), 'query': \(filter())\(slice)\(options)}",
-      "{'distinct': \(name), 'key': \(pick(["'k'", "'a'"])), 'query': \(filter())\(options)}",
+      "{'distinct': \(name), 'key': \(pick(["'k'", "'a'"])), 'query': \(filter())"
+        + some([Self.collation]) + "}",
       "{'aggregate': \(name), 'pipeline': [{'$match': \(filter())}, \(stages)],"
         + " 'cursor': {'batchSize': 2}\(options)}",
     ])

@@ -47,9 +47,9 @@ private struct Output {
   private var context: CommandContext { parser.context }
 
   private func withID(_ document: BSONDocument) -> BSONDocument {
-    if document["_id"] != nil { return document }
-    return BSONDocument(
-      [("_id", .objectID(engine.makeObjectID()))] + document.map { ($0.name, $0.value) })
+    guard document.firstName != "_id" else { return document }
+    let id = document["_id"] ?? .objectID(engine.makeObjectID())
+    return BSONDocument([("_id", id)] + document.removing("_id"))
   }
 
   private func collection() throws(EngineError) -> Collection {

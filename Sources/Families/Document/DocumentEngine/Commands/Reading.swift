@@ -237,12 +237,19 @@ enum Reading {
     guard let id = command["getMore"]?.integer.map({ Int64($0) }) else {
       throw .server(.typeMismatch, "BSON field 'getMore.getMore' is the wrong type")
     }
-    let countMax = try command.read { (options) throws(EngineError) in
-      _ = try options.requiredString("collection")
-      return try options.integer("batchSize", atLeast: 0) ?? .max
+    let (collection, countMax) = try command.read { (options) throws(EngineError) in
+      (
+        try options.requiredString("collection"),
+        try options.integer("batchSize", atLeast: 0) ?? .max
+      )
     }
     guard let cursor = command.engine.cursors[id] else {
       throw .server(.cursorNotFound, "cursor id \(id) not found")
+    }
+    guard collection == cursor.namespace.collection else {
+      throw .server(
+        .unauthorized,
+        "Requested getMore on '\(collection)', but the cursor belongs to \(cursor.namespace.text)")
     }
     let batch = try cursor.stream.next(countMax: countMax > 0 ? countMax : .max)
     let isOver = cursor.stream.isExhausted
