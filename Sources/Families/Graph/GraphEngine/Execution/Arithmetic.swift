@@ -81,10 +81,10 @@ enum Arithmetic {
     case (.text(let a), .text(let b)): return .text(a + b)
     case (.text(let text), .integer), (.text(let text), .float), (.text(let text), .boolean),
       (.text(let text), .temporal):
-      return .text(text + Array(ValueText.plain(b).utf8))
+      return .text(text + Array(ValueText.converted(b).utf8))
     case (.integer, .text(let text)), (.float, .text(let text)), (.boolean, .text(let text)),
       (.temporal, .text(let text)):
-      return .text(Array(ValueText.plain(a).utf8) + text)
+      return .text(Array(ValueText.converted(a).utf8) + text)
     default: return try times(.add, a, b)
     }
   }

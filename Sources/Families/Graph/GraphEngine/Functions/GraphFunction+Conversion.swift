@@ -90,7 +90,7 @@ extension GraphFunction {
     + conversions("toString", .text) { (value) throws(EngineError) in
       switch value {
       case .text: return value
-      case .boolean, .integer, .float, .temporal, .point: return .text(ValueText.plain(value))
+      case .boolean, .integer, .float, .temporal, .point: return .text(ValueText.converted(value))
       default: return nil
       }
     }

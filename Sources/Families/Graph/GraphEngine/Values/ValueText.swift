@@ -3,14 +3,19 @@ import EngineAPI
 
 /// Values as text.
 enum ValueText {
-  /// What `toString` gives: without quotes.
+  /// The result of `toString()`, in which a time always has seconds.
+  static func converted(_ value: GraphValue) -> String {
+    if case .temporal(let value) = value { value.text(alwaysSeconds: true) } else { plain(value) }
+  }
+
+  /// Without quotes.
   static func plain(_ value: GraphValue) -> String {
     switch value {
     case .boolean(let value): value ? "true" : "false"
     case .integer(let value): String(value)
     case .float(let value): JavaNumber.text(value)
     case .text(let text): String(decoding: text, as: UTF8.self)
-    case .temporal(let value): value.text(alwaysSeconds: true)
+    case .temporal(let value): value.text
     case .point(let point): point.text
     default: text(of: value)
     }
