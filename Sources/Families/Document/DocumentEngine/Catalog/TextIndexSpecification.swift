@@ -19,7 +19,6 @@ enum TextIndexSpecification {
       if key["_fts"] == nil { key = key.setting("_fts", "text").setting("_ftsx", 1) }
       if path != "_fts" { weights[path] = 1 }
     }
-    if document["weights"] == "$**" { weights["$**"] = 1 }
     for (path, weight) in document["weights"]?.document ?? [:] {
       // An earlier release stored weights without checking them.
       let number = weight.double.flatMap { Int32(exactly: $0.rounded(.towardZero)) } ?? 1
@@ -56,6 +55,9 @@ enum TextIndexSpecification {
       }
     }
     let stored = normalized(document)
+    if stored["weights"]?.document?.names.contains(where: { $0.hasSuffix(".$**") }) == true {
+      throw invalid("a text index supports only the wildcard '$**' for all fields")
+    }
     guard stored["weights"] != [:] else {
       throw invalid("text index option 'weights' must specify fields or the wildcard")
     }

@@ -21,6 +21,8 @@ struct DeltaDecoder {
     self.value = value
     let bytes = value.map(Self.payload) ?? []
     switch value {
+    // A string of more than 16 bytes counts as 0.
+    case .string? where bytes.count > 21, .javascript? where bytes.count > 21: number = 0
     case .string?, .javascript?: number = Self.integer(bytes.dropFirst(4).dropLast().reversed())
     case .binary?: number = Self.integer(bytes.dropFirst(5))
     case .objectID?: number = Self.integer(Self.objectIDPositions.map { bytes[$0] })

@@ -79,8 +79,7 @@ struct TimeSeriesBuckets {
   private struct Bucket {
     let meta: BSONValue?
     let startMilliseconds: Int64
-    var least: BSONValue = [:]
-    var greatest: BSONValue = [:]
+    let range = ValueRange([:])
     var rows: [BSONDocument] = []
     var sizeBytes = 0
   }
@@ -111,47 +110,25 @@ struct TimeSeriesBuckets {
       bucket.rows.count < Self.countMax && bucket.sizeBytes + row.sizeBytes <= Self.sizeBytesMax
       && time >= bucket.startMilliseconds
       && (time &- bucket.startMilliseconds) / 1000 < spanSeconds
-    guard fits || bucket.rows.isEmpty,
-      let least = extreme(bucket.least, .document(row), isLeast: true),
-      let greatest = extreme(bucket.greatest, .document(row), isLeast: false)
-    else { return false }
-    (bucket.least, bucket.greatest) = (least, greatest)
+    guard bucket.rows.isEmpty || fits && bucket.range.accepts(.document(row)) else { return false }
+    bucket.range.add(.document(row), collection.collation)
     bucket.rows.append(row)
     bucket.sizeBytes += row.sizeBytes
     return true
   }
 
-  /// The minimum or maximum of two values, taken field by field and element by element.
-  /// - Returns: nil if types differ, which MongoDB does not allow within a bucket.
-  private func extreme(_ a: BSONValue, _ b: BSONValue, isLeast: Bool) -> BSONValue? {
-    guard a.type.order == b.type.order else { return nil }
-    if var merged = a.document, let other = b.document {
-      for (name, value) in other {
-        guard let found = extreme(merged[name] ?? value, value, isLeast: isLeast) else {
-          return nil
-        }
-        if found != merged[name] { merged = merged.setting(name, found) }
-      }
-      return .document(merged)
-    }
-    if let first = a.array, let second = b.array {
-      let common = zip(first, second).compactMap { extreme($0, $1, isLeast: isLeast) }
-      guard common.count == min(first.count, second.count) else { return nil }
-      return .array(common + first.dropFirst(common.count) + second.dropFirst(common.count))
-    }
-    let keys = [a, b].map { KeyInterval.key($0, collection.collation) }
-    return keys[0].lexicographicallyPrecedes(keys[1]) == isLeast ? a : b
-  }
-
   private func document(of bucket: Bucket, number: Int) -> BSONDocument {
-    let least = (bucket.least.document ?? [:]).setting(timeField, .date(bucket.startMilliseconds))
+    let least = (bucket.range.bound(isLeast: true).document ?? [:]).setting(
+      timeField, .date(bucket.startMilliseconds))
     // MongoDB bounds a query's time range by the first four bytes of `_id`.
     let seconds = UInt64(UInt32(truncatingIfNeeded: bucket.startMilliseconds / 1000))
     let unique = collection.uuid.prefix(4).reduce(0) { $0 << 8 | UInt64($1) }
     let id = ObjectID(high: seconds << 32 | unique, low: UInt32(truncatingIfNeeded: number))
     var document: BSONDocument = [
       "_id": .objectID(id),
-      "control": ["version": 1, "min": .document(least), "max": bucket.greatest],
+      "control": [
+        "version": 1, "min": .document(least), "max": bucket.range.bound(isLeast: false),
+      ],
     ]
     if let meta = bucket.meta { document.append("meta", meta) }
     var columns: [String: [(String, BSONValue)]] = [:]
