@@ -139,7 +139,8 @@ extension QueryCompiler {
       throw queryFault(error)
     }
     if field.type.isInteger, let exact = value.double, exact != exact.rounded() { return .nothing }
-    return numbers(field, number, number, boost)
+    let isRanked = field.type == .boolean && field.isIndexed
+    return numbers(field, number, number, isRanked ? score(ofFlag: number, field, boost) : boost)
   }
 
   func checkIndexed(_ field: Field) throws(SearchFault) {

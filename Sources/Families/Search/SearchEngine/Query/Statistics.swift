@@ -64,6 +64,22 @@ extension QueryCompiler {
         field: field.name, bytes: bytes, weight: norms.weight(boost, rarity), norms: norms))
   }
 
+  /// `true` and `false` are terms in Elasticsearch, so the rarer one scores higher.
+  func score(ofFlag value: Int64, _ field: Field, _ boost: Float) -> Float {
+    let frequency = readers.reduce(0) { sum, reader in
+      guard let index = reader.segment.fields[field.name], let numbers = index.numbers else {
+        return sum
+      }
+      if reader.isWhole, numbers.isSingle {
+        return sum + numbers.values.count(where: { $0 == value })
+      }
+      return sum + index.documents.count(where: { reader.live[$0] && numbers[$0].contains(value) })
+    }
+    let (count, norms) = weights(of: field)
+    let rarity = LengthWeights.rarity(documentCount: count, frequency: frequency)
+    return norms.weight(boost, rarity) * norms.saturation(1, [], 0)
+  }
+
   /// Terms that count as one: their frequencies are added, and the commonest gives the rarity.
   func scored(synonyms: [[UInt8]], in field: Field, boost: Float) -> Plan {
     let norms = weights(of: field).norms
