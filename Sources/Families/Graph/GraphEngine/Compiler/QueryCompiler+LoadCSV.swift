@@ -45,7 +45,8 @@ extension QueryCompiler {
     return ([stage], next, nil)
   }
 
-  /// Inside quotes, Neo4j reads `\"` like `""`, and `\\` as one backslash. Rewrites both to RFC 4180.
+  /// Inside quotes, Neo4j reads `\"` like `""`, and `\\` as one backslash. Rewrites both to RFC
+  /// 4180.
   private static func doublingEscapedQuotes(_ file: [UInt8], _ separator: UInt8) -> [UInt8] {
     let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
     guard file.contains(backslash) else { return file }

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Answers `x IN list` from a hash table once the same long list has been searched several times, so
-/// that testing each of n rows against a collected list does not take quadratic time.
+/// Answers `x IN list` from a hash table once the same long list has been searched several times,
+/// so that testing each of n rows against a collected list does not take quadratic time.
 final class ListIndex {
   /// Shorter lists are scanned.
   static let countMin = 64

@@ -32,8 +32,8 @@ struct GraphFunction: Sendable {
     GraphFunction(name: name, argumentCount: count, result: result, body: .many(body))
   }
 
-  /// A function whose body gets only non-null arguments of the given types. A null argument makes the
-  /// result null, unless its type is NOT NULL and the first argument has a value.
+  /// A function whose body gets only non-null arguments of the given types. A null argument makes
+  /// the result null, unless its type is NOT NULL and the first argument has a value.
   static func typed(
     _ name: String, _ types: [CypherType], optionalCount: Int = 0, _ result: ValueType,
     _ body: @escaping @Sendable ([GraphValue], Frame) throws(EngineError) -> GraphValue

@@ -57,7 +57,7 @@ enum GraphManual {
     ManualPage(
       "OPTIONAL CALL", group: "reading",
       syntax: "procedure(arguments) YIELD column, … | (variable, …) { subquery }",
-      summary: "Like CALL, but keeps an input row for which there is no result, with null columns."),
+      summary: "Like CALL, but returns null columns for an input row that has no result."),
     ManualPage(
       "LOAD CSV", group: "reading",
       syntax: "[WITH HEADERS] FROM 'file:///people.csv' AS row [FIELDTERMINATOR ';']",

@@ -95,7 +95,8 @@ extension CypherParser {
     return Expression(.binary(operation, operand, try sum()), at: place(from: start))
   }
 
-  /// One item after the WHEN of a simple CASE, as a predicate on the subject: `1`, `> 5`, `IS NULL`.
+  /// One item after the WHEN of a simple CASE, as a predicate on the subject: `1`, `> 5`, `IS
+  /// NULL`.
   mutating func caseCondition() throws(EngineError) -> Expression {
     let start = index
     let subject = Expression(.variable(Choice.subjectName), at: token.place)

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The entries of a map such as `{year: 1984, week: 10}`, checked to belong together and to the kind
-/// of value that is built from them.
+/// The entries of a map such as `{year: 1984, week: 10}`, checked to belong together and to the
+/// kind of value that is built from them.
 struct TemporalFields {
   /// The ways to name a day within a year, from the larger unit to the smaller one.
   private static let calendars = [

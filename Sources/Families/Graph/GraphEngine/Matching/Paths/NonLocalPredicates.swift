@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A quantified path pattern is matched by itself, one iteration at a time. A predicate in it that uses
-/// another variable of the same clause is non-local: that variable may be bound only later.
+/// A quantified path pattern is matched by itself, one iteration at a time. A predicate in it that
+/// uses another variable of the same clause is non-local: that variable may be bound only later.
 ///
 ///     (a) ((x)-->(y) WHERE y.v < b.v)+ (b)
 ///     (a) ((x)-->(y))+ (b) WHERE all(i IN iterations WHERE y[i].v < b.v)

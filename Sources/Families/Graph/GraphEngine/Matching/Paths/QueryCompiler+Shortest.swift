@@ -51,8 +51,8 @@ extension QueryCompiler {
     }
   }
 
-  /// What a path must be like to count among the shortest. A condition on two selected paths applies
-  /// to the later one.
+  /// What a path must be like to count among the shortest. A condition on two selected paths
+  /// applies to the later one.
   private func acceptance(of edge: Int, in graph: PatternGraph, knowing known: Set<Int>) -> Filter?
   {
     let paths = graph.paths.filter { $0.edges == [edge] }
