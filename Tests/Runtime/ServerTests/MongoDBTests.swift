@@ -170,7 +170,8 @@ import Testing
     let count: BSONDocument = ["count": "c", "$db": "t"]
     #expect(run(Self.inTransaction(insert, isFirst: true), from: first) == #"{"n":1}"#)
     #expect(run(count, from: second) == #"{"n":0}"#)
-    #expect(run(Self.inTransaction(count), from: second) == #"{"n":1}"#)
+    let distinct: BSONDocument = ["distinct": "c", "key": "_id", "$db": "t"]
+    #expect(run(Self.inTransaction(distinct), from: second) == #"{"values":[1]}"#)
     // The session lives as long as one of the connections that have used it.
     harness.reception.close(first)
     let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
