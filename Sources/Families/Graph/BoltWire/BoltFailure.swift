@@ -45,6 +45,10 @@ enum BoltFailure {
 
   static func code(of error: EngineError) -> String {
     if error.code.hasPrefix("Neo.") { return error.code }
+    // Libraries recognize this code and message, and retry outside a transaction.
+    if error.code == "TransactionStartFailed", error.message.hasSuffix("an implicit transaction") {
+      return "Neo.DatabaseError.Transaction.TransactionStartFailed"
+    }
     if let found = classes.first(where: { $0.names.contains(error.code) }) {
       return "\(found.prefix).\(error.code)"
     }

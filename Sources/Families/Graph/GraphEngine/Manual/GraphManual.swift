@@ -138,7 +138,9 @@ enum GraphManual {
   ]
 
   private static let session: [ManualPage] = [
-    ManualPage(":begin", group: "session", summary: "Opens a transaction."),
+    ManualPage(
+      ":begin", group: "session",
+      summary: "Opens a transaction. Unlike Neo4j, Loupe lets one transaction write at a time."),
     ManualPage(":commit", group: "session", summary: "Commits the transaction."),
     ManualPage(":rollback", group: "session", summary: "Rolls back the transaction."),
     ManualPage(

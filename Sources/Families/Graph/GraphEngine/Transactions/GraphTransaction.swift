@@ -109,7 +109,7 @@ final class GraphTransaction {
     guard commitsParts else {
       throw EngineError(
         "TransactionStartFailed", .usage,
-        "CALL { … } IN TRANSACTIONS needs a transaction of its own",
+        "CALL { … } IN TRANSACTIONS can only be executed in an implicit transaction",
         hint: "Commit or roll back the one that is open.")
     }
     try commitPartIfOwn()
