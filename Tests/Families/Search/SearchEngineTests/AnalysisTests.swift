@@ -81,7 +81,7 @@ import Testing
         documents + [
           #"GET /a/_search?filter_path=**.highlight {"query": {"match_bool_prefix": "#
             + #"{"s._2gram": "quick brown fo"}}, "highlight": {"fields": {"s._2gram": {}}}}"#
-        ], #"["<em>quick brown</em> fox"]"#
+        ], #"["<em>quick brown fox</em>"]"#
       ),
       (
         [
