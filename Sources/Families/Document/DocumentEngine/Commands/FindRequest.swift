@@ -102,6 +102,11 @@ struct AggregateRequest {
     // A change stream does not inherit the collection's collation.
     try command.useCollation(
       collation, on: isWatching ? nil : command.catalog.collection(namespace))
+    for name in command.document.sourceNames {
+      let other = command.catalog.collection(
+        Namespace(database: command.database, collection: name))
+      if let other, other.isView { try other.checkCollation(command.context.collation) }
+    }
   }
 
   var isWatching: Bool { stages.first?.document?.firstName == "$changeStream" }

@@ -26,9 +26,9 @@ extension DocumentWriter {
         try index.keys.make(document, into: &list)
         let seen = index.conflict(list, record: record ?? -1)
         let other = version.indexes[position].conflict(list, record: record ?? -1)
-        // A key in a transaction's own snapshot is a duplicate, whatever others do to it.
-        if seen != nil, transaction != nil { return false }
-        if seen != other, [seen, other].contains(where: { $0.map(counts) == true }) { return true }
+        // A key that the writer can see is a duplicate, whatever others are doing to it.
+        if seen != nil { return false }
+        if let other, counts(other) { return true }
       }
       return false
     }
