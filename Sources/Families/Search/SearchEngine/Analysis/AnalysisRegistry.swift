@@ -39,8 +39,8 @@ final class AnalysisRegistry {
   }
 
   /// Checks the definitions in a template, which can refer to those of other templates.
-  static func check(template settings: IndexSettings) throws(SearchFault) {
-    do throws(SearchFault) { try check(settings, among: settings) } catch {
+  static func check(template new: IndexSettings, among all: IndexSettings) throws(SearchFault) {
+    do throws(SearchFault) { try check(new, among: all) } catch {
       guard error.reason.hasPrefix(notFound) else { throw error }
     }
   }

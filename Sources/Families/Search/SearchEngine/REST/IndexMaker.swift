@@ -136,10 +136,7 @@ struct IndexMaker {
     settings["index.creation_date"] = .string("\(call.now)")
     settings["index.provided_name"] = .string(given)
     settings["index.version.created"] = "7100099"
-    let hasAnalysis = own.settings.values.keys.contains { $0.hasPrefix("index.analysis.") }
-    try Definition(isStored: own.isStored || !hasAnalysis).read { () throws(SearchFault) in
-      _ = try AnalysisRegistry(settings.nested["index"] ?? .object([]))
-    }
+    try AnalysisRegistry.check(own.isStored ? IndexSettings() : own.settings, among: settings)
     let empty = try Options.readingStored { () throws(SearchFault) in
       try SearchIndex(
         name: name, uuid: uuid, creationMilliseconds: call.now, settings: settings,

@@ -291,7 +291,7 @@ extension Router {
     if merged["index.number_of_replicas"] == nil { merged["index.number_of_replicas"] = "1" }
     if given["index.auto_expand_replicas"] != nil { try merged.expandReplicas() }
     if names.contains(where: { $0.hasPrefix("index.analysis.") }) {
-      _ = try AnalysisRegistry(merged.nested["index"] ?? .object([]))
+      try AnalysisRegistry.check(given, among: merged)
     }
     return merged
   }

@@ -61,7 +61,8 @@ extension Router {
           + "templates [\(missing.joined(separator: ", "))] that do not exist]")
     }
     let inherited = IndexMaker(call).parts(of: body.without("template"))
-    _ = try IndexMaker.Outline(inherited + [own].compactMap { $0 })
+    let outline = try IndexMaker.Outline(inherited + [own].compactMap { $0 })
+    if let own { try AnalysisRegistry.check(template: own.settings, among: outline.settings) }
   }
 
   /// The templates of a kind whose patterns can match the same index as a template's.
