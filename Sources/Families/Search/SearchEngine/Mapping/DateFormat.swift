@@ -76,6 +76,10 @@ struct DateFormat: Equatable, Sendable {
   ///   - zone: of a text that names none.
   ///   - end: a missing time of day takes its last value: `2024-02` is the end of February 1.
   func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
+    // In the default format, a number of more than four digits is not a year.
+    if text.utf8.count > 4, text.utf8.allSatisfy(ASCII.isDigit), source == Self.standard.source {
+      return Self.epoch(text, 1000, end: end).flatMap { $0.isValid ? $0 : nil }
+    }
     for pattern in patterns {
       let moment: Instant? =
         switch pattern {

@@ -182,7 +182,7 @@ struct DocumentParser {
       if !isKept || ignoresMalformed { try ValueReader.check(value, for: field, coerces: coerces) }
       values = try Self.values(of: value, for: field)
     } catch {
-      if isKept || ignoresMalformed && (!value.isObject || !field.type.isNumeric) {
+      if isKept || ignoresMalformed {
         return ignore(field.name)
       }
       let preview = value.isObject ? value.javaText : value.text ?? value.javaText

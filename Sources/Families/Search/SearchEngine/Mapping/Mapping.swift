@@ -86,10 +86,6 @@ struct Mapping {
 
   private var nestedCount: Int { objects.values.count(where: \.isNested) }
 
-  func similarity(of field: Field) -> Similarity {
-    settings.similarities[field.parameters["similarity"]?.text ?? "default"] ?? .standard
-  }
-
   /// Fields with those made beside others, objects, and other names.
   var count: Int { fields.count + objects.count - 1 + aliases.count }
 

@@ -77,9 +77,7 @@ enum Similarity: Equatable {
       try Options.reject(.unsupported("the similarity type [\(type)]"))
     }
     let (k1, b) = (try options.double("k1") ?? 1.2, try options.double("b") ?? 0.75)
-    if try options.flag("discount_overlaps") == false {
-      try options.unsupported("discount_overlaps")
-    }
+    _ = try options.flag("discount_overlaps")
     guard 0...1e6 ~= k1 else {
       throw .illegalArgument("illegal k1 value: \(k1), must be a non-negative finite value")
     }

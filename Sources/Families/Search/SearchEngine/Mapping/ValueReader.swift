@@ -86,13 +86,13 @@ enum ValueReader {
         guard bounds.contains(value) else { throw outOfRange(text, field) }
         return value
       }
-      guard let value = Double(text), value.isFinite else { throw noNumber(text) }
+      guard let value = Double(text.trimmed), value.isFinite else { throw noNumber(text) }
       guard value >= Double(bounds.lowerBound), value <= Double(bounds.upperBound) else {
         throw outOfRange(text, field)
       }
       return Int64(clampedTo: value)
     }
-    guard let value = Double(text) else { throw noNumber(text) }
+    guard let value = Double(text.trimmed) else { throw noNumber(text) }
     let isFinite =
       field.type == .float
       ? Float(value).isFinite : field.type == .halfFloat ? value.magnitude < 65_520 : value.isFinite

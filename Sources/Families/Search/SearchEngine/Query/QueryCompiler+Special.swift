@@ -188,13 +188,8 @@ extension QueryCompiler {
       name: index.name, uuid: StoredQuery.memoryUUID, creationMilliseconds: 0,
       settings: index.settings,
       mapping: mapping, aliases: [:])
-    let limit = index.settings.fieldCountMax
     for (number, document) in documents.enumerated() {
-      if let additions = try DynamicMapping.additions(
-        for: document, to: memory.mapping, limit: limit)
-      {
-        var mapping = memory.mapping
-        try mapping.merge(additions, limit: limit)
+      if let mapping = try memory.mapping.grown(by: document) {
         try memory.change(mapping: mapping)
       }
       let parsed = try DocumentParser.parse(document, id: "\(number)", memory.mapping)
