@@ -109,22 +109,23 @@ extension Command {
   func profile(_ statement: WriteRequest.Statement, _ outcome: Writing.Outcome, since start: UInt64)
   {
     guard engine.profiler.isOn else { return }
+    var request = statement.document
+    if let comment = document["comment"] { request.set("comment", comment) }
     guard statement.change != nil else {
       return record(
-        "remove", statement.document, ["ndeleted": .integer(outcome.matched)], since: start)
+        "remove", request, ["ndeleted": .integer(outcome.matched)], since: start)
     }
     let counts: BSONDocument = [
       "nMatched": .integer(outcome.matched), "nModified": .integer(outcome.modified),
       "nUpserted": outcome.upserted == nil ? 0 : 1,
     ]
-    record("update", statement.document, counts, since: start)
+    record("update", request, counts, since: start)
   }
 
   private func record(
     _ operation: String, _ request: BSONDocument, _ counts: BSONDocument, since start: UInt64
   ) {
     let collection = document[name == "getMore" ? "collection" : name]?.text ?? "$cmd"
-    guard collection != "system.profile" else { return }
     var entry: BSONDocument = [
       "op": .string(operation), "ns": .string("\(database).\(collection)"),
       "command": .document(request),

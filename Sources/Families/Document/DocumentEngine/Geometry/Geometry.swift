@@ -4,7 +4,7 @@ import Geo
 /// A GeoJSON object or a legacy coordinate pair, as points, lines and polygons on the sphere.
 ///
 /// A point on a polygon's boundary is within it. Lines and polygons that only touch a polygon do
-/// not intersect it.
+/// not intersect it, unless a line has one of its edges.
 struct Geometry {
   var points: [SpherePoint] = []
   var lines: [[SphereEdge]] = []
@@ -106,6 +106,11 @@ struct Geometry {
       if lineEdges.contains(where: { $0.contains(point) }) { return true }
     }
     guard !polygons.isEmpty else { return false }
+    let outline = polygons.flatMap(\.edges)
+    for edge in other.lines.joined() {
+      try context.spend(bytes: outline.count)
+      if outline.contains(where: { $0.middle == edge.middle }) { return true }
+    }
     let interior = other.polygons.flatMap { polygon in
       polygon.pointsBesideRings.filter { polygon.locate($0) == .inside }
     }

@@ -132,7 +132,7 @@ final class CollectionObject: HostObject {
       "mapReduce": command("mapReduce") { call, shell, command throws(ScriptFault) in
         command.append("map", try shell.bson(call[0]))
         command.append("reduce", try shell.bson(call[1]))
-        if let name = call[2].string { command.append("out", .string(name)) }
+        if let name = call[2].string { return command.append("out", .string(name)) }
         try shell.add(call[2], to: &command)
         guard command["out"] != nil else { throw shell.invalid("Missing 'out' option") }
       },
