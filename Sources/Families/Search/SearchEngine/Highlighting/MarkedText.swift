@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// One value of a field, with its tokens and the matches of a query among them. Offsets count UTF-16
-/// code units, as fragment sizes do in Elasticsearch.
+/// One value of a field, with its tokens and the matches of a query among them. Offsets count
+/// UTF-16 code units, as fragment sizes do in Elasticsearch.
 struct MarkedText {
   struct Mark {
     var range: Range<Int>

@@ -13,7 +13,9 @@ struct RequestSnapshot: Snapshot {
     if response.status == 404, body?["_id"] != nil, body?["error"] == nil {
       conclusion = "the index has no document with this ID"
     } else if response.status >= 400 {
-      let reason = body?["error"].flatMap { $0["reason"] ?? $0 }
+      // A failed search has its cause under "all shards failed".
+      let error = body?["error"]
+      let reason = (error?["root_cause"]?.list.first ?? error).map { $0["reason"] ?? $0 }
       conclusion =
         "the request returned status \(response.status)" + (reason?.text.map { ": \($0)" } ?? "")
     } else if request.method == "GET", request.path.dropFirst().first == "_doc" {

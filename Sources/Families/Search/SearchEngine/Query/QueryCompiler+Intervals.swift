@@ -13,7 +13,7 @@ extension QueryCompiler {
     let failure = ScriptFailure()
   }
 
-  /// The score rises from 0 toward the boost with the number of matches, and closer ones count more.
+  /// The score rises from 0 toward the boost with the number of matches; closer ones count more.
   func intervals(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     let mapped = mapping.field(name)
     let scope = IntervalScope(field: try mapped.orMake(Field(name, .text, .object([]))))

@@ -127,8 +127,8 @@ struct CompletionSuggester {
     }
   }
 
-  /// Returns a function that gives the boost of an input, or nil if it does not match. A fuzzy match
-  /// is boosted by the number of leading characters that are right.
+  /// Returns a function that gives the boost of an input, or nil if it does not match. A fuzzy
+  /// match is boosted by the number of leading characters that are right.
   private func booster(_ wanted: String) -> (String) -> Float? {
     guard var fuzziness = fuzzy?.fuzziness, var lengthMin = fuzzy?.lengthMin else {
       return { $0.utf8.starts(with: wanted.utf8) ? 0 : nil }
