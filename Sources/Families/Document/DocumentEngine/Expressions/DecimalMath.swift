@@ -2,7 +2,8 @@ import EngineAPI
 
 /// Transcendental functions for decimals, computed with guard digits and rounded to 34 digits.
 ///
-/// **Differs:** MongoDB computes them in binary128, so its last digit is sometimes off by one or two.
+/// **Differs:** MongoDB computes them in binary128, so its last digit is sometimes off by one or
+/// two.
 enum DecimalMath {
   /// Returns nil to fall back to the double function, at the special values of the domain.
   typealias Function = @Sendable (BigDecimal) -> BigDecimal?

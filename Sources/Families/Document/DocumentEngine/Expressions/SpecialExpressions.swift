@@ -166,7 +166,8 @@ extension SpecialExpressions {
       try parser.context.refuseUnlessStored(
         .server(
           40069,
-          "Cannot execute a switch statement where all the cases evaluate to false without a default"
+          "Cannot execute a switch statement where all the cases evaluate to false"
+            + " without a default"
         ))
     }
     let all = cases.flatMap { [$0.test, $0.result] } + (other.map { [$0] } ?? [])

@@ -63,7 +63,8 @@ struct UpdateParser {
     }
   }
 
-  /// Whether one path is a prefix of the other, or only one of them updates all elements of an array.
+  /// Whether one path is a prefix of the other, or only one of them updates all elements of an
+  /// array.
   private static func meet(_ a: String, _ b: String) -> Bool {
     for (first, second) in zip(a.split(separator: "."), b.split(separator: "."))
     where first != second {
@@ -87,7 +88,8 @@ struct UpdateParser {
     if target.hasPrefix(path + ".") || path.hasPrefix(target + ".") {
       throw .server(
         .badValue,
-        "The source and target field for $rename must not be on the same path: \(path): \"\(target)\""
+        "The source and target field for $rename must not be on the same path:"
+          + " \(path): \"\(target)\""
       )
     }
     if !(path + "." + target).split(separator: ".").allSatisfy({ UpdatePart(String($0)).isName }) {
