@@ -5,12 +5,21 @@ extension PipelineParser {
   /// Reads `from`: the name of a collection, or `{db: …, coll: …}`.
   private func source(_ options: Options) throws(EngineError) -> Namespace? {
     guard let value = options.value("from") else { return nil }
-    if let text = value.text { return Namespace(database: context.database, collection: text) }
+    if let text = value.text { return try joined(text) }
     return try context.readOptions(value, of: options.owner + ".from", errors: .custom()) {
       (inner) throws(EngineError) in
       Namespace(
         database: try inner.requiredString("db"), collection: try inner.requiredString("coll"))
     }
+  }
+
+  /// Another collection of this database. A view must have the pipeline's collation.
+  private func joined(_ name: String) throws(EngineError) -> Namespace {
+    let other = Namespace(database: context.database, collection: name)
+    if !context.parsesStoredDefinition, let view = context.catalog.collection(other), view.isView {
+      try view.checkCollation(context.collation)
+    }
+    return other
   }
 
   /// The variables that this pipeline sees, with their values.
@@ -209,7 +218,7 @@ extension PipelineParser {
     }
     if name == nil { try checkHasDocuments(stages, "$unionWith") }
     try check(stages)
-    let namespace = name.map { Namespace(database: context.database, collection: $0) }
+    let namespace = try name.map(joined)
     return { [self] (next) throws(EngineError) in
       AppendingStage(next) { (next) throws(EngineError) in
         for document in try run(stages, over: namespace) where try !next.take(document) { return }
