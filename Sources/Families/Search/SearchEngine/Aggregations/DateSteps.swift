@@ -4,8 +4,8 @@ import EngineAPI
 /// The intervals of a date histogram: units of the calendar, or a fixed length of local time.
 ///
 /// A day starts at local midnight, so it has 23 or 25 hours when the clocks change. Shorter
-/// intervals occur twice when the clocks go back, and one that would start in skipped time starts at
-/// the change.
+/// intervals occur twice when the clocks go back, and one that would start in skipped time starts
+/// at the change.
 struct DateSteps {
   private enum Length {
     case unit(CalendarUnit)

@@ -2,8 +2,8 @@ import EngineAPI
 
 /// An aggregation over the results of other aggregations.
 ///
-/// A sibling pipeline summarizes the buckets of an aggregation beside it. A parent pipeline adds to,
-/// removes or sorts the buckets of the aggregation that it is in.
+/// A sibling pipeline summarizes the buckets of an aggregation beside it. A parent pipeline adds
+/// to, removes or sorts the buckets of the aggregation that it is in.
 ///
 /// **Source:** Elasticsearch documentation, "Pipeline aggregations".
 struct PipelineAggregation {

@@ -98,7 +98,8 @@ struct HTMLStripper {
     return offset
   }
 
-  /// `&amp;`, `&#233;`, `&#xE9;`. After a number, the semicolon is optional before a space or a tag.
+  /// `&amp;`, `&#233;`, `&#xE9;`. After a number, the semicolon is optional before a space or a
+  /// tag.
   private static func reference(at start: Int, _ bytes: [UInt8]) -> (end: Int, bytes: [UInt8]?)? {
     let letters = bytes[(start + 1)...].prefix(10).prefix {
       ASCII.isLetter($0) || ASCII.isDigit($0) || $0 == UInt8(ascii: "#")

@@ -123,7 +123,8 @@ enum Stemmers {
       try Options.reject(
         .illegalArgument(
           source == nil
-            ? "keyword filter requires either `keywords`, `keywords_path`, or `keywords_pattern` to be configured"
+            ? "keyword filter requires either `keywords`, `keywords_path`, or "
+              + "`keywords_pattern` to be configured"
             : "cannot specify both `keywords_pattern` and `keywords` or `keywords_path`"))
     }
     guard let source, words.isEmpty else { return marking { word, _ in words.contains(word) } }
