@@ -36,7 +36,7 @@ import Testing
     ),
     (
       [
-        "PUT /a {\"settings\": {\"mapping.\(String(repeating: "a.", count: 30_000))b\": 1}}",
+        "PUT /a {\"settings\": {\"merge.\(String(repeating: "a.", count: 30_000))b\": 1}}",
         "GET /a/_settings?filter_path=*.settings.index.uuid",
       ], "uuid"
     ),

@@ -37,8 +37,7 @@ extension DocumentWriter {
     case "delete": outcome = try delete(id, in: index.name, options)
     case "index":
       options.routing = options.routing ?? current.routing
-      // Pipelines run only on the document of an upsert.
-      outcome = try write(new, nil, id: id, in: index.name, options)
+      outcome = try put(new, id: id, in: index.name, options)
     // An unknown operation changes nothing, like "none" and "noop".
     default:
       outcome = WriteOutcome(
