@@ -247,7 +247,7 @@ import Testing
         "PUT /a",
         #"""
         POST /_aliases {"actions": [{"add": {"index": "a", "alias": "b"}},
-        {"remove": {"index": "a", "alias": "c"}}]}
+        {"remove": {"index": "a", "alias": "c", "must_exist": true}}]}
         """#, "GET /a/_alias",
       ], #"{"a":{"aliases":{}}}"#
     ),
