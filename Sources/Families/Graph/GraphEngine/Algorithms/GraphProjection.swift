@@ -23,7 +23,8 @@ struct GraphProjection {
       guard let property = properties.first(where: { $0.name == name }) else {
         throw .procedure(
           "Relationship property `\(name)` not found in relationship types ['\(type)']. "
-            + "Properties existing on the type: \(ValueText.text(of: .texts(properties.map(\.name))))",
+            + "Properties existing on the type: "
+            + ValueText.text(of: .texts(properties.map(\.name))),
           hint: "List it under relationshipProperties when you project the graph.")
       }
       return property.values
