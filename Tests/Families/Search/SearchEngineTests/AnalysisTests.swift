@@ -47,7 +47,7 @@ import Testing
     func ask(_ request: String) throws -> String {
       String(decoding: try open().answer(RESTRequest(Array(request.utf8))).body, as: UTF8.self)
     }
-    #expect(try ask("PUT /a " + body.serialized()).contains("illegal_argument_exception"))
+    #expect(try ask("PUT /a " + body.serialized()).contains("[synonyms_path] in [file] is not"))
     var record: [UInt8] = []
     let description: JSON = [
       "uuid": "x", "settings": IndexSettings(body["settings"] ?? .null).flat,

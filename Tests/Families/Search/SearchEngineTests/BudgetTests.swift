@@ -89,7 +89,7 @@ import Testing
     let request =
       #"GET /a/_search {"aggs": {"h": {"terms": {"field": "n"}}, "#
       + #""p": {"percentiles_bucket": {"buckets_path": "h>_count", "percents": [1e30]}}}}"#
-    try Asking.check([(Asking.days + [request], "from 0.0-100.0 inclusive")])
+    try Asking.check([(Asking.days + [request], "percent must be in [0,100]")])
   }
 
   @Test func `a deeply nested value of a script is freed without recursion`() throws {

@@ -168,7 +168,7 @@ final class AnalysisRegistry {
       return .unsupported("the \(kind) [\(type)]")
     }
     guard isDefined else {
-      return .illegalArgument("\(notFound) \(kind) under [\(name)]")
+      return .illegalArgument("\(notFound) \(kind) \(kind == "analyzer" ? "" : "under ")[\(name)]")
     }
     return .illegalArgument(
       type.isEmpty

@@ -76,7 +76,8 @@ struct MappingMerger {
     guard before == after else {
       if isObject(before), isObject(after) {
         throw .illegalArgument(
-          "cannot change object mapping from \(before == "nested" ? "nested to non-" : "non-nested to ")nested"
+          "cannot change object mapping from "
+            + (before == "nested" ? "nested to non-nested" : "non-nested to nested")
         )
       }
       throw .illegalArgument(

@@ -104,7 +104,8 @@ extension Router {
     guard kind != "index_template" || rivals.isEmpty else {
       throw .illegalArgument(
         "index template [\(name)] has index patterns [\(patterns(body).joined(separator: ", "))] "
-          + "matching patterns from existing templates [\(rivals.joined(separator: ","))] that have "
+          + "matching patterns from existing templates [\(rivals.joined(separator: ","))] "
+          + "that have "
           + "the same priority [\(priority)], multiple index templates may not match during index "
           + "creation, please use a different priority")
     }
@@ -133,7 +134,8 @@ extension Router {
       }.keys.sorted()
     guard users.isEmpty || kind == "template" else {
       throw .illegalArgument(
-        "\(kind.dropLast(9)) templates [\(found.joined(separator: ", "))] cannot be removed as they "
+        "\(kind.dropLast(9)) templates [\(found.joined(separator: ", "))] cannot be removed "
+          + "as they "
           + "are still in use by \(kind == "index_template" ? "data streams" : "index templates") "
           + "[\(users.joined(separator: ", "))]")
     }
