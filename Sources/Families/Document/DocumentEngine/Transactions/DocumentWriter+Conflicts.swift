@@ -47,11 +47,6 @@ extension DocumentWriter {
       throw Self.conflict
     }
     guard let transaction else { return }
-    guard !collection.isCapped, collection.timeSeries == nil else {
-      throw .server(
-        .operationNotSupportedInTransaction,
-        "Cannot write to the capped or time-series collection \(collection.name) in a transaction.")
-    }
     // Changes that were committed after the transaction's snapshot.
     let main = engine.catalog.collection(id: collection.id)
     let isTaken = try hasChangedKey(in: main) {
