@@ -85,7 +85,7 @@ extension Call {
     return names.compactMap { name in
       guard let index = catalog.indices[name] else { return nil }
       let own = filters[name] ?? []
-      // Whoever names an index itself sees all of it, whatever other names show.
+      // An index that is named directly is searched without the filters of its aliases.
       let seen = own.contains { $0 == nil } ? [] : own.compactMap { $0 }
       let keys = routings[name] ?? []
       return ResolvedIndex(
