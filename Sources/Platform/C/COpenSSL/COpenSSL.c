@@ -28,18 +28,38 @@ static SSL_CTX *new_context(const SSL_METHOD *method) {
   return context;
 }
 
-// Nobody is at a terminal to be asked for the password of a key.
-static int no_password(char *text, int size, int is_writing, void *data) { return 0; }
+// Replaces OpenSSL's default, which prompts at the terminal.
+static int copy_password(char *text, int size, int is_writing, void *password) {
+  size_t length = password ? strlen(password) : 0;
+  if (length == 0 || length > (size_t)size) return 0;
+  memcpy(text, password, length);
+  return (int)length;
+}
+
+bool loupe_tls_use_certificate(void *context, const char *certificate_path, const char *key_path,
+                               const char *password) {
+  SSL_CTX_set_default_passwd_cb(context, copy_password);
+  SSL_CTX_set_default_passwd_cb_userdata(context, (void *)password);
+  bool is_usable = SSL_CTX_use_certificate_chain_file(context, certificate_path) == 1 &&
+                   (SSL_CTX_use_PrivateKey_file(context, key_path, SSL_FILETYPE_PEM) == 1 ||
+                    SSL_CTX_use_PrivateKey_file(context, key_path, SSL_FILETYPE_ASN1) == 1) &&
+                   SSL_CTX_check_private_key(context) == 1;
+  SSL_CTX_set_default_passwd_cb_userdata(context, NULL);
+  return is_usable;
+}
+
+bool loupe_tls_use_revocation_lists(void *context, const char *path) {
+  X509_STORE *store = SSL_CTX_get_cert_store(context);
+  X509_LOOKUP *lookup = X509_STORE_add_lookup(store, X509_LOOKUP_file());
+  return lookup && X509_load_crl_file(lookup, path, X509_FILETYPE_PEM) > 0 &&
+         X509_STORE_set_flags(store, X509_V_FLAG_CRL_CHECK | X509_V_FLAG_CRL_CHECK_ALL) == 1;
+}
 
 void *loupe_tls_server_context(const char *certificate_path, const char *key_path) {
   begin();
   SSL_CTX *context = new_context(TLS_server_method());
   if (!context) return NULL;
-  SSL_CTX_set_default_passwd_cb(context, no_password);
-  if (SSL_CTX_use_certificate_chain_file(context, certificate_path) == 1 &&
-      SSL_CTX_use_PrivateKey_file(context, key_path, SSL_FILETYPE_PEM) == 1 &&
-      SSL_CTX_check_private_key(context) == 1)
-    return context;
+  if (loupe_tls_use_certificate(context, certificate_path, key_path, "")) return context;
   SSL_CTX_free(context);
   return NULL;
 }
@@ -116,6 +136,19 @@ const char *loupe_tls_refusal(void *session) {
   return X509_verify_cert_error_string(result);
 }
 
+int loupe_tls_peer_hash(void *session, unsigned char *hash) {
+  X509 *certificate = SSL_get_peer_certificate(session);
+  int algorithm = NID_undef;
+  unsigned size = 0;
+  if (certificate && X509_get_signature_info(certificate, &algorithm, NULL, NULL, NULL)) {
+    bool is_weak = algorithm == NID_md5 || algorithm == NID_sha1;
+    const EVP_MD *digest = is_weak ? EVP_sha256() : EVP_get_digestbynid(algorithm);
+    if (!digest || !X509_digest(certificate, digest, hash, &size)) size = 0;
+  }
+  X509_free(certificate);
+  return (int)size;
+}
+
 #else
 
 void loupe_tls_reason(char *text, size_t size) {
@@ -123,6 +156,11 @@ void loupe_tls_reason(char *text, size_t size) {
 }
 void *loupe_tls_server_context(const char *certificate_path, const char *key_path) { return NULL; }
 void *loupe_tls_client_context(bool verifies, const char *roots_path) { return NULL; }
+bool loupe_tls_use_certificate(void *context, const char *certificate_path, const char *key_path,
+                               const char *password) {
+  return false;
+}
+bool loupe_tls_use_revocation_lists(void *context, const char *path) { return false; }
 void loupe_tls_free_context(void *context) {}
 void *loupe_tls_open(void *context, const char *host, bool checks_host) { return NULL; }
 void loupe_tls_close(void *session) {}
@@ -132,5 +170,6 @@ int loupe_tls_shake(void *session) { return -1; }
 int loupe_tls_read(void *session, void *bytes, int size) { return -1; }
 int loupe_tls_write(void *session, const void *bytes, int count) { return -1; }
 const char *loupe_tls_refusal(void *session) { return NULL; }
+int loupe_tls_peer_hash(void *session, unsigned char *hash) { return 0; }
 
 #endif

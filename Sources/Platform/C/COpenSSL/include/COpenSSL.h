@@ -13,6 +13,11 @@ void loupe_tls_reason(char *text, size_t size);
 void *loupe_tls_server_context(const char *certificate_path, const char *key_path);
 // `roots_path` is NULL for the system's authorities.
 void *loupe_tls_client_context(bool verifies, const char *roots_path);
+// Makes a client present a certificate. `password` decrypts the key; it may be empty.
+bool loupe_tls_use_certificate(void *context, const char *certificate_path, const char *key_path,
+                               const char *password);
+// Makes a client check the server's chain against the certificate revocation lists in a file.
+bool loupe_tls_use_revocation_lists(void *context, const char *path);
 void loupe_tls_free_context(void *context);
 
 // One connection, over memory. `host` is NULL for a server's side.
@@ -27,5 +32,8 @@ int loupe_tls_read(void *session, void *bytes, int size);
 int loupe_tls_write(void *session, const void *bytes, int count);
 // Why the other side's certificate was refused; NULL if it was not.
 const char *loupe_tls_refusal(void *session);
+// Writes the peer's tls-server-end-point hash (RFC 5929, at most 64 bytes) and returns its size, or
+// 0 if the certificate has none.
+int loupe_tls_peer_hash(void *session, unsigned char *hash);
 
 #endif
