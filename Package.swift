@@ -196,7 +196,8 @@ func targets(of family: Family) -> [Target] {
 let runtime: [Target] = [
   module("Runtime/EngineHost", uses: ["EngineAPI"]),
   module("Runtime/RemoteClient", uses: ["EngineAPI", "Server", "TLS", "Workbench"]),
-  module("Runtime/Server", uses: ["Digests", "EngineAPI", "EngineHost", "Workbench"]),
+  module(
+    "Runtime/Server", uses: ["Compression", "Digests", "EngineAPI", "EngineHost", "Workbench"]),
   module("Runtime/Workbench", uses: ["ChangeCapture", "EngineAPI", "EngineHost", "Topologies"]),
 ]
 

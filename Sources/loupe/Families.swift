@@ -13,3 +13,4 @@ let wireProtocols = listedFamilies.compactMap { $0.support(WireProtocol.self) }
 let services = listedFamilies.compactMap {
   $0.support(WireProtocol.self)?.service ?? $0.support(Service.self)
 }
+let auxiliaryServices = listedFamilies.compactMap { $0.support(AuxiliaryService.self) }

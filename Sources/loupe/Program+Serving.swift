@@ -59,7 +59,7 @@ extension Program {
       _ = console.endRedirection()
     }
     guard !options.program.isEmpty else {
-      if let line = gateway.controlLine { errors.write("loupe: \(line)\n") }
+      for line in gateway.otherAddresses { errors.write("loupe: \(line)\n") }
       errors.flush()
       for line in gateway.summary { output.write(line + "\n") }
       output.flush()

@@ -4,10 +4,9 @@ import Workbench
 /// The server side of a wire protocol for one connection. It reads and writes bytes, not sockets.
 ///
 /// A handler is given the same input again until it reports that it has consumed it. It is not
-/// called while a statement of its client is waiting, unless it sets ``isConcurrent``.
+/// called while a statement of its client is waiting, unless it sets ``isConcurrent``. Its
+/// ``Connection`` owns it and outlives it.
 public protocol ProtocolHandler: AnyObject {
-  /// - Parameter connection: owns the dialogue and outlives it.
-  init(_ connection: Connection)
   /// Does the first message of what has come.
   /// - Returns: how many bytes that was; 0 if the message is not whole yet.
   func receive(_ input: Span<UInt8>) -> Int

@@ -97,6 +97,7 @@ struct Arguments: Equatable {
   }
 
   struct Port: Equatable {
+    /// The name of a family or of an ``AuxiliaryService``.
     var family: String
     /// 0 is any that is free.
     var number: Int
@@ -340,6 +341,9 @@ struct Arguments: Equatable {
     guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
       throw Refusal(message: "--port must be FAMILY=NUMBER, as in sql=5433, not '\(text)'")
     }
+    if auxiliaryServices.contains(where: { $0.name == parts[0] }) {
+      return Port(family: String(parts[0]), number: number)
+    }
     let name = families.canonicalName(of: String(parts[0]))
     if let error = omittedFamilies.first(where: { $0.name == name })?.omissionError {
       throw Refusal(message: error.message, hint: error.hint)
@@ -348,7 +352,7 @@ struct Arguments: Equatable {
     guard let family = name, known.contains(family) else {
       throw Refusal(
         message: "'\(parts[0])' is not a family with a port",
-        hint: "Available: " + known.joined(separator: ", ") + ".")
+        hint: "Available: " + (known + auxiliaryServices.map(\.name)).joined(separator: ", ") + ".")
     }
     return Port(family: family, number: number)
   }

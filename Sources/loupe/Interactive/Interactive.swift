@@ -72,7 +72,7 @@ struct Interactive {
     defer { terminal?.screen.close() }
     greet()
     for line in gateway?.summary ?? [] { console.output.write(line + "\n") }
-    if let line = gateway?.controlLine { console.output.write(line + "\n") }
+    for line in gateway?.otherAddresses ?? [] { console.output.write(line + "\n") }
     offerTerminal()
     followSession()
     defer {

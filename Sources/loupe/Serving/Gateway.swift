@@ -21,6 +21,7 @@ final class Gateway {
   let server: SocketServer
   let host: String
   private(set) var familyPorts: [FamilyPorts] = []
+  private var auxiliaryPorts: [(auxiliary: AuxiliaryService, port: Int)] = []
   /// Whether cluster time follows the wall clock.
   var runsClusterTime = false
   private let control: ControlServer
@@ -66,17 +67,49 @@ final class Gateway {
         familyPorts.append(
           FamilyPorts(service, familyIndex: familyIndex, port: bound, picksAnyPort: port == 0))
       } catch {
-        guard error.code == EADDRINUSE else {
-          throw EngineError("port", .device, "port \(port) of \(host): \(error.reason)")
-        }
-        let isUsual = port == service.port
-        throw EngineError(
-          "port", .device,
-          "port \(port) is already in use"
-            + (isUsual ? ", perhaps by the real server that \(service.family) emulates" : ""),
-          hint: "`--port \(service.family)=0` picks a free port.")
+        throw failure(error, at: port, of: service, named: service.family)
       }
     }
+    for auxiliary in auxiliaryServices {
+      try open(auxiliary, asked: ports.last { $0.family == auxiliary.name }?.number)
+    }
+  }
+
+  /// Only a port that was asked for must be free. The default port is used only while the family
+  /// has its own default port, because otherwise the real server may need both.
+  private func open(_ auxiliary: AuxiliaryService, asked: Int?) throws(EngineError) {
+    let service = auxiliary.service
+    let isFamilyAtDefault = familyPorts.contains {
+      $0.service.family == service.family && $0.ports[0] == $0.service.port
+    }
+    let port = asked ?? (isFamilyAtDefault ? service.port : 0)
+    do throws(SocketRefusal) {
+      auxiliaryPorts.append((auxiliary, try server.listen(on: host, port: port)))
+    } catch {
+      let failure = failure(error, at: port, of: service, named: auxiliary.name)
+      guard asked == nil else { throw failure }
+      guard let free = try? server.listen(on: host, port: 0) else {
+        return warn("the \(auxiliary.title) is not available: \(failure.message)")
+      }
+      warn("\(failure.message); the \(auxiliary.title) uses port \(free)")
+      auxiliaryPorts.append((auxiliary, free))
+    }
+  }
+
+  private func failure(
+    _ error: SocketRefusal, at port: Int, of service: Service, named name: String
+  )
+    -> EngineError
+  {
+    guard error.code == EADDRINUSE else {
+      return EngineError("port", .device, "port \(port) of \(host): \(error.reason)")
+    }
+    let isUsual = port == service.port
+    return EngineError(
+      "port", .device,
+      "port \(port) is already in use"
+        + (isUsual ? ", perhaps by the real server that \(service.family) emulates" : ""),
+      hint: "`--port \(name)=0` picks a free port.")
   }
 
   /// Without a control socket, everything else still works.
@@ -117,6 +150,9 @@ final class Gateway {
     switch event {
     case .opened(let id, SocketServer.localPort, _, _): control.open(id)
     case .opened(let id, let port, let address, let serverAddress):
+      if let service = auxiliaryPorts.first(where: { $0.port == port })?.auxiliary.service {
+        return reception.open(id, service, address: address, serverAddress: serverAddress)
+      }
       for family in familyPorts {
         guard let node = family.ports.firstIndex(of: port) else { continue }
         guard family.mode(of: node) != .closed else { return server.end(id) }
@@ -172,8 +208,12 @@ final class Gateway {
     }
   }
 
-  /// The assignment that lets `loupe control` find this server; nil without a control socket.
-  var controlLine: String? { controlSocket.map { "\(ControlSocket.variableName)=\($0.path)" } }
+  /// The addresses that ``summary`` omits: the auxiliary ports, and the assignment that lets
+  /// `loupe control` find this server.
+  var otherAddresses: [String] {
+    auxiliaryPorts.map { "\($0.auxiliary.title) on \(host):\($0.port)" }
+      + (controlSocket.map { ["\(ControlSocket.variableName)=\($0.path)"] } ?? [])
+  }
 
   /// The environment variables that point a program to this server.
   var variables: Service.Variables {
@@ -183,6 +223,7 @@ final class Gateway {
       }
       return family.service.variables(of: cluster)
     }
+    variables += auxiliaryPorts.flatMap { $0.auxiliary.service.variables(host, $0.port) }
     if let controlSocket { variables.append((ControlSocket.variableName, controlSocket.path)) }
     return variables
   }

@@ -1,5 +1,6 @@
 import EngineAPI
 import RemoteClient
+import Server
 
 /// The client's side of HTTP/1.1, as far as Elasticsearch's answers need it.
 ///

@@ -6,7 +6,8 @@ import Server
 /// Elasticsearch's REST API over HTTP/1.1, for the search family.
 public let httpWire: WireProtocol = {
   let service = Service(
-    family: "search", protocolName: "HTTP", port: 9200, makeHandler: { HTTPHandler($0) },
+    family: "search", protocolName: "HTTP", port: 9200,
+    makeHandler: { HTTPHandler($0, serving: RESTApplication()) },
     variables: { host, port in
       [("ELASTICSEARCH_URL", "http://\(host):\(port)"), ("ES_URL", "http://\(host):\(port)")]
     },

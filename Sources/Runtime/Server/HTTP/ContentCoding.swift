@@ -5,10 +5,11 @@ import EngineAPI
 ///
 /// **Source:** RFC 9110, sections 8.4 and 12.5.3. **Differs:** from OpenSearch, which ignores an
 /// unknown `Content-Encoding` and closes the connection if a body is corrupt.
-enum ContentCoding: String {
+package enum ContentCoding: String {
   case gzip, deflate
 
-  enum Failure: Error {
+  /// The reason why a body cannot be decoded.
+  package enum Failure: Error {
     case unsupported(String)
     case undecodable(ContentCoding, DecompressionError)
   }
@@ -38,7 +39,7 @@ enum ContentCoding: String {
   }
 
   /// Undoes the codings that a `Content-Encoding` header lists.
-  static func decode(_ body: [UInt8], as header: String?, sizeBytesMax: Int) throws(Failure)
+  package static func decode(_ body: [UInt8], as header: String?, sizeBytesMax: Int) throws(Failure)
     -> [UInt8]
   {
     guard let header, !body.isEmpty else { return body }
@@ -61,21 +62,20 @@ enum ContentCoding: String {
 }
 
 extension ContentCoding.Failure {
-  var reason: String {
+  package var reason: String {
     switch self {
     case .unsupported(let name): "Content-Encoding [\(name)] is not supported; use gzip or deflate"
     case .undecodable(let coding, let error): "the \(coding.rawValue) body \(error)"
     }
   }
 
-  /// The server's response to a request with such a body.
-  var response: Response {
+  var refusal: HTTPRefusal {
     let status =
       switch self {
       case .unsupported: 415
       case .undecodable(_, .tooLarge): 413
       case .undecodable: 400
       }
-    return HTTPAnswer.error(status, "illegal_argument_exception", reason)
+    return HTTPRefusal(status, reason)
   }
 }

@@ -1,6 +1,4 @@
-import EngineAPI
-
-/// Keeps web pages away from the HTTP port, which asks for no password.
+/// Keeps web pages away from the HTTP ports, which have no password or a well-known one.
 ///
 /// | a page can | is stopped by |
 /// | --- | --- |
@@ -17,15 +15,15 @@ enum BrowserGuard {
 
   /// - Parameter serverAddress: the address at which the connection arrived.
   /// - Returns: nil if the request may run.
-  static func refusal(of request: HTTPRequest, hasBody: Bool, serverAddress: String) -> Response? {
+  static func refusal(of request: HTTPRequest, hasBody: Bool, serverAddress: String) -> HTTPRefusal?
+  {
     if let reason = foreignOrigin(of: request) ?? foreignHost(of: request, serverAddress) {
-      return HTTPAnswer.error(403, "security_exception", reason)
+      return HTTPRefusal(403, reason)
     }
     let type = request.headers["content-type"] ?? ""
     // Programs send any type with an empty body: `curl -d ''` sends that of a form.
     guard hasBody || !type.isEmpty && isFromBrowser(request), !isJSON(type) else { return nil }
-    return HTTPAnswer.error(
-      406, "status_exception", "Content-Type header [\(type)] is not supported")
+    return HTTPRefusal(406, "Content-Type header [\(type)] is not supported")
   }
 
   private static func isFromBrowser(_ request: HTTPRequest) -> Bool {

@@ -1,22 +1,22 @@
-/// The head of a request of HTTP/1.1.
+/// The head of an HTTP/1.1 request.
 ///
 /// **Source:** RFC 9112.
-struct HTTPRequest: Equatable {
-  /// As Elasticsearch has it, for the head in all.
+package struct HTTPRequest: Equatable {
+  /// The limit on the request line and all headers together.
   static let headSizeMax = 64 << 10
 
-  var method: String
-  /// As it was sent, percent signs and all.
-  var target: String
+  package var method: String
+  /// The path and query, still percent-encoded.
+  package var target: String
   var isKeptAlive: Bool
   /// By their names in lower case.
-  var headers: [String: String] = [:]
-
-  enum Fault: Error { case malformed(String) }
+  package var headers: [String: String] = [:]
 
   /// Reads a head and the blank line behind it.
   /// - Returns: nil if it is not whole yet.
-  static func read(_ input: Span<UInt8>) throws(Fault) -> (request: HTTPRequest, sizeBytes: Int)? {
+  static func read(_ input: Span<UInt8>) throws(HTTPRefusal) -> (
+    request: HTTPRequest, sizeBytes: Int
+  )? {
     var lines: [String] = []
     var start = 0
     var index = 0
@@ -34,19 +34,19 @@ struct HTTPRequest: Equatable {
         return (try HTTPRequest(lines), start)
       }
     }
-    guard input.count <= headSizeMax else { throw .malformed("the headers are too large") }
+    guard input.count <= headSizeMax else { throw HTTPRefusal(400, "the headers are too large") }
     return nil
   }
 
-  private init(_ lines: [String]) throws(Fault) {
+  private init(_ lines: [String]) throws(HTTPRefusal) {
     let words = lines[0].split(separator: " ")
     guard words.count == 3, words[2].hasPrefix("HTTP/1.") else {
-      throw .malformed("invalid version format or request line")
+      throw HTTPRefusal(400, "invalid version format or request line")
     }
     (method, target) = (String(words[0]), String(words[1]))
     for line in lines.dropFirst() {
       guard let colon = line.firstIndex(of: ":"), colon > line.startIndex else {
-        throw .malformed("a header has no name")
+        throw HTTPRefusal(400, "a header has no name")
       }
       let value = line[line.index(after: colon)...].drop { $0 == " " || $0 == "\t" }
       headers[line[..<colon].lowercased()] = String(value)
@@ -56,15 +56,15 @@ struct HTTPRequest: Equatable {
   }
 
   /// How long the body is; nil if it comes in chunks.
-  func bodySizeBytes() throws(Fault) -> Int? {
+  func bodySizeBytes() throws(HTTPRefusal) -> Int? {
     if let encoding = headers["transfer-encoding"] {
       guard encoding.lowercased() == "chunked", headers["content-length"] == nil else {
-        throw .malformed("invalid or ambiguous body length")
+        throw HTTPRefusal(400, "invalid or ambiguous body length")
       }
       return nil
     }
     guard let text = headers["content-length"] else { return 0 }
-    guard let size = Int(text), size >= 0 else { throw .malformed("invalid Content-Length") }
+    guard let size = Int(text), size >= 0 else { throw HTTPRefusal(400, "invalid Content-Length") }
     return size
   }
 }

@@ -1,0 +1,71 @@
+import EngineAPI
+import SearchEngine
+import Server
+import Workbench
+
+/// The server side of Elasticsearch's REST API.
+struct RESTApplication: HTTPApplication {
+  /// The media type that clients of version 8 and later accept, and expect in the response.
+  private static let compatibleType = "application/vnd.elasticsearch+"
+
+  func respond(
+    to request: HTTPRequest, body: [UInt8], on connection: Connection,
+    send: @escaping (HTTPResponse) -> Void
+  ) {
+    func finish(_ response: Response) { send(Self.framed(response, for: request)) }
+    let session: ClientSession
+    do throws(EngineError) { session = try connection.client.session() } catch {
+      return finish(Self.error(503, "unavailable", error.message))
+    }
+    do throws(EngineError) {
+      session.run(
+        request: try RESTRequest(httpMethod: request.method, target: request.target, body: body),
+        recordedAs: .text(Array("\(request.method) \(request.target)\n".utf8) + body)
+      ) { finish(Self.response(for: $0)) }
+    } catch { finish(Self.response(for: .failure(error))) }
+  }
+
+  func response(refusing request: HTTPRequest?, _ refusal: HTTPRefusal) -> HTTPResponse {
+    let type =
+      switch refusal.status {
+      case 403: "security_exception"
+      case 406: "status_exception"
+      default: "illegal_argument_exception"
+      }
+    return Self.framed(Self.error(refusal.status, type, refusal.reason), for: request)
+  }
+
+  private static func response(for answer: ClientSession.Answer) -> Response {
+    switch answer {
+    case .success(.response(let response)): response
+    case .success: error(500, "exception", "the request produced no response")
+    case .failure(let failure): error(400, failure.code, failure.message)
+    }
+  }
+
+  private static func error(_ status: Int, _ type: String, _ reason: String) -> Response {
+    let cause: JSON = ["type": .string(type), "reason": .string(reason)]
+    return Response(
+      status: status,
+      [
+        "error": ["root_cause": [cause], "type": .string(type), "reason": .string(reason)],
+        "status": .number(String(status)),
+      ])
+  }
+
+  private static func framed(_ response: Response, for request: HTTPRequest?) -> HTTPResponse {
+    var type = response.contentType
+    if response.isJSON, let accepted = request?.headers["accept"],
+      accepted.hasPrefix(compatibleType)
+    {
+      type = String(accepted.prefix { $0 != "," })
+    } else if response.isJSON {
+      type = "application/json; charset=UTF-8"
+    }
+    // Elastic's clients reject a server that omits the first header.
+    return HTTPResponse(
+      status: response.status,
+      headers: [("X-elastic-product", "Elasticsearch"), ("content-type", type)], body: response.body
+    )
+  }
+}
