@@ -158,7 +158,7 @@ let libraries: [Target] = [
   module("Libraries/Collations", uses: ["Core", "UnicodeText"]),
   module("Libraries/Compression", uses: ["CCompression", "EngineAPI"]),
   module("Libraries/Containers"),
-  module("Libraries/DataFormats", uses: ["Core"]),
+  module("Libraries/DataFormats", uses: ["Core", "EngineAPI"]),
   module("Libraries/DateTime", uses: ["Core"]),
   module("Libraries/Digests", uses: ["Core"]),
   module("Libraries/Geo", uses: ["Core"]),
@@ -310,9 +310,7 @@ let testTargets: [Target] = [
     uses: everyFamily),
   tests(of: "Lab/ConsistencyCheckers"),
   tests(of: "Lab/Demos", uses: everyFamily),
-  tests(
-    of: "Interface/ImportExport",
-    uses: ["KeyValueFamily", "SQLFamily", "Shell", "WideColumnFamily"]),
+  tests(of: "Interface/ImportExport", uses: ["Shell"] + everyFamily),
   tests(of: "Interface/Lessons", uses: everyFamily),
   .executableTarget(
     name: "LineEditorDemo", dependencies: ["Core", "LineEditor"],

@@ -5,6 +5,8 @@ public struct CSVReader {
   private var offset = 0
   /// The number of fields in the previous row.
   private var fieldCount = 0
+  /// The previous row has a quote that is never closed, so it took the rest of the file.
+  public private(set) var hasOpenQuote = false
 
   public init(_ bytes: [UInt8], _ dialect: CSVDialect) {
     (self.bytes, self.dialect) = (bytes, dialect)
@@ -28,7 +30,7 @@ public struct CSVReader {
         let field = dialect.field(in: text, from: offset, scratch: &value)
         if !field.isCopied { value = Array(UnsafeBufferPointer(rebasing: text[field.range])) }
         fields.append((value, field.isQuoted))
-        offset = field.end
+        (offset, hasOpenQuote) = (field.end, field.isUnterminated)
         guard offset < text.count, text[offset] == dialect.delimiter else { break }
         offset += 1
       }

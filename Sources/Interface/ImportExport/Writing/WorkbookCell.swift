@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Encodes values as the cells of a worksheet.
@@ -93,22 +94,13 @@ struct WorkbookCell {
     var text: [UInt8] = []
     guard let form = NumberText(cell, hasComma: false, into: &text) else { return nil }
     if form.isWhole { return text.count { $0 &- 48 < 10 } <= digitCountMax ? text : nil }
-    let digits = significantDigits(text)
+    let digits = DecimalDigits.significant(in: text[...])
     guard let value = Double(String(decoding: text, as: UTF8.self)),
       value.isNormal || value == 0 && digits.isEmpty
     else { return nil }
     if isExact { return digits.count <= digitCountMax && abs(value) < 1e15 ? text : nil }
     // A cell is a double, so it holds the 17 digits of a double.
-    let isDouble =
-      digits.count <= digitCountMax || digits == significantDigits(Array(value.description.utf8))
-    return isDouble ? text : nil
-  }
-
-  private static func significantDigits(_ number: [UInt8]) -> ArraySlice<UInt8> {
-    let mantissa = number.prefix { $0 != UInt8(ascii: "e") }
-    var digits = mantissa.filter { $0 &- 48 < 10 }.drop { $0 == 48 }
-    while digits.last == 48 { digits.removeLast() }
-    return digits
+    return DecimalDigits.fitsDouble(text[...]) ? text : nil
   }
 
   /// A date, a time or both as days since the end of 1899. Nil for what a spreadsheet cannot hold:

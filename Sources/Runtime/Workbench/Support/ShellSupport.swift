@@ -17,6 +17,8 @@ package struct ShellSupport: Sendable {
   package var ownsSharedKeywords = false
   /// The family reports text in the wrong encoding itself.
   package var checksEncoding = false
+  /// `\import` gives the family the objects of a JSON file as whole documents, not as columns.
+  package var importsDocuments = false
   /// The family runs `\connect DATABASE` as a statement.
   package var connectsToDatabases = false
   /// Statements that `\compare` accepts by a short name in lower case. A name that ends in ` *`

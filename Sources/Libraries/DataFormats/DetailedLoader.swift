@@ -1,0 +1,23 @@
+import EngineAPI
+
+/// A loader with more to report than the number of rows that it was given.
+public protocol DetailedLoader: BulkLoader {
+  /// The number of rows that the target received; nil if that is all rows of the file.
+  var storedCount: Int? { get }
+  /// A sentence about the data that ``abandoning`` cannot remove; nil if it removes everything.
+  var remainder: String? { get }
+}
+
+extension DetailedLoader {
+  public var storedCount: Int? { nil }
+  public var remainder: String? { nil }
+}
+
+extension TableShape {
+  /// The shape of a file of documents: one unnamed column, each cell a JSON object on one line.
+  public init(documentsNamed name: String) {
+    self.init(name: name, columns: [Column("", .json)])
+  }
+
+  public var holdsDocuments: Bool { columns == [Column("", .json)] }
+}
