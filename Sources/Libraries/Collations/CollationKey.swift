@@ -21,9 +21,13 @@ public enum CollationKey {
     var key: [UInt8] = []
     key.reserveCapacity(6 * elements.count + text.count + 4)
     for element in elements where element.primary != 0 {
-      let isNative = tailoring.nativeScript != nil && element.group == tailoring.nativeScript
-      key.append(
-        bigEndian: isNative ? Group.native.base | element.primary & 0xFF_FFFF : element.primary)
+      var group = element.group
+      if group == tailoring.nativeScript, group != nil {
+        group = .native
+      } else if group == .greek || group == .cyrillic, rules.contains(.cyrillicBeforeGreek) {
+        group = group == .greek ? .cyrillic : .greek
+      }
+      key.append(bigEndian: group.map { $0.base | element.primary & 0xFF_FFFF } ?? element.primary)
     }
     if rules.strength >= 2 {
       key.append(0)

@@ -1,6 +1,6 @@
 /// How a collation compares text. The raw value is stored in sql's log with each collated type.
 ///
-///     bits 0–7  index into `Tailoring.all`     bits 8–10  strength     bits 11–20  flags
+///     bits 0–7  index into `Tailoring.all`     bits 8–10  strength     bits 11–21  flags
 ///
 /// **Source:** Unicode Technical Standard 35, part 5, "Setting Options".
 public struct CollationRules: OptionSet, Hashable, Sendable {
@@ -27,6 +27,8 @@ public struct CollationRules: OptionSet, Hashable, Sendable {
   public static let lowerFirst = CollationRules(rawValue: 1 << 19)
   /// For citext: the text is converted to lowercase first.
   public static let folded = CollationRules(rawValue: 1 << 20)
+  /// ICU's order for Croatian. No locale implies it, because sql's weights must not change.
+  public static let cyrillicBeforeGreek = CollationRules(rawValue: 1 << 21)
 
   public static let root = CollationRules(tailoring: 0)
 

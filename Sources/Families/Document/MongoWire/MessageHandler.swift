@@ -83,9 +83,13 @@ final class MessageHandler: ProtocolHandler {
   // Greetings.
 
   private func greet(_ request: DocumentRequest, in message: ClientMessage) {
-    if let program = ServerGreeting.program(in: request.command) { client.program = program }
+    let hello: HelloRequest
+    do throws(EngineError) { hello = try HelloRequest(request.command) } catch {
+      return write(BSONDocument(refusing: [:], for: error).bytes, to: message)
+    }
+    if let program = hello.program { client.program = program }
     let version = nodeGreeting(request)?["topologyVersion"]
-    if let patience = ServerGreeting.waitLimitMilliseconds(of: request.command, version: version),
+    if let patience = ServerGreeting.waitLimitMilliseconds(of: hello, version: version),
       patience > 0
     {
       return hold(HeldAnswer(message: message, request: request, untilMilliseconds: now + patience))
@@ -108,7 +112,7 @@ final class MessageHandler: ProtocolHandler {
       address: address.isEmpty ? "localhost:27017" : address, connectionNumber: client.number,
       nowMilliseconds: now)
     let answer = greeting.answer(
-      to: request.name, knowsHello: request.command["helloOk"]?.isTrue ?? false)
+      to: request.name, knowsHello: (try? HelloRequest(request.command))?.offersHello ?? false)
     write(answer.bytes, to: message)
   }
 

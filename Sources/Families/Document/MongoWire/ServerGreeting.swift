@@ -50,16 +50,10 @@ struct ServerGreeting {
 
   /// How long a driver wants to wait for news; nil if it wants to know at once.
   /// - Parameter version: the topology version of a cluster's node; nil for a single server.
-  static func waitLimitMilliseconds(of command: BSONDocument, version: BSONValue?) -> Int64? {
-    guard command["topologyVersion"] == version ?? Self.version else { return nil }
-    return command["maxAwaitTimeMS"]?.integer.map { Int64(min(max(0, $0), 3_600_000)) }
-  }
-
-  /// What a program says it is: its own name, or that of its driver.
-  static func program(in command: BSONDocument) -> String? {
-    let client = command["client"]?.document
-    if let name = client?["application"]?.document?["name"]?.text { return name }
-    let driver = client?["driver"]?.document
-    return driver?["name"]?.text.map { "\($0) \(driver?["version"]?.text ?? "")" }
+  static func waitLimitMilliseconds(of hello: HelloRequest, version: BSONValue?) -> Int64? {
+    guard let wait = hello.wait, .document(wait.version) == version ?? Self.version else {
+      return nil
+    }
+    return Int64(min(wait.limitMilliseconds, 3_600_000))
   }
 }

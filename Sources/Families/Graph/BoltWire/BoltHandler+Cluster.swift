@@ -35,7 +35,7 @@ extension BoltHandler {
   /// Neo4j names the home database if the request names none. Drivers then resolve it again for
   /// each session, and only at their initial address, which must therefore lead to several servers.
   /// Here that address is one node, so the name is left out and drivers ask any router.
-  func routeInCluster(database name: String?, policy: Value?) {
+  func routeInCluster(database name: String?, policy: String?) {
     query = []
     do throws(EngineError) {
       guard policy == nil else {

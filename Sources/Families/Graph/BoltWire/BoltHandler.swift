@@ -111,13 +111,16 @@ final class BoltHandler: ProtocolHandler {
     case .begin: begin(try reader.metadata())
     case .commit, .rollBack: end(isCommitted: request == .commit)
     case .pull, .discard:
-      let options = try reader.metadata()
-      hand(out: options["n"]?.number ?? -1, of: options["qid"]?.number, isRead: request == .pull)
+      let (count, id) = try BoltFields.stream(try reader.metadata())
+      hand(out: count, of: id, isRead: request == .pull)
     case .route:
+      // Every router has the same table, so the bookmarks do not matter.
       let (context, _) = (try reader.metadata(), try reader.metadata())
       route(context, try reader.metadata())
-    // Nobody is asked for a password.
-    case .telemetry, .logOn, .logOff: succeed()
+    case .logOn:
+      try BoltFields.checkLogOn(try reader.metadata())
+      succeed()
+    case .telemetry, .logOff: succeed()
     }
   }
 
@@ -144,11 +147,17 @@ final class BoltHandler: ProtocolHandler {
 
   /// Where the servers are: here, as the client has called it.
   private func route(_ context: Value, _ options: Value) {
-    let address = context["address"]?.string ?? connection.serverAddress
-    let requested = options["db"]?.string ?? options.string
-    let name = requested ?? "neo4j"
+    let request: (address: String?, policy: String?, database: String?)
+    do throws(EngineError) {
+      request = try BoltFields.route(context: context, extra: options)
+    } catch {
+      return fail(error)
+    }
+    let name = request.database ?? "neo4j"
     if let error = Self.refusal(ofDatabase: name) { return fail(error) }
-    if isInCluster() { return routeInCluster(database: requested, policy: context["policy"]) }
+    if isInCluster() { return routeInCluster(database: request.database, policy: request.policy) }
+    // A single server satisfies every policy.
+    let address = request.address ?? connection.serverAddress
     let servers = ["WRITE", "READ", "ROUTE"].map { role -> Value in
       ["role": .text(role), "addresses": [.text(address)]]
     }
@@ -185,6 +194,4 @@ final class BoltHandler: ProtocolHandler {
 
 extension Value {
   var string: String? { if case .text(let text) = self { text } else { nil } }
-
-  fileprivate var number: Int64? { if case .int64(let number) = self { number } else { nil } }
 }

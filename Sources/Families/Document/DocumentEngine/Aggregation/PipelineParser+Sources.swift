@@ -16,9 +16,9 @@ extension PipelineParser {
     let results = ResultList()
     if let first = stages.first {
       let (name, value) = try Self.stage(first)
-      if let documents = try special(name, value) {
+      if let producer = try special(name, value) {
         let rest = try build(Array(stages.dropFirst()), into: results)
-        return (DocumentStream(ListProducer(documents), rest, results), nil)
+        return (DocumentStream(producer, rest, results), nil)
       }
     }
     let collection = context.catalog.collection(namespace)
@@ -84,7 +84,7 @@ extension PipelineParser {
 
   /// Stages that bring documents of their own.
   /// - Returns: nil for all other stages.
-  private func special(_ name: String, _ value: BSONValue) throws(EngineError) -> [BSONDocument]? {
+  private func special(_ name: String, _ value: BSONValue) throws(EngineError) -> ListProducer? {
     switch name {
     case "$documents":
       let expression = try expressions.parse(value)
@@ -97,36 +97,9 @@ extension PipelineParser {
         throw .server(
           40228, "$documents must evaluate to an array of objects, found \(value.type.name)")
       }
-      return values.compactMap(\.document)
+      return ListProducer(values.compactMap(\.document))
     case "$geoNear": return try geoNear(value)
-    case "$indexStats":
-      return (context.catalog.collection(namespace)?.indexes ?? []).map { index in
-        [
-          "name": .string(index.name), "key": .document(index.definition.key),
-          "host": "loupe:27017",
-          "accesses": [
-            "ops": .int64(Int64(index.definition.useCount)),
-            "since": .date(index.definition.loadedMilliseconds),
-          ], "spec": .document(index.definition.document),
-        ]
-      }
-    case "$collStats":
-      guard let collection = context.catalog.collection(namespace) else {
-        throw .server(.namespaceNotFound, "Collection [\(namespace.text)] not found.")
-      }
-      var result: BSONDocument = [
-        "ns": .string(namespace.text), "localTime": .date(context.nowMilliseconds),
-      ]
-      if value.document?["storageStats"] != nil {
-        result.append("storageStats", .document(Statistics.storage(of: collection, scale: 1)))
-      }
-      if value.document?["count"] != nil {
-        result.append("count", .integer(collection.records.count))
-      }
-      return [result]
-    case "$currentOp": return context.engine?.currentOperations ?? []
-    case "$listSessions", "$listLocalSessions", "$planCacheStats": return []
-    default: return nil
+    default: return try statistics(name, value).map { ListProducer($0) }
     }
   }
 }

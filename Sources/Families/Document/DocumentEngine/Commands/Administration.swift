@@ -100,8 +100,7 @@ enum Administration {
 
   @Sendable
   private static func hello(_ command: Command) throws(EngineError) -> BSONDocument {
-    // Drivers add fields to the handshake that older servers must accept.
-    _ = try command.readData { _ in }
+    _ = try HelloRequest(command.document)
     return [
       "isWritablePrimary": true, "ismaster": true, "setName": "rs0", "hosts": ["loupe:27017"],
       "primary": "loupe:27017", "me": "loupe:27017", "secondary": false,

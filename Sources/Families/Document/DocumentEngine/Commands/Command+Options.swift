@@ -33,9 +33,7 @@ extension Command {
   /// Checks the arguments that sessions, transactions and replication act on.
   private func readGenericArguments(_ options: Options) throws(EngineError) {
     _ = try options.string("$db")
-    for name in ["lsid", "$readPreference", "$clusterTime"] {
-      options.withField(name) { _ in }
-    }
+    try options.readSessionFields()
     _ = try options.integer("txnNumber", atLeast: 0)
     if options.isFullyRead { return }
     try options.ignoreHint("comment", .any)

@@ -33,9 +33,9 @@ extension Writing {
   /// - Returns: nil if there is no collection and none is to be made.
   static func existing(_ command: Command, orMake isMaking: Bool) throws(EngineError) -> Collection?
   {
-    if isMaking { return try target(command) }
-    let found = command.catalog.collection(try command.namespace())
+    let found = isMaking ? try target(command) : command.catalog.collection(try command.namespace())
     if let found { try check(found) }
+    try checkTransaction(of: command, on: found)
     return found
   }
 

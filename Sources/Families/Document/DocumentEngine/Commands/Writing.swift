@@ -25,6 +25,23 @@ enum Writing {
     }
   }
 
+  /// The `comment` of an import's inserts. An import is all or nothing, so it runs in a transaction
+  /// whatever the kind of its collection.
+  static let importComment = "loupe import"
+
+  /// Refuses to write to a capped or time series collection in a transaction.
+  static func checkTransaction(of command: Command, on collection: Collection?) throws(EngineError)
+  {
+    guard let collection, collection.isCapped || collection.timeSeries != nil,
+      command["autocommit"] != nil, command["comment"]?.text != importComment
+    else { return }
+    let kind = collection.isCapped ? "capped" : "time-series"
+    throw .server(
+      .operationNotSupportedInTransaction,
+      "Collection '\(collection.namespace.text)' is a \(kind) collection. Writes in transactions"
+        + " are not allowed on \(kind) collections.")
+  }
+
   /// Errors of single writes, as replies list them.
   struct Errors {
     private(set) var list: [BSONValue] = []
@@ -75,8 +92,12 @@ enum Writing {
     return try command.document.withView { (view) throws(EngineError) in
       let list = view.field("documents") ?? view
       try WriteRequest.checkBatch(count: list.elementCount)
-      if let reply = try TimeSeriesBuckets.insert(list, command) { return reply }
-      return try insert(list, try target(command), isOrdered: isOrdered, command)
+      if let reply = try TimeSeriesBuckets.insert(list, isOrdered: isOrdered, command) {
+        return reply
+      }
+      let collection = try target(command)
+      try checkTransaction(of: command, on: collection)
+      return try insert(list, collection, isOrdered: isOrdered, command)
     }
   }
 

@@ -33,9 +33,9 @@ extension SpecialExpressions {
       }
       switch word {
       case "recordId": return Expression { .int64(Int64($0.metadata.record)) }
-      // MongoDB sets these only in stages that Loupe lacks.
-      case "randVal", "searchScore", "searchHighlights": return .constant(nil)
-      case "indexKey", "sortKey", "geoNearPoint":
+      // Only Atlas Search sets these. Without it they are missing in MongoDB too.
+      case "searchScore", "searchScoreDetails", "searchHighlights": return .constant(nil)
+      case "randVal", "indexKey", "sortKey", "geoNearPoint":
         try parser.context.refuseUnlessStored(
           .server(.commandNotSupported, "{$meta: '\(word)'} is not supported"))
         return .constant(nil)

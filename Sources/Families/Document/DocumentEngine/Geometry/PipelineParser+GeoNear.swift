@@ -22,6 +22,12 @@ extension PipelineParser {
           name == "num" ? 50857 : name == "limit" ? 50858 : 50856,
           "$geoNear no longer supports the '\(name)' parameter. Use a $limit stage instead.")
       }
+      if options.has("collation") {
+        try context.refuseUnlessStored(
+          .server(
+            40227, "$geoNear does not accept the 'collation' parameter.",
+            hint: "Specify a collation for the entire aggregation command."))
+      }
       let stage = GeoNearStage(
         near: options.value("near"),
         distanceField: try options.string("distanceField", wrongType: 16606),
@@ -37,7 +43,7 @@ extension PipelineParser {
   }
 
   /// The documents of a `$geoNear` stage.
-  func geoNear(_ value: BSONValue) throws(EngineError) -> [BSONDocument] {
+  func geoNear(_ value: BSONValue) throws(EngineError) -> ListProducer {
     let stage = try readGeoNear(value)
     guard let near = stage.near else {
       throw .server(5_860_400, "$geoNear requires a 'near' argument")
@@ -55,13 +61,16 @@ extension PipelineParser {
     guard stage.multiplier >= 0 else {
       throw .server(.badValue, "distanceMultiplier must be nonnegative")
     }
+    guard stage.key != "" else {
+      throw .server(.badValue, "$geoNear parameter 'key' cannot be the empty string")
+    }
     var query = try NearQuery(around: point, isSphere: stage.isSpherical)
     try query.bound(minimum: stage.minimum, maximum: stage.maximum)
     let test = try stage.query.map { (filter) throws(EngineError) in try match(.document(filter)) }
-    guard let collection = context.catalog.collection(namespace) else { return [] }
+    guard let collection = context.catalog.collection(namespace) else { return ListProducer([]) }
     if let key = stage.key { query.path = key } else { query.path = try geoField(of: collection) }
     _ = try query.index(in: collection)
-    var documents: [BSONDocument] = []
+    var (documents, distances) = ([BSONDocument](), [Double]())
     for match in try query.search(collection, context, test, ReadingCounts()) {
       guard let start = collection.records.document(match.record) else { continue }
       var found = BSONDocument(copying: start)
@@ -72,8 +81,9 @@ extension PipelineParser {
         found = try Unwinding.set(name, match.location, in: found)
       }
       documents.append(found)
+      distances.append(match.distance)
     }
-    return documents
+    return ListProducer(documents, distances: distances)
   }
 
   /// The field of the only `2d` index or, without one, of the only `2dsphere` index.

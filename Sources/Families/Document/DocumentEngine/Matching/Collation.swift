@@ -57,6 +57,7 @@ struct Collation: Sendable, Equatable {
         || locale.utf8.count == 2 && locale.allSatisfy { $0.isLowercase && $0.isASCII }
       let rules = isWellFormed || isStored ? CollationRules(locale: locale) : nil
       var collation = Collation(locale: locale, rules: (rules ?? .root).union(.nondeterministic))
+      if locale == "hr" { collation.rules.insert(.cyrillicBeforeGreek) }
       try collation.read(options)
       return (collation, rules != nil)
     }

@@ -15,6 +15,9 @@ struct ProjectionParser {
   private let isFind: Bool
   private var hasMeta = false
 
+  private static let dollarPrefix = EngineError.server(
+    16410, "FieldPath field names may not start with '$'. Consider using $getField or $setField.")
+
   init(_ expressions: ExpressionParser, _ scope: ExpressionScope, isFind: Bool = false) {
     self.expressions = expressions
     self.scope = scope
@@ -30,12 +33,7 @@ struct ProjectionParser {
           + " least one field")
     }
     for (name, value) in document {
-      if name.hasPrefix("$") {
-        throw .server(
-          16410,
-          "FieldPath field names may not start with '$'. Consider using"
-            + " $getField or $setField.")
-      }
+      if name.hasPrefix("$") { throw Self.dollarPrefix }
       try add(name, value, to: root, path: "")
     }
     let kind = kind ?? usualKind
@@ -238,6 +236,8 @@ struct ProjectionParser {
     throws(EngineError) -> Bool
   {
     guard let (name, value) = document.first(where: { _ in true }) else { return false }
+    // MongoDB reads a document with several fields as a nested projection.
+    guard document.count == 1 else { throw Self.dollarPrefix }
     switch name {
     case "$slice":
       // With an expression in it, it is the operator of pipelines.

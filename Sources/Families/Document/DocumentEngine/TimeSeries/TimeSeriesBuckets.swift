@@ -12,7 +12,7 @@ struct TimeSeriesBuckets {
   private static let sizeBytesMax = 125 << 10
 
   let collection: Collection
-  private let timeField: String
+  let timeField: String
   private let metaField: String?
   private let roundingSeconds: Int
   private let spanSeconds: Int
@@ -51,7 +51,13 @@ struct TimeSeriesBuckets {
     for (name, column) in data where name != timeField {
       for (row, value) in try cells(in: column, context) { rows[row]?.append((name, value)) }
     }
-    return rows.sorted { $0.key < $1.key }.map { BSONDocument($0.value) }
+    return rows.sorted { $0.key < $1.key }.map { row, fields in
+      guard case .objectID(var id)? = bucket["_id"], !fields.contains(where: { $0.0 == "_id" })
+      else { return BSONDocument(fields) }
+      // Each restore must give a measurement the same `_id`, or a second one would go unnoticed.
+      id.high ^= UInt64(UInt32(truncatingIfNeeded: row))
+      return BSONDocument([("_id", .objectID(id))] + fields)
+    }
   }
 
   /// The values of a column by their rows.

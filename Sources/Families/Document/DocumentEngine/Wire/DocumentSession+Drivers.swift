@@ -53,9 +53,7 @@ extension DocumentSession {
     }
     let (command, name, client) = (request.command, request.name, shell.connection.client)
     if ["endSessions", "killSessions"].contains(name) {
-      for session in command[name]?.array ?? [] {
-        if let id = Self.sessionID(session) { engine.endLogicalSession(id) }
-      }
+      for id in try Self.sessionIDs(in: request) { engine.endLogicalSession(id) }
       return ["ok": 1.0]
     }
     let logical = Self.sessionID(command["lsid"]).map {
@@ -70,6 +68,17 @@ extension DocumentSession {
     reply.append("operationTime", .timestamp(engine.operations.last))
     if let write { logical?.lastWrite = .init(number: write, reply: reply) }
     return reply
+  }
+
+  /// The sessions that `endSessions` or `killSessions` lists.
+  private static func sessionIDs(in request: DocumentRequest) throws(EngineError) -> [[UInt8]] {
+    let name = request.name
+    guard let sessions = request.command[name]?.array else {
+      throw .server(.typeMismatch, "\(name) takes an array of session IDs")
+    }
+    return try sessions.map { (session) throws(EngineError) in
+      try Options.read(value: session, of: name) { (id) throws(EngineError) in try id.sessionID() }
+    }
   }
 
   /// `{id: UUID(…)}`

@@ -19,7 +19,7 @@ struct Louvain {
   var tolerance: Double
 
   /// - Parameters:
-  ///   - graph: undirected.
+  ///   - graph: if it is directed, a node sees only its outgoing links, as in GDS.
   ///   - initial: each node's first community, identified by one of its nodes.
   /// - Returns: at least one level.
   func levels(of graph: ProjectedGraph, from initial: [Int], _ context: QueryContext)

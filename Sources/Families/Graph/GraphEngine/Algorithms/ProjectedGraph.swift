@@ -86,8 +86,6 @@ struct ProjectedGraph {
     return graph
   }
 
-  var undirected: ProjectedGraph { isUndirected ? self : oriented(.undirected) }
-
   /// A scalar node property; nil where a node lacks it.
   func numbers(of property: String) throws(EngineError) -> [Double?] {
     let values = try projection.values(of: property)

@@ -139,7 +139,13 @@ struct GraphWriter {
     where index.constraint == nil && index.kind != .lookup {
       line(index.createStatement + ";")
     }
-    for constraint in store.constraints { line(constraint.createStatement + ";") }
+    for constraint in store.constraints {
+      let text = constraint.createStatement.split(whereSeparator: \.isNewline).joined(
+        separator: " ")
+      line(
+        constraint.creatable.map { $0.createStatement + ";" }
+          ?? "// Skipped, because no property can have this type: " + text)
+    }
     line(
       "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.mark)) REQUIRE n.\(Self.key) IS UNIQUE;")
     let groups = Dictionary(grouping: nodes) { store.labelNames(of: $0) }

@@ -134,7 +134,7 @@ extension AlgorithmProcedure {
       var first: [Int64: Int] = [:]
       for (node, id) in ids.enumerated().reversed() { first[id] = node }
       let levels = try louvain.levels(
-        of: graph.undirected, from: ids.map { first[$0] ?? 0 }, context)
+        of: graph, from: ids.map { first[$0] ?? 0 }, context)
       let last = levels[levels.count - 1]
       var result = result(
         "community", last.communities.map { ids[$0] }, graph, isConsecutive: isConsecutive,
@@ -158,7 +158,13 @@ extension AlgorithmProcedure {
   ) { (options) throws(EngineError) in
     let degreeMax = try options.integer("maxDegree", in: 2 ... .max) ?? .max
     return { (graph, context) throws(EngineError) in
-      let counts = try GraphAlgorithms.triangles(graph.undirected, degreeMax: degreeMax, context)
+      guard graph.isUndirected else {
+        throw .procedure(
+          "TriangleCount requires relationship projections to be UNDIRECTED. The selected "
+            + "relationships are not all undirected.",
+          hint: "Project them with {TYPE: {orientation: 'UNDIRECTED'}}.")
+      }
+      let counts = try GraphAlgorithms.triangles(graph, degreeMax: degreeMax, context)
       return Result(rows: graph.rows(counts.map { .count($0) })) {
         [
           "globalTriangleCount": .count(counts.reduce(0) { $0 + max(0, $1) } / 3),

@@ -76,7 +76,7 @@ extension GraphProcedure {
           }
         }
       },
-      loadCSV, loadXML, importGraphML, importEdges,
+      loadCSV, loadXML, importGraphML, importWholeGraphML, importEdges,
     ]
     + GraphWriter.Form.allCases.filter { $0 != .gv }.flatMap { form in
       [
@@ -178,19 +178,39 @@ extension GraphProcedure {
       try options.refuse("source", "target", "compression")
       return (
         try options.text("defaultRelationshipType") ?? "RELATED",
-        try options.boolean("readLabels") ?? true, try options.boolean("storeNodeIds")
+        try options.boolean("readLabels") ?? false, try options.boolean("storeNodeIds") ?? false
       )
     }
-    let file = try GraphMLReader(try frame.context.files.content(of: arguments[0]))
+    _ = try emit(
+      try readGraphML(arguments[0], usualType: usualType, readsLabels: readsLabels, frame) { _ in
+        storesIDs
+      })
+  }
+
+  /// For `\import`, which keeps labels, and the node IDs that are names and not numbers like `n7`.
+  private static let importWholeGraphML = GraphProcedure(
+    name: "db.import.graphml", summary: "a GraphML file, with its labels and node names",
+    parameters: [.text("file")], columns: importColumns, isWriting: true
+  ) { (arguments, frame, emit) throws(EngineError) in
+    _ = try emit(
+      try readGraphML(arguments[0], usualType: "RELATED", readsLabels: true, frame) { id in
+        Int(id.drop { $0.isLetter }) == nil
+      })
+  }
+
+  /// - Returns: the values of ``importColumns``.
+  private static func readGraphML(
+    _ name: GraphValue, usualType: String, readsLabels: Bool, _ frame: Frame,
+    storesID: (String) -> Bool
+  ) throws(EngineError) -> [GraphValue] {
+    let file = try GraphMLReader(try frame.context.files.content(of: name))
     let transaction = frame.context.transaction
     let before = transaction.counts.propertiesSet
     var nodes: [String: NodeID] = [:]
     for element in file.nodes {
       try frame.context.step()
       var properties = element.properties
-      // A name that a program has given stands nowhere else; `n7` is a mere number.
-      let isNumber = Int(element.id.drop { $0.isLetter }) != nil
-      if storesIDs ?? !isNumber, properties["id"] == nil { properties.set("id", .text(element.id)) }
+      if storesID(element.id), properties["id"] == nil { properties.set("id", .text(element.id)) }
       nodes[element.id] = try transaction.createNode(
         labelSet: frame.store.labelSet(readsLabels ? element.labels : []),
         properties: try QueryCompiler.properties(of: .map(properties), frame))
@@ -205,10 +225,10 @@ extension GraphProcedure {
         frame.store.types.intern(element.labels.first ?? usualType), from: start, to: end,
         properties: try QueryCompiler.properties(of: .map(element.properties), frame))
     }
-    _ = try emit([
-      arguments[0], .text("graphml"), .integer(Int64(file.nodes.count)),
+    return [
+      name, .text("graphml"), .integer(Int64(file.nodes.count)),
       .integer(Int64(file.edges.count)), .integer(Int64(transaction.counts.propertiesSet - before)),
-    ])
+    ]
   }
 
   /// Lines of two names, and maybe a weight; those that begin with `#` or `%` say something else.

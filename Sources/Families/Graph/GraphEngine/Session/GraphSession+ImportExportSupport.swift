@@ -46,7 +46,7 @@ extension GraphSession: ImportExportSupport {
   func importStatement(file: String, into name: String?) throws(EngineError) -> String? {
     let quoted = ValueText.text(of: .text(file))
     switch Codec.uncompressedName(file).split(separator: ".").last?.lowercased() {
-    case "graphml", "xml": return "CALL apoc.import.graphml(\(quoted), {});"
+    case "graphml", "xml": return "CALL db.import.graphml(\(quoted));"
     case "edges", "edgelist", "el":
       let label = ValueText.text(of: .text(name ?? "Node"))
       return "CALL db.import.edges(\(quoted), \(label), 'LINKS_TO');"

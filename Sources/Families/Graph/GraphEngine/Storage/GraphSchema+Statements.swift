@@ -144,6 +144,18 @@ extension IndexDefinition {
 }
 
 extension ConstraintDefinition {
+  /// The constraint in a form that can be created today; nil if there is none. Earlier releases
+  /// accepted any property type, such as `LIST<STRING>` and `MAP`.
+  var creatable: ConstraintDefinition? {
+    guard case .hasType(let name) = kind else { return self }
+    guard let type = CypherType(named: name)?.storablePart, !type.members.isEmpty else {
+      return nil
+    }
+    var constraint = self
+    constraint.kind = .hasType(type.name)
+    return constraint
+  }
+
   var createStatement: String {
     let (pattern, list) = schemaText([label], keys, isLink: isForRelationships)
     let rule =

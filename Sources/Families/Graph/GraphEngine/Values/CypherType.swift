@@ -103,6 +103,14 @@ struct CypherType: Equatable, Sendable {
       && other.members.allSatisfy { member in members.contains { $0.includes(member) } }
   }
 
+  /// The values of this type that a property can hold, as a type that a constraint may have.
+  var storablePart: CypherType {
+    let storable = Self.propertyValue.members.filter { member in
+      members.contains { $0.includes(member) }
+    }
+    return CypherType(members: storable, isNullable: true)
+  }
+
   func holds(_ value: GraphValue) -> Bool {
     guard let kind = Kind(of: value) else { return isNullable }
     return members.contains { member in

@@ -33,9 +33,7 @@ package struct CypherRequest: Request {
     package mutating func read(_ extra: Value) throws(EngineError) {
       enum Mode: String, CaseIterable { case r, w }
       enum Severity: String, CaseIterable { case information, warning, off }
-      var reader = PackStreamReader(PackStreamWriter.encoded(extra))
-      try GraphEngine.Options.read(try reader.value(), of: "a Bolt message") {
-        (options) throws(EngineError) in
+      try BoltFields.read(extra, of: "a Bolt message") { (options) throws(EngineError) in
         _ = (try options.text("db"), try options.list("bookmarks"))
         isReadOnly = try options.choice("mode", of: Mode.self) == .r
         timeoutMilliseconds = try options.integer("tx_timeout").flatMap { $0 > 0 ? Int64($0) : nil }
@@ -49,8 +47,6 @@ package struct CypherRequest: Request {
         }
         hiddenCategories =
           try options.texts("notifications_disabled_categories") ?? hiddenCategories
-        // Neo4j accepts any other key, so that newer drivers can add some.
-        _ = options.remainder()
       }
     }
   }

@@ -114,7 +114,7 @@ private final class DocumentLoader: BulkLoader {
       write(
         batch, row, columns.indices.filter { batch.cell(row: row, column: $0) != nil }, 0, &text)
     }
-    text += Array("]);".utf8)
+    text += Array("], {comment: \(DocumentSession.quoted(Writing.importComment))});".utf8)
     return [.text(text)]
   }
 

@@ -76,7 +76,10 @@ extension CollectionObject {
       if let next { batch.append(.document(next)) }
       if batch.count == 1000 || next == nil, !batch.isEmpty {
         try shell.realm.take(bytes: 1 << 16)
-        _ = try write(["insert": .string(name), "documents": .array(batch)])
+        _ = try write([
+          "insert": .string(name), "documents": .array(batch),
+          "comment": .string(Writing.importComment),
+        ])
         count += batch.count
         batch = []
       }

@@ -219,7 +219,7 @@ final class PlanCacheObject: HostObject {
 extension Shell {
   /// What `readPref(mode, tags)` asks for.
   func readPreference(_ call: Invocation) throws(ScriptFault) -> BSONValue {
-    let modes = ["primary", "primaryPreferred", "secondary", "secondaryPreferred", "nearest"]
+    let modes = ReadPreference.allCases.map(\.rawValue)
     guard case .string(let mode) = call[0], modes.contains(mode) else {
       let text = call[0].isNothing ? "undefined" : try realm.text(of: call[0])
       throw refusal(

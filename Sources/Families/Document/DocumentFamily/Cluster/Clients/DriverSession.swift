@@ -22,7 +22,8 @@ final class DriverSession {
   func completing(_ original: BSONDocument, isCausal: Bool) -> BSONDocument {
     var command = original
     if let preference = command["readPreference"] {
-      command = command.removing("readPreference").setting("$readPreference", preference)
+      let document: BSONValue = preference.text == nil ? preference : ["mode": preference]
+      command = command.removing("readPreference").setting("$readPreference", document)
     }
     if let level = command["readConcern"]?.text {
       command = command.setting("readConcern", ["level": .string(level)])

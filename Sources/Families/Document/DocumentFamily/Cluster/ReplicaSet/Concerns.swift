@@ -97,20 +97,10 @@ struct ReadConcern {
   }
 }
 
-/// Which members may serve a read.
-enum ReadPreference: String {
-  case primary, primaryPreferred, secondary, secondaryPreferred, nearest
-
+extension ReadPreference {
   /// - Returns: nil if the command names none.
   static func of(_ command: BSONDocument) throws(EngineError) -> ReadPreference? {
-    guard let value = command["$readPreference"] else { return nil }
-    guard let mode = (value.document?["mode"] ?? value).text.flatMap(ReadPreference.init) else {
-      throw .server(
-        .failedToParse,
-        "Could not parse $readPreference mode. Only the modes 'primary', 'primaryPreferred',"
-          + " 'secondary', 'secondaryPreferred', and 'nearest' are supported.")
-    }
-    return mode
+    try command["$readPreference"].map(ReadPreference.init(reading:))
   }
 
   /// The preference by which the shell or a router selects a member for a command.

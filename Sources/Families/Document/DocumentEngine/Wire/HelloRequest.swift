@@ -1,0 +1,37 @@
+import EngineAPI
+
+/// The options of `hello` and `isMaster`, with which drivers connect and monitor a server.
+///
+/// **Source:** MongoDB specifications, "Handshake" and "Server Monitoring".
+package struct HelloRequest {
+  /// Whether the driver asks if it may send `hello` instead of `isMaster`.
+  package private(set) var offersHello = false
+  /// The name of the application, or else of its driver.
+  package private(set) var program: String?
+  /// A monitor waits this long for the topology to differ from the version that it knows.
+  package private(set) var wait: (version: BSONDocument, limitMilliseconds: Int)?
+
+  package init(_ command: BSONDocument) throws(EngineError) {
+    try Options.read(command, of: command.firstName ?? "hello") { (options) throws(EngineError) in
+      offersHello = try options.flag("helloOk") ?? false
+      program = try options.document("client").flatMap(Self.program)
+      // The reply names no compressor, so the driver uses none.
+      _ = try options.strings("compression")
+      let limit = try options.integer("maxAwaitTimeMS", atLeast: 0)
+      switch (try options.document("topologyVersion"), limit) {
+      case (let version?, let limit?): wait = (version, limit)
+      case (nil, nil): break
+      default:
+        throw .server(31368, "'topologyVersion' and 'maxAwaitTimeMS' must be given together")
+      }
+      // MongoDB accepts any other field, so that newer drivers can add some.
+      _ = options.remainder()
+    }
+  }
+
+  private static func program(in client: BSONDocument) -> String? {
+    if let name = client["application"]?.document?["name"]?.text { return name }
+    let driver = client["driver"]?.document
+    return driver?["name"]?.text.map { "\($0) \(driver?["version"]?.text ?? "")" }
+  }
+}
