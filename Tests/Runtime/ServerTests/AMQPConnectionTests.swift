@@ -50,11 +50,18 @@ struct AMQPConnectionTests {
     return id
   }
 
-  private func login(_ user: String, _ password: String) -> [UInt8] {
-    frame(
-      0,
-      [0, 10, 0, 11, 0, 0, 0, 0] + text("PLAIN") + [0, 0, 0] + text("\0\(user)\0\(password)")
-        + text("en_US")) + frame(0, [0, 10, 0, 40] + text("shop") + [0, 0])
+  /// `start-ok`, `tune-ok` and `open`.
+  private func login(
+    _ user: String, _ password: String, capability: String = "authentication_failure_close",
+    heartbeatSeconds: UInt8 = 0
+  ) -> [UInt8] {
+    let table = { (fields: [UInt8]) -> [UInt8] in [0, 0, 0, UInt8(fields.count)] + fields }
+    let capabilities: [UInt8] = table(text(capability) + [UInt8(ascii: "t"), 1])
+    var start: [UInt8] = [0, 10, 0, 11]
+    start += table(text("capabilities") + [UInt8(ascii: "F")] + capabilities) + text("PLAIN")
+    start += [0, 0, 0] + text("\0\(user)\0\(password)") + text("en_US")
+    let tune = frame(0, [0, 10, 0, 31, 0, 3, 0, 0, 0, 0, 0, heartbeatSeconds])
+    return frame(0, start) + tune + frame(0, [0, 10, 0, 40] + text("shop") + [0, 0])
   }
 
   /// A connection of `ann` to `shop`, with channel 1.
@@ -133,8 +140,49 @@ struct AMQPConnectionTests {
     #expect(send(open(1) + declare("q"), from: greet()) == ["connection 503"])
     #expect(
       send(frame(0, [0, 10, 0, 40] + text("/") + [0, 0]), from: greet()) == ["connection 503"])
-    #expect(send(login("ann", "wrong") + open(1), from: greet()) == ["10.30", "connection 403"])
-    #expect(send(login("bob", "") + open(1), from: greet()) == ["10.30", "connection 403"])
+    #expect(send(login("ann", "wrong") + open(1), from: greet()) == ["connection 403"])
+    #expect(send(login("bob", "") + open(1), from: greet()) == ["connection 403"])
+    #expect(send(login("guest", "guest") + open(1), from: greet()) == ["10.30", "connection 530"])
+    let old = greet()
+    #expect(send(login("ann", "wrong", capability: "other") + open(1), from: old) == [])
+    #expect(harness.ended.contains(old))
+  }
+
+  @Test(arguments: [true, false])
+  func `a client keeps its messages only while it sends heartbeats`(isSending: Bool) {
+    let id = greet()
+    _ = send(login("ann", "secret", heartbeatSeconds: 2) + open(1) + declare("ann.q"), from: id)
+    #expect(send(publish("job", to: "ann.q") + get("ann.q"), from: id) == ["60.71", "job"])
+    for second in 1...5 {
+      harness.wait(milliseconds: 1000)
+      _ = isSending ? harness.send(frame(0, [], type: 8), from: id) : harness.take(id)
+      #expect(harness.ended.contains(id) == (!isSending && second == 5))
+    }
+    #expect(send(get("ann.q"), from: connect()) == (isSending ? ["60.72"] : ["60.71", "job"]))
+  }
+
+  @Test func `a busy server does not blame its clients for the silence`() {
+    let id = greet()
+    _ = send(login("ann", "secret", heartbeatSeconds: 2), from: id)
+    for _ in 0..<2 {
+      harness.wait(milliseconds: 60_000)
+      #expect(harness.take(id) == frame(0, [], type: 8))
+    }
+    #expect(harness.ended.isEmpty)
+  }
+
+  /// The codes are those of RabbitMQ 3.10.8.
+  @Test func `a frame that is out of place gets an error instead of silence`() {
+    let start = frame(1, [0, 60, 0, 40, 0, 0, 0, 0, 0])
+    let cases: [([UInt8], String)] = [
+      (declare("ann.q", on: 2), "connection 504"), (declare("ann.q", on: 0), "connection 504"),
+      (open(1), "connection 504"), (open(2) + open(3) + open(4), "connection 530"),
+      (start + declare("ann.q"), "connection 505"), (frame(1, [1], type: 3), "connection 505"),
+      (start + frame(1, [1], type: 3), "connection 505"),
+      (frame(1, [0, 20, 0, 20, 0]), "connection 540"), (frame(1, [0, 20, 0, 20, 1]), "20.21"),
+      (frame(1, [0, 60, 0, 11]), "connection 503"), (frame(1, [0, 30, 0, 10, 0, 0]), "30.11"),
+    ]
+    for (bytes, last) in cases { #expect(send(bytes, from: connect()).last == last) }
   }
 
   @Test func `an image keeps a connection that has no channel`() throws {

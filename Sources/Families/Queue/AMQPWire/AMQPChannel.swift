@@ -112,6 +112,7 @@ final class AMQPChannel {
       for name in ["text", "exchange", "routing_key"] { writer.short(record.text(name)) }
       dialogue.send(writer, with: record, on: number)
     } else if case .text(let tag)? = record[field: "cancel"] {
+      guard dialogue.login?.supports("consumer_cancel_notify") == true else { return }
       var writer = AMQPWriter(60, 30)
       writer.short(tag)
       writer.number(1, 1)

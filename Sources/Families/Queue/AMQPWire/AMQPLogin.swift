@@ -1,24 +1,37 @@
 import QueueEngine
 
-/// Who a client says it is.
+/// The credentials and capabilities that a client sends in `connection.start-ok`.
 struct AMQPLogin {
-  private(set) var user = ""
-  private(set) var password = ""
+  static let mechanisms = ["PLAIN", "AMQPLAIN"]
 
-  init(_ mechanism: String, _ response: [UInt8]) {
+  let program: String
+  let mechanism: String
+  /// Nil for an unknown mechanism or a malformed response.
+  private(set) var credentials: (user: String, password: String)?
+  private var capabilities: FieldTable = []
+
+  init(_ reader: inout AMQPReader) throws(AMQPReader.Fault) {
+    let properties = try reader.table()
+    program = properties[field: "product"]?.string ?? ""
+    if case .table(let table)? = properties[field: "capabilities"] { capabilities = table }
+    mechanism = try reader.shortText()
+    let response = try reader.longBytes()
     if mechanism == "AMQPLAIN" {
-      // A table without its size.
+      // The response is a table without its size.
       var sized = AMQPWriter()
       sized.long(response)
-      var reader = AMQPReader(sized.bytes)
-      let table = try? reader.table()
-      user = table?[field: "LOGIN"]?.string ?? ""
-      password = table?[field: "PASSWORD"]?.string ?? ""
-    } else {
+      var fields = AMQPReader(sized.bytes)
+      guard let table = try? fields.table(), let user = table[field: "LOGIN"]?.string,
+        let password = table[field: "PASSWORD"]?.string
+      else { return }
+      credentials = (user, password)
+    } else if mechanism == "PLAIN" {
       let parts = response.split(separator: 0, omittingEmptySubsequences: false)
-      guard parts.count == 3 else { return }
-      user = String(decoding: parts[1], as: UTF8.self)
-      password = String(decoding: parts[2], as: UTF8.self)
+        .map { String(decoding: $0, as: UTF8.self) }
+      if parts.count == 3 { credentials = (parts[1], parts[2]) }
     }
   }
+
+  /// Whether the client has declared that it understands one of RabbitMQ's extensions.
+  func supports(_ capability: String) -> Bool { capabilities[field: capability] == .boolean(true) }
 }

@@ -55,14 +55,10 @@ extension Broker {
     return error
   }
 
-  static var loginRefused: EngineError {
-    var error = EngineError.amqp(
-      .accessRefused,
-      "Login was refused using authentication mechanism PLAIN. For details see the broker logfile.",
-      hint: "connection.open user=… password=…")
-    // Whoever is refused here has no channel yet.
-    error.scope = .connection
-    return error
+  static var loginRefused: EngineError { LoginCheck.refusal(mechanism: "PLAIN") }
+
+  func accepts(password: String, of user: String) -> Bool {
+    users[user].map { Password.isRight(password, for: $0.passwordHash) } ?? false
   }
 
   /// Closes a channel: its messages go back, its consumers are gone.

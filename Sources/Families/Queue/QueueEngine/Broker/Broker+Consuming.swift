@@ -66,22 +66,9 @@ extension Broker {
     }
   }
 
-  /// Answers come to this channel without a queue.
-  private func subscribeToReplies(_ request: QueueRequest, on channel: Channel) throws(EngineError)
-    -> String
-  {
-    guard request.has(.noAck) else { throw .precondition("reply consumer cannot acknowledge") }
-    guard channel.replyConsumer == nil else { throw .precondition("reply consumer already set") }
-    let tag = request[.consumerTag].isEmpty ? makeName("amq.ctag") : request[.consumerTag]
-    let node = cluster.map { ".n\($0.node + 1)" } ?? ""
-    channel.replyConsumer = ReplyConsumer(tag: tag, suffix: makeName("g1") + node)
-    changeCount += 1
-    return tag
-  }
-
   func cancel(_ tag: String, on channel: Channel) throws(EngineError) {
     if channel.replyConsumer?.tag == tag {
-      channel.replyConsumer = nil
+      setReplyConsumer(nil, of: channel)
       changeCount += 1
       return
     }

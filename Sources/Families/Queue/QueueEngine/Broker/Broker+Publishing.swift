@@ -18,13 +18,7 @@ extension Broker {
       if try !accept(message, in: queue) { isAccepted = false }
     }
     for exchange in route.delays { hold(message, in: exchange, of: host) }
-    if let channel = route.reply, let consumer = channel.replyConsumer {
-      let fields = deliveryFields(message, tag: channel.takeTag(), isRedelivered: false)
-      push([Value.Field("deliver", .text(consumer.tag))] + fields, to: channel.session)
-    }
-    if let node = route.replyNode {
-      cluster?.output.replies.append(.init(node: node, message: message))
-    }
+    for address in route.replies { sendReply(message, to: address) }
     return isAccepted
   }
 

@@ -4,17 +4,14 @@ import EngineAPI
 struct Route {
   var queues: [Queue] = []
   var delays: [Exchange] = []
-  var reply: Channel?
-  /// The node of that channel, if it is another one.
-  var replyNode: Int?
+  /// Direct reply-to addresses whose requesters are connected, on this node or on another.
+  var replies: [String] = []
 
   /// AMQP counts queues alone: to it, an answer without a queue has no route.
   var isEmpty: Bool { queues.isEmpty && delays.isEmpty }
 }
 
 extension Broker {
-  static let replyPrefix = "amq.rabbitmq.reply-to"
-
   /// The way of a message from an exchange. Each queue is there once, in the order of names.
   func route(_ message: Message, from exchange: Exchange, in host: VirtualHost) -> Route {
     exchange.publishedCount += 1
@@ -42,27 +39,11 @@ extension Broker {
         route.queues.append(queue)
       }
     }
-    if route.queues.isEmpty, message.routingKey.hasPrefix(Self.replyPrefix + ".") {
-      let suffix = message.routingKey.dropFirst(Self.replyPrefix.count + 1)
-      route.reply = replyChannel(String(suffix))
-      if let cluster, route.reply == nil {
-        route.replyNode = cluster.runningNodes.first {
-          $0 != cluster.node && suffix.hasSuffix(".n\($0 + 1)")
-        }
-      }
+    if route.queues.isEmpty || !message.otherKeys.isEmpty {
+      route.replies = replyAddresses(of: message)
     }
     if route.queues.count > 1 { route.queues.sort { $0.name < $1.name } }
     return route
-  }
-
-  /// The channel that awaits answers under a name that was made for it.
-  func replyChannel(_ suffix: String) -> Channel? {
-    for connection in sortedConnections {
-      for channel in connection.sortedChannels where channel.replyConsumer?.suffix == suffix {
-        return channel
-      }
-    }
-    return nil
   }
 
   /// Follows bindings from exchange to exchange; one that matches nothing passes on to its

@@ -125,6 +125,7 @@ extension Broker {
   func release(_ channel: Channel) throws(EngineError) {
     channel.isOpen = false
     release(remote: channel)
+    setReplyConsumer(nil, of: channel)
     changeCount += 1
     var held = channel.unacked.takeAll()
     for (_, deliveries) in channel.transaction?.verdicts ?? [] { held += deliveries }

@@ -20,6 +20,8 @@ final class Broker {
   var users: [String: User] = [:]
   var connections: [String: Connection] = [:]
   var sessions = SessionDirectory()
+  /// By direct reply-to address.
+  var replyChannels: [String: Channel] = [:]
   var queuesByNumber: [UInt64: Queue] = [:]
   var lastQueueNumber: UInt64 = 0
   /// The queue that views show when they are given no argument.

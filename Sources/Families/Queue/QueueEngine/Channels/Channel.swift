@@ -60,6 +60,8 @@ struct ReplyConsumer: Equatable {
   var tag: String
   /// Behind `amq.rabbitmq.reply-to.` in a message's `reply_to`.
   var suffix: String
+
+  var address: String { "\(Broker.replyPrefix).\(suffix)" }
 }
 
 /// What a transaction has put off until `tx.commit`.

@@ -28,6 +28,7 @@ package final class NodeBroker {
   /// A message for a direct reply-to consumer on another node.
   package struct DirectReply {
     package let node: Int
+    let address: String
     let message: Message
   }
 
@@ -157,9 +158,7 @@ package final class NodeBroker {
   }
 
   package func receive(_ reply: DirectReply) throws(EngineError) {
-    let suffix = reply.message.routingKey.dropFirst(Broker.replyPrefix.count + 1)
-    guard let channel = broker.replyChannel(String(suffix)) else { return }
-    _ = try broker.deliver(reply.message, by: Route(reply: channel), in: channel.connection.host)
+    broker.sendReply(reply.message, to: reply.address)
   }
 
   package func handleLoss(of node: Int) throws(EngineError) {

@@ -105,9 +105,10 @@ struct TransientStateReader {
       channel.isConfirming = try reader.flag()
       channel.hasTimer = try reader.flag()
       channel.lastQueue = try reader.text()
-      channel.replyConsumer = try reader.optional { (reader) throws(RecordFault) in
+      let replyConsumer = try reader.optional { (reader) throws(RecordFault) in
         ReplyConsumer(tag: try reader.text(), suffix: try reader.text())
       }
+      broker.setReplyConsumer(replyConsumer, of: channel)
       for _ in 0..<(try reader.count()) {
         channel.waitingQueues.append(try queue(try reader.number(), reader))
       }
@@ -193,7 +194,7 @@ struct TransientStateReader {
     for _ in 0..<(try reader.count()) {
       let message = try reader.message()
       let isMandatory = try reader.flag()
-      var route = Route()
+      var route = Route(replies: message.exchange.isEmpty ? broker.replyAddresses(of: message) : [])
       for _ in 0..<(try reader.count()) {
         if let queue = broker.queuesByNumber[try reader.number()] { route.queues.append(queue) }
       }

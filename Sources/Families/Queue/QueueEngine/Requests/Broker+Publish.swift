@@ -25,7 +25,7 @@ extension Broker {
     let message = try message(request, on: channel)
     trace.begin(message, exchange)
     let route = route(message, from: exchange, in: connection.host)
-    trace.isUnroutable = route.isEmpty
+    trace.isUnroutable = route.isEmpty && route.replies.isEmpty
     if channel.transaction != nil {
       channel.transaction?.publications.append(
         .init(message: message, route: route, isMandatory: request.has(.mandatory)))
@@ -46,7 +46,7 @@ extension Broker {
     if let queue = route.queues.first, route.queues.count == 1, isAccepted {
       return .tag("to " + queue.name, notices: [])
     }
-    if route.reply != nil || route.replyNode != nil {
+    if !route.replies.isEmpty {
       return .tag("to the channel that asked", notices: [])
     }
     if !route.delays.isEmpty { return .tag("held back", notices: []) }
@@ -94,7 +94,7 @@ extension Broker {
         guard let consumer = channel.replyConsumer else {
           throw .precondition("fast reply consumer does not exist")
         }
-        properties.fields.set("reply_to", .text("\(Self.replyPrefix).\(consumer.suffix)"))
+        properties.fields.set("reply_to", .text(consumer.address))
       }
     }
     return Message(

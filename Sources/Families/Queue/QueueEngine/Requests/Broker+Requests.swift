@@ -52,10 +52,8 @@ extension Broker {
   }
 
   private func logIn(_ request: QueueRequest, as connection: String) throws(EngineError) {
-    guard let user = users[request[.user]],
-      Password.isRight(request[.password], for: user.passwordHash)
-    else { throw Self.loginRefused }
-    try connect(connection, user: user.name, host: request[.vhost])
+    guard accepts(password: request[.password], of: request[.user]) else { throw Self.loginRefused }
+    try connect(connection, user: request[.user], host: request[.vhost])
     changeCount += 1
   }
 
@@ -77,6 +75,12 @@ extension Broker {
   private func declareQueue(_ request: QueueRequest, on channel: Channel) throws(EngineError)
     -> Outcome
   {
+    if request[.queue].hasPrefix(Self.replyPrefix) {
+      try expectRequester(at: request[.queue], in: channel.connection.host)
+      return .records([
+        ["queue": .text(request[.queue]), "messages": .int64(0), "consumers": .int64(1)]
+      ])
+    }
     let queue: Queue
     if request.has(.passive) {
       queue = try channel.connection.host.queue(request[.queue])

@@ -81,6 +81,10 @@ final class QueueSession: Session {
     try engine.execute(words, attachment: [], for: self)
   }
 
+  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
+    LoginCheck.result(of: words, at: engine.broker)
+  }
+
   func execute(request: any Request) throws(EngineError) -> Outcome {
     guard let request = request as? QueueRequest else {
       return try execute(words: request.storedWords)

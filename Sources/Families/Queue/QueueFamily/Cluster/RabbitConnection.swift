@@ -51,6 +51,11 @@ final class RabbitConnection: ClusterConnection {
 
   func why() -> (any Snapshot)? { session.why() }
 
+  func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
+    guard statement.request == nil, model.nodes[target]?.broker != nil else { return nil }
+    return try local.peek(words: statement.allWords)
+  }
+
   func execute(_ pending: PendingStatement) throws(EngineError) {
     if pending.statement.request == nil, pending.statement.allWords == NodeBroker.remoteMark {
       isRemote = true

@@ -1,0 +1,66 @@
+import EngineAPI
+
+/// Direct reply-to: an RPC client receives replies on its channel, without a queue.
+///
+/// The client consumes from `amq.rabbitmq.reply-to` and uses that name as the `reply_to` of a
+/// request. The broker appends a suffix that identifies the channel, and in a cluster its node.
+///
+/// **Source:** RabbitMQ 3.10, rabbit_channel, `declare_fast_reply_to` and `deliver_reply`.
+extension Broker {
+  static let replyPrefix = "amq.rabbitmq.reply-to"
+
+  /// - Returns: the consumer's tag.
+  func subscribeToReplies(_ request: QueueRequest, on channel: Channel) throws(EngineError)
+    -> String
+  {
+    guard request.has(.noAck) else { throw .precondition("reply consumer cannot acknowledge") }
+    guard channel.replyConsumer == nil else { throw .precondition("reply consumer already set") }
+    let tag = request[.consumerTag].isEmpty ? makeName("amq.ctag") : request[.consumerTag]
+    let node = cluster.map { ".n\($0.node + 1)" } ?? ""
+    setReplyConsumer(ReplyConsumer(tag: tag, suffix: makeName("g1") + node), of: channel)
+    changeCount += 1
+    return tag
+  }
+
+  func setReplyConsumer(_ consumer: ReplyConsumer?, of channel: Channel) {
+    if let old = channel.replyConsumer { replyChannels[old.address] = nil }
+    channel.replyConsumer = consumer
+    if let consumer { replyChannels[consumer.address] = channel }
+  }
+
+  /// The routing keys of a message that are the addresses of connected requesters.
+  func replyAddresses(of message: Message) -> [String] {
+    var addresses: [String] = []
+    for key in [message.routingKey] + message.otherKeys
+    where hasRequester(at: key) && !addresses.contains(key) {
+      addresses.append(key)
+    }
+    return addresses
+  }
+
+  private func hasRequester(at address: String) -> Bool {
+    address.hasPrefix(Self.replyPrefix)
+      && listedBrokers.contains { $0.replyChannels[address] != nil }
+  }
+
+  /// An RPC server declares an address to learn whether the requester is still waiting.
+  /// - Throws: 404 if it is not.
+  func expectRequester(at address: String, in host: VirtualHost) throws(EngineError) {
+    guard address != Self.replyPrefix, !hasRequester(at: address) else { return }
+    throw .amqp(.notFound, "no \(host.resource("queue", address))")
+  }
+
+  /// Drops the reply if the requester has disconnected.
+  func sendReply(_ message: Message, to address: String) {
+    if let channel = replyChannels[address], let consumer = channel.replyConsumer {
+      let fields = deliveryFields(message, tag: channel.takeTag(), isRedelivered: false)
+      push([Value.Field("deliver", .text(consumer.tag))] + fields, to: channel.session)
+      changeCount += 1
+    } else if let cluster {
+      for node in cluster.runningNodes
+      where node != cluster.node && address.hasSuffix(".n\(node + 1)") {
+        cluster.output.replies.append(.init(node: node, address: address, message: message))
+      }
+    }
+  }
+}
