@@ -15,7 +15,7 @@ let families = [
   Family(
     "doc", "Document", ["BSON", "DocumentEngine", "MongoWire"], uses: ["Collations", "JavaScript"]),
   Family("kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLua", "CPrefetch"]),
-  Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"]),
+  Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"], uses: ["Vectors"]),
   Family("cypher", "Graph", ["GraphEngine", "BoltWire"]),
   Family("search", "Search", ["SearchEngine", "HTTPWire"], uses: ["CPrefetch", "Vectors"]),
   Family("stream", "Stream", ["StreamEngine", "KafkaWire"]),

@@ -42,8 +42,8 @@ struct IndexSchema: Equatable, Sendable {
   var target: IndexDefinition.Target.Kind
   /// Stands for the index in stored keys.
   var id: UInt16
-  /// As `CREATE CUSTOM INDEX … USING` said; nil for the built-in kind.
-  var customClass: String?
+  /// Nil for a legacy secondary index.
+  var storageAttached: StorageAttachedIndex?
 
   /// The target as `system_schema.indexes` and DESCRIBE write it: `v`, `keys(m)`.
   var targetText: String {

@@ -28,6 +28,11 @@ struct CompactionReader {
       "expired_sstable_check_frequency_seconds", "timestamp_resolution",
       "unsafe_aggressive_sstable_expiration",
     ],
+    "UnifiedCompactionStrategy": [
+      "base_shard_count", "expired_sstable_check_frequency_seconds", "flush_size_override",
+      "max_sstables_to_compact", "overlap_inclusion_method", "scaling_parameters", "sstable_growth",
+      "target_sstable_size", "unsafe_aggressive_sstable_expiration",
+    ],
     "DateTieredCompactionStrategy": [
       "base_time_seconds", "max_sstable_age_days", "max_window_size_seconds",
       "timestamp_resolution",
@@ -60,7 +65,8 @@ struct CompactionReader {
     case "TimeWindowCompactionStrategy": try checkTimeWindow()
     default: break
     }
-    try checkSizeTiered()
+    let isUnified = strategy == "UnifiedCompactionStrategy"
+    if isUnified { try checkUnified() } else { try checkSizeTiered() }
     let known = Self.common + Self.sizeTiered + own
     let unknown = given.map(\.key).filter { $0 != "class" && !known.contains($0) }
     guard unknown.isEmpty else {
@@ -68,7 +74,7 @@ struct CompactionReader {
         "Properties specified [\(unknown.joined(separator: ", "))] are not understood by"
           + " \(strategy)")
     }
-    try checkThresholds()
+    if !isUnified { try checkThresholds() }
     options["class"] = name
     return options.map { .init(key: $0.key, value: $0.value) }
   }
@@ -143,6 +149,32 @@ struct CompactionReader {
         throw .configuration("\(name) must be larger than 0, but was \(size)")
       }
     }
+  }
+
+  /// **Source:** Cassandra 5.0, `UnifiedCompactionStrategy`.
+  private func checkUnified() throws(EngineError) {
+    for text in (options["scaling_parameters"] ?? "T4").split(
+      separator: ",", omittingEmptySubsequences: false)
+    where Self.scalingParameter(text) == nil {
+      throw .configuration("Scaling parameter \(text) must match N|L[0-9]+|T[0-9]+|[+-]?[0-9]+")
+    }
+    for name in ["base_shard_count", "expired_sstable_check_frequency_seconds"] {
+      if let count = try integer(name), count <= 0 {
+        throw .configuration("Invalid configuration, \(name) should be positive: \(count)")
+      }
+    }
+    _ = try integer("max_sstables_to_compact")
+  }
+
+  /// The parameter W of unified compaction: tiered with a fan factor of 2 + W, or leveled if W is
+  /// negative. Returns nil for invalid text.
+  static func scalingParameter(_ written: Substring) -> Int? {
+    let text = written.filter { $0 != " " }
+    guard text.first == "T" || text.first == "L" else {
+      return text == "N" ? 0 : Int32(text).map { Int($0) }
+    }
+    guard let factor = Int32(text.dropFirst()), factor >= 2 else { return nil }
+    return text.first == "T" ? Int(factor) - 2 : 2 - Int(factor)
   }
 
   private func checkTimeWindow() throws(EngineError) {

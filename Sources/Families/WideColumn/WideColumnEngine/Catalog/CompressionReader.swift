@@ -18,7 +18,7 @@ struct CompressionReader {
 
   init(_ options: [Property.Entry]) { self.options = options }
 
-  private mutating func take(_ name: String) -> String? {
+  mutating func take(_ name: String) -> String? {
     guard let index = options.firstIndex(where: { $0.key == name }) else { return nil }
     return options.remove(at: index).value
   }
@@ -44,10 +44,30 @@ struct CompressionReader {
     for option in options where !own.contains(option.key) {
       throw .configuration("Unknown compression options \(option.key)")
     }
+    for option in options { try Self.check(option) }
     options.append(.init(key: "class", value: name))
     options.append(.init(key: "chunk_length_in_kb", value: "\(chunk)"))
     if let ratio { options.append(.init(key: "min_compress_ratio", value: ratio)) }
     return options
+  }
+
+  /// Checks the value of an option that belongs to one compressor.
+  private static func check(_ option: Property.Entry) throws(EngineError) {
+    let (name, text) = (option.key, option.value)
+    switch name {
+    case "lz4_compressor_type" where text != "high" && text != "fast":
+      throw .configuration(
+        "Invalid compressor type '\(text)' specified for LZ4 parameter '\(name)'. Valid options"
+          + " are [high, fast].")
+    case "lz4_high_compressor_level" where !(1...17).contains(Int(text) ?? 0):
+      throw .configuration(
+        "Invalid value [\(text)] for parameter '\(name)'. Value must be between 1 and 17.")
+    case "compression_level" where !(-131_072...22).contains(Int(text) ?? .max):
+      throw .configuration(
+        "ZstdCompressor.create() threw an error: java.lang.IllegalArgumentException"
+          + " \(name)=\(text) is invalid")
+    default: break
+    }
   }
 
   /// The compressor, also under the option's name of before Cassandra 3.

@@ -30,6 +30,9 @@ struct TableProperties: Equatable, Sendable {
     .init(key: "speculative_retry", value: "'99p'"),
   ]
 
+  /// Options of Cassandra 4.1 and 5.0. A table has them only if they were given.
+  static let newer = ["allow_auto_snapshot", "incremental_backups", "memtable"]
+
   /// Those of Cassandra 3 that are read and have no meaning any more.
   static let obsolete = ["read_repair_chance", "dclocal_read_repair_chance"]
 
@@ -48,8 +51,12 @@ struct TableProperties: Equatable, Sendable {
   subscript(name: String) -> String? {
     get { others.first { $0.key == name }?.value }
     set {
-      guard let index = others.firstIndex(where: { $0.key == name }), let newValue else { return }
-      others[index].value = newValue
+      guard let newValue else { return }
+      if let index = others.firstIndex(where: { $0.key == name }) {
+        others[index].value = newValue
+      } else {
+        others.append(.init(key: name, value: newValue))
+      }
     }
   }
 

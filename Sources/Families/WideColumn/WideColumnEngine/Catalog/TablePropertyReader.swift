@@ -44,7 +44,9 @@ enum TablePropertyReader {
 
   private static func checkNames(_ properties: [Property]) throws(EngineError) {
     let known =
-      TableProperties.defaults.map(\.key) + ["comment", "default_time_to_live", "gc_grace_seconds"]
+      TableProperties.defaults.map(\.key) + TableProperties.newer + [
+        "comment", "default_time_to_live", "gc_grace_seconds",
+      ]
     for property in properties {
       let name = property.name.text
       if known.contains(name) || TableProperties.obsolete.contains(name) { continue }
@@ -68,19 +70,16 @@ enum TablePropertyReader {
         properties[name] = "'\(try RetryPolicy.normalForm(of: text))'"
       }
     }
-    if let entries = try values.map("caching") {
-      properties["caching"] = literal(try caching(entries))
+    try setMaps(values, in: &properties)
+    for name in ["allow_auto_snapshot", "cdc", "incremental_backups"] {
+      if let isOn = try values.boolean(name) { properties[name] = "\(isOn)" }
     }
-    if let entries = try values.map("compaction") {
-      var reader = CompactionReader(entries)
-      properties["compaction"] = literal(try reader.read())
+    if let name = try values.text("memtable") {
+      guard ["default", "skiplist", "trie"].contains(name) else {
+        throw .configuration("Memtable configuration \"\(name)\" not found.")
+      }
+      properties["memtable"] = "'\(name)'"
     }
-    if let entries = try values.map("compression") {
-      var reader = CompressionReader(entries)
-      properties["compression"] = literal(try reader.read())
-    }
-    if let entries = try values.map("extensions") { properties["extensions"] = literal(entries) }
-    if let isOn = try values.boolean("cdc") { properties["cdc"] = "\(isOn)" }
     if let text = try values.text("read_repair") {
       guard ["BLOCKING", "NONE"].contains(text.uppercased()) else {
         throw .configuration(
@@ -96,7 +95,34 @@ enum TablePropertyReader {
     if let seconds = try values.integer("gc_grace_seconds") { properties.graceSeconds = seconds }
   }
 
-  private static func literal(_ entries: [Property.Entry]) -> String {
+  private static func setMaps(_ values: PropertyValues, in properties: inout TableProperties)
+    throws(EngineError)
+  {
+    if let entries = try values.map("caching") {
+      properties["caching"] = literal(try caching(entries))
+    }
+    if let entries = try values.map("compaction") {
+      var reader = CompactionReader(entries)
+      properties["compaction"] = literal(try reader.read())
+    }
+    if let entries = try values.map("compression") {
+      var reader = CompressionReader(entries)
+      // Before Cassandra 3, this was an option of the compression.
+      if let text = reader.take("crc_check_chance") {
+        guard let chance = Double(text) else {
+          throw .syntax("Invalid double value \(text) for crc_check_chance.'", at: nil)
+        }
+        if try values.text("crc_check_chance") == nil {
+          properties["crc_check_chance"] = JavaNumber.text(chance)
+        }
+      }
+      properties["compression"] = literal(try reader.read())
+    }
+    if let entries = try values.map("extensions") { properties["extensions"] = literal(entries) }
+  }
+
+  /// A map of options as CQL, in the order of its keys.
+  static func literal(_ entries: [Property.Entry]) -> String {
     let sorted = entries.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
     func quoted(_ text: String) -> String { CQLType.text.literal(Array(text.utf8)) }
     return "{\(sorted.map { "\(quoted($0.key)): \(quoted($0.value))" }.joined(separator: ", "))}"
@@ -174,7 +200,7 @@ enum TablePropertyReader {
             "Invalid value '\(entry.value)' for caching sub-option 'rows_per_partition': only"
               + " 'ALL', 'NONE', and integer values are allowed")
         }
-        rows = count == 0 ? "NONE" : count.map { "\($0)" } ?? word
+        rows = count == 0 ? "NONE" : count == .max ? "ALL" : count.map { "\($0)" } ?? word
       default: break
       }
     }

@@ -20,7 +20,7 @@ extension WideColumnEngine {
   private func newIndex(
     _ definition: IndexDefinition, _ context: StatementContext
   ) throws(EngineError) -> (IndexSchema, TableSchema)? {
-    try Self.checkClass(definition)
+    let attached = try Self.storageAttached(definition)
     let schema = try keyspace(of: definition.table, context)
     guard let table = schema.tables[definition.table.name] else {
       throw .invalidRequest(
@@ -37,23 +37,16 @@ extension WideColumnEngine {
     if table.isView {
       throw .invalidRequest("Secondary indexes on materialized views aren't supported")
     }
-    if let className = definition.customClass {
-      for target in definition.targets { _ = try Self.targetKind(target, table) }
-      throw .configuration(
-        "Unable to find custom indexer class '\(className)'",
-        hint: "CREATE INDEX without CUSTOM creates a built-in secondary index.")
-    }
-    guard let target = definition.targets.first else {
-      throw .invalidRequest("Only CUSTOM indexes can be created without specifying a target column")
-    }
-    guard definition.targets.count == 1 else {
-      throw .invalidRequest("Only CUSTOM indexes support multiple columns")
-    }
-    let kind = try Self.targetKind(target, table)
-    let column = target.column.text
+    let target = try Self.target(definition, table, isAttached: attached != nil)
+    let (kind, column) = (target.kind, target.column.name)
     if let duplicate = table.indexes.first(where: {
       $0.columnName == column && $0.target == kind
+        && ($0.storageAttached == nil) == (attached == nil)
     }) {
+      guard duplicate.storageAttached?.options == attached?.options else {
+        throw .invalidRequest(
+          "Cannot create more than one storage-attached index on the same column: \(column)")
+      }
       if definition.toleratesExisting { return nil }
       throw .invalidRequest(
         "Index \(name.isEmpty ? duplicate.name : name) is a duplicate of existing index"
@@ -64,26 +57,58 @@ extension WideColumnEngine {
     }
     let index = IndexSchema(
       name: name.isEmpty ? indexName(table, column) : name, columnName: column,
-      target: kind, id: table.nextIndexID)
+      target: kind, id: table.nextIndexID, storageAttached: attached)
+    try attached?.check(index, on: target.column)
     return (index, table)
   }
 
-  /// Checks what stands behind USING and WITH.
-  private static func checkClass(_ definition: IndexDefinition) throws(EngineError) {
+  private static func target(
+    _ definition: IndexDefinition, _ table: TableSchema, isAttached: Bool
+  ) throws(EngineError) -> (column: ColumnSchema, kind: IndexDefinition.Target.Kind) {
+    if !isAttached, !definition.isLegacy, let className = definition.customClass {
+      for target in definition.targets { _ = try targetKind(target, table) }
+      throw .configuration(
+        "Unable to find custom indexer class '\(className)'",
+        hint: "Write USING 'sai' for a storage-attached index, or leave out CUSTOM and USING.")
+    }
+    guard let target = definition.targets.first else {
+      throw .invalidRequest(
+        isAttached
+          ? "Missing target column"
+          : "Only CUSTOM indexes can be created without specifying a target column")
+    }
+    guard definition.targets.count == 1 else {
+      throw .invalidRequest(
+        isAttached
+          ? "A storage-attached index cannot be created over multiple columns: "
+            + definition.targets.map(\.column.text).joined(separator: ", ")
+          : "Only CUSTOM indexes support multiple columns")
+    }
+    let kind = try targetKind(target, table)
+    return (table.columns[table.slot(of: target.column.text) ?? 0], kind)
+  }
+
+  /// Checks the USING and WITH clauses. Returns nil for any other kind of index.
+  private static func storageAttached(_ definition: IndexDefinition) throws(EngineError)
+    -> StorageAttachedIndex?
+  {
     for property in definition.properties where property.name.text != "options" {
       throw .syntax("Unknown property '\(property.name.text)'", at: property.name.span)
     }
-    guard definition.isCustom else {
-      if definition.customClass != nil {
-        throw .invalidRequest("Cannot specify index class for a non-CUSTOM index")
-      }
+    if definition.isLegacy {
       guard definition.properties.isEmpty else {
         throw .invalidRequest("Cannot specify options for a non-CUSTOM index")
       }
-      return
+      return nil
     }
     guard let className = definition.customClass else {
       throw .invalidRequest("CUSTOM index requires specifiying the index class")
+    }
+    let isAttached = StorageAttachedIndex.isClass(className)
+    guard isAttached || definition.isCustom else {
+      throw .invalidRequest(
+        "Cannot specify index class for a non-CUSTOM index",
+        hint: "Write USING 'sai' for a storage-attached index.")
     }
     let options = try PropertyValues(properties: definition.properties).map("options") ?? []
     for option in options where option.key == "class_name" || option.key == "target" {
@@ -92,6 +117,7 @@ extension WideColumnEngine {
     if className == "org.apache.cassandra.index.sasi.SASIIndex" {
       throw .invalidRequest("SASI indexes are disabled. Enable in cassandra.yaml to use.")
     }
+    return isAttached ? StorageAttachedIndex(className: className, options: options) : nil
   }
 
   private func indexName(_ table: TableSchema, _ column: String) -> String {
@@ -178,11 +204,8 @@ extension WideColumnEngine {
     }
   }
 
-  /// Makes the entries of what the table holds already.
-  /// - Parameter skipsOversizedValues: for a node that must follow a schema change made elsewhere.
-  func buildIndex(
-    _ index: IndexSchema, of table: TableSchema, skipsOversizedValues: Bool = false
-  ) throws(EngineError) {
+  /// Indexes the rows that the table already has, except values that a write would be refused for.
+  func buildIndex(_ index: IndexSchema, of table: TableSchema) throws(EngineError) {
     var only = table
     only.indexes = [index]
     let maintenance = IndexMaintenance(only)
@@ -193,11 +216,7 @@ extension WideColumnEngine {
     var size = 0
     while cursor.isValid {
       if environment.interrupt.isSet { throw .interrupted() }
-      var entries: [Mutation.Change] = []
-      do throws(EngineError) {
-        entries = try maintenance.entries(for: .put(key: cursor.key, cell: cursor.cell))
-      } catch { if !skipsOversizedValues { throw error } }
-      for entry in entries {
+      for entry in (try? maintenance.entries(for: .put(key: cursor.key, cell: cursor.cell))) ?? [] {
         size += entry.sizeBytes
         mutation.add(entry, to: table.id)
       }

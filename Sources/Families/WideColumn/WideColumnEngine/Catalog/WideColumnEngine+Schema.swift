@@ -15,7 +15,9 @@ extension WideColumnEngine {
     case .alterType(let alteration): try alterType(alteration, context)
     case .createIndex(let definition): try createIndex(definition, context)
     case .createView(let definition): try createView(definition, context)
-    case .alterView(let name, let options): try alterView(name, options, context)
+    case .alterView(let name, let options, let toleratesAbsence):
+      if toleratesAbsence, lacks(name, context, { $0.tables[name.name]?.isView == true }) { return }
+      try alterView(name, options, context)
     case .createFunction(let definition): try refuse(definition, context)
     case .trigger(let trigger): try refuse(trigger, context)
     case .drop(let drop): try self.drop(drop, context)
@@ -39,6 +41,16 @@ extension WideColumnEngine {
     return schema
   }
 
+  /// Whether IF EXISTS skips a statement, because its keyspace or its object there is missing.
+  func lacks(_ name: QualifiedName, _ context: StatementContext, _ has: (KeyspaceSchema) -> Bool)
+    -> Bool
+  {
+    guard let keyspace = name.keyspace ?? context.evaluation.keyspace,
+      !VirtualTables.isSystem(keyspace)
+    else { return false }
+    return catalog.keyspaces[keyspace].map(has) != true
+  }
+
   func checkKeyspace(_ name: Identifier) throws(EngineError) {
     guard catalog.keyspaces[name.text] != nil || VirtualTables.isSystem(name.text) else {
       let nearest = NearestName.find(name.text, among: catalog.keyspaces.keys.sorted())
@@ -59,7 +71,7 @@ extension WideColumnEngine {
     let name = definition.name.text
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
     guard catalog.keyspaces[name] == nil else {
-      if definition.toleratesExisting { return }
+      if definition.isTolerant { return }
       throw .alreadyExists("Cannot add existing keyspace \"\(name)\"")
     }
     try Self.checkName(name, "keyspace", at: definition.name.span)
@@ -73,6 +85,7 @@ extension WideColumnEngine {
     let name = definition.name.text
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
     guard var schema = catalog.keyspaces[name] else {
+      if definition.isTolerant { return }
       throw .invalidRequest("Keyspace '\(name)' doesn't exist", at: definition.name.span)
     }
     try ReplicationReader.apply(

@@ -62,6 +62,8 @@ extension WideColumnEngine {
   func alterTable(
     _ alteration: TableAlteration, _ context: StatementContext
   ) throws(EngineError) {
+    let (name, isTolerant) = (alteration.name, alteration.isChangeTolerant)
+    if alteration.toleratesAbsence, lacks(name, context, { $0.tables[name.name] != nil }) { return }
     var schema = try keyspace(of: alteration.name, context)
     guard var table = schema.tables[alteration.name.name] else {
       throw .invalidRequest(
@@ -74,14 +76,22 @@ extension WideColumnEngine {
     switch alteration.change {
     case .alterType(let name, _):
       throw .invalidRequest("Altering column types is no longer supported", at: name.span)
-    case .add(let columns):
-      for column in columns { try add(column, to: &table, schema) }
+    case .add(let listed):
+      var columns: [TableDefinition.Column] = []
+      for column in listed where !isTolerant || table.slot(of: column.name.text) == nil {
+        try add(column, to: &table, schema)
+        columns.append(column)
+      }
       try Self.checkCounters(columns, in: table)
       try addToViews(columns, of: table, &schema)
     case .drop(let names, let timestamp):
-      for name in names { try drop(name, timestamp, from: &table, schema, context) }
+      for name in names where !isTolerant || table.slot(of: name.text) != nil {
+        try drop(name, timestamp, from: &table, schema, context)
+      }
     case .rename(let renamings):
-      for renaming in renamings { try rename(renaming, in: &table, &schema) }
+      for renaming in renamings where !isTolerant || table.slot(of: renaming.old.text) != nil {
+        try rename(renaming, in: &table, &schema)
+      }
     case .options(var options):
       guard try TablePropertyReader.takeID(from: &options) == nil else {
         throw .configuration("Cannot alter table id.")
@@ -98,6 +108,7 @@ extension WideColumnEngine {
       // What Cassandra's configuration says if nobody changes it.
       throw .invalidRequest("DROP COMPACT STORAGE is disabled. Enable in cassandra.yaml to use.")
     }
+    if isTolerant, schema.tables[table.name] == table { return }
     schema.tables[table.name] = table
     // Without views nothing but this table has changed.
     if views(of: table).isEmpty { try put(table) } else { try replace(schema) }

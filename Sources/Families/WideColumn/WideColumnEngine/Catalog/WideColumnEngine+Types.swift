@@ -48,8 +48,11 @@ extension WideColumnEngine {
   func alterType(
     _ alteration: UserTypeAlteration, _ context: StatementContext
   ) throws(EngineError) {
+    let (name, isTolerant) = (alteration.name.name, alteration.isChangeTolerant)
+    if alteration.toleratesAbsence, lacks(alteration.name, context, { $0.types[name] != nil }) {
+      return
+    }
     var schema = try keyspace(of: alteration.name, context)
-    let name = alteration.name.name
     guard var type = schema.types[name] else {
       throw .invalidRequest(
         "Type \(schema.name).\(name) doesn't exist", at: alteration.name.span)
@@ -59,6 +62,7 @@ extension WideColumnEngine {
       throw .invalidRequest("Altering field types is no longer supported", at: field.span)
     case .add(let definition):
       guard type.index(of: definition.name.text) == nil else {
+        if isTolerant { return }
         throw .invalidRequest(
           "Cannot add field \(definition.name.text) to type \(CQLType.quotedIfNeeded(name)): a"
             + " field with name \(definition.name.text) already exists", at: definition.name.span)
@@ -82,7 +86,9 @@ extension WideColumnEngine {
       }
       type.fields.append(field)
     case .rename(let renamings):
-      for renaming in renamings { try rename(renaming, in: &type) }
+      for renaming in renamings where !isTolerant || type.index(of: renaming.old.text) != nil {
+        try rename(renaming, in: &type)
+      }
     }
     schema.replace(type)
     for name in schema.typeOrder { try schema.types[name]?.checkSize() }
@@ -165,6 +171,8 @@ extension CQLType {
       return .map(
         key: key.replacing(new), value: value.replacing(new), isFrozen: isFrozen)
     case .tuple(let fields): return .tuple(fields.map { $0.replacing(new) })
+    case .vector(let element, let dimension):
+      return .vector(element.replacing(new), dimension: dimension)
     case .user(var type):
       if type.keyspace == new.keyspace, type.name == new.name {
         type.fields = new.fields

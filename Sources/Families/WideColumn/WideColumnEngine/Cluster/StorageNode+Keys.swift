@@ -46,7 +46,7 @@ extension StorageNode {
     throws(EngineError) -> [UInt8]
   {
     switch column.type {
-    case .list, .set, .map, .tuple, .user: break
+    case .list, .set, .map, .tuple, .user, .vector: break
     default: return try column.type.value(parsing: text)
     }
     var parser = CQLParser(Array(text.utf8))

@@ -102,7 +102,7 @@ package final class StorageNode {
         continue
       }
       for index in table.indexes where !known.indexes.contains(where: { $0.id == index.id }) {
-        try core.buildIndex(index, of: table, skipsOversizedValues: true)
+        try core.buildIndex(index, of: table)
       }
     }
     try core.adopt(schema.catalog)

@@ -20,13 +20,16 @@ extension EngineError {
 
   /// A query would read rows only to leave them out.
   static func needsAllowFiltering(
-    missingKey: [String], column: String?, of table: TableSchema
+    missingKey: [String], column: String?, isStorageAttached: Bool, of table: TableSchema
   ) -> EngineError {
     var hint = "rows are found by their partition key "
     let key = table.partitionColumns.map(\.name).joined(separator: ", ")
     hint += "(\(key))"
     if !missingKey.isEmpty { hint += "; not given: \(missingKey.joined(separator: ", "))" }
-    if let column { hint += ". Or CREATE INDEX ON \(table.qualifiedName) (\(column))" }
+    if let column {
+      hint += ". Or CREATE INDEX ON \(table.qualifiedName) (\(column))"
+      if isStorageAttached { hint += " USING 'sai'" }
+    }
     return .invalidRequest(
       "Cannot execute this query as it might involve data filtering and thus may have "
         + "unpredictable performance. If you want to execute this query despite the performance "

@@ -121,6 +121,7 @@ extension Expression {
     _ type: CQLType, _ parts: [Expression], in row: ComputedRow
   ) throws(EngineError) -> [UInt8]? {
     let values = try values(parts, in: row)
+    if case .vector(let element, _) = type { return try element.vector(of: values) }
     let present = values.compactMap(\.self)
     guard present.count == values.count else {
       throw .invalidRequest("null is not supported inside collections")

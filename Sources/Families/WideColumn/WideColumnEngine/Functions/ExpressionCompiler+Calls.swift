@@ -7,8 +7,8 @@ extension ExpressionCompiler {
   ) throws(EngineError) -> CQLType? {
     switch name.name {
     case "token": return .bigint
-    case "tojson": return .text
-    case "fromjson": return nil
+    case "tojson", "to_json": return .text
+    case "fromjson", "from_json": return nil
     default: return try function(name, arguments, receiver: nil).returnType
     }
   }
@@ -19,8 +19,9 @@ extension ExpressionCompiler {
   ) throws(EngineError) -> Expression.Typed {
     switch name.name {
     case "token": return try compile(tokenOf: arguments, at: selector.span)
-    case "tojson": return try compile(toJSON: arguments, at: selector.span)
-    case "fromjson": return try compile(fromJSON: arguments, at: selector.span, for: receiver)
+    case "tojson", "to_json": return try compile(toJSON: arguments, at: selector.span)
+    case "fromjson", "from_json":
+      return try compile(fromJSON: arguments, at: selector.span, for: receiver)
     default: break
     }
     let function = try function(name, arguments, receiver: receiver)
@@ -112,7 +113,7 @@ extension ExpressionCompiler {
     _ name: QualifiedName, _ arguments: [Selector], receiver: Receiver?
   ) throws(EngineError) -> Function {
     let isNative = name.keyspace == nil || name.keyspace == "system"
-    guard isNative, let candidates = FunctionRegistry.functions[name.name] else {
+    guard isNative, let candidates = try overloads(of: name, arguments) else {
       throw .invalidRequest(
         scope == nil ? "Unknown function \(name.text) called" : "Unknown function '\(name.text)'",
         at: name.span,
@@ -139,6 +140,16 @@ extension ExpressionCompiler {
     throw .invalidRequest(
       "Ambiguous call to function \(name.text) (can be matched by following signatures: "
         + "\(Self.signatures(compatible))): use type casts to disambiguate", at: name.span)
+  }
+
+  /// Returns nil if there is no native function of this name.
+  private mutating func overloads(
+    of name: QualifiedName, _ arguments: [Selector]
+  ) throws(EngineError) -> [Function]? {
+    if let functions = FunctionRegistry.functions[name.name] { return functions }
+    guard let similarity = VectorSimilarity.allCases.first(where: { $0.functionName == name.name })
+    else { return nil }
+    return [similarity.function(on: try vectorType(of: arguments, in: name))]
   }
 
   private static func signatures(_ functions: [Function]) -> String {

@@ -51,7 +51,7 @@ extension ExpressionCompiler {
   private func checkMarkers(
     _ part: Selector, of kind: String, in place: Receiver
   ) throws(EngineError) {
-    guard scope == nil, part.hasMarker else { return }
+    guard scope == nil, !place.type.isVector, part.hasMarker else { return }
     throw .invalidRequest(
       "Invalid \(kind) literal for \(place.name): bind variables are not supported inside"
         + " collection literals", at: part.span)
@@ -60,6 +60,14 @@ extension ExpressionCompiler {
   private mutating func list(
     _ elements: [Selector], _ selector: Selector, for place: Receiver
   ) throws(EngineError) -> Expression {
+    if case .vector(let type, let dimension) = place.type {
+      guard elements.count == dimension else {
+        throw .invalidRequest(
+          "Invalid vector literal for \(place.name) of type \(place.type.name); expected"
+            + " \(dimension) elements, but given \(elements.count)", at: selector.span)
+      }
+      return .collection(place.type, try self.elements(elements, of: "vector", type, in: place))
+    }
     guard case .list(let type, _) = place.type else {
       throw wrongKind("list", selector, for: place)
     }

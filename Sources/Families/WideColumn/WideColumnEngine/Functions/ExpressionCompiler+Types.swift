@@ -87,6 +87,9 @@ extension ExpressionCompiler {
       if constant.preferredType == type { return .exact }
       return type.accepts(constant.kind) ? .weak : .none
     case .list(let elements):
+      if case .vector(let element, elements.count) = type {
+        return assignability(ofAll: elements, to: element)
+      }
       guard case .list(let element, _) = type else { return .none }
       return assignability(ofAll: elements, to: element)
     case .set(let elements):

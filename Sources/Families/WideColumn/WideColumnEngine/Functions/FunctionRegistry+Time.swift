@@ -7,12 +7,12 @@ extension FunctionRegistry {
   /// Functions of no argument: the statement's time, and new uuids.
   private static let makers: [Function] = [
     maker("now", .timeuuid) { $0.sources.timeUUID(atMilliseconds: $0.nowMilliseconds) },
-    maker("currenttimeuuid", .timeuuid) {
+    maker("current_timeuuid", .timeuuid) {
       $0.sources.timeUUID(atMilliseconds: $0.nowMilliseconds)
     },
-    maker("currenttimestamp", .timestamp) { BigEndian.bytes($0.nowMilliseconds) },
-    maker("currentdate", .date) { Instant.date(ofMilliseconds: $0.nowMilliseconds) },
-    maker("currenttime", .time) {
+    maker("current_timestamp", .timestamp) { BigEndian.bytes($0.nowMilliseconds) },
+    maker("current_date", .date) { Instant.date(ofMilliseconds: $0.nowMilliseconds) },
+    maker("current_time", .time) {
       let perDay = Calendar.millisecondsPerDay
       let rest = $0.nowMilliseconds % perDay
       return BigEndian.bytes((rest < 0 ? rest + perDay : rest) * 1_000_000)
@@ -31,8 +31,8 @@ extension FunctionRegistry {
 
   /// The least and the greatest timeuuid of a time: no timeuuid that was given out is either.
   private static let bounds: [Function] = [
-    bound("mintimeuuid", lower: 0x8080_8080_8080_8080, ticks: 0),
-    bound("maxtimeuuid", lower: 0x7F7F_7F7F_7F7F_7F7F, ticks: 9_999),
+    bound("min_timeuuid", lower: 0x8080_8080_8080_8080, ticks: 0),
+    bound("max_timeuuid", lower: 0x7F7F_7F7F_7F7F_7F7F, ticks: 9_999),
   ]
 
   private static func bound(_ name: String, lower: UInt64, ticks: Int64) -> Function {
@@ -50,9 +50,9 @@ extension FunctionRegistry {
   private static let conversions: [Function] = [
     conversion("dateof", [.timeuuid], to: .timestamp),
     conversion("unixtimestampof", [.timeuuid], to: .bigint),
-    conversion("todate", [.timeuuid, .timestamp], to: .date),
-    conversion("totimestamp", [.timeuuid, .date], to: .timestamp),
-    conversion("tounixtimestamp", [.timeuuid, .date, .timestamp], to: .bigint),
+    conversion("to_date", [.timeuuid, .timestamp], to: .date),
+    conversion("to_timestamp", [.timeuuid, .date], to: .timestamp),
+    conversion("to_unix_timestamp", [.timeuuid, .date, .timestamp], to: .bigint),
   ].flatMap(\.self)
 
   private static func conversion(

@@ -1,13 +1,24 @@
 import EngineAPI
 
-/// The native functions by name. `token`, `toJson` and `fromJson` are not here: their types are
-/// those of the table and of the place.
+/// The native functions by name. `token`, the JSON functions and the similarity functions are not
+/// here, because their types depend on the call.
+///
+/// Functions are declared by their Cassandra 5 names, such as `to_date`. Each also has its older
+/// name, which lacks the underscores.
 enum FunctionRegistry {
   static let functions: [String: [Function]] = Dictionary(
-    grouping: times + blobs + aggregates, by: \.name)
+    grouping: (times + blobs).flatMap(withOlderName) + aggregates, by: \.name)
+
+  private static func withOlderName(_ function: Function) -> [Function] {
+    var older = function
+    older.name.removeAll { $0 == "_" }
+    return older.name == function.name ? [function] : [function, older]
+  }
 
   /// Every name, in order.
-  static let names: [String] = (Array(functions.keys) + ["fromjson", "tojson", "token"]).sorted()
+  static let names: [String] =
+    (Array(functions.keys) + ["from_json", "fromjson", "to_json", "tojson", "token"]
+    + VectorSimilarity.allCases.map(\.functionName)).sorted()
 
   /// The types that values of functions have, in the order of Cassandra's declarations.
   static let nativeTypes: [CQLType] = [
@@ -35,15 +46,15 @@ enum FunctionRegistry {
       ]
     }
 
-  /// `intAsBlob` and `blobAsInt` for each type; text also as varchar.
+  /// `int_as_blob` and `blob_as_int` for each type; text also as varchar.
   private static let blobs: [Function] = nativeTypes.filter { $0 != .blob }.flatMap { type in
     (type == .text ? ["text", "varchar"] : [type.name]).flatMap { name in
       [
         Function(
-          name: "\(name)asblob", argumentTypes: [type], returnType: .blob,
+          name: "\(name)_as_blob", argumentTypes: [type], returnType: .blob,
           body: .scalar { (arguments, _) in arguments[0] }),
         Function(
-          name: "blobas\(name)", argumentTypes: [.blob], returnType: type,
+          name: "blob_as_\(name)", argumentTypes: [.blob], returnType: type,
           body: .scalar { (arguments, _) throws(EngineError) in
             try blob(arguments[0], as: type, function: "blobas\(name)")
           }),

@@ -99,9 +99,8 @@ extension CQLType {
   func ordered(_ bytes: [UInt8]) -> [UInt8] {
     guard hasOrder else { return bytes }
     switch self {
-    case .list(let element, _):
-      let elements = Composite.elements(of: bytes) ?? []
-      return Composite.value(ofElements: elements.map { element.ordered($0) })
+    case .list(let element, _), .vector(let element, _):
+      return value(ofElements: (elements(of: bytes) ?? []).map { element.ordered($0) })
     case .set(let element, _):
       let elements = (Composite.elements(of: bytes) ?? []).map { element.ordered($0) }
       return Composite.value(ofElements: element.sortedUnique(elements))
@@ -123,7 +122,7 @@ extension CQLType {
   private var hasOrder: Bool {
     switch self {
     case .set, .map: true
-    case .list(let element, _): element.hasOrder
+    case .list(let element, _), .vector(let element, _): element.hasOrder
     case .tuple, .user: fieldTypes.contains(where: \.hasOrder)
     default: false
     }

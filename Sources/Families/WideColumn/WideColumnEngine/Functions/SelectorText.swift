@@ -103,6 +103,7 @@ extension TypeName {
     case .set(let element): "set<\(element.text)>"
     case .map(let key, let value): "map<\(key.text), \(value.text)>"
     case .tuple(let fields): "tuple<\(fields.map(\.text).joined(separator: ", "))>"
+    case .vector(let element, let dimension): "vector<\(element.text), \(dimension)>"
     case .user(let name): name.text
     case .frozen(let inner): "frozen<\(inner.text)>"
     case .custom(let className): "'\(className)'"

@@ -37,21 +37,25 @@ struct IndexMaintenance {
 
   /// What a change adds to the table's indexes. Entries of what it removes stay behind, and are
   /// found out when they are read.
-  /// - Throws: `InvalidRequestException` if a value is longer than an index takes.
+  /// - Throws: `InvalidRequestException` if an index cannot hold a value.
   func entries(for change: Mutation.Change) throws(EngineError) -> [Mutation.Change] {
     guard case .put(let key, let stored) = change, let cell = Cell(stored: stored, at: .min),
       let place = CellPlace(key, table)
     else { return [] }
     var entries: [Mutation.Change] = []
     for index in table.indexes {
-      let isOnPartition = table.slot(of: index.columnName).map { $0 < table.partitionCount }
-      let end = isOnPartition == true ? place.partitionEnd : place.rowEnd
-      for value in values(of: index, place, cell) {
-        let size = value.value.count + (value.entryValue?.count ?? 0)
-        guard size < Int(UInt16.max) else {
-          throw .indexedValueTooLong(size, index, of: table)
+      guard let column = table.slot(of: index.columnName).map({ table.columns[$0] }) else {
+        continue
+      }
+      let end = column.isPartition ? place.partitionEnd : place.rowEnd
+      for term in values(of: index, column, place, cell) {
+        if column.type.isVector, let similarity = index.storageAttached?.similarity {
+          try similarity.checkIndexable(Composite.floats(ofVector: term[0]))
+          continue
         }
-        let prefix = IndexKey.prefix(index, value: value.value, entryValue: value.entryValue)
+        guard let prefix = IndexKey.prefix(index, on: column.type, term: term) else {
+          throw .indexedValueTooLong(term.sizeBytes, index, of: table)
+        }
         let entry = IndexKey.entry(prefix, place: key[..<end])
         let value = Cell(timestamp: cell.timestamp, expiry: cell.expiry, value: [])
         entries.append(.put(key: entry, cell: value.stored))
@@ -60,21 +64,11 @@ struct IndexMaintenance {
     return entries
   }
 
-  /// What an index finds a row by: a value, or a key and a value of a map.
-  private struct Indexed {
-    var value: [UInt8]
-    var entryValue: [UInt8]?
-
-    init(_ value: [UInt8], entryValue: [UInt8]? = nil) {
-      self.value = value
-      self.entryValue = entryValue
-    }
-  }
-
-  private func values(of index: IndexSchema, _ place: CellPlace, _ cell: Cell) -> [Indexed] {
-    guard let slot = table.slot(of: index.columnName) else { return [] }
-    let column = table.columns[slot]
-    if column.isPartition { return [Indexed(place.partition.values[slot])] }
+  private func values(
+    of index: IndexSchema, _ column: ColumnSchema, _ place: CellPlace, _ cell: Cell
+  ) -> [IndexKey.Term] {
+    let slot = table.slot(of: column.name) ?? 0
+    if column.isPartition { return [[place.partition.values[slot]]] }
     if column.isClustering {
       guard !place.isStatic else { return [] }
       return parts(of: place.clustering[slot - table.partitionCount], column.type, index)
@@ -82,26 +76,23 @@ struct IndexMaintenance {
     guard place.columnID == column.id else { return [] }
     guard column.type.isMultiCell else { return parts(of: cell.value, column.type, index) }
     switch (column.type, index.target) {
-    case (.map(let key, _, _), .keys): return [Indexed(CellPath.value(of: place.path, key))]
+    case (.map(let key, _, _), .keys): return [[CellPath.value(of: place.path, key)]]
     case (.map(let key, _, _), .entries):
-      return [Indexed(CellPath.value(of: place.path, key), entryValue: cell.value)]
-    case (.set(let element, _), _): return [Indexed(CellPath.value(of: place.path, element))]
-    default: return [Indexed(cell.value)]
+      return [[CellPath.value(of: place.path, key), cell.value]]
+    case (.set(let element, _), _): return [[CellPath.value(of: place.path, element)]]
+    default: return [[cell.value]]
     }
   }
 
   /// Of a value that is one cell: the whole of it, or the parts of a frozen collection.
-  private func parts(of value: [UInt8], _ type: CQLType, _ index: IndexSchema) -> [Indexed] {
+  private func parts(of value: [UInt8], _ type: CQLType, _ index: IndexSchema) -> [IndexKey.Term] {
     switch index.target {
-    case .simple, .full: return [Indexed(value)]
+    case .simple, .full: return [[value]]
     case .values:
-      if case .map = type {
-        return (Composite.entries(of: value) ?? []).map { Indexed($0.value) }
-      }
-      return (Composite.elements(of: value) ?? []).map { Indexed($0) }
-    case .keys: return (Composite.entries(of: value) ?? []).map { Indexed($0.key) }
-    case .entries:
-      return (Composite.entries(of: value) ?? []).map { Indexed($0.key, entryValue: $0.value) }
+      if case .map = type { return (Composite.entries(of: value) ?? []).map { [$0.value] } }
+      return (Composite.elements(of: value) ?? []).map { [$0] }
+    case .keys: return (Composite.entries(of: value) ?? []).map { [$0.key] }
+    case .entries: return (Composite.entries(of: value) ?? []).map { [$0.key, $0.value] }
     }
   }
 }

@@ -12,24 +12,28 @@ extension WideColumnEngine {
     if trace.resultCount == 0, coordinator == nil, let tree = store.trees[trace.tableID] {
       snapshot.findings = emptiness(of: trace, restrictions, tree)
     }
-    snapshot.findings += Self.unusedIndexes(restrictions)
+    snapshot.findings += Self.unusedIndexes(restrictions, chosen: trace.index)
     return snapshot
   }
 
-  private static func unusedIndexes(_ restrictions: Restrictions) -> [String] {
+  private static func unusedIndexes(_ restrictions: Restrictions, chosen: String?) -> [String] {
     let all = restrictions.values.all + restrictions.clustering.all + restrictions.partition.all
-    let chosen = restrictions.usesIndex ? restrictions.chosenIndex?.index.name : nil
     return restrictions.table.indexes.compactMap { index -> String? in
       guard index.name != chosen, let slot = restrictions.table.slot(of: index.columnName),
         let restriction = all.first(where: { $0.slots.contains(slot) })
       else { return nil }
       let reason =
-        if restriction.isSlice {
+        if restriction.isSlice, index.storageAttached == nil {
           "a secondary index supports equality but not ranges"
         } else if restrictions.index(for: restriction)?.name != index.name {
           "it covers \(index.targetText), which does not support this condition"
         } else if let chosen {
           "a query uses only one index, and this one uses \(chosen)"
+        } else if restrictions.usesIndex, restrictions.isKeyRange {
+          restriction.isSlice
+            ? "Loupe scans the table for a range in a cluster, or if the range has more than "
+              + "\(IndexReader.sortedCountMax) index entries"
+            : "the value is too long to be indexed"
         } else { "the primary key already locates the rows" }
       return "index \(index.name) was not used: \(reason)"
     }

@@ -12,7 +12,7 @@ enum Keywords {
 
   /// Have a meaning in their places and may be names elsewhere.
   static let unreserved: Set<String> = [
-    "AGGREGATE", "AGGREGATES", "ALL", "AS", "ASCII", "BIGINT", "BLOB", "BOOLEAN", "CALLED",
+    "AGGREGATE", "AGGREGATES", "ALL", "ANN", "AS", "ASCII", "BIGINT", "BLOB", "BOOLEAN", "CALLED",
     "CAST", "CLUSTERING", "COMPACT", "CONTAINS", "COUNT", "COUNTER", "CUSTOM", "DATE", "DECIMAL",
     "DEFAULT", "DISTINCT", "DOUBLE", "DURATION", "EXISTS", "FILTERING", "FINALFUNC", "FLOAT",
     "FROZEN", "FUNCTION", "FUNCTIONS", "GROUP", "INET", "INITCOND", "INPUT", "INT", "JSON", "KEY",
@@ -20,7 +20,7 @@ enum Keywords {
     "OPTIONS", "PARTITION", "PASSWORD", "PER", "PERMISSION", "PERMISSIONS", "REPLACE", "RETURNS",
     "ROLE", "ROLES", "SFUNC", "SMALLINT", "STATIC", "STORAGE", "STYPE", "SUPERUSER", "TABLES",
     "TEXT", "TIME", "TIMESTAMP", "TIMEUUID", "TINYINT", "TRIGGER", "TTL", "TUPLE", "TYPE", "TYPES",
-    "UNSET", "USER", "USERS", "UUID", "VALUES", "VARCHAR", "VARINT", "WRITETIME",
+    "UNSET", "USER", "USERS", "UUID", "VALUES", "VARCHAR", "VARINT", "VECTOR", "WRITETIME",
   ]
 
   /// In order, for finding the nearest one.

@@ -6,8 +6,7 @@ extension CQLParser {
     switch keyword {
     case "KEYSPACE":
       position += 1
-      let toleratesExisting = try ifNotExists()
-      return .createKeyspace(try keyspace(toleratesExisting: toleratesExisting))
+      return .createKeyspace(try keyspace(isTolerant: try ifNotExists()))
     case "TABLE", "COLUMNFAMILY":
       position += 1
       return .createTable(try tableDefinition())
@@ -39,7 +38,7 @@ extension CQLParser {
     return true
   }
 
-  private mutating func ifExists() throws(EngineError) -> Bool {
+  mutating func ifExists() throws(EngineError) -> Bool {
     guard accept("IF") else { return false }
     try expect("EXISTS")
     return true
@@ -59,13 +58,10 @@ extension CQLParser {
       className: content(ofString: tokens[position - 1]))
   }
 
-  private mutating func keyspace(
-    toleratesExisting: Bool
-  ) throws(EngineError) -> KeyspaceDefinition {
+  private mutating func keyspace(isTolerant: Bool) throws(EngineError) -> KeyspaceDefinition {
     let name = try keyspaceName()
     try expect("WITH")
-    return KeyspaceDefinition(
-      name: name, toleratesExisting: toleratesExisting, properties: try properties())
+    return KeyspaceDefinition(name: name, isTolerant: isTolerant, properties: try properties())
   }
 
   private mutating func userTypeDefinition() throws(EngineError) -> UserTypeDefinition {
@@ -150,7 +146,7 @@ extension CQLParser {
     switch keyword {
     case "KEYSPACE":
       position += 1
-      return .alterKeyspace(try keyspace(toleratesExisting: false))
+      return .alterKeyspace(try keyspace(isTolerant: try ifExists()))
     case "TABLE", "COLUMNFAMILY":
       position += 1
       return .alterTable(try tableAlteration())
@@ -160,22 +156,35 @@ extension CQLParser {
     case "MATERIALIZED":
       position += 1
       try expect("VIEW")
+      let toleratesAbsence = try ifExists()
       let name = try qualifiedName()
       try expect("WITH")
-      return .alterView(name, TableOptions(properties: try properties()))
+      return .alterView(
+        name, TableOptions(properties: try properties()), toleratesAbsence: toleratesAbsence)
     case "ROLE", "USER": return authorization("ALTER \(keyword)")
     default: throw noViableAlternative(among: Self.schemaWords)
     }
   }
 
   private mutating func userTypeAlteration() throws(EngineError) -> UserTypeAlteration {
+    let toleratesAbsence = try ifExists()
     let name = try userTypeName()
-    if accept("ADD") { return UserTypeAlteration(name: name, change: .add(try userTypeField())) }
-    if accept("RENAME") { return UserTypeAlteration(name: name, change: .rename(try renamings())) }
-    guard accept("ALTER") else { throw noViableAlternative(among: ["ADD", "ALTER", "RENAME"]) }
-    let field = try identifier()
-    try expect("TYPE")
-    return UserTypeAlteration(name: name, change: .alterType(field, try typeName()))
+    var isTolerant = false
+    let change: UserTypeAlteration.Change
+    if accept("ADD") {
+      isTolerant = try ifNotExists()
+      change = .add(try userTypeField())
+    } else if accept("RENAME") {
+      isTolerant = try ifExists()
+      change = .rename(try renamings())
+    } else {
+      guard accept("ALTER") else { throw noViableAlternative(among: ["ADD", "ALTER", "RENAME"]) }
+      let field = try identifier()
+      try expect("TYPE")
+      change = .alterType(field, try typeName())
+    }
+    return UserTypeAlteration(
+      name: name, toleratesAbsence: toleratesAbsence, isChangeTolerant: isTolerant, change: change)
   }
 
   /// `a TO b AND c TO d`

@@ -39,7 +39,9 @@ extension CQLParser {
     }
     if accept("ORDER") {
       try expect("BY")
-      statement.orderBy = try list { (parser) throws(EngineError) in try parser.ordering() }
+      statement.orderBy = try list { (parser) throws(EngineError) in
+        try parser.ordering(allowsANN: true)
+      }
     }
     if isAt("PER"), isAt("PARTITION", ahead: 1) {
       position += 2
@@ -53,11 +55,16 @@ extension CQLParser {
     }
   }
 
-  mutating func ordering() throws(EngineError) -> SelectStatement.Ordering {
+  mutating func ordering(allowsANN: Bool = false) throws(EngineError) -> SelectStatement.Ordering {
     let column = try identifier()
+    var vector: Term?
+    if allowsANN, accept("ANN") {
+      try expect("OF")
+      vector = try term()
+    }
     let isDescending = accept("DESC")
     if !isDescending { accept("ASC") }
-    return SelectStatement.Ordering(column: column, isDescending: isDescending)
+    return SelectStatement.Ordering(column: column, isDescending: isDescending, nearestTo: vector)
   }
 
   /// A whole number or a marker: of a limit, a timestamp, a time to live.

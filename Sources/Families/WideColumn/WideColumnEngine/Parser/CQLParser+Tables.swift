@@ -103,11 +103,17 @@ extension CQLParser {
   }
 
   mutating func tableAlteration() throws(EngineError) -> TableAlteration {
+    let toleratesAbsence = try ifExists()
     let name = try qualifiedName()
-    return TableAlteration(name: name, change: try tableChange())
+    var isTolerant = false
+    let change = try tableChange(isTolerant: &isTolerant)
+    return TableAlteration(
+      name: name, toleratesAbsence: toleratesAbsence, isChangeTolerant: isTolerant, change: change)
   }
 
-  private mutating func tableChange() throws(EngineError) -> TableAlteration.Change {
+  private mutating func tableChange(isTolerant: inout Bool) throws(EngineError)
+    -> TableAlteration.Change
+  {
     switch keyword {
     case "ALTER":
       position += 1
@@ -116,15 +122,18 @@ extension CQLParser {
       return .alterType(column, try typeName())
     case "ADD":
       position += 1
+      isTolerant = try ifNotExists()
       return .add(
         isAt(sign: "(")
           ? try parenthesised { (parser) throws(EngineError) in try parser.columnDefinition() }
           : [try columnDefinition()])
     case "DROP":
       position += 1
+      isTolerant = try ifExists()
       return try columnDrop()
     case "RENAME":
       position += 1
+      isTolerant = try ifExists()
       return .rename(try renamings())
     case "WITH":
       position += 1

@@ -19,6 +19,7 @@ extension CQLParser {
     case "SET" where isGeneric: return .set(try typeArguments(1)[0])
     case "FROZEN" where isGeneric: return .frozen(try typeArguments(1)[0])
     case "TUPLE" where isGeneric: return .tuple(try typeArguments(nil))
+    case "VECTOR" where isGeneric: return try vectorType()
     case "MAP" where isGeneric:
       let arguments = try typeArguments(2)
       return .map(key: arguments[0], value: arguments[1])
@@ -73,6 +74,20 @@ extension CQLParser {
     }
     try closeAngle()
     return arguments
+  }
+
+  /// `vector<float, 3>`
+  private mutating func vectorType() throws(EngineError) -> TypeName.Kind {
+    position += 2
+    let element = try typeName()
+    try expect(sign: ",")
+    let sign = accept(sign: "-") ? "-" : ""
+    guard token.kind == .integer, let dimension = Int32(sign + string(of: token)) else {
+      throw mismatch(expecting: "INTEGER")
+    }
+    position += 1
+    try closeAngle()
+    return .vector(element, dimension: Int(dimension))
   }
 
   private mutating func closeAngle() throws(EngineError) { try expect(sign: ">") }

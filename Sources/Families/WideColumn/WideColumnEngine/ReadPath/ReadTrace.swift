@@ -10,6 +10,8 @@ final class ReadTrace {
   var table = ""
   /// How partitions were found: `1 partition by its key`, `all partitions`, `index v_idx`.
   var access = ""
+  /// The name of the index that found the rows.
+  var index: String?
   /// The read has not reached the last partition that `access` names, as when LIMIT stops it.
   var isPartial = false
   /// The table's ``TableTree/mergeCount`` at the time of the read.

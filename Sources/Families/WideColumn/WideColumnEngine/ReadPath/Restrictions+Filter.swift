@@ -5,6 +5,9 @@ extension Restrictions {
   /// What rows are still to be checked for.
   func filter() throws(EngineError) -> RowFilter {
     var filter = RowFilter()
+    for index in table.indexes where kind.usesIndexes && index.storageAttached?.analyzes == true {
+      filter.analyzedIndexes.append(index)
+    }
     if filtersPartition {
       for restriction in partition.all { try add(restriction, to: &filter) }
     }

@@ -27,7 +27,8 @@ extension Restrictions {
   /// The index that answers a restriction, with what is to be looked up in it.
   func index(for restriction: Restriction) -> IndexSchema? {
     guard kind.usesIndexes else { return nil }
-    return table.indexes.first { Self.supports($0, restriction, table) }
+    let usable = table.indexes.filter { Self.supports($0, restriction, table) }
+    return usable.first { $0.storageAttached != nil } ?? usable.first
   }
 
   private static func supports(
@@ -36,7 +37,12 @@ extension Restrictions {
     guard let slot = table.slot(of: index.columnName), restriction.slots.contains(slot) else {
       return false
     }
+    let type = table.columns[slot].type
+    if index.storageAttached != nil, type.isVector { return false }
     switch (restriction.kind, index.target) {
+    case (.slice, .simple):
+      return index.storageAttached != nil && !restriction.isTuple
+        && StorageAttachedIndex.supportsRanges(of: type)
     case (.equal, .simple), (.equal, .full): return true
     case (.contains(let all), .values): return !all.values.isEmpty
     case (.contains(let all), .keys): return !all.keys.isEmpty
@@ -45,11 +51,30 @@ extension Restrictions {
     }
   }
 
-  /// The first index that the clause can use, and the restriction that it answers.
+  /// The index that finds the rows, and its restriction. Any other is preferred to a range.
   var chosenIndex: (index: IndexSchema, restriction: Restriction)? {
-    for restriction in values.all + clustering.all + partition.all {
+    let all = values.all + clustering.all + partition.all
+    for restriction in all.filter({ !$0.isSlice }) + all.filter(\.isSlice) {
       if let index = index(for: restriction) { return (index, restriction) }
     }
     return nil
+  }
+
+  /// The restrictions that each row is checked against.
+  var filtered: [Restriction] {
+    (filtersPartition ? partition.all : []) + (filtersClustering ? clustering.all : [])
+      + (filtersValues ? values.all : [])
+  }
+
+  /// Whether storage-attached indexes support every part of a restriction. Any number of such
+  /// restrictions can be combined without ALLOW FILTERING.
+  func isStorageAttached(_ restriction: Restriction) -> Bool {
+    let indexes = table.indexes.filter {
+      $0.storageAttached != nil && Self.supports($0, restriction, table)
+    }
+    guard case .contains(let all) = restriction.kind else {
+      return indexes.count == restriction.slots.count
+    }
+    return indexes.count == [all.values.count, all.keys.count, all.entries.count].count { $0 > 0 }
   }
 }

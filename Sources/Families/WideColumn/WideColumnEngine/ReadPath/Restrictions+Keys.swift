@@ -5,7 +5,7 @@ extension Restrictions {
   /// The partitions that are named, each once, in the order of their values; nil if partitions
   /// are to be searched.
   func partitionKeys() throws(EngineError) -> [PartitionKey]? {
-    guard partition.columnCount == table.partitionCount, !usesIndex else { return nil }
+    guard partition.columnCount == table.partitionCount else { return nil }
     var rows: [[[UInt8]]] = [[]]
     for restriction in partition.all {
       let column = table.columns[restriction.firstSlot]

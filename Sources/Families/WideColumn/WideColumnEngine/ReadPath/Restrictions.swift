@@ -237,6 +237,9 @@ struct Restrictions {
         throw .invalidRequest(
           "Non PRIMARY KEY columns found in where clause: \(names(values.slots)) ")
       }
+      for slot in values.slots where table.vectorIndex(on: slot) != nil && kind.usesIndexes {
+        throw .invalidRequest("Vector indexes only support ANN queries")
+      }
       if hasIndex {
         usesIndex = true
       } else if !allowsFiltering, kind != .view {
@@ -249,7 +252,7 @@ struct Restrictions {
       throw .invalidRequest(
         "Select on indexed columns and with IN clause for the PRIMARY KEY are not supported")
     }
-    if selectsOnlyStatic {
+    if selectsOnlyStatic, chosenIndex?.index.storageAttached == nil {
       throw .invalidRequest(
         "Queries using 2ndary indexes don't support selecting only static columns")
     }
@@ -258,6 +261,7 @@ struct Restrictions {
   /// Refuses what would have to look at rows that it then leaves out.
   func checkFiltering() throws(EngineError) {
     guard !allowsFiltering, isKeyRange || usesIndex else { return }
+    if usesIndex, filtered.allSatisfy(isStorageAttached) { return }
     var count = 0
     if filtersPartition { count += partition.columnCount }
     if filtersClustering { count += clustering.columnCount }
@@ -272,7 +276,13 @@ struct Restrictions {
 
   private var needsAllowFiltering: EngineError {
     let missing = (0..<table.partitionCount).filter { partition[$0] == nil }
+    let unindexed = values.all.first {
+      !isStorageAttached($0)
+        && (!$0.isSlice
+          || StorageAttachedIndex.supportsRanges(of: table.columns[$0.firstSlot].type))
+    }
     return .needsAllowFiltering(
-      missingKey: missing.map(name), column: values.slots.first.map(name), of: table)
+      missingKey: missing.map(name), column: unindexed.map { name($0.firstSlot) },
+      isStorageAttached: values.all.count > 1 || unindexed?.isSlice == true, of: table)
   }
 }

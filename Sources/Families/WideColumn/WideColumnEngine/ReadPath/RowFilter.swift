@@ -16,19 +16,34 @@ struct RowFilter {
   }
 
   var conditions: [Condition] = []
+  /// Indexes whose options, such as `case_sensitive`, decide which texts are equal.
+  var analyzedIndexes: [IndexSchema] = []
 
   func passes(_ view: RowView) -> Bool {
-    conditions.allSatisfy { Self.holds($0, view) }
+    conditions.allSatisfy { holds($0, view) }
   }
 
-  private static func holds(_ condition: Condition, _ view: RowView) -> Bool {
-    let type = view.table.columns[condition.slot].type
+  private func holds(_ condition: Condition, _ view: RowView) -> Bool {
+    let column = view.table.columns[condition.slot]
+    let type = column.type
     guard let found = view.value(ofSlot: condition.slot) else { return false }
+    func has(_ value: [UInt8], among parts: [[UInt8]], _ target: IndexDefinition.Target.Kind)
+      -> Bool
+    {
+      let index = analyzedIndexes.first { $0.columnName == column.name && $0.target == target }
+      guard let attached = index?.storageAttached else { return parts.contains(value) }
+      return parts.map(attached.analyzed).contains(attached.analyzed(value))
+    }
     switch condition {
+    case .comparison(_, .equal, let value)
+    where !analyzedIndexes.isEmpty && (type == .text || type == .ascii):
+      return has(value, among: [found], .simple)
     case .comparison(_, let comparison, let value):
       return comparison.holds(type.compare(found, value))
-    case .contains(_, let value): return parts(of: found, type).values.contains(value)
-    case .containsKey(_, let value): return parts(of: found, type).keys.contains(value)
+    case .contains(_, let value):
+      return has(value, among: Self.parts(of: found, type).values, .values)
+    case .containsKey(_, let value):
+      return has(value, among: Self.parts(of: found, type).keys, .keys)
     case .entry(_, let key, let value):
       let entries = Composite.entries(of: found) ?? []
       return entries.contains { $0.key == key && $0.value == value }

@@ -31,6 +31,8 @@ final class RowProducer {
   private let trace: ReadTrace
   private var source: Source
   private var current: Current?
+  /// The partition that was left last. An index enters it again for each of its rows.
+  private var previous: (key: [UInt8], resultCount: Int)?
   /// Rows that passed; only those count towards the limit, and only where rows are not grouped.
   private let limitsRows: Bool
   private(set) var resultCount = 0
@@ -47,25 +49,30 @@ final class RowProducer {
     self.now = now
     self.trace = trace
     let table = plan.table
-    limitsRows = !plan.selection.isAggregate && !plan.isGrouped && plan.sorting.isEmpty
+    limitsRows =
+      !plan.selection.isAggregate && !plan.isGrouped && plan.sorting.isEmpty && plan.nearest == nil
     trace.table = table.qualifiedName
     trace.tableID = table.id
+    let keys = try plan.restrictions.partitionKeys()
     if let rows = engine.virtualRows(of: table) {
       source = .virtual(rows, next: 0)
       trace.access = "a virtual table, computed on each read"
-    } else if let keys = try plan.restrictions.partitionKeys() {
+    } else if plan.restrictions.usesIndex, let chosen = plan.restrictions.chosenIndex,
+      keys == nil || chosen.index.storageAttached == nil,
+      let reader = try IndexReader(chosen.index, chosen.restriction, table, engine)
+    {
+      source = .index(reader)
+      (trace.access, trace.index) = ("index \(chosen.index.name)", chosen.index.name)
+    } else if let keys {
       source = .keys(keys, next: 0)
       trace.access = keys.count == 1 ? "1 partition by its key" : "\(keys.count) partitions by key"
       trace.isPartial = !keys.isEmpty
-    } else if plan.restrictions.usesIndex, let chosen = plan.restrictions.chosenIndex {
-      source = .index(try IndexReader(chosen.index, chosen.restriction, table, engine))
-      trace.access = "index \(chosen.index.name)"
     } else {
       let range = plan.restrictions.scannedRange
       let scanner = try engine.cursor(table.id, range) {
         CellRead(
           table: table.id, scope: .tokens(prefix: KeyRange.rowsPrefix), ranges: [range],
-          rowLimit: plan.limit)
+          rowLimit: plan.nearest == nil ? plan.limit : .max)
       }
       source = .scan(scanner, lastPrefix: nil)
       trace.access =
@@ -125,6 +132,7 @@ final class RowProducer {
 
   private func leavePartition() {
     if let now = current, !now.isShared { trace.add(now.cursor) }
+    previous = current.map { ($0.key.bytes, $0.resultCount) }
     current = nil
   }
 
@@ -244,7 +252,8 @@ final class RowProducer {
       key: key, staticRow: staticRow, cursor: cursor, isShared: scanner != nil, reader: reader)
     // The partition has had a row: its static columns need none of their own.
     current?.rowCount = resumption == nil ? 0 : 1
-    current?.resultCount = resumption?.state.partitionCount ?? 0
+    let carried = previous?.key == key.bytes ? previous?.resultCount : nil
+    current?.resultCount = carried ?? resumption?.state.partitionCount ?? 0
   }
 
   private func nextVirtual() throws(EngineError) -> RowView? {

@@ -21,6 +21,8 @@ struct SelectPlan {
   let isReversed: Bool
   /// Set if rows of several partitions are to be sorted.
   let sorting: [Ordering]
+  /// Set by `ORDER BY … ANN OF`.
+  let nearest: NearestNeighbors?
   /// How many clustering columns tell groups apart; nil without GROUP BY.
   let groupedClusteringCount: Int?
   /// GROUP BY names the partition key or more: groups end with partitions.
@@ -54,7 +56,8 @@ struct SelectPlan {
     if selection.isAggregate, !isGrouped, statement.perPartitionLimit != nil {
       throw .invalidRequest("PER PARTITION LIMIT is not allowed with aggregate queries.")
     }
-    let orderings = try Self.orderings(statement, table)
+    nearest = try NearestNeighbors(statement, restrictions, context)
+    let orderings = nearest == nil ? try Self.orderings(statement, table) : []
     isReversed = try Self.isReversed(orderings, restrictions, table)
     sorting = restrictions.partitionIsOneOf ? orderings : []
     try restrictions.checkFiltering()
@@ -62,6 +65,7 @@ struct SelectPlan {
     limitPerPartition = try Self.limit(
       statement.perPartitionLimit, "[per_partition_limit]", "PER PARTITION LIMIT", context)
     filter = try restrictions.filter()
+    if nearest != nil { try NearestNeighbors.check(self) }
   }
 
   private static func selectsOnlyStatic(

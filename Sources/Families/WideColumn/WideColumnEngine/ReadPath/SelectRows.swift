@@ -29,6 +29,8 @@ final class SelectRows: RowSource {
   private enum Stage {
     case rows
     case groups
+    /// All rows must be read before the first is returned.
+    case unsorted
     case sorted([[[UInt8]?]], next: Int)
     case done
   }
@@ -44,6 +46,7 @@ final class SelectRows: RowSource {
     self.trace = trace
     columns = plan.selection.outputs.map { Column($0.name, $0.type) }
     stage = plan.isGrouped || plan.selection.isAggregate ? .groups : .rows
+    if plan.nearest != nil || !plan.sorting.isEmpty && !plan.isWholeAggregate { stage = .unsorted }
     guard let state else { return }
     (groupCount, groupsInPartition) = (state.count, state.partitionCount)
     var offset = 1
@@ -85,7 +88,7 @@ final class SelectRows: RowSource {
   /// The next row of the result as values.
   func nextRow() throws(EngineError) -> [[UInt8]?]? {
     switch stage {
-    case .rows where !plan.sorting.isEmpty:
+    case .unsorted:
       stage = .sorted(try sortedRows(), next: 0)
       return try nextRow()
     case .rows:
@@ -95,7 +98,12 @@ final class SelectRows: RowSource {
       }
       last = view
       return try plan.selection.row(from: input(of: view), context: context)
-    case .groups: return try nextGroup()
+    case .groups:
+      guard groupCount < plan.limit else {
+        producer.finish()
+        return nil
+      }
+      return try nextGroup()?.row
     case .sorted(let rows, let next):
       guard next < min(rows.count, plan.limit) else { return nil }
       stage = .sorted(rows, next: next + 1)
@@ -120,16 +128,27 @@ final class SelectRows: RowSource {
 
   // MARK: - Sorting
 
-  /// Rows of listed partitions, in the order that ORDER BY asks for over all of them.
+  /// The next row or group, with the stored row whose columns sort it.
+  private func nextUnsorted() throws(EngineError) -> (first: RowView?, row: [[UInt8]?])? {
+    if plan.isGrouped { return try nextGroup() }
+    guard let view = try producer.next() else { return nil }
+    return (view, try plan.selection.row(from: input(of: view), context: context))
+  }
+
+  /// The nearest neighbors, or the rows of all listed partitions in the order of ORDER BY.
   private func sortedRows() throws(EngineError) -> [[[UInt8]?]] {
+    if let nearest = plan.nearest {
+      return try nearest.rows(from: producer, limit: plan.limit).map { (view) throws(EngineError) in
+        try plan.selection.row(from: input(of: view), context: context)
+      }
+    }
     var rows: [(keys: [[UInt8]?], row: [[UInt8]?])] = []
-    while let view = try producer.next() {
+    while let (first, row) = try nextUnsorted() {
       guard rows.count < Self.sortedRowCountMax else {
         throw .invalidRequest("Too many rows to be sorted: \(Self.sortedRowCountMax)")
       }
       try context.budget?.checkLimits(taking: 4096)
-      let keys = plan.sorting.map { view.value(ofSlot: $0.slot) }
-      rows.append((keys, try plan.selection.row(from: input(of: view), context: context)))
+      rows.append((plan.sorting.map { first?.value(ofSlot: $0.slot) }, row))
     }
     let orderings = plan.sorting.map { ($0.isDescending, plan.table.columns[$0.slot].type) }
     let order = rows.indices.sorted { a, b in
@@ -153,13 +172,9 @@ final class SelectRows: RowSource {
 
   // MARK: - Groups
 
-  private func nextGroup() throws(EngineError) -> [[UInt8]?]? {
-    guard groupCount < plan.limit else {
-      producer.finish()
-      return nil
-    }
+  private func nextGroup() throws(EngineError) -> (first: RowView?, row: [[UInt8]?])? {
     while true {
-      guard let first = try nextView() else { return try lastGroup() }
+      guard let first = try nextView() else { return try lastGroup().map { (nil, $0) } }
       var group = plan.selection.makeGroup()
       try group.add(input(of: first), context: context)
       last = first
@@ -174,7 +189,7 @@ final class SelectRows: RowSource {
       guard isWithinPartitionLimit(first) else { continue }
       groupCount += 1
       if plan.isWholeAggregate { stage = .done }
-      return try group.row(context: context)
+      return (first, try group.row(context: context))
     }
   }
 
@@ -218,7 +233,7 @@ extension Column {
       case .tinyint, .smallint, .int, .bigint, .counter, .varint, .decimal, .float, .double:
         .number
       case .boolean: .boolean
-      case .list, .set, .map, .tuple, .user: .json
+      case .list, .set, .map, .tuple, .user, .vector: .json
       default: .quoted
       }
     self.init(name, type: type.name, kind: kind, shape: kind == .json ? type.shape : nil)
@@ -230,7 +245,8 @@ extension CQLType {
   fileprivate var shape: LiteralShape {
     switch self {
     case .ascii, .text, .inet, .date, .time, .timestamp: .quoted
-    case .list(let element, _): .elements(opening: "[", element.shape, closing: "]")
+    case .list(let element, _), .vector(let element, _):
+      .elements(opening: "[", element.shape, closing: "]")
     case .set(let element, _): .elements(opening: "{", element.shape, closing: "}")
     case .map(let key, let value, _): .entries(key: key.shape, value: value.shape)
     case .tuple(let fields): .fields(fields.map(\.shape))

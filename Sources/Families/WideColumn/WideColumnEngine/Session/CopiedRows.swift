@@ -39,7 +39,7 @@ final class CopiedRows: RowSource {
   private func text(_ type: CQLType, _ value: [UInt8]?) -> String? {
     guard let value else { return nil }
     switch type {
-    case .list, .set, .map, .tuple, .user: return type.literal(value)
+    case .list, .set, .map, .tuple, .user, .vector: return type.literal(value)
     case .boolean: return value.first == 0 ? copy.form.booleans.no : copy.form.booleans.yes
     default: return type.scalarText(value) ?? ""
     }

@@ -86,12 +86,28 @@ final class TableLoader: BulkLoader {
   var opening: [RawStatement] { creations.map { .text($0) } }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
-    stride(from: 0, to: batch.rowCount, by: Self.rowsPerBatch).map { start in
+    var (statements, row) = ([RawStatement](), 0)
+    while row < batch.rowCount {
       var text = Array("BEGIN UNLOGGED BATCH\n".utf8)
-      for row in start..<min(start + Self.rowsPerBatch, batch.rowCount) {
+      let start = row
+      var sizeBytes = 0
+      while row < min(start + Self.rowsPerBatch, batch.rowCount) {
+        sizeBytes += sizeBound(batch, row)
+        if row > start, sizeBytes > BatchSize.bytesMax { break }
         appendInsert(batch, row, to: &text)
+        row += 1
       }
-      return .text(text + Array("APPLY BATCH;".utf8))
+      statements.append(.text(text + Array("APPLY BATCH;".utf8)))
+    }
+    return statements
+  }
+
+  /// At least what a row adds to the size of a batch. A short number may take 8 bytes.
+  private func sizeBound(_ batch: RowBatch, _ row: Int) -> Int {
+    columns.indices.reduce(BatchSize.rowOverheadBytes) { size, column in
+      size
+        + (batch.cell(row: row, column: column).map { $0.count + 8 + BatchSize.cellOverheadBytes }
+          ?? 0)
     }
   }
 

@@ -182,7 +182,7 @@ extension WideColumnSession {
     case .uuid, .timeuuid: kind = .uuid
     case .duration: kind = .duration
     case .float, .double, .decimal: kind = .float
-    case .list, .set, .map, .tuple, .user:
+    case .list, .set, .map, .tuple, .user, .vector:
       var parser = CQLParser(cell.value)
       let term = try parser.term()
       if parser.token.kind != .end { throw parser.mismatch(expecting: "EOF") }

@@ -75,10 +75,16 @@ enum SchemaCodec {
   }
 
   private static func json(_ index: IndexSchema) -> JSON {
-    [
-      "name": .string(index.name), "column": .string(index.columnName),
-      "target": .string(index.target.rawValue), "id": .int(index.id),
+    var members: [JSON.Member] = [
+      .init("name", .string(index.name)), .init("column", .string(index.columnName)),
+      .init("target", .string(index.target.rawValue)), .init("id", .int(index.id)),
     ]
+    if let attached = index.storageAttached {
+      members += [
+        .init("class", .string(attached.className)), .init("options", json(attached.options)),
+      ]
+    }
+    return .object(members)
   }
 
   // MARK: - Reading
@@ -223,9 +229,14 @@ enum SchemaCodec {
     guard let kind = IndexDefinition.Target.Kind(rawValue: target) else {
       throw SchemaFault("an index is on '\(target)'")
     }
-    return IndexSchema(
+    var index = IndexSchema(
       name: try text("name", of: json), columnName: try text("column", of: json), target: kind,
       id: UInt16(clamping: try number("id", of: json)))
+    if let className = json["class"]?.stringValue {
+      index.storageAttached = StorageAttachedIndex(
+        className: className, options: try entries("options", of: json))
+    }
+    return index
   }
 
   private static func view(_ json: JSON) throws(SchemaFault) -> ViewSchema {

@@ -99,7 +99,10 @@ extension TableProperties {
   /// What `WITH compaction = {…}` asks for.
   var compactionStrategy: CompactionStrategy {
     let text = self["compaction"] ?? ""
-    if text.contains("LeveledCompactionStrategy") {
+    // Unified compaction is approximated by the strategy that its first level resembles.
+    let scaling = optionText("scaling_parameters", in: text)
+      .flatMap { CompactionReader.scalingParameter($0.prefix { $0 != "," }) }
+    if text.contains("LeveledCompactionStrategy") || scaling ?? 0 < 0 {
       var options = LeveledOptions()
       options.level1SizeBytesMax = 4 << 20
       options.tableSizeBytesMax = 1 << 20
@@ -108,6 +111,10 @@ extension TableProperties {
     var tiers = SizeTieredOptions()
     if let least = option("min_threshold", in: text) { tiers.runCountMin = max(2, least) }
     if let most = option("max_threshold", in: text) { tiers.runCountMax = max(2, most) }
+    if let scaling {
+      tiers.runCountMin = 2 + scaling
+      tiers.runCountMax = max(tiers.runCountMax, tiers.runCountMin)
+    }
     guard text.contains("TimeWindowCompactionStrategy") else { return .sizeTiered(tiers) }
     var options = TimeWindowOptions()
     options.tiers = tiers
@@ -123,8 +130,12 @@ extension TableProperties {
 
   /// A number in the text of a map of options.
   private func option(_ name: String, in text: String) -> Int? {
+    optionText(name, in: text).flatMap { Int($0) }
+  }
+
+  private func optionText(_ name: String, in text: String) -> String? {
     let parts = text.split(separator: "'").map(String.init)
     guard let index = parts.firstIndex(of: name), index + 2 < parts.count else { return nil }
-    return Int(parts[index + 2])
+    return parts[index + 2]
   }
 }

@@ -18,11 +18,11 @@ struct Property: Equatable, Sendable {
   var value: Value
 }
 
-/// `CREATE KEYSPACE` and, with `isAlteration`, `ALTER KEYSPACE`.
+/// `CREATE KEYSPACE` and `ALTER KEYSPACE`.
 struct KeyspaceDefinition: Equatable, Sendable {
   var name: Identifier
-  /// IF NOT EXISTS; never set for an alteration.
-  var toleratesExisting: Bool
+  /// IF NOT EXISTS, or IF EXISTS for an alteration.
+  var isTolerant: Bool
   var properties: [Property]
 }
 
@@ -68,6 +68,10 @@ struct TableAlteration: Equatable, Sendable {
   }
 
   var name: QualifiedName
+  /// IF EXISTS before the name.
+  var toleratesAbsence: Bool
+  /// `ADD IF NOT EXISTS`, or IF EXISTS after DROP or RENAME.
+  var isChangeTolerant: Bool
   var change: Change
 }
 
@@ -98,6 +102,10 @@ struct UserTypeAlteration: Equatable, Sendable {
   }
 
   var name: QualifiedName
+  /// IF EXISTS before the name.
+  var toleratesAbsence: Bool
+  /// `ADD IF NOT EXISTS`, or IF EXISTS after DROP or RENAME.
+  var isChangeTolerant: Bool
   var change: Change
 }
 
@@ -119,10 +127,17 @@ struct IndexDefinition: Equatable, Sendable {
   var toleratesExisting: Bool
   var table: QualifiedName
   var targets: [Target]
-  /// `USING 'class'`, for a CUSTOM index.
+  /// `USING 'class'`
   var customClass: String?
   var isCustom: Bool
   var properties: [Property]
+
+  /// Whether it asks for the secondary index that Cassandra has always had.
+  var isLegacy: Bool {
+    !isCustom && (customClass?.lowercased() ?? Self.legacyClass) == Self.legacyClass
+  }
+
+  private static let legacyClass = "legacy_local_table"
 }
 
 /// `CREATE MATERIALIZED VIEW`

@@ -12,6 +12,8 @@ struct SelectStatement: Equatable, Sendable {
   struct Ordering: Equatable, Sendable {
     var column: Identifier
     var isDescending: Bool
+    /// The vector after `ANN OF`.
+    var nearestTo: Term?
   }
 
   var isJSON: Bool

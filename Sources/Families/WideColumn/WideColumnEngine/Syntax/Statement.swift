@@ -17,7 +17,7 @@ enum Statement: Equatable, Sendable {
   case alterType(UserTypeAlteration)
   case createIndex(IndexDefinition)
   case createView(ViewDefinition)
-  case alterView(QualifiedName, TableOptions)
+  case alterView(QualifiedName, TableOptions, toleratesAbsence: Bool)
   case createFunction(FunctionDefinition)
   case drop(DropStatement)
   case trigger(TriggerStatement)

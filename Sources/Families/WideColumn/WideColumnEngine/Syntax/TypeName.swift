@@ -9,6 +9,7 @@ struct TypeName: Equatable, Sendable {
     case set(TypeName)
     case map(key: TypeName, value: TypeName)
     case tuple([TypeName])
+    case vector(TypeName, dimension: Int)
     case user(QualifiedName)
     case frozen(TypeName)
     /// A type by the name of its class: `'org.apache.cassandra.db.marshal.Int32Type'`.

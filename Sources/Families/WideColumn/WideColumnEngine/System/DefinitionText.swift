@@ -60,8 +60,14 @@ struct DefinitionText {
   }
 
   func index(_ index: IndexSchema, of table: TableSchema) -> String {
-    "CREATE INDEX \(quoted(index.name)) ON \(quoted(table.keyspace)).\(quoted(table.name))"
-      + " (\(index.targetText));"
+    let head =
+      "INDEX \(quoted(index.name)) ON \(quoted(table.keyspace)).\(quoted(table.name))"
+      + " (\(index.targetText))"
+    guard let attached = index.storageAttached else { return "CREATE \(head);" }
+    let options =
+      attached.options.isEmpty
+      ? "" : " WITH OPTIONS = " + TablePropertyReader.literal(attached.options)
+    return "CREATE CUSTOM \(head) USING '\(attached.className)'\(options);"
   }
 
   func view(_ view: TableSchema) -> String {

@@ -181,10 +181,13 @@ private func columnCells(_ table: TableSchema) -> [[String: [UInt8]?]] {
 
 private func indexCells(_ table: TableSchema) -> [[String: [UInt8]?]] {
   table.indexes.map { index in
-    [
+    let custom = index.storageAttached.map {
+      $0.options + [.init(key: "class_name", value: $0.className)]
+    }
+    return [
       "keyspace_name": bytes(table.keyspace), "table_name": bytes(table.name),
-      "index_name": bytes(index.name), "kind": bytes("COMPOSITES"),
-      "options": map([.init(key: "target", value: index.targetText)]),
+      "index_name": bytes(index.name), "kind": bytes(custom == nil ? "COMPOSITES" : "CUSTOM"),
+      "options": map([.init(key: "target", value: index.targetText)] + (custom ?? [])),
     ]
   }
 }

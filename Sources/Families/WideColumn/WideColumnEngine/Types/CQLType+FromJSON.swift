@@ -7,11 +7,20 @@ extension CQLType {
   func value(of json: JSON) throws(EngineError) -> [UInt8]? {
     if json == .null { return nil }
     switch self {
-    case .list(let element, _): return try list(of: unwrapped(json), element)
+    case .list(let element, _):
+      return Composite.value(ofElements: try items(ofList: unwrapped(json), element))
     case .set(let element, _): return try set(of: unwrapped(json), element)
     case .map(let key, let value, _): return try map(of: unwrapped(json), key, value)
     case .tuple(let types): return try tuple(of: unwrapped(json), types)
     case .user(let type): return try userValue(of: unwrapped(json), type)
+    case .vector(let element, let dimension):
+      let values = try items(ofList: unwrapped(json), element)
+      guard values.count == dimension else {
+        throw .invalidRequest(
+          "List had incorrect size: expected \(dimension) but given \(values.count); "
+            + Self.javaText(json))
+      }
+      return try element.vector(of: values)
     default: return try scalar(of: json)
     }
   }
@@ -73,11 +82,11 @@ extension CQLType {
     return bytes
   }
 
-  private func list(of json: JSON, _ element: CQLType) throws(EngineError) -> [UInt8] {
+  private func items(ofList json: JSON, _ element: CQLType) throws(EngineError) -> [[UInt8]] {
     guard case .array(let items) = json else {
       throw .invalidRequest("Expected a list, but got a \(Self.javaDescription(json))")
     }
-    return Composite.value(ofElements: try elements(items, element, of: "list"))
+    return try elements(items, element, of: "list")
   }
 
   private func set(of json: JSON, _ element: CQLType) throws(EngineError) -> [UInt8] {

@@ -10,8 +10,8 @@ extension CQLType {
     switch self {
     case .ascii, .text: return .string(String(decoding: bytes, as: UTF8.self))
     case .blob: return .string("0x" + Hexadecimal.text(of: bytes))
-    case .list(let element, _), .set(let element, _):
-      return .array((Composite.elements(of: bytes) ?? []).map { element.json($0) })
+    case .list(let element, _), .set(let element, _), .vector(let element, _):
+      return .array((elements(of: bytes) ?? []).map { element.json($0) })
     case .map(let key, let value, _):
       return .object(
         (Composite.entries(of: bytes) ?? []).map {
@@ -89,8 +89,8 @@ extension CQLType {
     switch self {
     case .ascii, .text, .inet, .date, .time, .timestamp:
       return QuotedText.quoted(scalarText(bytes) ?? "", with: UInt8(ascii: "'"))
-    case .list(let element, _):
-      let elements = Composite.elements(of: bytes) ?? []
+    case .list(let element, _), .vector(let element, _):
+      let elements = elements(of: bytes) ?? []
       return "[" + elements.map { element.literal($0) }.joined(separator: ", ") + "]"
     case .set(let element, _):
       let elements = Composite.elements(of: bytes) ?? []

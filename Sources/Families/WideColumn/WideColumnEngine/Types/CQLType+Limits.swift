@@ -19,7 +19,7 @@ extension UserType {
       }
       let parts: [CQLType] =
         switch type {
-        case .list(let element, _), .set(let element, _): [element]
+        case .list(let element, _), .set(let element, _), .vector(let element, _): [element]
         case .map(let key, let value, _): [key, value]
         case .tuple(let fields): fields
         case .user(let user): user.fields.map(\.type)

@@ -33,7 +33,7 @@ extension CQLType {
   /// | type | bytes |
   /// | --- | --- |
   /// | ascii, text, blob, inet, duration | each 00 as 00 FF, closed by 00 01 |
-  /// | list, set, map | 02 before each part, closed by 01 |
+  /// | list, set, map, vector | 02 before each part, closed by 01 |
   /// | tuple, user type | each field: 01 (null), or 02 and the field; 00 behind the last |
   /// | every other | 01 (empty), 02 and the value, or 03 and bytes that are no value, escaped |
   ///
@@ -69,7 +69,7 @@ extension CQLType {
   private func appendAscending(_ value: [UInt8], to output: inout [UInt8]) {
     switch self {
     case .ascii, .text, .blob, .inet, .duration, .empty: Self.appendEscaped(value, to: &output)
-    case .list, .set, .map, .tuple, .user:
+    case .list, .set, .map, .tuple, .user, .vector:
       if !appendParts(value, to: &output) { Self.appendRaw(value, to: &output) }
     default:
       if value.isEmpty {
@@ -98,8 +98,8 @@ extension CQLType {
 
   private func appendParts(_ value: [UInt8], to output: inout [UInt8]) -> Bool {
     switch self {
-    case .list(let element, _), .set(let element, _):
-      guard let elements = Composite.elements(of: value) else { return false }
+    case .list(let element, _), .set(let element, _), .vector(let element, _):
+      guard let elements = elements(of: value) else { return false }
       for part in elements {
         output.append(OrderedMark.present)
         element.appendAscending(part, to: &output)
@@ -124,6 +124,18 @@ extension CQLType {
       output.append(OrderedMark.end)
     }
     return true
+  }
+
+  /// The elements of a list, a set or a vector; nil if the bytes are no such value.
+  func elements(of value: [UInt8]) -> [[UInt8]]? {
+    guard case .vector(let element, _) = self else { return Composite.elements(of: value) }
+    return Composite.elements(ofVector: value, element)
+  }
+
+  /// The inverse of ``elements(of:)``.
+  func value(ofElements elements: [[UInt8]]) -> [UInt8] {
+    guard case .vector(let element, _) = self else { return Composite.value(ofElements: elements) }
+    return Composite.value(ofVector: elements, element)
   }
 
   /// The types of a tuple's or a user type's fields; none for any other type.

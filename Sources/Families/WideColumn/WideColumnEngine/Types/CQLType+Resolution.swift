@@ -70,6 +70,12 @@ private struct TypeResolver {
           }
           return type
         })
+    case .vector(let element, let dimension):
+      guard dimension > 0 else {
+        throw .invalidRequest(
+          "vectors may only have positive dimensions; given \(dimension)", at: name.span)
+      }
+      return .vector(try part(element, of: name, true), dimension: dimension)
     case .user(let user): return .user(try lookUp(user, isFrozen: isFrozen))
     case .frozen(let inner): return try frozen(inner)
     case .custom(let className): return try custom(className, at: name.span)
@@ -79,7 +85,7 @@ private struct TypeResolver {
   private func frozen(_ inner: TypeName) throws(EngineError) -> CQLType {
     let type = try type(inner, isFrozen: true)
     switch type {
-    case .list, .set, .map, .tuple, .user: return type.frozen
+    case .list, .set, .map, .tuple, .user, .vector: return type.frozen
     default:
       throw .syntax(
         "frozen<> is only allowed on collections, tuples, and user-defined types"
@@ -132,19 +138,9 @@ private struct TypeResolver {
   /// The native type whose class this is.
   private func custom(_ className: String, at span: SourceSpan) throws(EngineError) -> CQLType {
     let simple = className.split(separator: ".").last.map(String.init) ?? className
-    guard let type = Self.classes[simple] else {
+    guard let type = CQLType(nativeClass: simple) else {
       throw .configuration("Unable to find abstract-type class '\(className)'", at: span)
     }
     return type
   }
-
-  private static let classes: [String: CQLType] = [
-    "AsciiType": .ascii, "LongType": .bigint, "BytesType": .blob, "BooleanType": .boolean,
-    "CounterColumnType": .counter, "SimpleDateType": .date, "DecimalType": .decimal,
-    "DoubleType": .double, "DurationType": .duration, "EmptyType": .empty, "FloatType": .float,
-    "InetAddressType": .inet, "Int32Type": .int, "ShortType": .smallint, "UTF8Type": .text,
-    "TimeType": .time, "TimestampType": .timestamp, "DateType": .timestamp,
-    "TimeUUIDType": .timeuuid, "ByteType": .tinyint, "UUIDType": .uuid, "IntegerType": .varint,
-  ]
-
 }

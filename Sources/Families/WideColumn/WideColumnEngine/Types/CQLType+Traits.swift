@@ -11,6 +11,7 @@ extension CQLType {
     case .tuple(let fields):
       Self.frozen("tuple<\(fields.map(\.name).joined(separator: ", "))>", true)
     case .user(let type): Self.frozen(Self.quotedIfNeeded(type.name), type.isFrozen)
+    case .vector(let element, let dimension): "vector<\(element.name), \(dimension)>"
     default: nativeName
     }
   }
@@ -72,7 +73,8 @@ extension CQLType {
   var containsDuration: Bool {
     switch self {
     case .duration: true
-    case .list(let element, _), .set(let element, _): element.containsDuration
+    case .list(let element, _), .set(let element, _), .vector(let element, _):
+      element.containsDuration
     case .map(let key, let value, _): key.containsDuration || value.containsDuration
     case .tuple(let fields): fields.contains(where: \.containsDuration)
     case .user(let type): type.fields.contains { $0.type.containsDuration }
@@ -83,7 +85,7 @@ extension CQLType {
   /// Whether a user type is part of the values.
   func contains(userType keyspace: String, _ name: String) -> Bool {
     switch self {
-    case .list(let element, _), .set(let element, _):
+    case .list(let element, _), .set(let element, _), .vector(let element, _):
       element.contains(userType: keyspace, name)
     case .map(let key, let value, _):
       key.contains(userType: keyspace, name) || value.contains(userType: keyspace, name)

@@ -18,6 +18,18 @@ extension CQLType {
     case .empty:
       if count > 0 { throw .invalidRequest("EmptyType only accept empty values") }
     case .list, .set, .map, .tuple, .user: try validateParts(bytes)
+    case .vector(let element, let dimension):
+      let parts = Composite.elements(ofVector: bytes, element)
+      guard let parts, parts.count >= dimension else {
+        throw .invalidRequest(
+          count == 0 ? "Invalid empty vector value" : "Not enough bytes to read a \(name)")
+      }
+      guard parts.count == dimension else {
+        let extra = Composite.value(ofVector: Array(parts[dimension...]), element).count
+        throw .invalidRequest("Unexpected \(extra) extraneous bytes after \(name) value")
+      }
+      for part in parts { try element.validate(part) }
+    case .tinyint, .smallint, .date, .time: try validateScalar(bytes)
     default: if count > 0 { try validateScalar(bytes) }
     }
   }
@@ -26,7 +38,6 @@ extension CQLType {
     Int8(bitPattern: bytes.first { $0 >= 0x80 } ?? 0)
   }
 
-  /// A value that is not empty.
   private func validateScalar(_ bytes: [UInt8]) throws(EngineError) {
     let count = bytes.count
     let complaint: String?

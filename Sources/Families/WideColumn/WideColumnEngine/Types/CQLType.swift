@@ -20,6 +20,7 @@
 /// | list, set | the count as an int, then each element: its size as an int, its bytes |
 /// | map | the count as an int, then each key and value alike |
 /// | tuple, user type | each field: its size as an int (-1: null), its bytes; the last may lack |
+/// | vector | each element: its size as an unsigned vint unless that is fixed, its bytes |
 ///
 /// **Source:** Cassandra's `native_protocol_v5.spec`, section 6.
 indirect enum CQLType: Hashable, Sendable {
@@ -31,6 +32,8 @@ indirect enum CQLType: Hashable, Sendable {
   /// Always frozen.
   case tuple([CQLType])
   case user(UserType)
+  /// Always frozen, as are its elements.
+  case vector(CQLType, dimension: Int)
 }
 
 /// A type that `CREATE TYPE` made, as it stood when it was looked up.

@@ -40,24 +40,11 @@ struct DurationValue: Equatable, Sendable {
   }
 
   private static func vint(_ value: Int64) -> [UInt8] {
-    let zigzag = UInt64(bitPattern: value << 1 ^ value >> 63)
-    let bits = max(1, 64 - zigzag.leadingZeroBitCount)
-    let extra = min(8, (bits - 1) / 7)
-    var bytes = BigEndian.bytes(zigzag)
-    if extra == 8 { return [0xFF] + bytes }
-    bytes.removeFirst(7 - extra)
-    bytes[0] |= ~(0xFF >> UInt8(extra))
-    return bytes
+    VarInt.bytes(UInt64(bitPattern: value << 1 ^ value >> 63))
   }
 
   private static func readVint(_ bytes: [UInt8], _ offset: inout Int) -> Int64? {
-    guard offset < bytes.count else { return nil }
-    let first = bytes[offset]
-    let extra = (~first).leadingZeroBitCount
-    guard bytes.count - offset > extra else { return nil }
-    var value: UInt64 = extra >= 7 ? 0 : UInt64(first & (0xFF >> UInt8(extra + 1)))
-    for byte in bytes[(offset + 1)..<(offset + 1 + extra)] { value = value << 8 | UInt64(byte) }
-    offset += 1 + extra
+    guard let value = VarInt.read(bytes, at: &offset) else { return nil }
     return Int64(bitPattern: value >> 1) ^ -Int64(bitPattern: value & 1)
   }
 }

@@ -11,7 +11,7 @@ struct OrderedReader {
   mutating func value(of type: CQLType) -> [UInt8]? {
     switch type {
     case .ascii, .text, .blob, .inet, .duration, .empty: return escaped()
-    case .list, .set, .map: return collection(of: type)
+    case .list, .set, .map, .vector: return collection(of: type)
     case .tuple, .user: return fields(of: type)
     default: return scalar(of: type)
     }
@@ -63,14 +63,14 @@ struct OrderedReader {
 
   private func partTypes(of type: CQLType) -> [CQLType] {
     switch type {
-    case .list(let element, _), .set(let element, _): [element]
+    case .list(let element, _), .set(let element, _), .vector(let element, _): [element]
     case .map(let key, let value, _): [key, value]
     default: []
     }
   }
 
   private func framed(_ parts: [[UInt8]], _ type: CQLType) -> [UInt8] {
-    guard case .map = type else { return Composite.value(ofElements: parts) }
+    guard case .map = type else { return type.value(ofElements: parts) }
     return Composite.value(
       ofEntries: stride(from: 0, to: parts.count - 1, by: 2).map {
         Composite.Entry(key: parts[$0], value: parts[$0 + 1])

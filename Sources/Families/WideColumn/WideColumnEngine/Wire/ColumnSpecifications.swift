@@ -88,20 +88,6 @@ extension CQLType {
     }
   }
 
-  /// Those that a version may have no number for, by their classes.
-  private var className: String {
-    let name =
-      switch self {
-      case .date: "SimpleDateType"
-      case .time: "TimeType"
-      case .smallint: "ShortType"
-      case .tinyint: "ByteType"
-      case .duration: "DurationType"
-      default: "EmptyType"
-      }
-    return "org.apache.cassandra.db.marshal.\(name)"
-  }
-
   private static let natives: [CQLType] = [
     .ascii, .bigint, .blob, .boolean, .counter, .decimal, .double, .float, .int, .timestamp, .uuid,
     .text, .varint, .timeuuid, .inet, .date, .time, .smallint, .tinyint, .duration,
@@ -117,7 +103,7 @@ extension CQLType {
     switch try reader.bigEndian(UInt16.self) {
     case 0:
       let name = try reader.text(sizedBy: UInt16.self)
-      self = name == CQLType.duration.className ? .duration : .blob
+      self = CQLType(className: name) ?? .blob
     case 0x20: self = .list(try inner(&reader), isFrozen: false)
     case 0x21: self = .map(key: try inner(&reader), value: try inner(&reader), isFrozen: false)
     case 0x22: self = .set(try inner(&reader), isFrozen: false)

@@ -34,6 +34,8 @@ extension CQLType {
       Composite.value(ofElements: [element.sample])
     case .map(let key, let value, _):
       Composite.value(ofEntries: [.init(key: key.sample, value: value.sample)])
+    // Planning never reads the elements, and the dimension may be huge.
+    case .vector(let element, _): value(ofElements: [element.sample])
     case .tuple, .user: Composite.value(ofFields: fieldTypes.map(\.sample))
     default: [UInt8](repeating: 0, count: max(0, (fixedSizeBytes ?? 1) - 1)) + [1]
     }

@@ -40,7 +40,7 @@ struct SchemaChange: Equatable {
     case .createTable(let definition): (verb, target, changed) = (.created, .table, definition.name)
     case .alterTable(let alteration): (verb, target, changed) = (.updated, .table, alteration.name)
     case .createView(let definition): (verb, target, changed) = (.created, .table, definition.name)
-    case .alterView(let name, _): (verb, target, changed) = (.updated, .table, name)
+    case .alterView(let name, _, _): (verb, target, changed) = (.updated, .table, name)
     case .createIndex(let definition):
       (verb, target, changed) = (.updated, .table, definition.table)
     case .createType(let definition): (verb, target, changed) = (.created, .type, definition.name)

@@ -102,6 +102,13 @@ extension WideColumnSession {
         try engine.plan(statement, parser, context)
       }
     let isPaged = request.pageSize.map { $0 < plan.limit } ?? false
+    var warnings = plan.warnings
+    if plan.nearest != nil, isPaged, let asked = request.pageSize {
+      warnings.append(
+        "Top-K queries do not support paging and the page size is set to \(asked), which is less"
+          + " than LIMIT \(plan.limit). The page size has been set to \(plan.limit) to match the LIMIT."
+      )
+    }
     guard !isPaged || plan.sorting.isEmpty else {
       throw .invalidRequest(
         "Cannot page queries with both ORDER BY and a IN restriction on the partition key; you must"
@@ -112,10 +119,11 @@ extension WideColumnSession {
       try PagingState(bytes)
     }
     let rows = try open(plan, context, after: state)
-    let page = try ResultPage(rows, size: request.pageSize, engine.environment.budget)
+    let page = try ResultPage(
+      rows, size: plan.nearest == nil ? request.pageSize : nil, engine.environment.budget)
     let columns = ColumnSpecifications(
       plan.selection.outputs, of: plan.table, version: request.version)
-    return Self.answer(page.body(columns, for: request), warnings: plan.warnings)
+    return Self.answer(page.body(columns, for: request), warnings: warnings)
   }
 
   // MARK: - Writing

@@ -85,6 +85,7 @@ extension WideColumnEngine {
     }
     var writer = RowWriter(engine: self)
     for plan in plans { try write(plan, timestamp, to: &writer) }
+    try BatchSize.check(writer.mutation, tablesByID)
     try commit(writer.mutation, isLogged: batch.kind == .logged, context)
     return nil
   }

@@ -1,0 +1,46 @@
+import EngineAPI
+
+/// The limit on a batch that writes to several partitions: `batch_size_fail_threshold_in_kb`.
+///
+/// **Source:** Cassandra 4.0, `BatchStatement.verifyBatchSize` and the `dataSize` of rows and cells.
+/// **Differs:** the sizes of deletions and of collection keys are approximate.
+enum BatchSize {
+  static let bytesMax = 50 << 10
+  /// A row's timestamp and deletion time.
+  static let rowOverheadBytes = 21
+  /// A cell's timestamp, TTL and expiry.
+  static let cellOverheadBytes = 16
+
+  static func check(_ mutation: Mutation, _ tables: [UInt32: TableSchema]) throws(EngineError) {
+    // Writes to one partition key of a keyspace are one mutation, even in different tables.
+    var partitions: Set<[UInt8]> = []
+    var sizeBytes = 0
+    for part in mutation.parts {
+      guard let table = tables[part.table] else { continue }
+      let keyspace = Array(table.keyspace.utf8)
+      var rows: Set<ArraySlice<UInt8>> = []
+      for change in part.changes {
+        switch change {
+        case .put(let key, let stored):
+          guard let place = CellPlace(key, table) else { continue }
+          if rows.insert(key[..<place.rowEnd]).inserted {
+            sizeBytes += rowOverheadBytes + place.clustering.sizeBytes
+            partitions.insert(keyspace + key[..<place.partitionEnd])
+          }
+          guard place.columnID != StorageKey.markerID else { continue }
+          let value = Cell(stored: stored, at: .min)?.value
+          sizeBytes += cellOverheadBytes + place.path.count + (value?.count ?? 0)
+        case .delete(let range, _, _):
+          guard let prefix = KeyRange.partition(ofKey: range.lower)?.prefix else { continue }
+          partitions.insert(keyspace + prefix)
+          if range.lower.count > prefix.count { sizeBytes += cellOverheadBytes }
+        }
+      }
+    }
+    guard partitions.count > 1, sizeBytes > bytesMax else { return }
+    throw EngineError(
+      "InvalidRequestException", .limit, "Batch too large",
+      hint: "It writes \(sizeBytes) bytes to \(partitions.count) partitions, and the limit is"
+        + " \(bytesMax >> 10) KiB. Send the statements separately, or one batch per partition.")
+  }
+}
