@@ -5,9 +5,17 @@ import Digests
 ///
 ///     opening ─► server ─► challenge ─► proof(for:) ─► server ─► signature ─► check(_:)
 ///
-/// **Source:** RFC 5802. **Differs:** no channel binding, and a password is taken as it is written,
-/// without SASLprep.
+/// **Source:** RFC 5802. The caller applies SASLprep to the password if its protocol does.
 public struct SCRAM {
+  /// Ties the login to the TLS connection, so that a proxy cannot relay it.
+  public enum ChannelBinding {
+    case unused
+    /// The client would use it, but the server has not offered it.
+    case notOffered
+    /// The hash of the server's certificate.
+    case serverEndPoint([UInt8])
+  }
+
   /// A server that asks for more would keep the client busy for minutes.
   private static let roundsMax: Int32 = 10_000_000
 
@@ -15,17 +23,27 @@ public struct SCRAM {
   private let password: String
   private let nonce: String
   private let introduction: String
+  private let header: String
+  private let bindingData: [UInt8]
   private var signature: [UInt8]?
 
   /// - Parameter nonce: random, and without a comma.
-  public init(_ digest: Digest, user: String, password: String, nonce: String) {
+  public init(
+    _ digest: Digest, user: String, password: String, nonce: String,
+    binding: ChannelBinding = .unused
+  ) {
+    switch binding {
+    case .unused: (header, bindingData) = ("n,,", [])
+    case .notOffered: (header, bindingData) = ("y,,", [])
+    case .serverEndPoint(let hash): (header, bindingData) = ("p=tls-server-end-point,,", hash)
+    }
     (self.digest, self.password, self.nonce) = (digest, password, nonce)
     let name = user.map { $0 == "=" ? "=3D" : $0 == "," ? "=2C" : String($0) }.joined()
     introduction = "n=\(name),r=\(nonce)"
   }
 
   /// The first message.
-  public var opening: [UInt8] { Array("n,,\(introduction)".utf8) }
+  public var opening: [UInt8] { Array((header + introduction).utf8) }
 
   /// The answer to the server's first message.
   public mutating func proof(for challenge: [UInt8]) throws(EngineError) -> [UInt8] {
@@ -36,7 +54,7 @@ public struct SCRAM {
       (1...Self.roundsMax).contains(rounds)
     else { throw .unreadableAnswer("invalid SCRAM challenge") }
     let salted = digest.pbkdf2(Array(password.utf8), salt: salt, rounds: Int(rounds))
-    let answer = "c=biws,r=\(both)"
+    let answer = "c=\(Base64.text(of: Array(header.utf8) + bindingData)),r=\(both)"
     let conversation = Array("\(introduction),\(text),\(answer)".utf8)
     let key = digest.hmac(Array("Client Key".utf8), key: salted)
     let mask = digest.hmac(conversation, key: digest.hash(key))

@@ -18,16 +18,27 @@ public final class TLSContext: Sendable {
   }
 
   /// A client's.
-  /// - Parameter rootsPath: of the authorities in PEM; nil for the system's.
-  public init(verifies: Bool, rootsPath: String?) throws(EngineError) {
+  /// - Parameter verifies: the server's certificate must be signed by a trusted authority.
+  public init(verifies: Bool, files: TLSClientFiles) throws(EngineError) {
     let made =
-      if let rootsPath { loupe_tls_client_context(verifies, rootsPath) } else {
+      if let roots = files.rootsPath { loupe_tls_client_context(verifies, roots) } else {
         loupe_tls_client_context(verifies, nil)
       }
     guard let made else {
-      throw .security(rootsPath.map { "\($0) can't be used" } ?? "cannot initialize TLS")
+      throw .security(files.rootsPath.map { "\($0) can't be used" } ?? "cannot initialize TLS")
     }
     address = UInt(bitPattern: made)
+    if let path = files.revocationListPath, !loupe_tls_use_revocation_lists(made, path) {
+      throw .security("cannot load the certificate revocation list \(path)")
+    }
+    guard let certificate = files.certificatePath else { return }
+    let key = files.keyPath ?? certificate
+    guard loupe_tls_use_certificate(made, certificate, key, files.keyPassword ?? "") else {
+      var error = EngineError.security(
+        "cannot load the client certificate \(certificate) with the key \(key)")
+      error.hint = "Use `cert=FILE&key=FILE`, and `key_password=PASSWORD` for an encrypted key."
+      throw error
+    }
   }
 
   deinit { loupe_tls_free_context(pointer) }
@@ -108,8 +119,22 @@ public final class TLSSession {
     return output
   }
 
+  /// The `tls-server-end-point` channel binding data: a hash of the server's certificate. Nil if
+  /// its signature algorithm defines none.
+  public var peerCertificateHash: [UInt8]? {
+    var hash = [UInt8](repeating: 0, count: 64)
+    let count = Int(loupe_tls_peer_hash(session, &hash))
+    return count > 0 ? Array(hash[..<count]) : nil
+  }
+
   private var failure: EngineError {
-    guard let refusal = loupe_tls_refusal(session) else { return .security("TLS error") }
+    guard let refusal = loupe_tls_refusal(session) else {
+      var error = EngineError.security("TLS error")
+      if error.message.hasSuffix("certificate required") {
+        error.hint = "Add `?cert=FILE&key=FILE` to the address to present a client certificate."
+      }
+      return error
+    }
     return EngineError(
       "connection", .device, "cannot verify the server's certificate: \(String(cString: refusal))",
       hint: "Add `?ca=FILE` to the address to trust its certificate authority.")

@@ -12,9 +12,11 @@ package struct AddressOptions {
   ]
 
   private var values: [String: String]
-  /// The variable that supplied an option, by the option's name.
-  private var variables: [String: String] = [:]
-  private let network: any Network
+  /// How errors refer to an option that the address does not set under that name.
+  private var labels: [String: String] = [:]
+  /// The options that variables have supplied.
+  private var inherited: Set<String> = []
+  package let network: any Network
 
   init(_ values: [String: String], _ network: any Network) {
     (self.values, self.network) = (values, network)
@@ -28,12 +30,24 @@ package struct AddressOptions {
     guard values[name] == nil, let value = network.variable(variable), !value.isEmpty else {
       return
     }
-    (values[name], variables[name]) = (value, variable)
+    fill(name, with: value, label: "the variable \(variable)")
+    inherited.insert(name)
+  }
+
+  /// Supplies an option from a file, unless it is already set.
+  package mutating func fill(_ name: String, with value: String, label: String) {
+    if values[name] == nil { (values[name], labels[name]) = (value, label) }
+  }
+
+  /// Treats a driver's name for an option as the common one.
+  package mutating func rename(_ name: String, to common: String) throws(EngineError) {
+    guard has([name]), let value = try text(name, common) else { return }
+    fill(common, with: value, label: label(name))
   }
 
   /// How an error refers to an option.
   package func label(_ name: String) -> String {
-    variables[name].map { "the variable \($0)" } ?? Self.label(ofOption: name)
+    labels[name] ?? Self.label(ofOption: name)
   }
 
   static func label(ofOption name: String) -> String {
@@ -55,6 +69,30 @@ package struct AddressOptions {
     try read(names, expecting: "a whole number, 0 or more") { text in
       Int32(text).flatMap { $0 >= 0 ? Int($0) : nil }
     }
+  }
+
+  /// A time in milliseconds.
+  /// - Parameters:
+  ///   - seconds: the synonyms that count in seconds, which may have a fraction.
+  ///   - milliseconds: those that count in milliseconds. They take precedence.
+  package mutating func duration(seconds: [String] = [], milliseconds: [String] = [])
+    throws(EngineError) -> Int?
+  {
+    var result: Int?
+    for (names, unit) in [(seconds, 1000.0), (milliseconds, 1)] {
+      let time = try read(names, expecting: "a number, 0 or more") { text in
+        Double(text).flatMap { $0 >= 0 && $0 <= 0x1p31 ? Int(($0 * unit).rounded(.up)) : nil }
+      }
+      result = time ?? result
+    }
+    return result
+  }
+
+  /// Like ``duration(seconds:milliseconds:)``, but 0 counts as not set.
+  package mutating func timeout(seconds: [String] = [], milliseconds: [String] = [])
+    throws(EngineError) -> Int?
+  {
+    try duration(seconds: seconds, milliseconds: milliseconds).flatMap { $0 > 0 ? $0 : nil }
   }
 
   /// The meaning of a keyword in any letter case.
@@ -84,7 +122,7 @@ package struct AddressOptions {
     guard let name = names.first(where: { !harmless.contains($0) }) else { return names }
     throw .address(
       "\(label(name)) is not supported",
-      hint: (variables[name] == nil ? "Remove it" : "Unset it")
+      hint: (inherited.contains(name) ? "Unset it" : "Remove it")
         + " to connect without it. \\help connect lists the supported options.")
   }
 

@@ -12,9 +12,15 @@ package struct ConnectionSettings: Sendable {
   package var address: ServerAddress
   var encryption = Encryption()
   /// For connecting, and for each step of logging in.
-  var timeoutMilliseconds = 10_000
+  package var timeoutMilliseconds = 10_000
+  /// How long the server may stay silent during a statement; nil for no limit.
+  package var responseTimeoutMilliseconds: Int?
+  /// How long a request is retried.
+  package var retryMilliseconds = 15_000
+  /// The name that the client reports to the server, if the address sets one.
+  package var clientName: String?
   /// Harmless options that are set and have no effect.
-  var ignoredOptions: [String] = []
+  package var ignoredOptions: [String] = []
   /// The SASL mechanism; nil for the default.
   package var mechanism: String?
   /// Whether an option that only this protocol has turns TLS on or off, and that option's name.
@@ -34,17 +40,16 @@ package struct ConnectionSettings: Sendable {
     negotiatesTLS = system.tlsNegotiation != nil
     var options = AddressOptions(address.options, network)
     self.address.user = try options.text("user", "username") ?? address.user
-    self.address.password =
-      try options.text("password") ?? address.password
-      ?? system.passwordVariable.flatMap(network.variable) ?? network.variable("LOUPE_PASSWORD")
+    self.address.password = try options.text("password") ?? address.password
     try system.readOptions(&self, &options)
+    self.address.password =
+      self.address.password ?? system.passwordVariable.flatMap(network.variable)
+      ?? network.variable("LOUPE_PASSWORD")
     encryption = try Encryption(scheme: address.scheme, of: system, &options, request: tlsRequest)
-    if let seconds = try options.number("connect_timeout"), seconds > 0 {
-      timeoutMilliseconds = 1000 * seconds
-    }
-    if let milliseconds = try options.number("connecttimeoutms"), milliseconds > 0 {
-      timeoutMilliseconds = milliseconds
-    }
-    ignoredOptions = try options.finish(ignoring: system.harmlessOptions)
+    timeoutMilliseconds =
+      try options.timeout(seconds: ["connect_timeout"], milliseconds: ["connecttimeoutms"])
+      ?? timeoutMilliseconds
+    retryMilliseconds = try options.duration(seconds: ["retry_timeout"]) ?? retryMilliseconds
+    ignoredOptions += try options.finish(ignoring: system.harmlessOptions)
   }
 }

@@ -1,14 +1,22 @@
 import EngineAPI
+import TLS
 
 /// Opens the connections of one session. A driver's updates to the address, such as the selected
 /// database and discovered nodes, also apply to the next connection.
 package final class Dialer {
+  /// A server that sends warnings without end must not fill the memory.
+  private static let noticeCountMax = 10_000
+
   package var address: ServerAddress
   package let settings: ConnectionSettings
   package let network: any Network
   package let budget: StatementBudget
   /// Warnings of the driver that the session has not shown yet.
   package var notices: [String] = []
+  /// When the current request stops retrying. It outlasts a reconnect.
+  var retryDeadlineMilliseconds: Int64 = 0
+  /// Loading certificates is slow, so the session's connections share them.
+  private var tlsContext: TLSContext?
 
   init(_ settings: ConnectionSettings, _ network: any Network, _ budget: StatementBudget) {
     (self.address, self.settings) = (settings.address, settings)
@@ -40,14 +48,46 @@ package final class Dialer {
     throws(EngineError) -> Wire
   {
     let link = try network.open(
-      place.host, port: place.port, timeoutMilliseconds: timeoutMilliseconds)
+      place.networkAddress ?? place.host, port: place.port, timeoutMilliseconds: timeoutMilliseconds
+    )
     let wire = Wire(link, to: place, budget)
     wire.waitLimitMilliseconds = timeoutMilliseconds
-    if !settings.negotiatesTLS, encryption.level != .none { try wire.encrypt(encryption) }
+    if !settings.negotiatesTLS, encryption.level != .none { try encrypt(wire) }
     try begin(wire)
-    wire.waitLimitMilliseconds = nil
+    wire.waitLimitMilliseconds = settings.responseTimeoutMilliseconds
     return wire
   }
+
+  /// Performs the TLS handshake.
+  package func encrypt(_ wire: Wire) throws(EngineError) {
+    let context =
+      if let tlsContext { tlsContext } else {
+        try TLSContext(verifies: encryption.checksAuthority, files: encryption.files)
+      }
+    tlsContext = context
+    try wire.encrypt(
+      try TLSSession(
+        context, host: encryption.serverName ?? wire.place.host,
+        checksHost: encryption.level == .verified))
+  }
+
+  /// Adds nodes of a cluster to the hosts that later connections may use.
+  package func discover(_ places: [ServerAddress.Place]) {
+    for place in places where !address.places.contains(place) { address.places.append(place) }
+  }
+
+  /// Makes later connections try a host last.
+  package func demote(_ place: ServerAddress.Place) {
+    address.places = address.places.filter { $0 != place } + [place]
+  }
+
+  /// Queues a notice for the user. Retries and result pages repeat a warning; it is shown once.
+  package func notify(_ notice: String) {
+    guard notices.count < Self.noticeCountMax, !notices.suffix(20).contains(notice) else { return }
+    notices.append(notice)
+  }
+
+  package func warn(_ message: String) { notify("WARNING:  " + message) }
 
   /// - Throws: where the address has none, and no variable either.
   package func password() throws(EngineError) -> String {

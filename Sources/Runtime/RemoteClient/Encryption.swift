@@ -1,4 +1,5 @@
 import EngineAPI
+import TLS
 
 /// The TLS settings of an address. Every scheme accepts the option names of every system.
 package struct Encryption: Equatable, Sendable {
@@ -14,14 +15,23 @@ package struct Encryption: Equatable, Sendable {
     case verified
   }
 
-  /// The environment variables of a protocol that negotiates TLS, by the options they replace.
+  /// The defaults of a protocol that negotiates TLS.
   package struct Negotiation: Sendable {
+    /// Supplies the files that the address does not name.
+    package typealias Completion =
+      @Sendable (inout TLSClientFiles, inout AddressOptions) throws(EngineError) -> Void
+
     fileprivate let mode: String
     fileprivate let requireSSL: String
     fileprivate let rootCertificate: String
+    fileprivate let complete: Completion
 
-    package init(sslmode: String, requiressl: String, sslrootcert: String) {
+    /// Takes the names of the environment variables that replace three options.
+    package init(
+      sslmode: String, requiressl: String, sslrootcert: String, complete: @escaping Completion
+    ) {
       (mode, requireSSL, rootCertificate) = (sslmode, requiressl, sslrootcert)
+      self.complete = complete
     }
   }
 
@@ -35,11 +45,12 @@ package struct Encryption: Equatable, Sendable {
   ]
 
   package var level = Level.none
-  /// Of the authorities that are trusted; nil for the system's.
-  var rootsPath: String?
+  package var files = TLSClientFiles()
+  /// The name to request and verify instead of the host's.
+  var serverName: String?
 
   /// As in libpq, an authority that is named is checked even where TLS is optional.
-  var checksAuthority: Bool { level >= .signed || level == .offered && rootsPath != nil }
+  var checksAuthority: Bool { level >= .signed || level == .offered && files.rootsPath != nil }
 
   /// The levels that the parts of an address allow. Two parts that exclude each other are an error.
   private struct Bounds {
@@ -65,45 +76,84 @@ package struct Encryption: Equatable, Sendable {
     scheme: String, of system: WireProtocol, _ options: inout AddressOptions,
     request: (isOn: Bool, option: String)?
   ) throws(EngineError) {
+    var bounds = try Self.bounds(of: scheme, in: system)
+    if let request { try bounds.allow(Self.levels(request.isOn), by: request.option) }
+    let requiresSSL = try options.flag("requiressl") == true
+    if requiresSSL { try bounds.allow(Self.levels(true), by: options.label("requiressl")) }
+    try Self.readSwitches(&options, into: &bounds)
+    try readFiles(&options)
+    let negotiation = system.tlsNegotiation
+    if files.rootsPath != nil, !options.has(["sslmode"]) {
+      // A variable may raise the level that an authority in the address implies, but not drop TLS.
+      let variable = bounds.isStated ? nil : try negotiation?.level(&options)
+      let most = variable == .required || variable == .signed ? Level.signed : .verified
+      try bounds.allow(.required...most, by: "the certificate authority")
+    }
+    // Naming a certificate asks for TLS, so the connection must not fall back to plain text.
+    let impliesTLS =
+      files.certificatePath != nil || files.revocationListPath != nil || serverName != nil
+    var isRootNamed = files.rootsPath != nil
+    if let negotiation {
+      if !isRootNamed {
+        options.fill("sslrootcert", from: negotiation.rootCertificate)
+        files.rootsPath = try options.text("sslrootcert")
+        isRootNamed = files.rootsPath != nil
+      }
+      try negotiation.complete(&files, &options)
+      if files.rootsPath == "system" {
+        files.rootsPath = nil
+        try bounds.allow(.verified ... .verified, by: "sslrootcert=system")
+      }
+    } else if impliesTLS {
+      try bounds.allow(Self.levels(true), by: "a TLS option")
+    }
+    guard files.certificatePath != nil || files.keyPath == nil && files.keyPassword == nil else {
+      throw .address("a private key needs a client certificate", hint: "Add `cert=FILE`.")
+    }
+    var mode = try options.choice(["sslmode"], Self.modes) ?? (requiresSSL ? .required : nil)
+    if mode == nil, let negotiation, !bounds.isStated {
+      mode = max(try negotiation.level(&options) ?? .offered, impliesTLS ? .required : .none)
+    }
+    if let mode {
+      // As in libpq, `require` checks an authority that is named.
+      let most = mode == .required && files.rootsPath != nil ? Level.signed : mode
+      try bounds.allow(mode...most, by: "sslmode")
+    }
+    level = bounds.isStated ? bounds.most.level : .none
+    // libpq falls back to plain text if its default authority rejects an optional TLS connection.
+    if level == .offered, !isRootNamed { files.rootsPath = nil }
+  }
+
+  private mutating func readFiles(_ options: inout AddressOptions) throws(EngineError) {
+    files.rootsPath = try options.text(
+      "ca", "sslrootcert", "tlscafile", "cacertfile", "cacert", "ssl_ca_certs", "ca_certs",
+      "ssl.ca.location", "ssl_cafile")
+    files.revocationListPath = try options.text(
+      "sslcrl", "tlscrlfile", "ssl.crl.location", "ssl_crlfile")
+    files.certificatePath = try options.text(
+      "cert", "sslcert", "tlscertificatekeyfile", "ssl_certfile", "usercert", "certfile",
+      "client_cert", "ssl.certificate.location")
+    files.keyPath = try options.text(
+      "key", "sslkey", "ssl_keyfile", "userkey", "keyfile", "client_key", "ssl.key.location")
+    files.keyPassword = try options.text(
+      "key_password", "sslpassword", "tlscertificatekeyfilepassword", "ssl_password",
+      "ssl.key.password")
+    serverName = try options.text("server_name_indication")
+    guard serverName != "disable" else {
+      throw .address("the option 'server_name_indication' must be a host name")
+    }
+  }
+
+  private static func bounds(of scheme: String, in system: WireProtocol) throws(EngineError)
+    -> Bounds
+  {
     var bounds = Bounds()
     if system.tlsSchemes.contains(scheme) {
       try bounds.allow(.required ... .verified, by: "the scheme \(scheme)")
     } else if system.unverifiedTLSSchemes.contains(scheme) {
       try bounds.allow(.required ... .required, by: "the scheme \(scheme)")
     }
-    if let request { try bounds.allow(Self.levels(request.isOn), by: request.option) }
-    let requiresSSL = try options.flag("requiressl") == true
-    if requiresSSL { try bounds.allow(Self.levels(true), by: options.label("requiressl")) }
-    try Self.readSwitches(&options, into: &bounds)
-    rootsPath = try options.text(
-      "ca", "sslrootcert", "tlscafile", "cacertfile", "ssl_ca_certs", "ca_certs", "ssl.ca.location")
-    let negotiation = system.tlsNegotiation
-    if rootsPath != nil, !options.has(["sslmode"]) {
-      // A variable may raise the level that an authority in the address implies, but not drop TLS.
-      let variable = bounds.isStated ? nil : try negotiation?.level(&options)
-      let most = variable == .required || variable == .signed ? Level.signed : .verified
-      try bounds.allow(.required...most, by: "the certificate authority")
-    }
-    if let negotiation {
-      if rootsPath == nil {
-        options.fill("sslrootcert", from: negotiation.rootCertificate)
-        rootsPath = try options.text("sslrootcert")
-      }
-      if rootsPath == "system" {
-        rootsPath = nil
-        try bounds.allow(.verified ... .verified, by: "sslrootcert=system")
-      }
-    }
-    var mode = try options.choice(["sslmode"], Self.modes) ?? (requiresSSL ? .required : nil)
-    if mode == nil, let negotiation, !bounds.isStated {
-      mode = try negotiation.level(&options) ?? .offered
-    }
-    if let mode {
-      // As in libpq, `require` checks an authority that is named.
-      let most = mode == .required && rootsPath != nil ? Level.signed : mode
-      try bounds.allow(mode...most, by: "sslmode")
-    }
-    level = bounds.isStated ? bounds.most.level : .none
+    return bounds
   }
 
   private static func levels(_ isOn: Bool) -> ClosedRange<Level> {

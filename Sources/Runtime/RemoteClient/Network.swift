@@ -8,6 +8,24 @@ public protocol Network: Sendable {
   func variable(_ name: String) -> String?
   /// An unpredictable string.
   func nonce() -> String
+  /// Reads a client's configuration file; nil if it does not exist or cannot be read.
+  func file(at path: String) -> ClientFile?
+  /// A monotonic clock. Unlike the engines' clock, it is never virtual.
+  var nowMilliseconds: Int64 { get }
+  func sleep(milliseconds: Int)
+}
+
+/// A password file, service file or private key.
+public struct ClientFile: Sendable {
+  /// Nil unless it is a regular file.
+  public var contents: [UInt8]?
+  /// The permission bits, such as `0o600`.
+  public var permissions: Int
+  public var isOwnedByRoot: Bool
+
+  public init(contents: [UInt8]?, permissions: Int, isOwnedByRoot: Bool = false) {
+    (self.contents, self.permissions, self.isOwnedByRoot) = (contents, permissions, isOwnedByRoot)
+  }
 }
 
 /// One connection to a server. It ends when nothing holds it any more.

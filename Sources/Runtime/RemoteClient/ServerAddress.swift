@@ -10,6 +10,8 @@ package struct ServerAddress: Equatable, Sendable {
   package struct Place: Hashable, Sendable, CustomStringConvertible {
     package var host: String
     package var port: Int
+    /// The IP address to connect to instead of resolving ``host``.
+    package var networkAddress: String?
 
     /// Reads `host`, `host:port` or `[::1]:port`.
     package init?(_ text: Substring, usualPort: Int) {

@@ -62,7 +62,10 @@ final class ServerEngine: RemoteEngine {
 
   func comparable(_ line: String) -> String { system.comparable(line) }
 
-  func forget(_ session: ServerSession) { sessions.removeAll { $0 === session } }
+  func forget(_ session: ServerSession) {
+    notices += session.dialer.notices
+    sessions.removeAll { $0 === session }
+  }
 
   func advance() {
     lookedMilliseconds = environment.time.nowMilliseconds
@@ -82,6 +85,10 @@ final class ServerEngine: RemoteEngine {
   func close() { for session in sessions { session.close() } }
 
   func takeRemarks() -> [String] {
+    for session in sessions {
+      notices += session.dialer.notices
+      session.dialer.notices = []
+    }
     defer { notices = [] }
     return notices
   }

@@ -25,7 +25,6 @@ extension ServerSession: Prompting {
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome? {
     guard name != "dump" else {
       let lines = try using { (driver) throws(EngineError) in try driver.dump() }
-      takeRemarks()
       let columns = [Column("dump", type: "text", kind: .line)]
       return lines.map { .rows(RowList(columns: columns, batch: $0)) }
     }
@@ -37,6 +36,9 @@ extension ServerSession: Prompting {
 
   func freshMirror() throws(EngineError) -> CatalogMirror {
     if let mirror, !mirror.isStale { return mirror }
+    // The user has not typed the catalog queries, so their warnings are dropped.
+    let notices = dialer.notices
+    defer { dialer.notices = notices }
     let made = try CatalogMirror(of: self)
     mirror = made
     return made

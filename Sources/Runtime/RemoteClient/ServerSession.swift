@@ -29,6 +29,8 @@ final class ServerSession: Session, RemoteServer {
     (self.standIn, self.relay, self.dialer, self.engine) = (standIn, relay, dialer, engine)
     do throws(EngineError) { _ = try connect() } catch {
       standIn.close()
+      var error = error
+      error.notices = dialer.notices + error.notices
       throw error
     }
     if let statement = engine.system.standInSetup(dialer.address.path) {
@@ -54,7 +56,6 @@ final class ServerSession: Session, RemoteServer {
 
   private func finishStatement() {
     mirror?.isStale = true
-    takeRemarks()
     for session in engine.sessions where session === self || session.expectsEvents {
       let isFreed = session !== self && session.driver?.isWaiting == true
       session.takeEvents(withinMilliseconds: isFreed ? Self.freeingMilliseconds : 0)
@@ -158,12 +159,6 @@ final class ServerSession: Session, RemoteServer {
       engine.notices.append("reconnected to \(made.wire.place)\(restored)")
     }
     return made
-  }
-
-  /// Passes on the driver's warnings.
-  func takeRemarks() {
-    engine.notices += dialer.notices
-    dialer.notices = []
   }
 
   var expectsEvents: Bool { driver.map { $0.isWaiting || $0.isListening } ?? false }

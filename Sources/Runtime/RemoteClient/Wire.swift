@@ -26,16 +26,15 @@ package final class Wire {
 
   package var isEncrypted: Bool { tls != nil }
 
-  /// Goes on under TLS.
-  package func encrypt(_ encryption: Encryption) throws(EngineError) {
+  /// As ``TLSSession/peerCertificateHash``; nil without TLS.
+  package var peerCertificateHash: [UInt8]? { tls?.peerCertificateHash }
+
+  /// Performs the handshake. All later data is encrypted.
+  func encrypt(_ session: TLSSession) throws(EngineError) {
     // What has come in the open must not pass for a part of what is encrypted.
     guard start == input.count else {
       throw .unreadableAnswer("unexpected data before the TLS handshake")
     }
-    let verifies = encryption.checksAuthority
-    let session = try TLSSession(
-      try TLSContext(verifies: verifies, rootsPath: encryption.rootsPath), host: place.host,
-      checksHost: encryption.level == .verified)
     while true {
       let isOver = try session.handshake(with: try take(input.count - start))
       try link.send(session.takeOutput())
@@ -112,7 +111,9 @@ package final class Wire {
     repeat {
       if hearsInterrupt, budget.interrupt.isSet { throw .interrupted() }
       if let waitLimitMilliseconds, waited >= waitLimitMilliseconds {
-        throw .connection("\(place) has not responded for \(waitLimitMilliseconds / 1000) s")
+        let (seconds, rest) = waitLimitMilliseconds.quotientAndRemainder(dividingBy: 1000)
+        let time = rest == 0 ? "\(seconds) s" : "\(waitLimitMilliseconds) ms"
+        throw .connection("\(place) has not responded for \(time)")
       }
       waited += Self.sliceMilliseconds
     } while try !receive(waitingMilliseconds: Self.sliceMilliseconds)

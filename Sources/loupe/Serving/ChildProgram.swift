@@ -15,7 +15,9 @@ struct ChildProgram {
     defer { for argument in arguments { free(argument) } }
     arguments.append(nil)
     var child: pid_t = 0
-    let status = posix_spawnp(&child, words[0], nil, nil, arguments, environ)
+    let status = StackLimit.withInherited {
+      posix_spawnp(&child, words[0], nil, nil, arguments, environ)
+    }
     guard status == 0 else {
       errno = status
       return nil

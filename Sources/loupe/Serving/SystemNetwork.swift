@@ -9,6 +9,8 @@ import Sockets
 
 /// The way to real servers, by sockets.
 struct SystemNetwork: Network {
+  private static let fileSizeBytesMax = 16 << 20
+
   func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link {
     let place = "\(host):\(port)"
     do throws(SocketRefusal) {
@@ -26,6 +28,24 @@ struct SystemNetwork: Network {
   func variable(_ name: String) -> String? { TerminalState.variable(name) }
 
   func nonce() -> String { Base64.text(of: (0..<18).map { _ in .random(in: .min ... .max) }) }
+
+  func file(at path: String) -> ClientFile? {
+    var status = stat()
+    guard stat(path, &status) == 0 else { return nil }
+    var file = ClientFile(
+      contents: nil, permissions: Int(status.st_mode & 0o777), isOwnedByRoot: status.st_uid == 0)
+    guard status.st_mode & S_IFMT == S_IFREG else { return file }
+    guard let stream = fopen(path, "r") else { return nil }
+    defer { fclose(stream) }
+    var bytes = [UInt8](repeating: 0, count: min(Int(status.st_size), Self.fileSizeBytesMax))
+    let count = bytes.isEmpty ? 0 : fread(&bytes, 1, bytes.count, stream)
+    file.contents = Array(bytes[..<Int(count)])
+    return file
+  }
+
+  var nowMilliseconds: Int64 { Int64(SystemClock().monotonicNanoseconds / 1_000_000) }
+
+  func sleep(milliseconds: Int) { SystemClock().wait(milliseconds: Int64(milliseconds)) }
 }
 
 private final class SocketLink: Link {

@@ -41,8 +41,10 @@ enum Signals {
     farewell.clear()
     termination.clear()
     hangUp.clear()
-    signal(SIGPIPE, SIG_IGN)
-    signal(SIGXFSZ, SIG_IGN)
+    // A child process inherits an ignored signal, but not a handler.
+    for number in [SIGPIPE, SIGXFSZ] where !isIgnored(number) {
+      handle(number, flags: SA_RESTART) { _ in }
+    }
     // Whoever started this may have blocked them, and a mask is inherited.
     var listened = sigset_t()
     sigemptyset(&listened)

@@ -13,16 +13,32 @@ enum StackLimit {
   /// How many calls go into it, also in a debug build.
   private static let callDepth = 1_000
 
+  #if canImport(Glibc)
+    private static let kind = __rlimit_resource_t(RLIMIT_STACK.rawValue)
+  #else
+    private static let kind = RLIMIT_STACK
+  #endif
+
+  /// The limit that the process started with.
+  private static let inherited = current
+
+  private static var current: rlimit? {
+    var limit = rlimit()
+    return getrlimit(kind, &limit) == 0 ? limit : nil
+  }
+
+  /// Restores the original limit while `body` starts a child process.
+  static func withInherited<Result>(_ body: () -> Result) -> Result {
+    guard var original = inherited, var raised = current else { return body() }
+    setrlimit(kind, &original)
+    defer { setrlimit(kind, &raised) }
+    return body()
+  }
+
   /// Lets the stack grow.
   /// - Returns: how deep calls may be nested then.
   static func callDepthMax() -> Int {
-    #if canImport(Glibc)
-      let kind = __rlimit_resource_t(RLIMIT_STACK.rawValue)
-    #else
-      let kind = RLIMIT_STACK
-    #endif
-    var limit = rlimit()
-    guard getrlimit(kind, &limit) == 0 else { return Environment.smallCallDepthMax }
+    guard var limit = inherited else { return Environment.smallCallDepthMax }
     if limit.rlim_cur < wantedBytes {
       limit.rlim_cur = min(wantedBytes, limit.rlim_max)
       guard setrlimit(kind, &limit) == 0, limit.rlim_cur == wantedBytes else {

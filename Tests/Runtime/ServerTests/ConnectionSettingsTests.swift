@@ -1,5 +1,6 @@
 import DocumentEngine
 import EngineAPI
+import TLS
 import Testing
 
 @testable import HTTPWire
@@ -8,28 +9,34 @@ import Testing
 
 /// Each option and variable of an address is applied, or is an error before anything is sent.
 struct ConnectionSettingsTests {
-  private struct Variables: Network {
-    var values: [String: String]
-
-    func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link {
-      throw .connection("no server")
-    }
-
-    func variable(_ name: String) -> String? { values[name] }
-
-    func nonce() -> String { "nonce" }
-  }
+  private static let files = [
+    "/home/.pg_service.conf": """
+    # services
+    [shop]
+      host=db
+    port=6000
+    dbname=shop
+    sslmode=require
+    [broken]
+    host = db
+    [odd]
+    krbsrvname=x
+    """,
+    "/tls/.postgresql/root.crt": "", "/tls/.postgresql/postgresql.crt": "",
+    "/tls/.postgresql/postgresql.key": "", "c": "",
+  ]
 
   /// - Parameter line: `NAME=VALUE` for each variable, then the address.
   private static func settings(_ line: String) throws -> ConnectionSettings {
     var words = line.split(separator: " ").map(String.init)
     let text = words.removeLast()
     let pairs = words.map { $0.split(separator: "=", maxSplits: 1).map(String.init) }
-    let variables = Variables(
-      values: Dictionary(uniqueKeysWithValues: pairs.map { ($0[0], $0[1]) }))
+    let network = LoopbackNetwork(nil)
+    network.variables = Dictionary(uniqueKeysWithValues: pairs.map { ($0[0], $0[1]) })
+    network.files = files.mapValues { ClientFile(contents: Array($0.utf8), permissions: 0o600) }
     let scheme = ServerAddress.scheme(of: text)
     let system = try #require(wireProtocols.first { $0.schemes.contains(scheme) })
-    return try ConnectionSettings(try system.address(text), of: system, variables)
+    return try ConnectionSettings(try system.address(text), of: system, network)
   }
 
   @Test(arguments: [
@@ -49,6 +56,13 @@ struct ConnectionSettingsTests {
     ("PGSSLMODE=disable postgresql://h?ca=f", "verified"),
     ("PGSSLMODE=require PGSSLROOTCERT=f postgresql://h", "signed"),
     ("PGREQUIRESSL=1 postgresql://h", "required"), ("PGSSLMODE=require redis://h", "none"),
+    ("redis://h?cert=c", "verified"), ("postgresql://h?sslcert=c", "required"),
+    ("PGSSLCERT=c postgresql://h", "offered"),
+    ("HOME=/tls postgresql://h?sslmode=require", "signed"),
+    ("HOME=/home PGSSLMODE=disable postgresql://?service=shop", "required"),
+    ("mongodb://h?authMechanism=MONGODB-X509", "verified"),
+    ("cassandra://h?ssl=true&validate=false", "required"),
+    ("kafka://h?ssl.ca.location=f&ssl.endpoint.identification.algorithm=none", "signed"),
   ])
   func `TLS is what the address asks for`(line: String, level: String) throws {
     #expect("\(try Self.settings(line).encryption.level)" == level)
@@ -61,6 +75,9 @@ struct ConnectionSettingsTests {
     ("PGPORT=1 PGDATABASE=b postgresql://h?dbname=c", "h:1/c"),
     ("postgresql://?hostaddr=::1", "[::1]:5432/"), ("redis://h/1?db=2", "h:6379/2"),
     ("cassandra://h?keyspace=k", "h:9042/k"), ("NEO4J_DATABASE=d bolt://h", "h:7687/d"),
+    ("amqps://h", "h:5671/"), ("amqp://h", "h:5672/"), ("postgresql://h?hostaddr=::1", "h:5432/"),
+    ("HOME=/home PGHOST=x PGPORT=1 PGSERVICE=shop postgresql://", "db:6000/shop"),
+    ("HOME=/home postgresql://h/a?service=shop", "h:6000/a"),
   ])
   func `the target is what the address asks for`(line: String, target: String) throws {
     let address = try Self.settings(line).address
@@ -74,20 +91,50 @@ struct ConnectionSettingsTests {
     ("redis://h:1,ssl=true", "host name"), ("redis://h/0&ssl=true", "number"),
     ("redis://h?port=2", "'port'"), ("redis://:1?secret@h", "an option of the address"),
     ("postgresql://h?sslmode=verify-full&insecure=true", "conflicts"),
-    ("postgresql://h?sslcert=f", "'sslcert'"), ("postgresql://h?host=/tmp", "'host'"),
-    ("postgresql://h?hostaddr=::1", "'hostaddr'"), ("postgresql://h/a%00b", "zero byte"),
+    ("redis://h?key=k", "needs a client certificate"), ("postgresql://h?host=/tmp", "'host'"),
+    ("postgresql://a,b?hostaddr=::1", "1 hostaddr"), ("postgresql://h/a%00b", "zero byte"),
     ("postgresql://h?port=1,2", "2 port numbers"), ("PGPORT=x postgresql://h", "PGPORT"),
-    ("PGSSLMODE=strict postgresql://h", "PGSSLMODE"), ("PGSERVICE=s postgresql://h", "PGSERVICE"),
-    ("PGCHANNELBINDING=require postgresql://h", "PGCHANNELBINDING"),
+    ("PGSSLMODE=strict postgresql://h", "PGSSLMODE"),
+    ("PGSERVICE=s postgresql://h", "\"s\" not found"),
+    ("PGCHANNELBINDING=always postgresql://h", "PGCHANNELBINDING"),
+    ("PGCLIENTENCODING=LATIN1 postgresql://h", "PGCLIENTENCODING"),
+    ("HOME=/home postgresql://?service=broken", "line 8"),
+    ("HOME=/home postgresql://?service=odd", "'krbsrvname' of the service file"),
+    ("postgresql://h?require_auth=md5,!none", "'require_auth'"),
+    ("redis://h?ssl=false&cert=c", "conflicts"),
+    ("redis://h?socket_timeout=nan", "'socket_timeout'"),
     ("mongodb://h?w=0", "'w'"), ("mongodb://h?readPreference=secondary", "'readpreference'"),
     ("mongodb://a,b?directConnection=true", "one host"), ("kafka://h/topic", "no path"),
-    ("kafka://u:p@h?mechanism=GSSAPI", "'mechanism'"), ("amqp://h?certfile=f", "'certfile'"),
+    ("kafka://u:p@h?mechanism=GSSAPI", "'mechanism'"), ("amqp://h?channel_max=1", "'channel_max'"),
     ("kafka://h?security.protocol=SASL_SSL", "user name"), ("bolt://h?policy=p", "'policy'"),
     ("cassandra://h?consistency=ALL", "'consistency'"), ("http://h?index=i", "'index'"),
   ])
   func `what is not applied is refused by name`(line: String, reason: String) {
     let error = #expect(throws: EngineError.self) { try Self.settings(line) }
     #expect(error?.message.contains(reason) == true)
+  }
+
+  @Test(arguments: [
+    ("postgresql://h?sslcert=c&sslkey=k&sslpassword=p&sslrootcert=r", "r c k p"),
+    ("PGSSLCERT=c PGSSLKEY=k PGSSLROOTCERT=r postgresql://h", "r c k -"),
+    ("PGSSLCERT=missing PGSSLKEY=k postgresql://h", "- - - -"),
+    ("PGSSLCERT=c PGSSLCERTMODE=disable postgresql://h", "- - - -"),
+    (
+      "HOME=/tls postgresql://h",
+      "- /tls/.postgresql/postgresql.crt /tls/.postgresql/postgresql.key -"
+    ),
+    ("mongodb://h?tlsCertificateKeyFile=c&tlsCertificateKeyFilePassword=p&tlsCAFile=r", "r c - p"),
+    ("rediss://h?ssl_certfile=c&ssl_keyfile=k&ssl_password=p", "- c k p"),
+    ("cassandra://h?certfile=r&usercert=c&userkey=k", "r c k -"),
+    ("neo4j+s://h?certfile=c&keyfile=k", "- c k -"),
+    ("https://h?client_cert=c&client_key=k", "- c k -"),
+    ("kafka://h?ssl.certificate.location=c&ssl.key.location=k&ssl.key.password=p", "- c k p"),
+    ("amqps://h?cacertfile=r&certfile=c&keyfile=k", "r c k -"),
+  ])
+  func `TLS files have each driver's names`(line: String, expected: String) throws {
+    let files = try Self.settings(line).encryption.files
+    let found = [files.rootsPath, files.certificatePath, files.keyPath, files.keyPassword]
+    #expect(found.map { $0 ?? "-" }.joined(separator: " ") == expected)
   }
 
   @Test func `MongoDB's concerns go to the commands that take them`() throws {

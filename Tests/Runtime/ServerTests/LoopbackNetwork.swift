@@ -12,6 +12,11 @@ final class LoopbackNetwork: Network, @unchecked Sendable {
   var alter: ([UInt8]) -> [UInt8] = { $0 }
   /// Answers at other ports than the usual ones.
   var others: [Int: ([UInt8]) -> [UInt8]] = [:]
+  var variables = ["USER": "postgres"]
+  var files: [String: ClientFile] = [:]
+  /// Only sleeping advances it.
+  private(set) var nowMilliseconds: Int64 = 0
+  var whileSleeping: () -> Void = {}
 
   init(_ server: Harness?) { self.server = server }
 
@@ -32,7 +37,14 @@ final class LoopbackNetwork: Network, @unchecked Sendable {
       }, end: { server.leave(id) })
   }
 
-  func variable(_ name: String) -> String? { name == "USER" ? "postgres" : nil }
+  func variable(_ name: String) -> String? { variables[name] }
+
+  func file(at path: String) -> ClientFile? { files[path] }
+
+  func sleep(milliseconds: Int) {
+    nowMilliseconds += Int64(milliseconds)
+    whileSleeping()
+  }
 
   func nonce() -> String { "nonce" }
 }

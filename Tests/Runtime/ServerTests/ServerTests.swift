@@ -24,6 +24,9 @@ struct ServerTests {
     ("postgresql://a:p/w@h/db", "postgresql://a@h/db"),
     ("http://h?ApiKey=k&ca=f", "http://h?ca=f"), ("bolt://h?password=p", "bolt://h"),
     ("postgresql://a@h:5432/shop@test-1", nil), ("postgresql://h:5432/shop@test-1", nil),
+    ("postgresql://h?sslpassword=p&sslkey=k", "postgresql://h?sslkey=k"),
+    ("mongodb://h?w=1;tlsCertificateKeyFilePassword=p", "mongodb://h?w=1"),
+    ("kafka://h?sasl.password=a;b", "kafka://h"),
     ("SELECT 1/2, 'a:b@c'", nil),
   ])
   func `secrets are taken out of addresses`(text: String, cleaned: String?) {

@@ -3,39 +3,61 @@ import DocumentEngine
 import EngineAPI
 import RemoteClient
 import TLS
+import UnicodeText
 
-/// The client's side of MongoDB's protocol: a command a message. Of a replica set it speaks to the
-/// primary, and looks for it anew when that has changed.
+/// The client's side of MongoDB's protocol: one command per message. In a replica set it talks to
+/// the primary, and looks for the new one after a failover.
 ///
-/// **Source:** MongoDB specifications, "OP_MSG", "Authentication".
+/// **Source:** MongoDB specifications, "OP_MSG", "Authentication" and "Retryable Reads".
 final class MongoDBClient: ProtocolClient {
   private static let messageCode: Int32 = 2013
-  /// NotWritablePrimary, NotPrimaryNoSecondaryOk, PrimarySteppedDown
-  private static let notPrimary = [10107, 13435, 189]
+
+  /// A connection, with the server's response to `hello`.
+  private struct Member {
+    var wire: Wire
+    var hello: BSONDocument
+
+    var isWritable: Bool { hello["ismaster"]?.isTrue == true }
+  }
 
   private let dialer: Dialer
-  private(set) var wire: Wire
+  private var member: Member
   private(set) var product = "MongoDB"
   private var hasLostPrimary = false
 
+  var wire: Wire { member.wire }
+
+  private var settings: MongoDBSettings { dialer.settings.mongoDB }
+
   init(_ dialer: Dialer) throws(EngineError) {
     self.dialer = dialer
-    wire = try Self.dialPrimary(dialer)
+    member = try Self.findPrimary(dialer)
     let built = try wire.run(["buildInfo": 1, "$db": "admin"])
     product += built["version"]?.text.map { " \($0)" } ?? ""
   }
 
-  private static func dialPrimary(_ dialer: Dialer) throws(EngineError) -> Wire {
-    var primary: ServerAddress.Place?
-    func begin(_ wire: Wire) throws(EngineError) {
-      let hello = try greet(wire, dialer)
-      let isDirect = dialer.settings.mongoDB.isDirect
-      guard !isDirect, hello["ismaster"]?.isTrue != true else { return }
-      primary = hello["primary"]?.text.flatMap { .init($0[...], usualPort: wire.place.port) }
+  /// - Returns: the first member that responds if the connection is direct or there is no primary.
+  private static func findPrimary(_ dialer: Dialer) throws(EngineError) -> Member {
+    var hello = BSONDocument()
+    func begin(_ wire: Wire) throws(EngineError) { hello = try greet(wire, dialer) }
+    // Members keep naming a failed primary until they have elected another one.
+    var isDialingPrimary = false
+    return try dialer.retrying(while: { error, _ in isDialingPrimary && error.category == .device })
+    {
+      () throws(EngineError) in
+      isDialingPrimary = false
+      let first = Member(wire: try dialer.dial(beginning: begin), hello: hello)
+      guard !dialer.settings.mongoDB.isDirect else { return first }
+      func place(_ value: BSONValue?) -> ServerAddress.Place? {
+        value?.text.flatMap { .init($0[...], usualPort: first.wire.place.port) }
+      }
+      dialer.discover((hello["hosts"]?.array ?? []).compactMap(place))
+      guard !first.isWritable else { return first }
+      dialer.demote(first.wire.place)
+      guard let primary = place(hello["primary"]) else { return first }
+      isDialingPrimary = true
+      return Member(wire: try dialer.dial(primary, beginning: begin), hello: hello)
     }
-    let first = try dialer.dial(beginning: begin)
-    guard let primary else { return first }
-    return try dialer.dial(primary, beginning: begin)
   }
 
   /// Says hello, and logs in where the address names a user.
@@ -45,7 +67,7 @@ final class MongoDBClient: ProtocolClient {
     let source = settings.authSource ?? (address.path.isEmpty ? "admin" : address.path)
     let client: BSONValue = [
       "driver": ["name": "loupe", "version": "1"], "os": ["type": "unknown"],
-      "application": ["name": "loupe"],
+      "application": ["name": .string(dialer.settings.clientName ?? "loupe")],
     ]
     var command: BSONDocument = ["isMaster": 1, "client": client, "$db": "admin"]
     if let user = address.user {
@@ -54,6 +76,15 @@ final class MongoDBClient: ProtocolClient {
     let hello = try wire.run(command)
     if let name = settings.replicaSet, hello["setName"]?.text != name {
       throw .connection("\(wire.place) is not a member of the replica set that replicaSet names")
+    }
+    if dialer.settings.mechanism == MongoDBSettings.certificateMechanism {
+      var login: BSONDocument = [
+        "authenticate": 1, "mechanism": .string(MongoDBSettings.certificateMechanism),
+        "$db": "$external",
+      ]
+      if let user = address.user { login.append("user", .string(user)) }
+      _ = try wire.run(login)
+      return hello
     }
     guard let user = address.user else { return hello }
     let offered = (hello["saslSupportedMechs"]?.array ?? []).compactMap(\.text)
@@ -71,6 +102,8 @@ final class MongoDBClient: ProtocolClient {
     let digest: Digest = mechanism == "SCRAM-SHA-1" ? .sha1 : .sha256
     if digest == .sha1 {
       password = Hexadecimal.text(of: Digest.md5.hash(Array("\(user):mongo:\(password)".utf8)))
+    } else {
+      password = SASLprep.prepare(password)
     }
     var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
     let challenge = try wire.run([
@@ -90,13 +123,41 @@ final class MongoDBClient: ProtocolClient {
     if signature["done"]?.isTrue != true { _ = try resume([]) }
   }
 
-  /// - Parameter words: a command as BSON.
+  /// - Parameter words: a command as BSON. Without words, the result is the server's `hello`.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
-    if hasLostPrimary { (wire, hasLostPrimary) = (try Self.dialPrimary(dialer), false) }
-    let command = dialer.settings.mongoDB.completing(try BSONDocument(checking: words.last ?? []))
-    let reply = try Self.exchange(command, over: wire)
-    hasLostPrimary = Self.notPrimary.contains(reply["code"]?.integer ?? 0)
-    return .reply(.bulk(reply.bytes))
+    guard let bytes = words.last else { return .reply(.bulk(member.hello.bytes)) }
+    let command = settings.completing(try BSONDocument(checking: bytes))
+    var retryCount = 0
+    while true {
+      let reply = try send(command)
+      let code = reply["ok"]?.isTrue == true ? 0 : reply["code"]?.integer ?? 0
+      hasLostPrimary = MongoDBSettings.suggestsFailover(code)
+      // Waiting does not make a secondary writable, nor initiate a replica set.
+      let isHopeless = !member.isWritable && (settings.isDirect || member.hello["setName"] == nil)
+      if !isHopeless, settings.isRetriable(command, code: code),
+        try dialer.pause(afterRetries: retryCount)
+      {
+        retryCount += 1
+        continue
+      }
+      // The shell reports only the write error if there are both.
+      if reply["writeErrors"] != nil, let unmet = reply.value(at: "writeConcernError.errmsg")?.text
+      {
+        dialer.warn("the write concern was not satisfied: \(unmet)")
+      }
+      return .reply(.bulk(reply.bytes))
+    }
+  }
+
+  private func send(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
+    if hasLostPrimary { (member, hasLostPrimary) = (try Self.findPrimary(dialer), false) }
+    var command = command
+    if settings.isDirect, !member.isWritable, MongoDBSettings.isPlainRead(command),
+      command["$readPreference"] == nil
+    {
+      command.append("$readPreference", ["mode": "primaryPreferred"])
+    }
+    return try Self.exchange(command, over: wire)
   }
 
   /// Sends a document and reads the one that answers it.

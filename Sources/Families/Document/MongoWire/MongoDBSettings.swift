@@ -7,13 +7,15 @@ import RemoteClient
 /// **Source:** MongoDB specifications, "URI Options" and "Read and Write Concern".
 struct MongoDBSettings: Sendable {
   static let harmlessOptions = [
-    "appname", "retrywrites", "retryreads", "maxpoolsize", "minpoolsize", "maxidletimems",
-    "maxconnecting", "waitqueuetimeoutms", "serverselectiontimeoutms", "sockettimeoutms",
+    "maxpoolsize", "minpoolsize", "maxidletimems", "maxconnecting", "waitqueuetimeoutms",
     "heartbeatfrequencyms", "localthresholdms", "compressors", "zlibcompressionlevel",
     "uuidrepresentation",
   ]
 
+  static let certificateMechanism = "MONGODB-X509"
+
   private static let reads: Set = ["find", "aggregate", "count", "distinct"]
+  private static let listings: Set = ["listcollections", "listdatabases", "listindexes"]
   private static let writes: Set = [
     "insert", "update", "delete", "findandmodify", "create", "drop", "dropdatabase", "collmod",
     "createindexes", "dropindexes", "renamecollection", "converttocapped", "createuser",
@@ -24,6 +26,8 @@ struct MongoDBSettings: Sendable {
   var authSource: String?
   var replicaSet: String?
   var isDirect = false
+  private var retriesReads = true
+  private var retriesWrites = true
   private var writeConcern = BSONDocument()
   private var readConcernLevel: String?
 
@@ -36,14 +40,28 @@ struct MongoDBSettings: Sendable {
       throw .address("the option 'directconnection' needs an address with one host")
     }
     let mechanism = try options.keyword(
-      "authmechanism", among: ["SCRAM-SHA-256", "SCRAM-SHA-1", "DEFAULT"])
-    guard mechanism == nil || settings.address.user != nil else {
+      "authmechanism", among: ["SCRAM-SHA-256", "SCRAM-SHA-1", certificateMechanism, "DEFAULT"])
+    if mechanism == certificateMechanism {
+      settings.tlsRequest = (true, "authMechanism=" + certificateMechanism)
+      guard own.authSource ?? "$external" == "$external" else {
+        throw .address("the option 'authsource' must be $external for \(certificateMechanism)")
+      }
+    } else if mechanism != nil, settings.address.user == nil {
       throw .address("the option 'authmechanism' needs a user name")
     }
     settings.mechanism = mechanism == "DEFAULT" ? nil : mechanism
     // Every mode but `secondary` allows reading from the primary.
-    try options.keyword(
+    let preference = try options.keyword(
       "readpreference", among: ["primary", "primaryPreferred", "secondaryPreferred", "nearest"])
+    if preference?.hasPrefix("primary") == false {
+      settings.ignoredOptions.append("readpreference")
+    }
+    own.retriesReads = try options.flag("retryreads") ?? true
+    own.retriesWrites = try options.flag("retrywrites") ?? true
+    settings.clientName = try options.text("appname")
+    settings.responseTimeoutMilliseconds = try options.timeout(milliseconds: ["sockettimeoutms"])
+    settings.retryMilliseconds =
+      try options.duration(milliseconds: ["serverselectiontimeoutms"]) ?? settings.retryMilliseconds
     try options.keyword("loadbalanced", among: ["false"])
     own.readConcernLevel = try options.keyword(
       "readconcernlevel", among: ["local", "available", "majority", "linearizable", "snapshot"])
@@ -89,6 +107,33 @@ struct MongoDBSettings: Sendable {
       command.append("readConcern", ["level": .string(readConcernLevel)])
     }
     return command
+  }
+
+  /// NotWritablePrimary, NotPrimaryNoSecondaryOk and NotPrimaryOrSecondary: the member has rejected
+  /// the command before running it.
+  private static let rejections: Set = [10107, 13435, 13436]
+  /// The other codes of the specification "Retryable Reads". The command may have run in part.
+  private static let interruptions: Set = [6, 7, 89, 91, 134, 189, 262, 9001, 11600, 11602]
+
+  /// Whether an error code means that the primary may have changed.
+  static func suggestsFailover(_ code: Int) -> Bool {
+    rejections.contains(code) || interruptions.contains(code)
+  }
+
+  /// Whether a command only reads, and is not part of a transaction.
+  static func isPlainRead(_ command: BSONDocument) -> Bool {
+    let name = command.firstName?.lowercased() ?? ""
+    return (reads.contains(name) || listings.contains(name)) && command["autocommit"] == nil
+      && !writesOutput(command)
+  }
+
+  /// Whether a command that has failed with an error code can be sent again.
+  func isRetriable(_ command: BSONDocument, code: Int) -> Bool {
+    if Self.isPlainRead(command) { return retriesReads && Self.suggestsFailover(code) }
+    // A transaction lives on one member, and a cursor too.
+    let isBound = command["autocommit"] != nil && command["startTransaction"] == nil
+    return retriesWrites && Self.rejections.contains(code) && !isBound
+      && command.firstName != "getMore" && !Self.writesOutput(command)
   }
 
   /// Whether a command is a `mapReduce` into a collection, or has a `$out` or `$merge` stage.

@@ -2,24 +2,84 @@ import EngineAPI
 import GraphEngine
 import RemoteClient
 
-/// The client's side of Bolt, versions 4.4 to 5.4. It stays with the server that the address names:
-/// `neo4j://` asks for no table of routes.
+/// The client's side of Bolt, versions 4.4 to 5.4.
+///
+/// With `bolt://` it stays with the server that the address names. With `neo4j://` it sends every
+/// query to the database's leader, which it looks up again when a server refuses a write.
 ///
 /// **Source:** Neo4j documentation, "Bolt message specification".
 final class BoltClient: ProtocolClient {
   /// 5.4 to 5.0, and 4.4.
   private static let proposals: [UInt8] = [0, 4, 4, 5, 0, 0, 4, 4] + [0, 0, 0, 0, 0, 0, 0, 0]
+  /// The leader in the routing table does not respond. Nothing was sent to it.
+  private static let unreachableLeader = "ServiceUnavailable"
+  /// Errors that mean that the routing table is out of date.
+  private static let staleRoute: Set = [
+    "NotALeader", "ForbiddenOnReadOnlyDatabase", "DatabaseUnavailable", unreachableLeader,
+  ]
+  /// Temporary errors after which the server has rolled the query back.
+  private static let transient: Set = [
+    "DatabaseUnavailable", "DeadlockDetected", "Outdated", "NoThreadsAvailable",
+  ]
 
   private let dialer: Dialer
-  let wire: Wire
+  private(set) var wire: Wire
   private(set) var product = "Neo4j"
   private(set) var isInTransaction = false
+  /// Whether ``wire`` is known to lead to the leader of the current database.
+  private var isAtLeader = false
 
   init(_ dialer: Dialer) throws(EngineError) {
     self.dialer = dialer
     var agent: String?
     wire = try dialer.dial { (wire) throws(EngineError) in agent = try Self.logIn(wire, dialer) }
     if let agent { product = String(agent.map { $0 == "/" ? " " : $0 }) }
+    // The first query routes again and reports any error.
+    do throws(EngineError) { try routeIfNeeded() } catch {
+      if error.endsConnection { throw error }
+      _ = try Self.exchange(.reset, [], over: wire)
+    }
+  }
+
+  /// Moves to the leader. During an election there is none, and the current server gets the query.
+  private func routeIfNeeded() throws(EngineError) {
+    guard dialer.settings.isRouted, !isAtLeader, !isInTransaction else { return }
+    let request = [dialer.settings.routingContext, .array([]), database]
+    var reader = PackStreamReader(
+      try Self.exchange(.route, request.map { PackStreamWriter.encoded($0) }, over: wire)[0])
+    guard case .array(let servers)? = (try? reader.metadata())?["rt"]?["servers"] else {
+      throw .unreadableAnswer("it has no routing table")
+    }
+    func places(_ role: String) -> [ServerAddress.Place] {
+      servers.flatMap { server -> [ServerAddress.Place] in
+        guard server["role"]?.string == role, case .array(let addresses)? = server["addresses"]
+        else { return [] }
+        return addresses.compactMap { .init(($0.string ?? "")[...], usualPort: wire.place.port) }
+      }
+    }
+    dialer.discover(places("ROUTE"))
+    guard let leader = places("WRITE").first else { return }
+    if leader != wire.place {
+      let next: Wire
+      do throws(EngineError) {
+        next = try dialer.dial(leader) { (wire) throws(EngineError) in
+          _ = try Self.logIn(wire, dialer)
+        }
+      } catch {
+        guard error.category == .device else { throw error }
+        throw EngineError(
+          Self.unreachableLeader, .device, "cannot reach the cluster's leader: \(error.message)",
+          hint: "Use bolt:// to stay with the server in the address.")
+      }
+      close()
+      wire = next
+    }
+    isAtLeader = true
+  }
+
+  /// The options that select the database.
+  private var database: Value {
+    dialer.address.path.isEmpty ? [:] : ["db": .text(dialer.address.path)]
   }
 
   /// - Returns: what the server says it is.
@@ -38,9 +98,10 @@ final class BoltClient: ProtocolClient {
         .init("credentials", .text(password)),
       ]
     }
-    let hello: [Value.Field] = [
+    var hello: [Value.Field] = [
       .init("user_agent", "loupe/1"), .init("bolt_agent", ["product": "loupe/1"]),
     ]
+    if dialer.settings.isRouted { hello.append(.init("routing", dialer.settings.routingContext)) }
     let fields = PackStreamWriter.encoded(.document(version.hasLogon ? hello : hello + login))
     var greeting = PackStreamReader(try exchange(.hello, [fields], over: wire)[0])
     if version.hasLogon {
@@ -58,11 +119,48 @@ final class BoltClient: ProtocolClient {
         ? EngineError("TransactionStartFailed", .usage, "There is already an open transaction")
         : EngineError("TransactionNotFound", .usage, "There is no open transaction")
     }
-    do throws(EngineError) { return try perform(name, Array(words.dropFirst())) } catch {
-      guard !error.endsConnection else { throw error }
-      isInTransaction = false
-      _ = try Self.exchange(.reset, [], over: wire)
-      throw error
+    let wasInTransaction = isInTransaction
+    func isRetriable(_ error: EngineError, _: Int) -> Bool {
+      if error.code == Self.unreachableLeader { return true }
+      let isTemporary =
+        Self.transient.contains(error.code)
+        || dialer.settings.isRouted && Self.staleRoute.contains(error.code)
+      return isTemporary && !wasInTransaction && !words.contains(where: Self.commitsInBatches)
+    }
+    return try dialer.retrying(while: isRetriable) { () throws(EngineError) in
+      do throws(EngineError) { return try perform(name, Array(words.dropFirst())) } catch {
+        guard !error.endsConnection else { throw error }
+        isInTransaction = false
+        if Self.staleRoute.contains(error.code) { isAtLeader = false }
+        _ = try Self.exchange(.reset, [], over: wire)
+        throw error
+      }
+    }
+  }
+
+  /// Whether a query may have committed part of its work before it failed, as `IN TRANSACTIONS`,
+  /// `PERIODIC COMMIT` and APOC's periodic procedures do.
+  private static func commitsInBatches(_ query: [UInt8]) -> Bool {
+    query.map(ASCII.lowercased).split { !ASCII.isWord($0) }.contains {
+      $0.elementsEqual("transactions".utf8) || $0.elementsEqual("periodic".utf8)
+    }
+  }
+
+  /// Passes on the notifications in a query's summary.
+  private func showNotifications(in summary: [UInt8]) {
+    var reader = PackStreamReader(summary)
+    guard case .array(let notifications)? = (try? reader.metadata())?["notifications"] else {
+      return
+    }
+    for notification in notifications {
+      guard let text = (notification["description"] ?? notification["title"])?.string else {
+        continue
+      }
+      if notification["severity"]?.string == "WARNING" {
+        dialer.warn(text)
+      } else {
+        dialer.notify(text)
+      }
     }
   }
 
@@ -72,17 +170,18 @@ final class BoltClient: ProtocolClient {
   }
 
   private func perform(_ name: String, _ words: [[UInt8]]) throws(EngineError) -> Outcome {
-    let path = dialer.address.path
-    let place = PackStreamWriter.encoded(path.isEmpty ? [:] : ["db": .text(path)])
+    if name != "use" { try routeIfNeeded() }
+    let place = PackStreamWriter.encoded(database)
     switch name {
     case "run" where words.count == 2:
       let query = PackStreamWriter.encoded(.text(words[0].text))
       let options = isInTransaction ? PackStreamWriter.encoded([:]) : place
       let head = try Self.exchange(.run, [query, words[1], options], over: wire)
       let rest = try Self.exchange(.pull, [PackStreamWriter.encoded(["n": -1])], over: wire)
+      showNotifications(in: rest.last ?? [])
       return .reply(.array((head + rest).map(Reply.bulk)))
     case "use":
-      dialer.address.path = (words.first ?? []).text
+      (dialer.address.path, isAtLeader) = ((words.first ?? []).text, false)
       return .tag("OK", notices: [])
     case "begin": _ = try Self.exchange(.begin, [place], over: wire)
     default: _ = try Self.exchange(name == "commit" ? .commit : .rollBack, [], over: wire)

@@ -37,9 +37,20 @@ extension ConnectionSettings {
       options.fill("database", from: "NEO4J_DATABASE")
     }
     settings.address.path = try options.text("database", "db") ?? settings.address.path
+    if settings.isRouted { settings.protocolSettings = try options.text("policy") }
     guard settings.address.user == nil else { return }
     options.fill("user", from: "NEO4J_USERNAME")
     settings.address.user = try options.text("user")
+  }
+
+  /// Whether the scheme is `neo4j`, which asks for a routing table.
+  var isRouted: Bool { address.scheme.hasPrefix("neo4j") }
+
+  /// What HELLO and ROUTE tell the server about the address that the user has named.
+  var routingContext: Value {
+    var fields: [Value.Field] = [.init("address", .text("\(address.places[0])"))]
+    if let policy = protocolSettings as? String { fields.append(.init("policy", .text(policy))) }
+    return .document(fields)
   }
 }
 

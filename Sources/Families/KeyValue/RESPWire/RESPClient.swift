@@ -17,6 +17,10 @@ final class RESPClient: ProtocolClient {
     "subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe",
   ]
   private static let messages: Set = ["message", "pmessage", "smessage"]
+  /// Temporary errors with which a server rejects a command before running it.
+  private static let retriable: Set = ["LOADING", "TRYAGAIN", "CLUSTERDOWN", "MASTERDOWN"]
+  /// These may return such an error after they have written, or discard a transaction with it.
+  private static let neverRetried: Set = ["eval", "evalsha", "fcall", "exec"]
 
   let dialer: Dialer
   private(set) var wire: Wire
@@ -53,9 +57,7 @@ final class RESPClient: ProtocolClient {
       product += " " + line.drop { $0 != ":" }.dropFirst()
     }
     // Any node of a cluster will do for the next connection.
-    for place in (try? masters()) ?? [] where !dialer.address.places.contains(place) {
-      dialer.address.places.append(place)
-    }
+    dialer.discover((try? masters()) ?? [])
   }
 
   /// - Returns: what the server says of itself.
@@ -67,6 +69,8 @@ final class RESPClient: ProtocolClient {
       // Without AUTH, commands would run as the default user.
       _ = try wire.run(["AUTH", user, ""])
     }
+    if dialer.settings.usesRESP3 { _ = try wire.run(["HELLO", "3"]) }
+    if let name = dialer.settings.clientName { _ = try wire.run(["CLIENT", "SETNAME", name]) }
     if !["", "0"].contains(address.path) { _ = try wire.run(["SELECT", address.path]) }
     do throws(EngineError) { return try wire.run(["INFO", "server"]).bytes.text } catch {
       // A user may be allowed less, and AUTH may be typed.
@@ -98,6 +102,18 @@ final class RESPClient: ProtocolClient {
 
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let name = (words.first ?? []).text.lowercased()
+    // An error inside MULTI has already doomed the transaction.
+    let mayRetry = !isInTransaction && !Self.neverRetried.contains(name)
+    func isRetriable(_ error: EngineError, _: Int) -> Bool {
+      mayRetry && Self.retriable.contains(error.code)
+    }
+    return try dialer.retrying(while: isRetriable) { () throws(EngineError) in
+      try send(name, words)
+    }
+  }
+
+  /// Sends a command, and follows its redirections.
+  private func send(_ name: String, _ words: [[UInt8]]) throws(EngineError) -> Outcome {
     var isAsking = false
     let stay = wire
     for _ in 0..<Self.redirectionCountMax {

@@ -15,9 +15,8 @@ public let respWire: WireProtocol = {
     readOptions: ConnectionSettings.read)
   wire.passwordVariable = "REDISCLI_AUTH"
   wire.harmlessOptions = [
-    "protocol", "client_name", "decode_responses", "encoding", "health_check_interval", "timeout",
-    "socket_timeout", "socket_connect_timeout", "socket_keepalive", "retry_on_timeout",
-    "max_connections",
+    "decode_responses", "encoding", "health_check_interval", "timeout", "socket_keepalive",
+    "retry_on_timeout", "max_connections",
   ]
   wire.tlsSchemes = ["rediss"]
   wire.ending = RESPClient.ending
@@ -32,7 +31,14 @@ extension ConnectionSettings {
     guard settings.address.path.utf8.allSatisfy({ $0 &- 48 < 10 }) else {
       throw .address("the database of a Redis address must be a number")
     }
+    settings.clientName = try options.text("client_name")
+    settings.protocolSettings = try options.keyword("protocol", among: ["2", "3"]) == "3"
+    settings.timeoutMilliseconds =
+      try options.timeout(seconds: ["socket_connect_timeout"]) ?? settings.timeoutMilliseconds
+    settings.responseTimeoutMilliseconds = try options.timeout(seconds: ["socket_timeout"])
   }
+
+  var usesRESP3: Bool { protocolSettings as? Bool == true }
 }
 
 extension CatalogQuery {

@@ -13,6 +13,7 @@ final class AMQPClient: ProtocolClient {
   /// For questions whose "no" closes the channel that they are asked on.
   private static let askingChannel = 2
 
+  private let dialer: Dialer
   private let frames: AMQPFrames
   private var openChannels: Set<Int> = []
   private var state = ChannelState()
@@ -38,7 +39,7 @@ final class AMQPClient: ProtocolClient {
     var opened: AMQPFrames?
     _ = try dialer.dial { (wire) throws(EngineError) in opened = try AMQPFrames(wire, dialer) }
     guard let opened else { throw .unreadableAnswer() }
-    frames = opened
+    (self.dialer, frames) = (dialer, opened)
   }
 
   var wire: Wire { frames.wire }
@@ -232,6 +233,16 @@ final class AMQPClient: ProtocolClient {
     case (10, 50):
       try? frames.send(AMQPWriter(10, 51), on: 0)
       throw try method.refusal(.connection)
+    case (10, 60):
+      // The broker has stopped reading, so an unlimited wait would look like a hang.
+      let reason = Record(try method.fields("reason")).text("reason")
+      dialer.warn("the broker has blocked this connection: \(reason)")
+      wire.waitLimitMilliseconds = dialer.settings.amqp.blockedTimeoutMilliseconds
+      return nil
+    case (10, 61):
+      dialer.notify("the broker has unblocked this connection")
+      wire.waitLimitMilliseconds = nil
+      return nil
     case (20, 40):
       try frames.send(AMQPWriter(20, 41), on: method.channel)
       forget(method.channel)

@@ -46,18 +46,25 @@ struct AMQPFrames {
       product = "\(name) \(told[field: "version"]?.string ?? "")"
     }
     var login = AMQPWriter(10, 11)
-    let abilities = ["authentication_failure_close", "consumer_cancel_notify"]
-      .map { TableField($0, .boolean(true)) }
+    let abilities = [
+      "authentication_failure_close", "consumer_cancel_notify", "connection.blocked",
+    ]
+    .map { TableField($0, .boolean(true)) }
     login.table([.init("product", .text("loupe")), .init("capabilities", .table(abilities))])
-    login.short("PLAIN")
-    login.long(Array("\0\(address.user ?? "guest")\0\(address.password ?? "guest")".utf8))
+    // With EXTERNAL, the broker takes the user name from the client certificate.
+    let mechanism = dialer.settings.mechanism ?? "PLAIN"
+    let credentials = "\0\(address.user ?? "guest")\0\(address.password ?? "guest")"
+    login.short(mechanism)
+    login.long(mechanism == "PLAIN" ? Array(credentials.utf8) : [])
     login.short("en_US")
     try send(login, on: 0)
     var tune = try expect(30)
     let limits = Record(try tune.fields("channels:2 size:4"))
-    if limits.number("size") > 0 { frameSize = max(4096, min(frameSize, limits.number("size"))) }
+    let own = dialer.settings.amqp
+    func least(_ limits: Int...) -> Int { limits.filter { $0 > 0 }.min() ?? 0 }
+    frameSize = max(4096, least(frameSize, limits.number("size"), own.frameSizeMax))
     var agreed = AMQPWriter(10, 31)
-    agreed.number(limits.number("channels"), 2)
+    agreed.number(least(limits.number("channels"), own.channelCountMax, 65_535), 2)
     agreed.number(frameSize, 4)
     agreed.number(0, 2)
     try send(agreed, on: 0)

@@ -16,20 +16,12 @@ public let amqpWire: WireProtocol = {
     })
   var wire = WireProtocol(
     service: service, schemes: queueNames.schemes, makeClient: AMQPClient.init,
-    readOptions: ConnectionSettings.read)
-  wire.harmlessOptions = [
-    "heartbeat", "connection_timeout", "channel_max", "frame_max", "locale", "retry_delay",
-    "connection_attempts", "blocked_connection_timeout", "socket_timeout",
-  ]
+    readOptions: AMQPSettings.read)
+  wire.schemePorts = ["amqps": 5671]
+  wire.harmlessOptions = ["heartbeat", "locale", "retry_delay", "connection_attempts"]
   wire.tlsSchemes = ["amqps"]
   wire.ending = AMQPClient.ending
   wire.rollbackCommand = "tx.rollback"
   wire.comparable = AMQPClient.withoutRoute
   return wire
 }()
-
-extension ConnectionSettings {
-  fileprivate static let read: Reader = { (_, options) throws(EngineError) in
-    try options.keyword("auth_mechanism", among: ["plain"])
-  }
-}

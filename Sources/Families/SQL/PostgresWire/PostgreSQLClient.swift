@@ -27,8 +27,19 @@ final class PostgreSQLClient: ProtocolClient {
   /// The server's processes of the other sessions of this prompt.
   private var neighbours: [Int] = []
 
-  /// Connects to the first host that satisfies `target_session_attrs`.
+  /// Connects, and waits for a server that is still starting.
   convenience init(_ dialer: Dialer) throws(EngineError) {
+    func isStarting(_ error: EngineError, _: Int) -> Bool {
+      error.code == PostgreSQLLogin.notReadyCode
+    }
+    let found = try dialer.retrying(while: isStarting) { () throws(EngineError) in
+      try Self.connectToTarget(dialer)
+    }
+    self.init(dialer, found.wire, found.login)
+  }
+
+  /// Connects to the first host that satisfies `target_session_attrs`.
+  private static func connectToTarget(_ dialer: Dialer) throws(EngineError) -> PostgreSQLClient {
     let target = dialer.settings.postgreSQL.target
     var found: PostgreSQLClient?
     var failure = EngineError.connection("the address has no host name")
@@ -45,7 +56,7 @@ final class PostgreSQLClient: ProtocolClient {
       }
     }
     guard let found else { throw failure }
-    self.init(dialer, found.wire, found.login)
+    return found
   }
 
   private convenience init(_ dialer: Dialer, over wire: Wire) throws(EngineError) {
@@ -154,6 +165,8 @@ final class PostgreSQLClient: ProtocolClient {
         tracker.note(answer.statement, tag: tag, isInTransaction: isInTransaction)
       }
       return answer?.result
+    // No result of the user's carries this notice.
+    case "N" where answer == nil || !isTracking: dialer.notify(try ServerNotice(&reader).notice)
     case "G": try wire.send(answer?.copyMessages() ?? [])
     case "E":
       let remark = try ServerNotice(&reader)

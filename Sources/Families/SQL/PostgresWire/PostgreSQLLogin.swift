@@ -2,85 +2,161 @@ import Digests
 import EngineAPI
 import RemoteClient
 import TLS
+import UnicodeText
 
-/// What a client and a PostgreSQL server say before the first statement, and what is left of it.
+/// The messages between a client and a PostgreSQL server before the first statement.
 ///
 /// **Source:** PostgreSQL 15, manual, "Start-up" and "SASL Authentication".
 struct PostgreSQLLogin {
-  private(set) var user = ""
-  private(set) var database = ""
+  /// `cannot_connect_now`: the server is starting up, shutting down or recovering.
+  static let notReadyCode = "57P03"
+  /// By the numbers of the authentication requests, their names in `require_auth`.
+  private static let methods: [Int32: String] = [3: "password", 5: "md5", 10: "scram-sha-256"]
+
+  private let wire: Wire
+  private let dialer: Dialer
+  let user: String
+  let database: String
   private(set) var version = ""
-  /// The server's process and a secret: what a request to cancel names.
+  /// The server's process and a secret, which a cancel request must send.
   private(set) var key: [UInt8] = []
   private var scram: SCRAM?
+  private var method = "none"
+  private var isChannelBound = false
+  private var usesPasswordFile = false
 
   var process: Int { Int(BigEndian.integer(Array(key.prefix(4)), as: Int32.self) ?? 0) }
 
+  private var settings: PostgreSQLSettings { dialer.settings.postgreSQL }
+
   init(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
-    let (address, network) = (dialer.address, dialer.network)
-    user = address.user ?? network.variable("PGUSER") ?? network.variable("USER") ?? "postgres"
-    database = address.path.isEmpty ? user : address.path
-    try Self.encrypt(wire, dialer.encryption)
+    (self.wire, self.dialer) = (wire, dialer)
+    user = dialer.address.user ?? dialer.network.variable("USER") ?? "postgres"
+    database = dialer.address.path.isEmpty ? user : dialer.address.path
+    try encrypt()
     var body = BigEndian.bytes(UInt32(3 << 16))
-    let settings =
-      ["user", user, "database", database, "client_encoding", "UTF8"]
-      + dialer.settings.postgreSQL.parameters
-    for text in settings + [""] { MessageWriter.append(text, to: &body) }
+    let parameters = ["user", user, "database", database, "client_encoding", "UTF8"]
+    for text in parameters + settings.parameters + [""] { MessageWriter.append(text, to: &body) }
     try wire.send(BigEndian.bytes(Int32(truncatingIfNeeded: body.count + 4)) + body)
+    var isAuthenticated = false
     while true {
       var (letter, reader) = try wire.postgreSQLMessage()
       switch letter {
-      case "R": try authenticate(&reader, wire, dialer)
+      case "R": isAuthenticated = try authenticate(&reader)
       case "S": if try reader.text() == "server_version" { version = try reader.text() }
       case "K": key = Array(try reader.take(8))
-      case "E": throw try ServerNotice(&reader).error(in: [])
-      case "Z": return
+      case "N": dialer.notify(try ServerNotice(&reader).notice)
+      case "E": throw refusal(try ServerNotice(&reader))
+      case "Z" where isAuthenticated: return
+      case "Z": throw .unreadableAnswer("the server has skipped authentication")
       default: break
       }
     }
   }
 
-  private static func encrypt(_ wire: Wire, _ encryption: Encryption) throws(EngineError) {
+  private func refusal(_ notice: ServerNotice) -> EngineError {
+    var error = notice.error(in: [])
+    // As in libpq, the next host of the address is tried.
+    if error.code == Self.notReadyCode { error.category = .device }
+    if error.code == "28P01", usesPasswordFile, let path = settings.passwordFilePath {
+      error.detail = "password retrieved from file \"\(path)\""
+    }
+    return error
+  }
+
+  private func encrypt() throws(EngineError) {
+    let encryption = dialer.encryption
     guard encryption.level != .none else { return }
     try wire.send(BigEndian.bytes(Int32(8)) + BigEndian.bytes(StartupRequest.sslCode))
     switch Unicode.Scalar(try wire.take(1)[0]) {
-    case "S": try wire.encrypt(encryption)
+    case "S":
+      try LibpqFiles.checkKey(of: encryption.files, dialer.network)
+      try dialer.encrypt(wire)
     case "N" where encryption.level == .offered: break
     case "N": throw .connection("server does not support SSL, but SSL was required")
     default: throw .unreadableAnswer("\(wire.place) is not a PostgreSQL server")
     }
   }
 
-  private mutating func authenticate(_ reader: inout MessageReader, _ wire: Wire, _ dialer: Dialer)
-    throws(EngineError)
-  {
+  /// The password of the address or of a variable, or else that of the password file. The file
+  /// comes first after `\connect` has switched to another role.
+  private mutating func password() throws(EngineError) -> String {
+    let given = dialer.address.password ?? ""
+    let keys = [wire.place.host, "\(wire.place.port)", database, user]
+    guard given.isEmpty || dialer.address.user != dialer.settings.address.user,
+      let path = settings.passwordFilePath,
+      let stored = LibpqFiles.password(for: keys, at: path, dialer)
+    else { return try dialer.password() }
+    usesPasswordFile = true
+    return stored
+  }
+
+  /// Responds to an authentication request.
+  /// - Returns: whether the server has accepted the login.
+  private mutating func authenticate(_ reader: inout MessageReader) throws(EngineError) -> Bool {
+    let request = try reader.integer(Int32.self)
+    method = Self.methods[request] ?? method
+    if request == 0 || Self.methods[request] != nil { try checkRequirements(for: request) }
     var answer: [UInt8] = []
-    switch try reader.integer(Int32.self) {
+    switch request {
     case 0:
       // A server that has begun SCRAM has to end it.
       try scram?.check([])
-      return
-    case 3: MessageWriter.append(try dialer.password(), to: &answer)
+      return true
+    case 3: MessageWriter.append(try password(), to: &answer)
     case 5:
-      let inner = Digest.md5.hash(Array((try dialer.password() + user).utf8))
+      let inner = Digest.md5.hash(Array((try password() + user).utf8))
       let outer = try Digest.md5.hash(Hexadecimal.digits(of: inner) + reader.take(4))
       MessageWriter.append("md5" + Hexadecimal.text(of: outer), to: &answer)
     case 10:
-      let begun = SCRAM(
-        .sha256, user: "", password: try dialer.password(), nonce: dialer.network.nonce())
-      scram = begun
-      MessageWriter.append("SCRAM-SHA-256", to: &answer)
-      answer.append(begun.opening, sizedBy: Int32.self)
+      answer = try beginSCRAM(offering: reader.rest().split(separator: 0).map { Array($0).text })
     case 11: answer = try scram?.proof(for: reader.rest()) ?? []
     case 12:
       try scram?.check(reader.rest())
       scram = nil
-      return
-    case let method:
-      throw EngineError("28000", .unsupported, "authentication method \(method) is not supported")
+      return false
+    default:
+      throw EngineError("28000", .unsupported, "authentication method \(request) is not supported")
     }
     var message: [UInt8] = []
     MessageWriter.write("p", to: &message) { $0 += answer }
     try wire.send(message)
+    return false
+  }
+
+  /// Enforces `require_auth` and `channel_binding` before a password is sent.
+  private func checkRequirements(for request: Int32) throws(EngineError) {
+    guard settings.allowedMethods.contains(method) else {
+      throw .connection("require_auth does not allow the server's authentication method, \(method)")
+    }
+    if settings.channelBinding == "require", request != 10, request != 0 || !isChannelBound {
+      throw Self.missingChannelBinding
+    }
+  }
+
+  private static var missingChannelBinding: EngineError {
+    .connection(
+      "channel_binding=require, but the server does not offer channel binding",
+      hint: "Channel binding needs TLS and a SCRAM password.")
+  }
+
+  /// - Returns: the body of SASLInitialResponse.
+  private mutating func beginSCRAM(offering mechanisms: [String]) throws(EngineError) -> [UInt8] {
+    var binding = SCRAM.ChannelBinding.unused
+    if settings.channelBinding != "disable", let hash = wire.peerCertificateHash {
+      isChannelBound = mechanisms.contains("SCRAM-SHA-256-PLUS")
+      binding = isChannelBound ? .serverEndPoint(hash) : .notOffered
+    }
+    guard isChannelBound || settings.channelBinding != "require" else {
+      throw Self.missingChannelBinding
+    }
+    let begun = SCRAM(
+      .sha256, user: "", password: SASLprep.prepare(try password()), nonce: dialer.network.nonce(),
+      binding: binding)
+    scram = begun
+    var answer: [UInt8] = []
+    MessageWriter.append(isChannelBound ? "SCRAM-SHA-256-PLUS" : "SCRAM-SHA-256", to: &answer)
+    answer.append(begun.opening, sizedBy: Int32.self)
+    return answer
   }
 }

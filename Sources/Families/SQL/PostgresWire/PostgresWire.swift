@@ -27,7 +27,8 @@ public let postgresWire: WireProtocol = {
   wire.passwordVariable = "PGPASSWORD"
   wire.harmlessOptions = PostgreSQLSettings.harmlessOptions
   wire.tlsNegotiation = Encryption.Negotiation(
-    sslmode: "PGSSLMODE", requiressl: "PGREQUIRESSL", sslrootcert: "PGSSLROOTCERT")
+    sslmode: "PGSSLMODE", requiressl: "PGREQUIRESSL", sslrootcert: "PGSSLROOTCERT",
+    complete: LibpqFiles.completeTLS)
   wire.ending = PostgreSQLSessionTracker.ending
   wire.startsNewSession = PostgreSQLClient.isConnect
   wire.importsFiles = true

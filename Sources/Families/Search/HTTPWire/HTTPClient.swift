@@ -9,18 +9,28 @@ final class HTTPClient: ProtocolClient {
   /// The limit on a decompressed response.
   private static let bodySizeBytesMax = 1 << 30
 
+  /// As in Elasticsearch's clients.
+  private static let gatewayRetryCountMax = 3
+  private static let readEndpoints: Set = ["_search", "_msearch", "_count", "_mget", "_field_caps"]
+  /// These may fail after part of their work, or advance a cursor.
+  private static let multistepEndpoints: Set = [
+    "_reindex", "_update_by_query", "_delete_by_query", "scroll",
+  ]
+
   private let dialer: Dialer
   private(set) var wire: Wire
   private(set) var product = "an HTTP server"
   /// The server has said that it takes no further request on this connection.
   private var isOver = false
+  /// The delay that the last response's `Retry-After` header has asked for.
+  private var retryAfterSeconds = 0
 
   init(_ dialer: Dialer) throws(EngineError) {
     self.dialer = dialer
     wire = try dialer.dial { _ in }
     wire.waitLimitMilliseconds = dialer.timeoutMilliseconds
     let greeting = try response(to: "GET", "/", type: "", body: [])
-    wire.waitLimitMilliseconds = nil
+    wire.waitLimitMilliseconds = dialer.settings.responseTimeoutMilliseconds
     guard greeting.status != 401 else {
       throw EngineError(
         "security_exception", .usage, "the server rejected the credentials",
@@ -37,15 +47,39 @@ final class HTTPClient: ProtocolClient {
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     guard words.count == 4 else { throw .onlyHere("this request") }
     let target = words[1].text
-    let response = try response(to: words[0].text, target, type: words[2].text, body: words[3])
     let parts = target.split { "/?&".contains($0) }
+    let retriable = Self.retriableStatuses(words[0].text, target)
+    var retryCount = 0
+    var response: Response
+    while true {
+      response = try self.response(to: words[0].text, target, type: words[2].text, body: words[3])
+      guard retriable.contains(response.status),
+        response.status == 429 || retryCount < Self.gatewayRetryCountMax,
+        try dialer.pause(afterRetries: retryCount, atLeastMilliseconds: 1000 * retryAfterSeconds)
+      else { break }
+      retryCount += 1
+      // Another node may be able to serve it.
+      dialer.demote(wire.place)
+      isOver = isOver || dialer.address.places.count > 1
+    }
     // `_source` returns a stored document, whose fields mean nothing here.
     guard !parts.contains("_source") else { return .response(response) }
     if !parts.contains("allow_partial_search_results=true"), let error = response.partialFailure {
       throw error
     }
-    if let warning = response.failedItemsWarning { dialer.notices.append(warning) }
+    if let warning = response.failedItemsWarning { dialer.notify(warning) }
     return .response(response)
+  }
+
+  /// The statuses after which repeating a request cannot apply anything twice. 429 means that the
+  /// server has rejected the request; after 502, 503 or 504, its outcome is unknown.
+  private static func retriableStatuses(_ method: String, _ target: String) -> [Int] {
+    let path = target.prefix { $0 != "?" }.split(separator: "/").map(String.init)
+    if path.contains(where: multistepEndpoints.contains) { return [] }
+    let isRead =
+      method == "GET" || method == "HEAD"
+      || method == "POST" && path.count <= 2 && readEndpoints.contains(path.last ?? "")
+    return isRead ? [429, 502, 503, 504] : [429]
   }
 
   private func response(to method: String, _ target: String, type: String, body: [UInt8])
@@ -79,9 +113,11 @@ final class HTTPClient: ProtocolClient {
     var headers: [String: String] = [:]
     while case let line = try wire.line(), !line.isEmpty {
       let name = line.prefix { $0 != ":" }
-      headers[name.lowercased()] = line[name.endIndex...].dropFirst().drop { $0 == " " }
-        .lowercased()
+      let value = line[name.endIndex...].dropFirst().drop { $0 == " " }
+      headers[name.lowercased()] = value.lowercased()
+      if name.lowercased() == "warning" { Self.warnings(in: value).forEach(dialer.warn) }
     }
+    retryAfterSeconds = headers["retry-after"].flatMap { UInt32($0) }.map { Int($0) } ?? 0
     isOver = headers["connection"] == "close" || words[0] == "HTTP/1.0"
     var response = Response(status: status, contentType: headers["content-type"] ?? "", body: [])
     guard hasBody, status != 204, status != 304 else { return response }
@@ -97,6 +133,22 @@ final class HTTPClient: ProtocolClient {
         response.body, as: headers["content-encoding"], sizeBytesMax: Self.bodySizeBytesMax)
     } catch { throw .unreadableAnswer(error.reason) }
     return response
+  }
+
+  /// The texts of a `Warning` header, which lists `299 AGENT "TEXT" ["DATE"]` with commas.
+  static func warnings(in header: Substring) -> [String] {
+    var (texts, rest, expectsText) = ([String](), header, true)
+    while let character = rest.popFirst() {
+      if character == "," { expectsText = true }
+      guard character == "\"" else { continue }
+      var text = ""
+      while let next = rest.popFirst(), next != "\"" {
+        text.append(next == "\\" ? rest.popFirst() ?? next : next)
+      }
+      if expectsText { texts.append(text) }
+      expectsText = false
+    }
+    return texts.isEmpty ? [String(header)] : texts
   }
 
   private func readChunks() throws(EngineError) -> [UInt8] {

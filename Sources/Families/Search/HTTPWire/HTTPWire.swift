@@ -27,7 +27,8 @@ public let httpWire: WireProtocol = {
 
 extension ConnectionSettings {
   fileprivate static let read: Reader = { (settings, options) throws(EngineError) in
-    settings.apiKey = try options.text("apikey")
+    settings.apiKey = try options.text("apikey", "api_key")
+    settings.responseTimeoutMilliseconds = try options.timeout(seconds: ["request_timeout"])
   }
 }
 

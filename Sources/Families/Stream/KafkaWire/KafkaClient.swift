@@ -26,34 +26,35 @@ final class KafkaClient: ProtocolClient {
 
   private static func logIn(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
     // ApiVersions, which a broker answers before anybody has logged in.
-    _ = try exchange([0, 18, 0, 0], [], over: wire)
+    _ = try exchange([0, 18, 0, 0], [], over: wire, dialer)
     guard let user = dialer.address.user else { return }
     let mechanism = dialer.settings.mechanism ?? "PLAIN"
     var name: [UInt8] = []
     name.append(mechanism.utf8, sizedBy: Int16.self)
-    guard try exchange(handshake, name, over: wire).starts(with: [0, 0]) else {
+    guard try exchange(handshake, name, over: wire, dialer).starts(with: [0, 0]) else {
       throw EngineError(
         "UnsupportedSaslMechanismException", .usage, "the broker does not support \(mechanism)",
         hint: "?mechanism= is PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.")
     }
     let password = try dialer.password()
     guard mechanism.hasPrefix("SCRAM") else {
-      _ = try authenticate(Array("\0\(user)\0\(password)".utf8), over: wire)
+      _ = try authenticate(Array("\0\(user)\0\(password)".utf8), over: wire, dialer)
       return
     }
     let digest: Digest = mechanism.hasSuffix("512") ? .sha512 : .sha256
     var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
-    let challenge = try authenticate(scram.opening, over: wire)
-    let signature = try authenticate(try scram.proof(for: challenge), over: wire)
+    let challenge = try authenticate(scram.opening, over: wire, dialer)
+    let signature = try authenticate(try scram.proof(for: challenge), over: wire, dialer)
     try scram.check(signature)
   }
 
   /// - Returns: the broker's token.
-  private static func authenticate(_ token: [UInt8], over wire: Wire) throws(EngineError) -> [UInt8]
+  private static func authenticate(_ token: [UInt8], over wire: Wire, _ dialer: Dialer)
+    throws(EngineError) -> [UInt8]
   {
     var fields: [UInt8] = []
     fields.append(token, sizedBy: Int32.self)
-    let bytes = try exchange(authentication, fields, over: wire)
+    let bytes = try exchange(authentication, fields, over: wire, dialer)
     guard let response = MessageFields(saslAuthenticateResponse: bytes) else {
       throw .unreadableAnswer("SaslAuthenticate response is truncated")
     }
@@ -63,10 +64,15 @@ final class KafkaClient: ProtocolClient {
     return response.bytes("token")
   }
 
-  /// - Parameter words: the broker, or nothing for any; key and version; the fields.
+  /// - Parameter words: the broker, or nothing for any; key and version; the fields. Or `pause`
+  ///   and the number of earlier retries, which waits and returns whether to try again.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    if words.count == 2, words[0].text == "pause" {
+      return .value(.boolean(try dialer.pause(afterRetries: Int(words[1].text) ?? 0)))
+    }
     guard words.count == 3 else { throw .onlyHere("this request") }
-    return .reply(.bulk(try Self.exchange(words[1], words[2], over: try wire(to: words[0].text))))
+    return .reply(
+      .bulk(try Self.exchange(words[1], words[2], over: try wire(to: words[0].text), dialer)))
   }
 
   private func wire(to broker: String) throws(EngineError) -> Wire {
@@ -75,19 +81,29 @@ final class KafkaClient: ProtocolClient {
     else { return wire }
     // Brokers end connections that are idle.
     if let known = others[place], (try? known.hasInput()) == false { return known }
-    let made = try dialer.dial(place) { (wire) throws(EngineError) in try Self.logIn(wire, dialer) }
+    let made: Wire
+    do throws(EngineError) {
+      made = try dialer.dial(place) { (wire) throws(EngineError) in try Self.logIn(wire, dialer) }
+    } catch {
+      guard error.category == .device else { throw error }
+      // The request was not sent, so it can go to the broker that takes over.
+      throw EngineError("BrokerNotAvailableException", .device, error.message, hint: error.hint)
+    }
     others[place] = made
-    if !dialer.address.places.contains(place) { dialer.address.places.append(place) }
+    dialer.discover([place])
     return made
   }
 
   /// One request is under way at a time, so all have the same number.
-  private static func exchange(_ kind: [UInt8], _ fields: [UInt8], over wire: Wire)
+  private static func exchange(
+    _ kind: [UInt8], _ fields: [UInt8], over wire: Wire, _ dialer: Dialer
+  )
     throws(EngineError) -> [UInt8]
   {
     let number: [UInt8] = [0, 0, 0, 1]
     var request = kind + number
-    request.append("loupe".utf8, sizedBy: Int16.self)
+    request.append(
+      (dialer.settings.clientName ?? "loupe").utf8.prefix(Int(Int16.max)), sizedBy: Int16.self)
     try wire.send(
       BigEndian.bytes(Int32(truncatingIfNeeded: request.count + fields.count)) + request + fields)
     let size = try wire.number(Int32.self)

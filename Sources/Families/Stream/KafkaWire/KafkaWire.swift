@@ -22,7 +22,6 @@ public let kafkaWire: WireProtocol = {
   var wire = WireProtocol(
     service: service, schemes: streamNames.schemes, makeClient: KafkaClient.init,
     readOptions: ConnectionSettings.read)
-  wire.harmlessOptions = ["client.id", "client_id"]
   wire.isStateless = true
   wire.exportNeedsCatalog = true
   wire.catalog = CatalogQuery.all
@@ -33,6 +32,18 @@ extension ConnectionSettings {
   fileprivate static let read: Reader = { (settings, options) throws(EngineError) in
     guard settings.address.path.isEmpty else {
       throw .address("a Kafka address has no path", hint: "Name the topic in each command.")
+    }
+    settings.clientName = try options.text("client.id", "client_id")
+    settings.address.user =
+      try options.text("sasl.username", "sasl_plain_username") ?? settings.address.user
+    settings.address.password =
+      try options.text("sasl.password", "sasl_plain_password") ?? settings.address.password
+    try options.rename("enable.ssl.certificate.verification", to: "verify_certs")
+    if try options.keyword("ssl.endpoint.identification.algorithm", among: ["https", "none"])
+      == "none"
+    {
+      options.fill(
+        "ssl_check_hostname", with: "false", label: "ssl.endpoint.identification.algorithm")
     }
     settings.mechanism = try options.keyword(
       "mechanism", "sasl.mechanism", "sasl.mechanisms", "sasl_mechanism",

@@ -26,6 +26,10 @@ public let cqlWire: WireProtocol = {
 extension ConnectionSettings {
   fileprivate static let read: Reader = { (settings, options) throws(EngineError) in
     settings.address.path = try options.text("keyspace") ?? settings.address.path
+    settings.responseTimeoutMilliseconds = try options.timeout(seconds: ["request_timeout"])
+    // In cqlshrc, `certfile` is the authority, and `usercert` the client's certificate.
+    try options.rename("certfile", to: "ca")
+    try options.rename("validate", to: "verify_certs")
   }
 }
 

@@ -1,6 +1,7 @@
 /// Finds and removes passwords and API keys in server URLs, so that no file stores them.
 package enum AddressSecret {
-  private static let optionNames = ["password", "apikey"]
+  /// The endings of the names of secret options, such as `sslpassword`.
+  private static let optionSuffixes = ["password", "apikey", "api_key"]
 
   package static func isIn(_ text: String) -> Bool { removed(from: text) != text }
 
@@ -30,7 +31,16 @@ package enum AddressSecret {
     let parts = rest.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2 else { return word[..<start] + rest }
     let options = parts[1].split(separator: "&", omittingEmptySubsequences: false)
-      .filter { !optionNames.contains($0.prefix { $0 != "=" }.lowercased()) }
+      .compactMap(removed(fromOption:))
     return word[..<start] + parts[0] + (options.isEmpty ? "" : "?" + options.joined(separator: "&"))
+  }
+
+  /// A semicolon separates options in some schemes and may be part of a secret in others, so
+  /// everything from the first secret on is removed.
+  private static func removed(fromOption option: Substring) -> String? {
+    let kept = option.split(separator: ";", omittingEmptySubsequences: false).prefix { part in
+      !optionSuffixes.contains(where: part.prefix { $0 != "=" }.lowercased().hasSuffix)
+    }
+    return kept.isEmpty ? nil : kept.joined(separator: ";")
   }
 }

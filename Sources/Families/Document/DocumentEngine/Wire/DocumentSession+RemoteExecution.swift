@@ -2,7 +2,7 @@ import EngineAPI
 import JavaScript
 
 /// The shell runs here, and a real MongoDB gets each of its commands as one word: BSON, with `$db`
-/// and the id of a session. It answers with BSON.
+/// and the id of a session. It answers with BSON. A request without words returns its `hello`.
 extension DocumentSession: RemoteExecution {
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome

@@ -82,10 +82,6 @@ struct LoginRules {
     if session.setting("password_encryption")?.lowercased() == "md5" {
       return PasswordVerifier.md5(text, role: role.name)
     }
-    if PasswordVerifier.mayNeedNormalization(text) {
-      session.notices.append(
-        "the password is not normalized to NFKC, so clients may fail to log in with it")
-    }
     // A salt must be unique, not secret. This one is the same when the statement is replayed.
     let seed =
       "\(role.id) \(role.name) \(session.evaluation.statementTime) \(role.passwordVerifier ?? "")"

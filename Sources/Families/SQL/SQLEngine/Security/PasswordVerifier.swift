@@ -1,22 +1,19 @@
 import Digests
 import EngineAPI
+import UnicodeText
 
 /// What the catalog stores in place of a password, in the formats of `pg_authid.rolpassword`.
 ///
 ///     SCRAM-SHA-256$<iterations>:<salt>$<StoredKey>:<ServerKey>
 ///     md5<MD5 of the password and the role's name>
 ///
-/// **Source:** PostgreSQL 15, manual, "pg_authid"; RFC 5802, 3. **Differs:** of SASLprep, only the
-/// mapping of spaces is applied, not Unicode normalization.
+/// **Source:** PostgreSQL 15, manual, "pg_authid"; RFC 5802, 3.
 enum PasswordVerifier {
   private static let iterationCount = 4096
   private static let scramPrefix = "SCRAM-SHA-256$"
 
   static func scram(_ password: String, salt: [UInt8]) -> String {
-    var prepared = ""
-    for scalar in password.unicodeScalars {
-      prepared.unicodeScalars.append(isSpace(scalar) ? " " : scalar)
-    }
+    let prepared = SASLprep.prepare(password)
     let salted = Digest.sha256.pbkdf2(Array(prepared.utf8), salt: salt, rounds: iterationCount)
     let storedKey = Digest.sha256.hash(Digest.sha256.hmac(Array("Client Key".utf8), key: salted))
     let serverKey = Digest.sha256.hmac(Array("Server Key".utf8), key: salted)
@@ -38,19 +35,5 @@ enum PasswordVerifier {
     let parts = text.dropFirst(scramPrefix.count).split { $0 == ":" || $0 == "$" }.map(String.init)
     return parts.count == 4 && Int32(parts[0]) != nil && Base64.bytes(of: parts[1]) != nil
       && parts[2...].allSatisfy { Base64.bytes(of: $0)?.count == 32 }
-  }
-
-  /// Whether a client's SASLprep may change the password in a way that ``scram`` does not.
-  static func mayNeedNormalization(_ password: String) -> Bool {
-    password.unicodeScalars.contains { scalar in
-      guard !scalar.isASCII, !isSpace(scalar) else { return false }
-      let properties = scalar.properties
-      return properties.canonicalCombiningClass != .notReordered
-        || properties.changesWhenNFKCCaseFolded && !properties.changesWhenCaseFolded
-    }
-  }
-
-  private static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.properties.generalCategory == .spaceSeparator
   }
 }

@@ -4,14 +4,17 @@ import EngineAPI
 extension RelayedCluster {
   /// Each broker knows the groups that it coordinates.
   func listGroups() throws(EngineError) -> Outcome {
-    var groups: [MessageFields] = []
-    for broker in try brokers() {
-      let listed = try ask("ListGroups", [:], at: broker)
-      try check(listed, about: "its groups")
-      let names = listed.list("groups").map { Value.text($0.text("group")) }
-      groups += try ask("DescribeGroups", ["groups": .array(names)], at: broker).list("groups")
+    let groups = try retrying { (_) throws(EngineError) in
+      var groups: [MessageFields] = []
+      for broker in try brokers() {
+        let listed = try ask("ListGroups", [:], at: broker)
+        try check(listed, about: "its groups")
+        let names = listed.list("groups").map { Value.text($0.text("group")) }
+        groups += try ask("DescribeGroups", ["groups": .array(names)], at: broker).list("groups")
+      }
+      for group in groups { try check(group, about: "group '\(group.text("group"))'") }
+      return groups
     }
-    for group in groups { try check(group, about: "group '\(group.text("group"))'") }
     return .records(
       groups.sorted { $0.text("group") < $1.text("group") }.map { group in
         [
@@ -40,8 +43,9 @@ extension RelayedCluster {
 
   func deleteGroup(_ call: Call) throws(EngineError) -> Outcome {
     let name = try call.word(0, "a group").text
-    let answer = try ask("DeleteGroups", ["groups": [.text(name)]], at: try coordinator(of: name))
-    for part in answer.list("groups") { try check(part, about: "group '\(name)'") }
+    _ = try askCoordinator(of: name, "DeleteGroups", ["groups": [.text(name)]], .unsafe) {
+      $0.list("groups")
+    }
     return call.done("Deleted group \(name).")
   }
 
@@ -51,15 +55,13 @@ extension RelayedCluster {
     let topics = topic.map { topic -> Value in
       [["name": .text(topic.name), "partitions": .array(topic.leaders.indices.map(Value.number))]]
     }
-    let answer = try ask(
-      "OffsetFetch", ["group": .text(group), "topics": topics ?? .null],
-      at: try coordinator(of: group))
-    try check(answer, about: "group '\(group)'")
+    // A partition with an error has no offset, but the group may have committed one.
+    let answer = try askCoordinator(
+      of: group, "OffsetFetch", ["group": .text(group), "topics": topics ?? .null],
+      parts: Self.partitions)
     var offsets: [TopicPartition: Int64] = [:]
     for topic in answer.list("topics") {
       for part in topic.list("partitions") {
-        // A partition with an error has no offset, but the group may have committed one.
-        try check(part, about: "group '\(group)'")
         guard part.integer("offset") >= 0 else { continue }
         offsets[TopicPartition(topic.text("name"), part.partition)] = part.integer("offset")
       }
@@ -77,9 +79,10 @@ extension RelayedCluster {
       "group": .text(group), "generation": -1, "retention": -1,
       "topics": [["name": .text(topic.name), "partitions": .array(partitions)]],
     ]
-    let answer = try ask("OffsetCommit", request, at: try coordinator(of: group))
-    for part in answer.list("topics").flatMap({ $0.list("partitions") }) {
-      try check(part, about: "group '\(group)'")
-    }
+    _ = try askCoordinator(of: group, "OffsetCommit", request, parts: Self.partitions)
+  }
+
+  private static func partitions(of answer: MessageFields) -> [MessageFields] {
+    answer.list("topics").flatMap { $0.list("partitions") }
   }
 }

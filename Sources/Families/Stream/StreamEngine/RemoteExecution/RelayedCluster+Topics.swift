@@ -2,7 +2,14 @@ import EngineAPI
 
 /// Topics of a real Kafka.
 extension RelayedCluster {
-  private static let topicExists: Int64 = 36
+  /// Sends a change of one topic to the controller.
+  private func change(topic name: String, by message: String, _ topic: Value) throws(EngineError) {
+    try retrying(.unsafe) { (_) throws(EngineError) in
+      let answer = try ask(
+        message, ["topics": [topic], "timeout": Self.timeout], at: try controller())
+      for part in answer.list("topics") { try check(part, about: "topic '\(name)'") }
+    }
+  }
 
   func createTopic(_ call: Call) throws(EngineError) -> Outcome {
     let name = try call.word(0, "a name").text
@@ -16,14 +23,14 @@ extension RelayedCluster {
       "name": .text(name), "partition_count": .number(count), "replication": .number(copies),
       "settings": .array(settings),
     ]
-    let answer = try ask(
-      "CreateTopics", ["topics": [topic], "timeout": Self.timeout], at: try controller())
-    for part in answer.list("topics") {
-      if part.integer("error") == Self.topicExists, try call.arguments.flag("if-not-exists") {
-        return call.done("", notices: ["topic '\(name)' is there already"])
+    do throws(EngineError) { try change(topic: name, by: "CreateTopics", topic) } catch {
+      guard error.code == "TopicExistsException", try call.arguments.flag("if-not-exists") else {
+        throw error
       }
-      try check(part, about: "topic '\(name)'")
+      return call.done("", notices: ["topic '\(name)' is there already"])
     }
+    // The next statement must find the topic, but brokers learn of it after the controller.
+    _ = try? retrying(expectsTopic: true) { (_) throws(EngineError) in try leaders(of: name) }
     return call.done("Created topic \(name).")
   }
 
@@ -61,17 +68,18 @@ extension RelayedCluster {
     guard count != nil || !settings.isEmpty else {
       throw .usage("nothing is to be changed", syntax: call.command.usage)
     }
-    var parts: [MessageFields] = []
     if let count {
-      let topic: Value = ["name": .text(name), "count": .number(count)]
-      let request: Value = ["topics": [topic], "timeout": Self.timeout]
-      parts += try ask("CreatePartitions", request, at: try controller()).list("topics")
+      try change(
+        topic: name, by: "CreatePartitions", ["name": .text(name), "count": .number(count)])
     }
     if !settings.isEmpty {
       let topic: Value = ["type": 2, "name": .text(name), "settings": .array(settings)]
-      parts += try ask("IncrementalAlterConfigs", ["resources": [topic]]).list("resources")
+      try retrying { (_) throws(EngineError) in
+        for part in try ask("IncrementalAlterConfigs", ["resources": [topic]]).list("resources") {
+          try check(part, about: "topic '\(name)'")
+        }
+      }
     }
-    for part in parts { try check(part, about: "topic '\(name)'") }
     return call.done("Altered topic \(name).")
   }
 
@@ -80,9 +88,7 @@ extension RelayedCluster {
     if try call.arguments.flag("if-exists"), try !topicNames().contains(name) {
       return call.done("", notices: ["there is no topic '\(name)'"])
     }
-    let answer = try ask(
-      "DeleteTopics", ["topics": [.text(name)], "timeout": Self.timeout], at: try controller())
-    for part in answer.list("topics") { try check(part, about: "topic '\(name)'") }
+    try change(topic: name, by: "DeleteTopics", .text(name))
     return call.done("Deleted topic \(name).")
   }
 }

@@ -5,21 +5,20 @@ import EngineAPI
 /// A request is three words: the broker as `host:port`, or nothing for any; the message's key and
 /// version, two bytes each; its fields. The answer is the fields of the response. Both are written
 /// and read by the schemas that serve Kafka's clients here, in the newest version that both sides
-/// know and that is not flexible.
+/// know and that is not flexible. The words `pause` and a count wait before a retry.
 struct RelayedCluster {
   /// How long a broker may take for a change.
   static let timeout = Value.int32(30_000)
-  /// LeaderNotAvailable: a topic that was just made has no leader for a moment.
-  private static let leaderless: Int64 = 5
-  private static let attemptCountMax = 50
 
-  /// A topic, and where each of its partitions is led.
-  struct Topic {
-    var name: String
+  /// A topic, and the leader of each of its partitions. A retry updates the leaders.
+  final class Topic {
+    let name: String
     var leaders: [String]
+
+    init(name: String, leaders: [String]) { (self.name, self.leaders) = (name, leaders) }
   }
 
-  private let server: any RemoteServer
+  let server: any RemoteServer
   /// By the keys of messages.
   private var versions: [Int64: ClosedRange<Int>] = [18: 0...0]
 
@@ -85,40 +84,57 @@ struct RelayedCluster {
     return places[answer.integer("controller")] ?? ""
   }
 
-  func coordinator(of group: String) throws(EngineError) -> String {
-    let answer = try ask("FindCoordinator", ["key": .text(group)])
-    try check(answer, about: "group '\(group)'")
-    return Self.place(of: answer)
+  /// Sends a request to a group's coordinator, and checks the errors of its response.
+  /// - Parameter parts: the parts of the response that have an error code of their own.
+  func askCoordinator(
+    of group: String, _ name: String, _ request: Value, _ repetition: Repetition = .idempotent,
+    parts: (MessageFields) -> [MessageFields]
+  ) throws(EngineError) -> MessageFields {
+    try retrying(repetition) { (_) throws(EngineError) in
+      let coordinator = try ask("FindCoordinator", ["key": .text(group)])
+      try check(coordinator, about: "group '\(group)'")
+      let answer = try ask(name, request, at: Self.place(of: coordinator))
+      for part in [answer] + parts(answer) { try check(part, about: "group '\(group)'") }
+      return answer
+    }
   }
 
   func topicNames() throws(EngineError) -> [String] {
     try metadata(nil).answer.list("topics").map { $0.text("name") }.sorted()
   }
 
-  /// - Parameter creates: the broker may make the topic, if it is set to.
+  /// - Parameter creates: the broker may create the topic, if it is configured to.
   func topic(_ name: String, creates: Bool = false) throws(EngineError) -> Topic {
-    var attemptCount = 0
-    while true {
-      let (answer, places) = try metadata([name], creates: creates)
-      guard let topic = answer.list("topics").first else { throw .unreadableAnswer() }
-      attemptCount += 1
-      if topic.integer("error") == Self.leaderless, attemptCount < Self.attemptCountMax { continue }
-      if topic.integer("error") == 3 { throw .unknownTopic(name, among: try topicNames()) }
-      try check(topic, about: "topic '\(name)'")
-      let partitions = topic.list("partitions").sorted { $0.partition < $1.partition }
-      guard !partitions.isEmpty else { throw .unreadableAnswer("a topic has no partitions") }
-      return Topic(name: name, leaders: partitions.map { places[$0.integer("leader")] ?? "" })
+    do throws(EngineError) {
+      return try retrying(expectsTopic: creates) { (_) throws(EngineError) in
+        Topic(name: name, leaders: try leaders(of: name, creates: creates))
+      }
+    } catch {
+      guard error.code == Self.unknownTopicCode else { throw error }
+      throw .unknownTopic(name, among: try topicNames())
     }
   }
 
-  /// Asks the leader of one partition.
+  /// The leader of each partition; empty for a partition that has none.
+  func leaders(of name: String, creates: Bool = false) throws(EngineError) -> [String] {
+    let (answer, places) = try metadata([name], creates: creates)
+    guard let topic = answer.list("topics").first else { throw .unreadableAnswer() }
+    try check(topic, about: "topic '\(name)'")
+    let partitions = topic.list("partitions").sorted { $0.partition < $1.partition }
+    guard !partitions.isEmpty else { throw .unreadableAnswer("a topic has no partitions") }
+    return partitions.map { places[$0.integer("leader")] ?? "" }
+  }
+
+  /// Asks the leader of one partition, and follows it when it changes.
   /// - Parameters:
   ///   - request: the message's own fields.
   ///   - fields: those of the partition.
+  ///   - noteFailure: receives the error of each attempt that was sent.
   /// - Returns: what the answer says of the partition.
   func ask(
     _ name: String, _ request: [Value.Field], of topic: Topic, _ partition: Int,
-    _ fields: [Value.Field]
+    _ fields: [Value.Field], _ repetition: Repetition = .idempotent,
+    noteFailure: (EngineError) -> Void = { _ in }
   ) throws(EngineError) -> MessageFields {
     let whose = TopicPartition(topic.name, partition)
     guard topic.leaders.indices.contains(partition) else {
@@ -126,15 +142,29 @@ struct RelayedCluster {
     }
     let own: [Value.Field] = [.init("partition", .number(partition)), .init("leader_epoch", -1)]
     let topics: Value = [["name": .text(topic.name), "partitions": [.document(own + fields)]]]
-    let answer = try ask(
-      name, .document(request + [.init("replica", -1), .init("topics", topics)]),
-      at: topic.leaders[partition])
-    try check(answer, about: "\(whose)")
-    guard let part = answer.list("topics").first?.list("partitions").first else {
-      throw .unreadableAnswer("\(name) has no result for \(whose)")
+    let message = Value.document(request + [.init("replica", -1), .init("topics", topics)])
+    return try retrying(repetition, expectsTopic: true) { (isRetry) throws(EngineError) in
+      if isRetry {
+        for (index, leader) in zip(topic.leaders.indices, try leaders(of: topic.name)) {
+          topic.leaders[index] = leader
+        }
+      }
+      guard !topic.leaders[partition].isEmpty else {
+        throw .kafka("LeaderNotAvailableException", .usage, "\(whose) has no leader")
+      }
+      do throws(EngineError) {
+        let answer = try ask(name, message, at: topic.leaders[partition])
+        try check(answer, about: "\(whose)")
+        guard let part = answer.list("topics").first?.list("partitions").first else {
+          throw .unreadableAnswer("\(name) has no result for \(whose)")
+        }
+        try check(part, about: "\(whose)")
+        return part
+      } catch {
+        noteFailure(error)
+        throw error
+      }
     }
-    try check(part, about: "\(whose)")
-    return part
   }
 
   /// The offset that a person means.

@@ -116,7 +116,7 @@ final class BulkObject: HostObject {
       // As in the driver, each kind of command gets the options that apply to it.
       let other = kind == .insert ? "let" : kind == .delete ? "bypassDocumentValidation" : ""
       shell.add(options.removing(other), to: &command)
-      let reply = try collection.run(command)
+      let reply = try collection.runInBatches(command, field: field)
       result.add(reply, isInsert: kind == .insert, isDelete: kind == .delete, from: start)
       start = end
     }

@@ -107,7 +107,7 @@ extension CollectionObject {
         .server(.invalidLength, "Invalid BulkOperation, Batch cannot be empty"),
         named: "MongoInvalidArgumentError")
     }
-    let reply = try collection.run(command)
+    let reply = try collection.runInBatches(command, field: "documents")
     if let faults = reply["writeErrors"]?.array, let first = faults.first?.document {
       let fault = shell.refusal(writeError: first, named: "MongoBulkWriteError")
       if case .object(let thrown) = call.realm.thrown {
