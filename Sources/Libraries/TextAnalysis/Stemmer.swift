@@ -6,37 +6,22 @@ import CStemmer
 ///
 /// **Source:** Porter, *Snowball: a language for stemming algorithms*; the library libstemmer.
 public final class Stemmer {
-  private enum Way {
-    case library(OpaquePointer)
-    case endings(SuffixStemmer)
-  }
-
-  private let way: Way
+  private let state: OpaquePointer
 
   /// - Parameter algorithm: Snowball's name of a language or of an algorithm: `english`, `porter`.
   /// - Returns: nil if there is no such algorithm, or the library is missing on this system.
   public init?(algorithm: String) {
-    if let state = sb_stemmer_new(algorithm, "UTF_8") {
-      way = .library(state)
-    } else if let endings = SuffixStemmer.named(algorithm) {
-      way = .endings(endings)
-    } else {
-      return nil
-    }
+    guard let state = sb_stemmer_new(algorithm, "UTF_8") else { return nil }
+    self.state = state
   }
 
   public convenience init?(for language: Language) { self.init(algorithm: language.rawValue) }
 
-  deinit { if case .library(let state) = way { sb_stemmer_delete(state) } }
+  deinit { sb_stemmer_delete(state) }
 
   /// - Parameter word: in lower case, UTF-8.
   /// - Returns: the stem; the word itself if the library has no memory left.
   public func stem(of word: [UInt8]) -> [UInt8] {
-    let state: OpaquePointer
-    switch way {
-    case .endings(let endings): return endings.stem(of: word)
-    case .library(let own): state = own
-    }
     guard word.count < Int(Int32.max),
       let stem = sb_stemmer_stem(state, word, Int32(word.count))
     else { return word }

@@ -15,22 +15,26 @@ enum ASCIIFolding {
   private static let rare = table(
     0x250...0x2AF, 0x1D00...0x1D22, 0x1D62...0x1D9A, 0x1E00...0x1EFF, 0x2010...0x2053,
     0x2070...0x2094,
-    0x2460...0x24FF, 0x275B...0x2793, 0x2C60...0x2C7F, 0xFB00...0xFB06, 0xFF01...0xFF5E)
+    0x2460...0x24FF, 0x275B...0x2793, 0x2C60...0x2C7D, 0xA728...0xA729, 0xA730...0xA74F,
+    0xA750...0xA75B, 0xA75E...0xA763, 0xFB00...0xFB06, 0xFF01...0xFF5E)
 
   private static func table(_ ranges: ClosedRange<UInt32>...) -> [Unicode.Scalar: [UInt8]] {
-    var table: [Unicode.Scalar: [UInt8]] = [:]
-    for scalar in ranges.joined().compactMap(Unicode.Scalar.init) {
+    var table = exceptions.mapValues { Array($0.utf8) }
+    for scalar in ranges.joined().compactMap(Unicode.Scalar.init) where table[scalar] == nil {
       table[scalar] = equivalent(of: scalar)
     }
     return table
   }
 
-  /// The characters that neither their decompositions nor their names explain.
+  /// The characters that neither their decompositions nor their names explain. A few change
+  /// their case, as they do in Lucene.
   private static let exceptions: [Unicode.Scalar: String] = {
     let groups = """
       ß:ss ẞ:SS æǣǽ:ae ÆǢǼ:AE œ:oe Œ:OE ð:d Ð:D þ:th Þ:TH ŋ:n Ŋ:N ĸ:q ŉ:n əɘɛɜɝɞʚ:e ə:a Ə:A ǝ:e Ǝ:E
       «»“”„″‶❝❞❮❯:" ‘’‚‛′‵‹›❛❜:' ❨❪:( ❩❫:) ❬❰:< ❭❱:> ❲:[ ❳:] ❴:{ ❵:}
       ‐‑‒–—⁻₋:- ⁄:/ ⁎:* ⁓:~ ⁒:% ⁅:[ ⁆:] ‸:^ ⁏:; ƿ:w Ƿ:W ȝ:z Ȝ:Z ƕ:hv Ƕ:HV
+      Ɩꟾ:I ǥǧꝽꝾ:G ꝿ:g ɚᶕₔⱯ:a ʗ:C ᴆꝹ:D ꝺ:d ᵼ:i ẛꝼ:f ꜰꝻꟻ:F ↄꜾꜿ:c ⸨:(( ⸩:)) ꜱꞅ:S Ꞅ:s Ꝧ:TH ꝧ:th Ꝩ:V
+      Ꞁ:L ꞁ:l Ꞃ:R ꞃ:r Ꞇ:T ꟼ:p ꟽꟿ:M Ꝛ:R ꝛ:r Ꝣ:Z ꝣ:z
       """
     var table: [Unicode.Scalar: String] = [:]
     for group in groups.unicodeScalars.split(whereSeparator: \.properties.isWhitespace) {
@@ -41,10 +45,9 @@ enum ASCIIFolding {
   }()
 
   private static func equivalent(of scalar: Unicode.Scalar) -> [UInt8]? {
-    if let text = exceptions[scalar] { return Array(text.utf8) }
     let isLetter = scalar.properties.isAlphabetic
     guard isLetter || scalar.properties.numericType != nil || scalar.value > 0x203B,
-      !"µº".unicodeScalars.contains(scalar)
+      !"µºƢƣƦɹɺɻᴑᴒᴓᴝᴞᴟỽⱹⱽﬅ｀｜".unicodeScalars.contains(scalar)
     else { return nil }
     let decomposed = NormalizationForm.nfkd.normalize([scalar].utf8Bytes).scalars
     let plain = decomposed.filter { !isLetter || $0.properties.generalCategory != .nonspacingMark }

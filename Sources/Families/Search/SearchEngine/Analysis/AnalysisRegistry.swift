@@ -22,7 +22,6 @@ final class AnalysisRegistry {
     "hunspell", "hyphenation_decompounder", "min_hash", "phonetic", "kuromoji", "nori", "smartcn",
     "polish", "ukrainian",
   ]
-  private static let notFound = "failed to find global"
   private static let pluginPrefixes = ["icu_", "kuromoji_", "nori_", "smartcn_", "polish_"]
 
   /// - Parameters:
@@ -41,7 +40,7 @@ final class AnalysisRegistry {
   /// Checks the definitions in a template, which can refer to those of other templates.
   static func check(template new: IndexSettings, among all: IndexSettings) throws(SearchFault) {
     do throws(SearchFault) { try check(new, among: all) } catch {
-      guard error.reason.hasPrefix(notFound) else { throw error }
+      guard error.isMissingComponent else { throw error }
     }
   }
 
@@ -168,7 +167,10 @@ final class AnalysisRegistry {
       return .unsupported("the \(kind) [\(type)]")
     }
     guard isDefined else {
-      return .illegalArgument("\(notFound) \(kind) \(kind == "analyzer" ? "" : "under ")[\(name)]")
+      return SearchFault(
+        "illegal_argument_exception",
+        "failed to find global \(kind) \(kind == "analyzer" ? "" : "under ")[\(name)]",
+        isMissingComponent: true)
     }
     return .illegalArgument(
       type.isEmpty
@@ -206,7 +208,7 @@ final class AnalysisRegistry {
       } catch {
         // No release accepted an unknown name, except those of stemmers and normalizations.
         let wasKnown = name.hasSuffix("_stem") || name.hasSuffix("_normalization")
-        if error.reason.hasPrefix(Self.notFound), !wasKnown { throw error }
+        if error.isMissingComponent, !wasKnown { throw error }
         try Options.reject(error)
         return fallback()
       }

@@ -24,15 +24,7 @@ enum Normalizations {
       а>a б>b в>v г>g д>d ђ>dj đ>dj е>e ж>z з>z ž>z и>i ј>j к>k л>l љ>lj м>m н>n њ>nj о>o п>p р>r
       с>s т>t ћ>c ц>c ч>c č>c ć>c у>u ф>f х>h џ>dz ш>s š>s
       """),
-    // Composes letters with a nukta, and vowels of two parts, in Devanagari and Bengali.
-    "indic_normalization": rules(
-      """
-      \u{9A4}\u{9CD}\u{200D}>\u{9CE} \u{9A1}\u{9BC}>\u{9DC} \u{9A2}\u{9BC}>\u{9DD}
-      \u{9AF}\u{9BC}>\u{9DF} \u{9C7}\u{9BE}>\u{9CB} \u{9C7}\u{9D7}>\u{9CC} \u{93E}\u{947}>\u{94B}
-      \u{93E}\u{948}>\u{94C} \u{905}\u{93E}>\u{906} \u{915}\u{93C}>\u{958} \u{916}\u{93C}>\u{959}
-      \u{917}\u{93C}>\u{95A} \u{91C}\u{93C}>\u{95B} \u{921}\u{93C}>\u{95C} \u{922}\u{93C}>\u{95D}
-      \u{92B}\u{93C}>\u{95E} \u{92F}\u{93C}>\u{95F}
-      """),
+    "indic_normalization": rules(indicCompositions),
     // Nasals become the anusvara, long vowels become short, and nuktas and joiners are removed.
     "hindi_normalization": rules(
       """
@@ -45,11 +37,7 @@ enum Normalizations {
       \u{914}>\u{913} \u{940}>\u{93F} \u{942}>\u{941} \u{944}>\u{943} \u{963}>\u{962}
       \u{948}>\u{947} \u{94C}>\u{94B}
       """),
-    "bengali_normalization": rules(
-      """
-      \u{9C0}>\u{9BF} \u{9C2}>\u{9C1} \u{9DC}>\u{9B0} \u{9DD}>\u{9B0} \u{9B6}>\u{9B8}
-      \u{9B7}>\u{9B8} \u{9A3}>\u{9A8} \u{9CE}>\u{9A4} \u{981}> \u{999}>\u{982} \u{983}>\u{9B9}
-      """),
+    "bengali_normalization": bengali,
   ]
 
   /// Replaces sequences of characters in one pass. Of the rules `from>to`, the first that matches

@@ -10,6 +10,8 @@ struct TokenFilter {
   var synonymRole = SynonymRole.applied
   /// Whether it reads or sets ``AnalyzedToken/isKeyword``, which `_analyze` then shows.
   var usesKeywords = false
+  /// Whether Elasticsearch would keep a part of each token as its payload.
+  var removesPayloads = false
 
   init(
     synonymRole: SynonymRole = .applied, usesKeywords: Bool = false,

@@ -45,7 +45,9 @@ enum TokenFilters {
       let delimiter = try options.text("delimiter")?.unicodeScalars.first ?? "|"
       // Payloads are not stored.
       _ = try options.choice("encoding", ["float", "int", "identity"])
-      return .each { $0.scalars.prefix { $0 != delimiter }.utf8Bytes }
+      var filter = TokenFilter.each { $0.scalars.prefix { $0 != delimiter }.utf8Bytes }
+      filter.removesPayloads = true
+      return filter
     case "elision":
       let french = "l m t qu n s j d c jusqu quoiqu lorsqu puisqu".components(separatedBy: " ")
       guard !isBuiltIn else { return elision(WordSet(french, ignoresCase: true)) }

@@ -38,13 +38,16 @@ package struct ShardReply {
   let documentCount: Int
   let refreshCount: Int
   let mergeCount: Int
+  let operations: OperationCounts
   /// The changes that searches do not see yet, and when they will.
   let pending: (waitingCount: Int, deletionCount: Int, dueMilliseconds: Int64?)
   var document: StoredDocument?
 
   init(_ index: SearchIndex) {
     (identity, readers, documentCount) = (index.shard, index.readers, index.documents.count)
-    (refreshCount, mergeCount) = (index.refreshCount, index.mergeCount)
+    (refreshCount, mergeCount, operations) = (
+      index.refreshCount, index.mergeCount, index.operations
+    )
     pending = (index.unsearchableCount, index.pendingDeletionCount, index.refreshDueMilliseconds)
   }
 

@@ -76,6 +76,7 @@ package final class ShardStore {
     if case .get(let id, false) = request.kind {
       document = try? index.document(id, routing: nil, isRealtime: false)
     }
+    if case .get = request.kind { index.operations.noteGet(isFound: document != nil) }
     var reply = ShardReply(index)
     reply.document = document
     return reply

@@ -14,10 +14,13 @@ final class SearchFault: Error {
   /// What stands beside type and reason.
   let details: [JSON.Member]
   let engineError: EngineError?
+  /// Whether the request names an analyzer, tokenizer or filter that is not defined.
+  let isMissingComponent: Bool
 
   init(
     _ type: String, _ reason: String, status: Int = 400, index: String? = nil,
-    cause: SearchFault? = nil, details: [JSON.Member] = [], engineError: EngineError? = nil
+    cause: SearchFault? = nil, details: [JSON.Member] = [], engineError: EngineError? = nil,
+    isMissingComponent: Bool = false
   ) {
     self.type = type
     self.reason = reason
@@ -25,6 +28,7 @@ final class SearchFault: Error {
     self.index = index
     self.cause = cause
     self.details = details
+    self.isMissingComponent = isMissingComponent
     // An interrupt stays one, however it is wrapped.
     self.engineError = engineError ?? cause?.engineError
   }

@@ -56,6 +56,7 @@ final class SearchIndex {
   /// For ``Inspection``: how many segments were made of others.
   private(set) var mergeCount = 0
   private(set) var refreshCount = 0
+  var operations = OperationCounts()
   /// Documents that have been indexed since segments were written to the disk.
   private(set) var unsavedCount = 0
   /// Some were indexed before the mapping had fields that they have values for. Indexed anew they
@@ -182,6 +183,7 @@ final class SearchIndex {
   func put(_ document: StoredDocument, _ analyzed: SegmentBuilder.Analyzed, now: Int64) {
     builder.add(document, analyzed)
     unsavedCount += 1
+    operations.indexed += 1
     retire(documents.put(document))
     lastDocument = document
     if !deletions.isEmpty { deletions[document.id] = nil }
@@ -230,6 +232,7 @@ final class SearchIndex {
 
   func remove(_ id: String, version: Int64, sequenceNumber: Int64, now: Int64) {
     retire(documents.remove(id))
+    operations.deleted += 1
     deletions[id] = (version, now)
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber + 1)
     noteChange(now)

@@ -67,7 +67,9 @@ struct EnrichPolicy {
       [:])
     // What is copied is kept, also if the rest can't be: the log must have it.
     defer { for change in copy.changes { call.note(change) } }
-    _ = try ByQueryAction(copy, .copy).run()
+    let status = try ByQueryAction(copy, ByQueryRequest(.reindex, copy)).run()
+    guard let cause = status.failures.first?["cause"] else { return }
+    throw SearchFault(cause["type"]?.text ?? "", cause["reason"]?.text ?? "", status: status.code)
   }
 
   /// What documents with a value have to add.

@@ -8,11 +8,12 @@ import EngineAPI
 /// **Source:** Elasticsearch, Mapping, `format`; java.time.format.DateTimeFormatter.
 struct DateFormat: Equatable, Sendable {
   static let standard = DateFormat(
-    source: "strict_date_optional_time||epoch_millis", patterns: [.iso, .epoch(perSecond: 1000)])
+    source: "strict_date_optional_time||epoch_millis",
+    patterns: [.iso(isStrict: true), .epoch(perSecond: 1000)])
 
   enum Pattern: Equatable, Sendable {
-    /// ISO 8601, of which all behind the year may be missing.
-    case iso
+    /// ISO 8601, of which all behind the year may be missing. A strict year has four digits.
+    case iso(isStrict: Bool)
     case epoch(perSecond: Int64)
     case letters(DatePattern)
   }
@@ -42,7 +43,7 @@ struct DateFormat: Equatable, Sendable {
     switch name {
     case "strict_date_optional_time", "date_optional_time", "dateOptionalTime", "iso8601",
       "strict_date_optional_time_nanos":
-      return .iso
+      return .iso(isStrict: name.hasPrefix("strict_"))
     case "epoch_millis": return .epoch(perSecond: 1000)
     case "epoch_second": return .epoch(perSecond: 1)
     default:
@@ -76,13 +77,17 @@ struct DateFormat: Equatable, Sendable {
   ///   - zone: of a text that names none.
   ///   - end: a missing time of day takes its last value: `2024-02` is the end of February 1.
   func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
-    // In the default format, a number of more than four digits is not a year.
-    if text.utf8.count > 4, text.utf8.allSatisfy(ASCII.isDigit), source == Self.standard.source {
-      return Self.epoch(text, 1000, end: end).flatMap { $0.isValid ? $0 : nil }
-    }
+    // Stored documents may have longer years in a strict format.
+    moment(text, in: zone, end: end, checksYear: true)
+      ?? moment(text, in: zone, end: end, checksYear: false)
+  }
+
+  private func moment(_ text: String, in zone: TimeZone, end: Bool, checksYear: Bool) -> Instant? {
+    let skipsStrict = checksYear && text.utf8.prefix(5).count(where: ASCII.isDigit) == 5
     for pattern in patterns {
       let moment: Instant? =
         switch pattern {
+        case .iso(isStrict: true) where skipsStrict: nil
         case .iso: Instant(iso: text, in: zone, end: end)
         case .epoch(let perSecond): Self.epoch(text, perSecond, end: end)
         case .letters(let pattern): Instant(text, pattern: pattern, in: zone, end: end)
@@ -140,7 +145,9 @@ struct DateFormat: Equatable, Sendable {
 
 extension DateFormat {
   /// Whether a new document may have a date in this form.
-  func accepts(_ text: String) -> Bool { moment(text) != nil }
+  func accepts(_ text: String) -> Bool {
+    moment(text, in: .utc, end: false, checksYear: true) != nil
+  }
 
   /// Whether a locale has the only names of months and weekdays that formats know.
   static func isEnglish(locale: String) -> Bool {

@@ -1,4 +1,5 @@
 import EngineAPI
+import Geo
 
 /// A document, or an object in it that is searched by itself, as values of fields.
 struct ParsedDocument {
@@ -180,7 +181,7 @@ struct DocumentParser {
     do throws(SearchFault) {
       // A stored document keeps the values that an earlier release accepted.
       if !isKept || ignoresMalformed { try ValueReader.check(value, for: field, coerces: coerces) }
-      values = try Self.values(of: value, for: field)
+      values = try Self.values(of: value, for: field, ignoresMalformed: ignoresMalformed)
     } catch {
       if isKept || ignoresMalformed {
         return ignore(field.name)
@@ -202,7 +203,12 @@ struct DocumentParser {
     }
   }
 
-  private static func values(of value: JSON, for field: Field) throws(SearchFault) -> [FieldValue] {
+  private static func values(of value: JSON, for field: Field, ignoresMalformed: Bool)
+    throws(SearchFault) -> [FieldValue]
+  {
+    if ignoresMalformed, field.type == .geoPoint, let point = GeoPoint(value, normalizes: true) {
+      return [.number(point.stored)]
+    }
     switch field.type {
     case .completion: return try completions(value, field)
     case .denseVector:

@@ -4,7 +4,8 @@ import Geo
 /// The `geo_point` field type, which stores coordinates to a ten-millionth of a degree.
 extension GeoPoint {
   /// `{"lat": 41, "lon": -71}`, `"41,-71"`, `[-71, 41]`, `"POINT (-71 41)"`, a geohash
-  init?(_ json: JSON) {
+  /// - Parameter normalizes: wraps coordinates that are out of range, which are otherwise invalid.
+  init?(_ json: JSON, normalizes: Bool = false) {
     switch json {
     case .object:
       guard let latitude = json["lat"]?.double, let longitude = json["lon"]?.double else {
@@ -30,7 +31,20 @@ extension GeoPoint {
       }
     default: return nil
     }
-    guard latitude.magnitude <= 90, longitude.magnitude <= 180 else { return nil }
+    if latitude.magnitude <= 90, longitude.magnitude <= 180 { return }
+    guard normalizes, latitude.isFinite, longitude.isFinite else { return nil }
+    // A path over a pole comes down on the other side of the globe.
+    let angle = Self.wrapped(latitude)
+    let crossesPole = angle.magnitude > 90
+    self.init(
+      longitude: Self.wrapped(crossesPole ? longitude + 180 : longitude),
+      latitude: crossesPole ? (angle < 0 ? -180 : 180) - angle : angle)
+  }
+
+  /// The same angle, above -180 and up to 180 degrees.
+  private static func wrapped(_ degrees: Double) -> Double {
+    let remainder = degrees.remainder(dividingBy: 360)
+    return remainder == -180 ? 180 : remainder
   }
 
   /// The name of the point's cell. The northern and eastern edges belong to the last cells.
@@ -92,27 +106,25 @@ struct GeoBox {
 
   /// By two corners, or by its sides.
   init(_ json: JSON) throws(SearchFault) {
+    var sides: [String: Double] = [:]
     try Options.read(json, of: .query("geo_bounding_box")) { (options) throws(SearchFault) in
       try options.unsupported("wkt")
-      for name in ["top_left", "top_right", "bottom_left", "bottom_right"] {
-        _ = options.json(name)
+      for side in ["top", "left", "bottom", "right"] { sides[side] = try options.double(side) }
+      for (vertical, horizontal) in [
+        ("top", "right"), ("bottom", "left"), ("top", "left"), ("bottom", "right"),
+      ] {
+        let name = "\(vertical)_\(horizontal)"
+        guard let corner = options.json(name) else { continue }
+        guard let point = GeoPoint(corner) else {
+          try Options.reject(.parsing("failed to parse bounding box: [\(name)] is not a point"))
+          continue
+        }
+        (sides[vertical], sides[horizontal]) = (point.latitude, point.longitude)
       }
-      for name in ["top", "left", "bottom", "right"] { _ = try options.double(name) }
     }
-    func corner(_ name: String) -> GeoPoint? { json[name].flatMap { GeoPoint($0) } }
-    let (north, west) = (
-      corner("top_left")?.latitude ?? corner("top_right")?.latitude ?? json["top"]?.double,
-      corner("top_left")?.longitude ?? corner("bottom_left")?.longitude ?? json["left"]?.double
-    )
-    let (south, east) = (
-      corner("bottom_right")?.latitude ?? corner("bottom_left")?.latitude
-        ?? json["bottom"]?.double,
-      corner("bottom_right")?.longitude ?? corner("top_right")?.longitude
-        ?? json["right"]?.double
-    )
-    guard let north, let west, let south, let east else {
-      throw .parsing("failed to parse bounding box")
-    }
+    guard let north = sides["top"], let west = sides["left"], let south = sides["bottom"],
+      let east = sides["right"]
+    else { throw .parsing("failed to parse bounding box") }
     if north < south {
       try Options.reject(.illegalArgument("top is below bottom corner: \(north) vs. \(south)"))
     }

@@ -19,6 +19,11 @@ extension ValueReader {
       throw SearchFault(
         "parse_exception",
         "Exception parsing coordinates: found Z value but [ignore_z_value] parameter is [false]")
+    case .completion where json.isObject:
+      try Options.read(json, of: .object("completion")) { (options) throws(SearchFault) in
+        _ = (try options.texts("input"), try options.int("weight", from: 0))
+        _ = try options.object("contexts")
+      }
     case .tokenCount: return
     default:
       guard !coerces else { return }

@@ -57,6 +57,7 @@ final class OpeningDocuments {
         try run.index.index(document, parsed.documents, run.analysis, now: now, budget)
       }
     }
+    for index in indices { index.operations = OperationCounts() }
     return uuids
   }
 

@@ -29,6 +29,8 @@ indirect enum IntervalSource {
     case notContainedBy = "not_contained_by", overlapping, notOverlapping = "not_overlapping"
     case before, after
 
+    fileprivate var isNegated: Bool { rawValue.hasPrefix("not_") }
+
     /// - Parameter others: minimal and in order, so that both their starts and their ends ascend.
     fileprivate func holds(_ own: Interval, _ others: [Interval]) -> Bool {
       func first(_ isBefore: (Interval) -> Bool) -> Interval? {
@@ -47,16 +49,17 @@ indirect enum IntervalSource {
     }
   }
 
-  /// - Parameter includesFilters: also those that only decide whether an interval counts.
-  func groups(includesFilters: Bool) -> [TermGroup] {
+  /// - Parameter includesExcluded: also those of negated filters.
+  func groups(includesExcluded: Bool) -> [TermGroup] {
     let parts: [IntervalSource]
     switch self {
     case .terms(let group): return [group]
     case .any(let all), .all(let all, _): parts = all
     case .extended(let inner, _), .limited(let inner, _), .tested(let inner, _): parts = [inner]
-    case .related(let inner, _, let other): parts = includesFilters ? [inner, other] : [inner]
+    case .related(let inner, let relation, let other):
+      parts = includesExcluded || !relation.isNegated ? [inner, other] : [inner]
     }
-    return parts.flatMap { $0.groups(includesFilters: includesFilters) }
+    return parts.flatMap { $0.groups(includesExcluded: includesExcluded) }
   }
 
   /// The width of the closest possible match, as far as scoring is concerned.

@@ -19,10 +19,11 @@ extension QueryCompiler {
     let scope = IntervalScope(field: try mapped.orMake(Field(name, .text, .object([]))))
     let source = try rule(options, scope)
     guard mapped != nil else { return .nothing }
-    for group in source.groups(includesFilters: false) {
+    // Like Elasticsearch, highlight the literal terms wherever they occur, also outside the matches.
+    for group in source.groups(includesExcluded: false) where group.pattern == nil {
       want(.span(.terms(group)), in: group.field, boost: boost)
     }
-    let (groups, widthMin) = (source.groups(includesFilters: true), source.widthMin)
+    let (groups, widthMin) = (source.groups(includesExcluded: true), source.widthMin)
     let budget = context.budget
     return .leaf(description: "intervals(\(name))") { (reader) throws(SearchFault) in
       let matches = try TermGroup.matches(of: groups, in: reader.segment, budget) { _, positions in

@@ -106,6 +106,33 @@ extension QueryCompiler {
     }
   }
 
+  private func clauses(_ options: Options, of kind: String, allowsGaps: Bool) throws(SearchFault)
+    -> [SpanQuery]
+  {
+    var gapFields: [String] = []
+    let parts = try (options.json("clauses")?.list ?? []).map { (json) throws(SearchFault) in
+      guard kind == "span_near", let gap = json["span_gap"], json.members.count == 1 else {
+        return try innerSpan(json, "clauses", of: kind)
+      }
+      guard allowsGaps else {
+        throw queryFault(.illegalArgument("Gaps can only be added to ordered near queries"))
+      }
+      return try Options.read(gap, of: .query("span_gap")) { (options) throws(SearchFault) in
+        guard let name = gap.members.first?.name, let width = try options.int(name, from: 0) else {
+          throw .parsing("[span_gap] requires a field and a width")
+        }
+        gapFields.append(mapping.field(name)?.name ?? name)
+        return SpanQuery.gap(width)
+      }
+    }
+    if let field = SpanQuery.any(parts).groups(includesExcluded: true).first?.field,
+      gapFields.contains(where: { $0 != field })
+    {
+      try Options.reject(queryFault(.illegalArgument("[span_near] clauses must have same field")))
+    }
+    return parts
+  }
+
   private func compoundSpan(_ kind: String, _ options: Options) throws(SearchFault) -> SpanQuery {
     func inner(_ name: String) throws(SearchFault) -> SpanQuery {
       try innerSpan(options.json(name), name, of: kind)
@@ -113,12 +140,7 @@ extension QueryCompiler {
     switch kind {
     case "span_near", "span_or":
       let isOrdered = kind == "span_near" ? try options.flag("in_order") ?? true : false
-      let parts = try (options.json("clauses")?.list ?? []).map { (json) throws(SearchFault) in
-        guard isOrdered, let gap = json["span_gap"]?.members, gap.count == 1,
-          let width = gap[0].value.int, 0...Int(Int32.max) ~= width
-        else { return try innerSpan(json, "clauses", of: kind) }
-        return .gap(width)
-      }
+      let parts = try clauses(options, of: kind, allowsGaps: isOrdered)
       guard !parts.isEmpty else { throw .parsing("\(kind) must include [clauses]") }
       if kind == "span_or" { return .any(parts) }
       return .near(parts, slop: try options.int("slop") ?? 0, isOrdered: isOrdered)

@@ -176,7 +176,9 @@ extension QueryCompiler {
   }
 
   func ids(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
-    try options.hint(.texts, "type")
+    if try options.texts("type")?.contains(where: { $0 != "_doc" }) == true {
+      try options.unsupported("type")
+    }
     return identifiers(try options.texts("values") ?? [], boost)
   }
 

@@ -110,10 +110,14 @@ struct Fuzziness {
     }
   }
 
+  func distance(forLength length: Int) -> Int {
+    fixed ?? (length < bounds.0 ? 0 : length < bounds.1 ? 1 : 2)
+  }
+
   func automaton(for word: [UInt8]) -> LevenshteinAutomaton {
     let length = String(decoding: word, as: UTF8.self).unicodeScalars.count
     return LevenshteinAutomaton(
-      word, within: fixed ?? (length < bounds.0 ? 0 : length < bounds.1 ? 1 : 2),
+      word, within: distance(forLength: length),
       prefixLength: prefixLength, allowsSwaps: allowsSwaps)
   }
 

@@ -55,10 +55,19 @@ enum AliasDescription {
     }
   }
 
-  /// An alias has at most one write index.
-  static func checkWriters(of name: String, _ owners: [(index: String, alias: JSON?)])
+  /// An alias has at most one write index, and is hidden on all of its indices or on none.
+  static func checkOwners(of name: String, _ owners: [(index: String, alias: JSON?)])
     throws(SearchFault)
   {
+    let hidden = owners.filter { $0.alias?["is_hidden"]?.bool == true }.map(\.index)
+    let others = owners.filter { $0.alias != nil && !hidden.contains($0.index) }.map(\.index)
+    guard hidden.isEmpty || others.isEmpty else {
+      throw SearchFault(
+        "illegal_state_exception",
+        "alias [\(name)] has is_hidden set to true on indices [\(hidden.joined(separator: ","))] but "
+          + "does not have is_hidden set to true on indices [\(others.joined(separator: ","))]; "
+          + "alias must have the same is_hidden setting on all indices", status: 500)
+    }
     let writers = owners.filter { $0.alias?["is_write_index"]?.bool == true }.map(\.index)
     guard writers.count > 1 else { return }
     throw SearchFault(

@@ -25,11 +25,6 @@ final class Call {
   /// Set while a node of a cluster coordinates the request.
   var distributed: DistributedRequest? { catalog.access?.request }
   var nodeID: String { catalog.access.map { ClusterNames.id(of: $0.node) } ?? ClusterNames.nodeID }
-  var parameters: RequestParameters {
-    skipsCheck = true
-    return request.parameters
-  }
-  private var skipsCheck = false
   var now: Int64 { engine.now }
   /// Of a stopwatch, for what is shown and decides nothing.
   var nanoseconds: UInt64 { engine.environment.time.monotonicNanoseconds }
@@ -57,13 +52,13 @@ final class Call {
       throw .unsupported("the response format [\(format)]")
     }
     let response = try handler(self)
-    if !skipsCheck { try url.refuseUnread() }
+    try url.refuseUnread()
     return response
   }
 
   /// Refuses the URL parameters and the body that have not been read. This precedes every change.
   func finishReading() throws(SearchFault) {
-    if !skipsCheck { try url.refuseUnread() }
+    try url.refuseUnread()
     guard !isBodyRead, request.hasBody, try body() != .object([]) else { return }
     throw .illegalArgument(
       "request [\(request.method) /\(request.path.joined(separator: "/"))] does not support "
@@ -104,7 +99,7 @@ final class Call {
 
   /// Whether a member of the answer is given, as far as `filter_path` says.
   func isShown(_ name: String) -> Bool {
-    parameters["filter_path"].map { ResponseFilter($0).mayShow(name) } ?? true
+    request.parameters["filter_path"].map { ResponseFilter($0).mayShow(name) } ?? true
   }
 
   /// Notes what has been done already.

@@ -151,7 +151,7 @@ struct IndexMaker {
       let others = call.catalog.owners(ofAlias: alias.name).map {
         ($0.name, $0.aliases[alias.name])
       }
-      try AliasDescription.checkWriters(of: alias.name, others + [(name, alias.value)])
+      try AliasDescription.checkOwners(of: alias.name, others + [(name, alias.value)])
     }
     return (name, empty.description)
   }

@@ -28,27 +28,6 @@ struct RequestParameters {
     guard let value = values[name] else { return standard }
     return value != "false"
   }
-
-  func int(_ name: String) -> Int? { values[name].flatMap { Int($0) } }
-
-  /// Refuses what a request would ignore otherwise.
-  /// - Parameter numbers: the names whose values are integers.
-  func check(path: [String], allowing names: [String], numbers: [String]) throws(SearchFault) {
-    let common = [
-      "pretty", "human", "error_trace", "filter_path", "format", "source", "source_content_type",
-    ]
-    let known = names + numbers + common
-    for (name, value) in values.sorted(by: { $0.key < $1.key }) {
-      guard known.contains(name) else {
-        throw .illegalArgument(
-          "request [/\(path.joined(separator: "/"))] contains unrecognized parameter: [\(name)]"
-            + (NearestName.find(name, among: known).map { " -> did you mean [\($0)]?" } ?? ""))
-      }
-      if numbers.contains(name), Int(value) == nil {
-        throw .illegalArgument("Failed to parse int parameter [\(name)] with value [\(value)]")
-      }
-    }
-  }
 }
 
 /// Bytes of an address that are written with `%`.

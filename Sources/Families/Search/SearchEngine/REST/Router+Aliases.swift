@@ -176,7 +176,7 @@ extension Router {
     guard hasEffect else { throw missing(actions.flatMap(\.aliases)) }
     let kept = planned.filter { !removed.contains($0.key) }.sorted { $0.key < $1.key }
     for name in actions.filter({ $0.kind == "add" }).flatMap(\.aliases) {
-      try AliasDescription.checkWriters(of: name, kept.map { ($0.key, $0.value[name]) })
+      try AliasDescription.checkOwners(of: name, kept.map { ($0.key, $0.value[name]) })
     }
     for (name, aliases) in kept {
       guard let index = call.catalog.indices[name], index.aliases != aliases else { continue }

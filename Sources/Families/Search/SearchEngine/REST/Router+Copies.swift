@@ -28,6 +28,9 @@ extension Router {
     }
     var definition = own
     definition.settings = source.settings
+    for name in ["index.number_of_replicas", "index.auto_expand_replicas"] {
+      definition.settings[name] = nil
+    }
     definition.settings.merge(own.settings)
     definition.settings["index.number_of_shards"] = .string(
       "\(try shardCount(after: call.request.path[1], of: source, own.settings))")
@@ -79,7 +82,8 @@ extension Router {
       if old > 1, settings["index.number_of_routing_shards"] != nil {
         throw .illegalArgument("cannot provide index.number_of_routing_shards on resize")
       }
-      let routingCount = source.settings.int("index.number_of_routing_shards", new)
+      let routingCount = source.settings.int(
+        "index.number_of_routing_shards", Murmur3.routingCount(for: old))
       guard old == 1 || routingCount % new == 0 else {
         throw SearchFault(
           "illegal_state_exception",

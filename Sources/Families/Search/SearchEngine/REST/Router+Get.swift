@@ -47,9 +47,10 @@ extension Router {
       try index.checkRouting(routing, id: id)
       try index.checkBlocks(for: .read)
       if refreshes { index.refresh(now: call.now, call.context.budget) }
-      guard let document = try index.document(id, routing: routing, isRealtime: isRealtime),
-        index.isOnShard(document, of: routing)
-      else { return (index, nil) }
+      let found = try index.document(id, routing: routing, isRealtime: isRealtime)
+        .flatMap { index.isOnShard($0, of: routing) ? $0 : nil }
+      index.operations.noteGet(isFound: found != nil)
+      guard let document = found else { return (index, nil) }
       if let version, version != document.version {
         throw .conflict(
           id,

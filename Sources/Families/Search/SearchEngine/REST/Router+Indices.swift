@@ -60,11 +60,9 @@ extension Router {
   }
 
   /// The indices whose metadata a request reads.
-  private static func described(_ call: Call, closed: Bool = false) throws(SearchFault)
-    -> [SearchIndex]
-  {
+  private static func described(_ call: Call) throws(SearchFault) -> [SearchIndex] {
     try call.acceptLocal()
-    let indices = try call.namedIndices(or: .init(closed: closed))
+    let indices = try call.namedIndices()
     for index in indices { try index.checkBlocks(for: .readMetadata) }
     return indices
   }
@@ -91,8 +89,7 @@ extension Router {
       }
       return JSON.Member(index.name, json)
     }
-    let isMissing = indices.isEmpty && call.request.method == "HEAD"
-    return Response(status: isMissing ? 404 : 200, .object(members))
+    return Response(status: 200, .object(members))
   }
 
   /// Applies `action.destructive_requires_name`.
@@ -229,7 +226,7 @@ extension Router {
 
   private static func settings(_ call: Call) throws(SearchFault) -> Response {
     let view = try SettingsView(call)
-    let members = try described(call, closed: true).map {
+    let members = try described(call).map {
       JSON.Member($0.name, .object(view.members(of: $0)))
     }
     return Response(status: 200, .object(members.filter { !$0.value.members.isEmpty }))

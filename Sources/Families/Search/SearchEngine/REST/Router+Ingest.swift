@@ -81,15 +81,9 @@ extension Router {
     }
     let isVerbose = try call.url.flag("verbose") ?? false
     let results = try documents.map { (json) throws(SearchFault) -> JSON in
-      guard let source = json["_source"], source.isObject else {
-        throw SearchFault(
-          "parse_exception", "[_source] required property is missing",
-          details: [.init("property_name", "_source")])
+      var document = try Options.read(json, of: .object("docs")) { (options) throws(SearchFault) in
+        try simulatedDocument(options, now: call.now)
       }
-      var document = IngestDocument(
-        source, index: json["_index"]?.text ?? "_index", id: json["_id"]?.text ?? "_id",
-        routing: json["_routing"]?.text, version: json["_version"]?.int.map { Int64($0) },
-        now: call.now)
       if isVerbose { return try steps(definition.processors, &document, pipelines) }
       do throws(SearchFault) { try pipelines.run(definition, &document) } catch {
         if error.engineError != nil { throw error }
@@ -100,8 +94,32 @@ extension Router {
     return Response(status: 200, ["docs": .array(results)])
   }
 
+  private static func simulatedDocument(_ options: Options, now: Int64) throws(SearchFault)
+    -> IngestDocument
+  {
+    guard let source = try options.object("_source") else {
+      throw SearchFault(
+        "parse_exception", "[_source] required property is missing",
+        details: [.init("property_name", "_source")])
+    }
+    try options.unsupported("_if_seq_no", "_if_primary_term")
+    // A hit of a search can be pasted as it is.
+    try options.hint(.text, "_type", "_score")
+    var document = IngestDocument(
+      source, index: try options.text("_index") ?? "_index", id: try options.text("_id") ?? "_id",
+      routing: try options.text("_routing"),
+      version: try options.long("_version").map { Int64($0) },
+      now: now)
+    if let name = try options.text("_version_type") {
+      try document.set("_version_type", .string(WriteOptions.VersionType(name: name).rawValue))
+    }
+    return document
+  }
+
   private static func shown(_ document: IngestDocument) -> JSON {
-    let metadata = document.metadata.members
+    let metadata = document.metadata.members.map { member in
+      JSON.Member(member.name, member.value.text.map { .string($0) } ?? member.value)
+    }
     return [
       "doc": .object(
         metadata.filter { $0.name != "_ingest" } + [

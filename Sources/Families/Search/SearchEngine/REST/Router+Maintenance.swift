@@ -58,6 +58,7 @@ extension Router {
     let expungesOnly = try call.url.flag("only_expunge_deletes") ?? false
     try call.url.hint(.flag, "flush")
     let indices = try openIndices(call)
+    for index in indices { try index.checkBlocks(for: .writeMetadata) }
     for index in indices where index.access == nil {
       index.refresh(now: call.now, call.context.budget)
       let count = index.readers.count
@@ -72,19 +73,25 @@ extension Router {
   }
 
   private static func numbers(_ copies: [ShardReply]) -> JSON {
-    let deleted = copies.reduce(0) { sum, copy in
-      copy.readers.reduce(sum) { $0 + $1.segment.count - $1.live.count }
-    }
-    let size = copies.reduce(0) { $0 + $1.readers.reduce(0) { $0 + $1.segment.sizeBytes } }
+    func sum(_ count: (ShardReply) -> Int) -> JSON { .int(copies.reduce(0) { $0 + count($1) }) }
+    let deleted = sum { $0.readers.reduce(0) { $0 + $1.segment.count - $1.live.count } }
+    let found = sum { $0.operations.gets - $0.operations.missedGets }
+    // Loupe has no caches.
+    let cache: JSON = ["memory_size_in_bytes": 0, "evictions": 0, "hit_count": 0, "miss_count": 0]
     return [
-      "docs": [
-        "count": .int(copies.reduce(0) { $0 + $1.visibleCount }), "deleted": .int(deleted),
+      "docs": ["count": sum(\.visibleCount), "deleted": deleted],
+      "store": ["size_in_bytes": sum(\.sizeBytes)],
+      "indexing": [
+        "index_total": sum(\.operations.indexed), "delete_total": sum(\.operations.deleted),
       ],
-      "store": ["size_in_bytes": .int(size)],
-      "segments": ["count": .int(copies.reduce(0) { $0 + $1.readers.count })],
-      "refresh": ["total": .int(copies.reduce(0) { $0 + $1.refreshCount })],
-      "merges": ["total": .int(copies.reduce(0) { $0 + $1.mergeCount })],
-      "search": ["open_contexts": 0],
+      "get": [
+        "total": sum(\.operations.gets), "exists_total": found,
+        "missing_total": sum(\.operations.missedGets),
+      ],
+      "segments": ["count": sum(\.readers.count)], "refresh": ["total": sum(\.refreshCount)],
+      "merges": ["total": sum(\.mergeCount)], "search": ["open_contexts": 0],
+      "query_cache": cache, "request_cache": cache,
+      "fielddata": ["memory_size_in_bytes": 0, "evictions": 0],
     ]
   }
 
@@ -93,10 +100,7 @@ extension Router {
   private static func statsSections(_ call: Call) throws(SearchFault) -> [String]? {
     guard let names = call.arguments["metric"].map({ JSON.string($0).names }), names != ["_all"]
     else { return nil }
-    let missing = [
-      "indexing", "get", "flush", "warmer", "query_cache", "fielddata", "completion", "translog",
-      "request_cache", "recovery",
-    ]
+    let missing = ["flush", "warmer", "completion", "translog", "recovery"]
     let sections = names.map { $0 == "merge" ? "merges" : $0 }
     for name in sections where numbers([])[name] == nil {
       if missing.contains(name) { throw .unsupported("the metric [\(name)] of [_stats]") }
@@ -112,7 +116,10 @@ extension Router {
     let sections = try statsSections(call)
     let level = try call.url.choice("level", ["cluster", "indices", "shards"]) ?? "indices"
     try call.url.unsupported("fields", "completion_fields", "fielddata_fields", "groups", "types")
-    try call.url.hint(.flag, "include_unloaded_segments", "forbid_closed_indices")
+    try call.url.hint(.flag, "include_unloaded_segments")
+    if try call.url.flag("forbid_closed_indices") == false {
+      try call.url.unsupported("forbid_closed_indices")
+    }
     if try call.url.flag("include_segment_file_sizes") == true {
       try call.url.unsupported("include_segment_file_sizes")
     }

@@ -321,8 +321,7 @@ extension Router {
     let index = try call.arguments["index"].map { (name) throws(SearchFault) in
       try call.single(name)
     }
-    let texts =
-      (body["text"]?.list.compactMap(\.text) ?? []) + [call.parameters["text"]].compactMap { $0 }
+    let texts = try (body["text"]?.list.compactMap(\.text) ?? []) + (call.url.texts("text") ?? [])
     guard !texts.isEmpty else { throw .validation("text is missing") }
     let standard = try AnalysisRegistry()
     let action = AnalyzeAction(

@@ -53,8 +53,15 @@ extension Router {
     }
     let components = call.catalog.entries["component_template"] ?? [:]
     let missing = (body["composed_of"]?.names ?? []).filter { components[$0] == nil }
+    let name = call.arguments["name"] ?? ""
+    for pattern in patterns(body)
+    where pattern.hasPrefix("_") || pattern.contains(where: ##" "\<|>/?#"##.contains) {
+      throw SearchFault(
+        "invalid_index_template_exception",
+        "index_template [\(name)] invalid, cause [index_pattern [\(pattern)] must not start with "
+          + ##"'_' or contain the following characters [ , ", \, <, |, >, /, ?, #]]"##)
+    }
     guard missing.isEmpty else {
-      let name = call.arguments["name"] ?? ""
       throw SearchFault(
         "invalid_index_template_exception",
         "index_template [\(name)] invalid, cause [index template [\(name)] specifies component "

@@ -187,8 +187,11 @@ struct SearchAction {
   {
     guard let collapse = request.collapse else { return [] }
     return try collapse.innerHits.gathered { (json) throws(SearchFault) in
-      if let name = json["collapse"]?.members.first(where: { $0.name != "field" })?.name {
-        throw SearchFault("parse_exception", "Invalid token in the inner collapse: [\(name)]")
+      let owner = Options.Owner.custom("collapse", type: "parse_exception") {
+        "Invalid token in the inner collapse: [\($0.name)]"
+      }
+      _ = try Options.read(json["collapse"], of: owner) { (options) throws(SearchFault) in
+        try options.text("field")
       }
       guard let inner = try InnerHitsRequest(json.without("collapse"), call.context) else {
         return nil

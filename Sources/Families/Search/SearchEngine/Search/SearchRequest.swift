@@ -12,6 +12,9 @@ struct SearchRequest {
     var id: Int
     var count: Int
     var field: String?
+
+    /// The slice of a document, by its ID or by its value of the field.
+    static func id(of key: String, count: Int) -> Int { Int(StableHash.hash(key) % UInt64(count)) }
   }
 
   /// With the URL's options merged in, and retrievers turned into a query.
@@ -106,17 +109,26 @@ struct SearchRequest {
     sort = options.json("sort")
     after = try options.array("search_after")
     rescorers = try (options.json("rescore")?.list ?? []).map(Rescorer.init)
-    for member in (options.json("indices_boost")?.list ?? []).flatMap(\.members) {
-      guard let boost = member.value.double, boost >= 0 else {
-        throw .parsing(
-          "Expected [VALUE_NUMBER] in [indices_boost] but found [\(member.value.tokenName)]")
-      }
-      indexBoosts.append((member.name, Float(boost)))
-    }
+    try readIndexBoosts(options)
     collapse = try options.nested("collapse") { (options) throws(SearchFault) in
       try options.hint(.int, "max_concurrent_group_searches")
       return Collapse(
         field: try options.requiredText("field"), innerHits: options.json("inner_hits")?.list ?? [])
+    }
+  }
+
+  /// One object, or an array of objects with one index each.
+  private mutating func readIndexBoosts(_ outer: Options) throws(SearchFault) {
+    guard let json = outer.json("indices_boost") else { return }
+    for item in json.list {
+      try Options.read(item, of: .keys(in: "indices_boost")) { (options) throws(SearchFault) in
+        for name in item.members.prefix(json.isObject ? .max : 1).map(\.name) {
+          guard let boost = try options.float(name), boost >= 0 else {
+            throw options.fault(name, "in [indices_boost] must be a number that is not negative")
+          }
+          indexBoosts.append((name, boost))
+        }
+      }
     }
   }
 
@@ -190,12 +202,15 @@ struct SearchRequest {
           + "allocating massive heaps for storing the results to be rescored. This limit can be "
           + "set by changing the [index.max_rescore_window] index level setting.")
     }
-    let limit = index.int("index.max_slices_per_scroll", 1024)
-    if let count = slice?.count, count > limit {
-      throw .illegalArgument(
-        "The number of slices [\(count)] is too large. It must be less than [\(limit)]. This "
-          + "limit can be set by changing the [index.max_slices_per_scroll] index level setting.")
-    }
+    try Self.check(sliceCount: slice?.count ?? 1, index)
     try fetch.check(index)
+  }
+
+  static func check(sliceCount count: Int, _ index: IndexSettings) throws(SearchFault) {
+    let limit = min(index.int("index.max_slices_per_scroll", 1024), 1 << 16)
+    guard count > limit else { return }
+    throw .illegalArgument(
+      "The number of slices [\(count)] is too large. It must be less than [\(limit)]. This "
+        + "limit can be set by changing the [index.max_slices_per_scroll] index level setting.")
   }
 }

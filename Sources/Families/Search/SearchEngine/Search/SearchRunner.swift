@@ -203,7 +203,7 @@ final class SearchRunner {
     return matches.filter { document in
       let value = slice.field.flatMap { DocumentValues.values($0, segment, document).first?.text }
       let key = value ?? segment.stored[Int(document)]?.id ?? ""
-      return Int(StableHash.hash(key) % UInt64(slice.count)) == slice.id
+      return SearchRequest.Slice.id(of: key, count: slice.count) == slice.id
     }
   }
 

@@ -4,7 +4,7 @@ import EngineAPI
 struct SearchTransport {
   /// Options that a body can have too. These take precedence.
   private(set) var overrides: [JSON.Member] = []
-  private(set) var scroll: String?
+  var scroll: String?
   private(set) var hasTypedNames = false
   var showsTotalAsNumber = false
   private(set) var showsNamedScores = false

@@ -16,15 +16,13 @@ struct TermVectors {
     var fields: [String]?
     var flags = [
       "positions": true, "offsets": true, "field_statistics": true, "term_statistics": false,
-      "realtime": true,
+      "realtime": true, "payloads": true,
     ]
 
     func reading(_ options: Options) throws(SearchFault) -> Request {
       var request = self
       try options.unsupported("filter", "per_field_analyzer", "version", "version_type")
       try options.hint(.text, "preference", "_type")
-      // No analyzer produces payloads.
-      try options.hint(.flag, "payloads")
       request.index = try options.text("_index") ?? index
       request.id = try options.text("_id") ?? id
       request.routing = try options.text("routing") ?? routing
@@ -83,6 +81,11 @@ struct TermVectors {
       .compactMap(\.text)
     guard !texts.isEmpty else { return nil }
     let analyzer = try index.analysis.indexAnalyzer(for: field)
+    if flag("payloads"), field.parameters["term_vector"]?.text?.hasSuffix("payloads") == true,
+      analyzer?.filters.contains(where: \.removesPayloads) == true
+    {
+      throw .unsupported("[payloads] in the term vector of [\(field.name)]")
+    }
     var tokens: [[UInt8]: [JSON]] = [:]
     var (position, offset) = (0, 0)
     for text in texts {

@@ -10,7 +10,8 @@ extension QueryCompiler {
     let (name, json) = try Self.field(in: outer, "geo_shape")
     let (shape, relation) = try Options.read(json, of: .query("geo_shape")) {
       (options) throws(SearchFault) in
-      try options.hint(.text, "strategy")
+      // The strategies belong to prefix trees. Elasticsearch ignores them for other fields too.
+      _ = try options.choice("strategy", ["recursive", "term"])
       let relations = ["intersects", "disjoint", "within", "contains"]
       return (try wantedShape(options), try options.choice("relation", relations) ?? "intersects")
     }
@@ -79,7 +80,7 @@ extension QueryCompiler {
   }
 
   func geoBox(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
-    try options.hint(.text, "type")
+    _ = try options.choice("type", ["memory", "indexed"])
     return try points("geo_bounding_box", options, boost) { (json) throws(SearchFault) in
       try GeoBox(json).contains
     }

@@ -31,7 +31,8 @@ struct CompletionSuggester {
     fuzzy = try json.map { (json) throws(SearchFault) in
       try Options.read(json, of: .object("fuzzy")) { (options) throws(SearchFault) in
         var fuzziness = try Fuzziness(try options.text("fuzziness") ?? "1")
-        fuzziness.fixed = fuzziness.fixed ?? 1
+        // Elasticsearch resolves AUTO before it sees the prefix, as for a word of five letters.
+        fuzziness.fixed = fuzziness.distance(forLength: 5)
         fuzziness.prefixLength = try options.int("prefix_length", from: 0) ?? 1
         fuzziness.allowsSwaps = try options.flag("transpositions") ?? true
         // Edits always count characters, not bytes.

@@ -43,6 +43,15 @@ struct PhraseSuggester {
   /// The number of tokens in the field, and of distinct terms.
   private let totals: (tokens: Double, terms: Double)
 
+  /// The template of `collate`: a query, or a script object that has it.
+  private static func template(_ json: JSON) throws(SearchFault) -> JSON {
+    guard json["source"] != nil || json["inline"] != nil else { return json }
+    return try Options.read(json, of: .object("script")) { (options) throws(SearchFault) in
+      _ = try options.choice("lang", ["mustache"])
+      return try options.required(options.has("source") ? "source" : "inline")
+    }
+  }
+
   init(_ source: TermSource, _ options: Options) throws(SearchFault) {
     self.source = source
     let index = source.targets[0].index
@@ -64,7 +73,7 @@ struct PhraseSuggester {
     }
     collation = try options.nested("collate") { (options) throws(SearchFault) in
       (
-        try options.required("query"), try options.object("params") ?? .object([]),
+        try Self.template(options.required("query")), try options.object("params") ?? .object([]),
         try options.flag("prune") ?? false
       )
     }
@@ -213,7 +222,7 @@ struct PhraseSuggester {
     guard let collation else { return option }
     var parameters = collation.parameters
     parameters.set("suggestion", .string(words.joined(separator: space)))
-    let template = collation.query["source"] ?? collation.query["inline"] ?? collation.query
+    let template = collation.query
     let query = try MustacheTemplate.render(template, parameters)
     let matches = try source.targets.hasAny { (target) throws(SearchFault) in
       let plan = try QueryCompiler(target.index, target.readers, target.compiler.context).compile(

@@ -55,11 +55,9 @@ enum Stemmers {
   static func filter(_ name: String) throws(SearchFault) -> TokenFilter {
     if name == "possessive_english" { return .each(withoutPossessive) }
     if let light = LightStemmer.all[name] { return .each(skipsKeywords: true, light.stem) }
+    if let stem = LanguageStemmers.named(name) { return .each(skipsKeywords: true, stem) }
     var algorithm =
-      [
-        "english": "porter", "porter2": "english", "english2": "english",
-        "brazilian": "portuguese",
-      ][name] ?? name
+      ["english": "porter", "porter2": "english", "english2": "english"][name] ?? name
     if unsupported.contains(name) {
       try Options.reject(.unsupported("the stemmer [\(name)]"))
       // An existing index keeps the Snowball stemmer that earlier releases used for it.
@@ -69,15 +67,9 @@ enum Stemmers {
     guard let stem = snowball(algorithm) else {
       throw .illegalArgument("Invalid stemmer class specified: \(name)")
     }
-    return .each(skipsKeywords: true) { word in
-      switch name {
-      // Lucene's own Porter and Greek stemmers leave short words as they are.
-      case "english", "porter": word.utf16Count < 3 ? word : stem(word)
-      case "greek": word.utf16Count < 4 ? word : stem(word)
-      case "brazilian": ASCIIFolding.fold(stem(ASCIIFolding.fold(LetterCase.lower(word))))
-      default: stem(word)
-      }
-    }
+    guard algorithm == "porter" else { return .each(skipsKeywords: true, stem) }
+    // Lucene's own Porter stemmer leaves short words as they are.
+    return .each(skipsKeywords: true) { $0.utf16Count < 3 ? $0 : stem($0) }
   }
 
   private static func snowball(_ algorithm: String) -> Stem? {

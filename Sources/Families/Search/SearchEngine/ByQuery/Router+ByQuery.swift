@@ -1,0 +1,88 @@
+import EngineAPI
+
+/// By-query requests and their tasks. A task has finished by the time that its ID is returned.
+extension Router {
+  static let byQueryRoutes: [(String, Handler)] = [
+    ("POST /:index/_delete_by_query", { (call) throws(SearchFault) in try run(.delete, call) }),
+    ("POST /:index/_update_by_query", { (call) throws(SearchFault) in try run(.update, call) }),
+    ("POST /_reindex", { (call) throws(SearchFault) in try run(.reindex, call) }),
+    ("POST /_delete_by_query/:task/_rethrottle", rethrottle),
+    ("POST /_update_by_query/:task/_rethrottle", rethrottle),
+    ("POST /_reindex/:task/_rethrottle", rethrottle),
+    ("GET /_tasks/:task", task), ("POST /_tasks/:task/_cancel", cancel),
+  ]
+
+  private static func run(_ kind: ByQueryRequest.Kind, _ call: Call) throws(SearchFault) -> Response
+  {
+    let start = call.nanoseconds
+    let request = try ByQueryRequest(kind, call)
+    let action = try ByQueryAction(call, request)
+    try action.checkDestination()
+    if request.waitsForCompletion {
+      let status = try action.run()
+      let took = call.milliseconds(since: start)
+      return Response(status: status.code, status.response(took: took, without: kind.hiddenCounts))
+    }
+    var status = ByQueryStatus()
+    let outcome: JSON.Member
+    do throws(SearchFault) {
+      status = try action.run()
+      outcome = .init("response", status.response(took: call.milliseconds(since: start)))
+    } catch {
+      if error.engineError != nil { throw error }
+      outcome = .init("error", error.description)
+    }
+    let number = call.engine.nextTask
+    call.engine.nextTask += 1
+    let task: JSON = [
+      "node": .string(call.nodeID), "id": .int(number), "type": "transport",
+      "action": .string("indices:data/write/" + kind.action), "status": status.json(),
+      "description": .string(request.description), "start_time_in_millis": .int(call.now),
+      "cancellable": true,
+    ]
+    call.engine.tasks[number] = .object([.init("completed", true), .init("task", task), outcome])
+    return Response(status: 200, ["task": .string("\(call.nodeID):\(number)")])
+  }
+
+  private static func taskID(_ call: Call) throws(SearchFault) -> (node: String, number: Int) {
+    let id = call.arguments["task"] ?? ""
+    let parts = id.components(separatedBy: ":")
+    guard parts.count == 2, let number = Int(parts[1]) else {
+      throw .illegalArgument("malformed task id \(id)")
+    }
+    return (parts[0], number)
+  }
+
+  private static func task(_ call: Call) throws(SearchFault) -> Response {
+    try call.url.hint(.flag, "wait_for_completion")
+    try call.url.hint(.duration, "timeout")
+    let (node, number) = try taskID(call)
+    guard node == call.nodeID, let result = call.engine.tasks[number] else {
+      throw SearchFault(
+        "resource_not_found_exception",
+        "task [\(node):\(number)] isn't running and hasn't stored its results", status: 404)
+    }
+    return Response(status: 200, result)
+  }
+
+  private static func rethrottle(_ call: Call) throws(SearchFault) -> Response {
+    guard try ByQueryRequest.requestsPerSecond(call.url) != nil else {
+      throw .illegalArgument("requests_per_second is a required parameter")
+    }
+    return try notRunning(call, "is missing")
+  }
+
+  private static func cancel(_ call: Call) throws(SearchFault) -> Response {
+    try call.url.hint(.flag, "wait_for_completion")
+    return try notRunning(call, "is not found")
+  }
+
+  private static func notRunning(_ call: Call, _ reason: String) throws(SearchFault) -> Response {
+    let (node, number) = try taskID(call)
+    let failure = SearchFault(
+      "failed_node_exception", "Failed node [\(node)]",
+      cause: SearchFault("resource_not_found_exception", "task [\(node):\(number)] \(reason)"),
+      details: [.init("node_id", .string(node))])
+    return Response(status: 200, ["node_failures": [failure.description], "nodes": .object([])])
+  }
+}
