@@ -13,7 +13,9 @@ extension KeyValueEngine {
       session.breakQueue()
       throw .interrupted()
     }
-    guard command.flags.contains(.denyOutOfMemory) else { return }
+    // Queuing any command takes memory.
+    let isQueued = session.queuedCommands != nil && !command.flags.contains(.notQueued)
+    guard isQueued || command.flags.contains(.denyOutOfMemory) else { return }
     keyspace.statistics.pointee.commands[index].rejected += 1
     session.breakQueue()
     throw outOfMemory

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Redis 7.0 in one process: the `kv` family.
+/// Redis 7.4 in one process: the `kv` family.
 public let keyValueEngineFamily = Family(
-  keyValueNames, system: "Redis 7.0",
+  keyValueNames, system: "Redis 7.4",
   summary: "in-memory strings, lists, sets, hashes, sorted sets and streams, with a log",
   manual: { KeyValueManual.manual },
   open: { environment throws(EngineError) in try KeyValueEngine(environment: environment) })

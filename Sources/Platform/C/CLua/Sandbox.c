@@ -426,8 +426,8 @@ static void push_redis_base(lua_State *L) {
   static const HostFunction functions[] = {{"log", ScriptFunctionLog}, {NULL, 0}};
   lua_newtable(L);
   set_host_functions(L, functions);
-  set_text(L, "REDIS_VERSION", "7.0.15");
-  set_number(L, "REDIS_VERSION_NUM", 0x07000F);
+  set_text(L, "REDIS_VERSION", "7.4.7");
+  set_number(L, "REDIS_VERSION_NUM", 0x070407);
   set_number(L, "LOG_DEBUG", 0);
   set_number(L, "LOG_VERBOSE", 1);
   set_number(L, "LOG_NOTICE", 2);

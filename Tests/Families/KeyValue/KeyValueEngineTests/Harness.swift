@@ -144,12 +144,15 @@ final class Harness {
       appendStream(entry.key.copied, database: database, to: &bytes)
       return
     }
-    guard entry.kind == .tableSet || entry.kind == .tableHash else {
+    guard [.tableSet, .tableHash, .expiringHash].contains(entry.kind) else {
       engine.keyspace.codec.encode(entry, into: &bytes)
       return
     }
     let members = TableValue(payload: entry.payload).table.pointee.entries
-      .map { $0.key.copied + [0] + (entry.kind == .tableHash ? $0.withString(\.copied) : []) }
+      .map { member -> [UInt8] in
+        let value = entry.isHash ? member.withString(\.copied) : []
+        return member.key.copied + Array(" \(member.expiry ?? 0) ".utf8) + value
+      }
     for member in members.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
       withWord(member) { ValueCodec.append($0, to: &bytes) }
     }

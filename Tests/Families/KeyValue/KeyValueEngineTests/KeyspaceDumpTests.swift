@@ -22,7 +22,8 @@ import Testing
       "SET text \"two words\"", "SET bytes \"\\x00\\xff\\n\"", "SET number 12", "APPEND empty \"\"",
       "RPUSH list a b \"\" c", "SADD numbers 3 1 2", "SADD names x", "HSET hash f v",
       "ZADD scores 1.5 a inf b", "XADD stream 1-1 f v", "XGROUP CREATE stream g 0",
-      "SET short v PX 100000", "SET gone v PX 1", "SELECT 3", "SET elsewhere 1",
+      "HSETEX timed PX 9000 FIELDS 1 f v", "SET short v PX 100000", "SET gone v PX 1", "SELECT 3",
+      "SET elsewhere 1",
     ] { _ = harness.run(line) }
     _ = harness.run("advance 5")
     let lines = try dump(harness)

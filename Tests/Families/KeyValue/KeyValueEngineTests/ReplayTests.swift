@@ -11,7 +11,7 @@ import Testing
   static func line(_ random: inout SeededRandom) -> String {
     let number = random.below(3000)
     let key = ["s", "t", "h", "z"][random.below(4)]
-    switch random.below(24) {
+    switch random.below(27) {
     case 0...5: return "SADD \(["s", "t"][random.below(2)]) m\(number) x\(number) \(number)"
     case 6: return "HSET h f\(number) \(number) g\(number) \(number)"
     case 7: return "ZADD z \(number % 50) m\(number)"
@@ -34,6 +34,9 @@ import Testing
     case 22:
       return "EVAL \"redis.call('SADD', KEYS[1], ARGV[1]) redis.call('PEXPIRE', KEYS[1], 90) "
         + "return redis.call('NOSUCH')\" 1 \(key)\(number % 9) \(number)"
+    case 23: return "HSETEX h PX \(random.below(400)) FIELDS 2 e\(number % 9) 1 f\(number) 2"
+    case 24: return "HPEXPIRE \(key) \(random.below(400)) LT FIELDS 2 e\(number % 9) e0"
+    case 25: return "\(["HINCRBYFLOAT", "HSET", "HDEL"][number % 3]) h e\(number % 7) 0.5"
     default: return random.chance(1, in: 6) ? "checkpoint" : "RENAME \(key) \(key)2"
     }
   }

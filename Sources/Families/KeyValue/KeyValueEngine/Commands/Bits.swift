@@ -202,7 +202,7 @@ enum BitCommands {
       return .integer(0)
     }
     withWord(result) {
-      call.setString(call[2], to: $0, present: present, expiry: nil, event: "set")
+      call.setString(call[2], to: $0, present: present, expiry: nil, as: .raw)
     }
     return .integer(Int64(result.count))
   }

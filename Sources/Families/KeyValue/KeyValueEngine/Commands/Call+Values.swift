@@ -3,10 +3,12 @@ extension Call {
   /// Sets a key to a string and says so (event `set`).
   @inline(__always)
   func setString(
-    _ key: Word, to value: Word, present: Entry?, expiry: Int64?, event: StaticString = "set"
+    _ key: Word, to value: Word, present: Entry?, expiry: Int64?, event: StaticString = "set",
+    as form: StringForm = .compact
   ) {
     if present?.kind == .stream { becameReady(key) }
-    let entry = database.pointee.setString(key, to: value, present: present, expiry: expiry)
+    let entry = database.pointee.setString(
+      key, to: value, present: present, expiry: expiry, as: form)
     if present == nil { madeNew(entry) }
     changed(key, event, .string)
   }

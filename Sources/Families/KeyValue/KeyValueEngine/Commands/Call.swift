@@ -46,12 +46,14 @@ struct Call {
 
   /// The live entry of a key, for reading: counts a hit or miss and touches the access clock.
   @inline(__always)
-  func find(_ key: Word) -> Entry? { keyspace.find(key, in: database, now: now, isRead: true) }
+  func find(_ key: Word) -> Entry? {
+    keyspace.find(key, in: database, now: now, isRead: true, touches: client.touchesKeys)
+  }
 
   /// The live entry of a key, for changing it.
   @inline(__always)
   func findForWriting(_ key: Word) -> Entry? {
-    keyspace.find(key, in: database, now: now, isRead: false)
+    keyspace.find(key, in: database, now: now, isRead: false, touches: client.touchesKeys)
   }
 
   /// The live entry of a key that must hold a string, if it is there.

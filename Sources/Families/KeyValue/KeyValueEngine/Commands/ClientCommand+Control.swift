@@ -204,6 +204,7 @@ extension KeyValueEngine {
         session, .failure(.reply("ERR the connection was closed by CLIENT KILL", .interrupted)))
     }
     reset(session)
+    session.library = ("", "")
     renumber(session)
     // A client on a port must see its connection end, or it would go on without its WATCH.
     if session.name.hasPrefix("client"), session.name.dropFirst(6).first?.isNumber == true {
@@ -221,6 +222,7 @@ extension KeyValueEngine {
     session.protocolVersion = 2
     session.clientName = []
     session.silence = .none
+    session.touchesKeys = true
     (session.isAsking, session.readsFromReplica) = (false, false)
     session.isMonitoring = false
   }

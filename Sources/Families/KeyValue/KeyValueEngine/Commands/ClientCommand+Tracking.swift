@@ -80,14 +80,14 @@ extension ClientCommand {
 
   static func markNext(_ call: Call) throws(EngineError) -> Reply {
     guard call.count == 3 else { throw .wrongArgumentCount("client|caching") }
-    guard let tracking = call.client.tracking, tracking.mode != .all else {
+    guard let tracking = call.client.tracking else {
       throw .reply(
         "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or "
           + "OPTOUT mode enabled")
     }
     let isYes = call.isWord(2, "yes")
     guard isYes || call.isWord(2, "no") else { throw .syntax }
-    guard isYes == (tracking.mode == .optIn) else {
+    guard tracking.mode == (isYes ? .optIn : .optOut) else {
       throw .reply(
         isYes
           ? "ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode."

@@ -18,12 +18,16 @@ enum ClientCommand {
     "    Kill connections. Options are: ADDR, LADDR, TYPE, USER, SKIPME, ID.",
     "LIST",
     "    Return information about client connections.",
+    "NO-TOUCH (ON|OFF)",
+    "    Will not touch LRU/LFU stats when this mode is on.",
     "PAUSE <timeout> [WRITE|ALL]",
     "    Suspend all, or just write, clients for <timeout> milliseconds.",
     "UNPAUSE",
     "    Stop the current client pause, resuming traffic.",
     "REPLY (ON|OFF|SKIP)",
     "    Control the replies sent to the current connection.",
+    "SETINFO (LIB-NAME|LIB-VER) <value>",
+    "    Set the name or the version of the client library.",
     "SETNAME <name>",
     "    Assign the name <name> to the current connection.",
     "TRACKING (ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]",
@@ -46,6 +50,12 @@ enum ClientCommand {
       guard call.count == 3 else { throw .wrongArgumentCount("client|setname") }
       try checkName(call[2])
       session.clientName = call[2].copied
+      return .ok
+    case "setinfo": return try setInformation(call)
+    case "no-touch":
+      guard call.count == 3 else { throw .wrongArgumentCount("client|no-touch") }
+      guard call.isWord(2, "on") || call.isWord(2, "off") else { throw .syntax }
+      session.touchesKeys = call.isWord(2, "off")
       return .ok
     case "info": return .text(line(session, call) + "\n")
     case "list": return .text(try listed(call).map { line($0, call) + "\n" }.joined())
@@ -70,9 +80,24 @@ enum ClientCommand {
     }
   }
 
-  static func checkName(_ name: Word) throws(EngineError) {
+  private static func setInformation(_ call: Call) throws(EngineError) -> Reply {
+    guard call.count == 4 else { throw .wrongArgumentCount("client|setinfo") }
+    let isName = call.isWord(2, "lib-name")
+    guard isName || call.isWord(2, "lib-ver") else {
+      throw .reply("ERR Unrecognized option '\(call[2].text.prefix(128))'")
+    }
+    try checkName(call[3], of: call[2].text)
+    if isName {
+      call.client.library.name = call[3].text
+    } else {
+      call.client.library.version = call[3].text
+    }
+    return .ok
+  }
+
+  static func checkName(_ name: Word, of subject: String = "Client names") throws(EngineError) {
     guard name.allSatisfy({ $0 >= 0x21 && $0 <= 0x7E }) else {
-      throw .reply("ERR Client names cannot contain spaces, newlines or special characters.")
+      throw .reply("ERR \(subject) cannot contain spaces, newlines or special characters.")
     }
   }
 
@@ -82,6 +107,7 @@ enum ClientCommand {
     if session.wait != nil { flags += "b" }
     if session.queuedCommands != nil { flags += "x" }
     if session.tracking != nil { flags += "t" }
+    if !session.touchesKeys { flags += "T" }
     let last = session.lastTrace.commandIndex
     let command = last < 0 ? "NULL" : CommandTable.shared.commands[last].name
     return "id=\(session.id) addr=\(address(of: session)) laddr=loupe name="
@@ -90,7 +116,8 @@ enum ClientCommand {
       + " sub=\(session.channels.count) psub=\(session.patterns.count)"
       + " ssub=\(session.shardChannels.count) multi=\(session.queuedCommands?.count ?? -1)"
       + " cmd=\(command) user=default redir=\(redirection(session))"
-      + " resp=\(session.protocolVersion)"
+      + " resp=\(session.protocolVersion) lib-name=\(session.library.name)"
+      + " lib-ver=\(session.library.version)"
   }
 
   private static func unblock(_ call: Call) throws(EngineError) -> Reply {

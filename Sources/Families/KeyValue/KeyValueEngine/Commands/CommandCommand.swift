@@ -16,7 +16,7 @@ enum CommandCommand {
           CommandTable.shared.command(word).map(information) ?? .nullArray
         })
     case "docs": return documentation(call)
-    case "getkeys": return try keys(call)
+    case "getkeys", "getkeysandflags": return try keys(call)
     case "help":
       return .array(
         [
@@ -29,6 +29,8 @@ enum CommandCommand {
           "    Return documentation details about commands.",
           "GETKEYS <full-command>",
           "    Return the keys from a full Redis command.",
+          "GETKEYSANDFLAGS <full-command>",
+          "    Return the keys and the access flags from a full Redis command.",
           "INFO [<command-name> ...]",
           "    Return details about multiple Redis commands.",
           "LIST",
@@ -96,7 +98,7 @@ enum CommandCommand {
   }
 
   private static func keys(_ call: Call) throws(EngineError) -> Reply {
-    guard call.count > 2 else { throw .wrongArgumentCount("command|getkeys") }
+    guard call.count > 2 else { throw .wrongArgumentCount("command|\(call[1].text.lowercased())") }
     let words = call.words(from: 2)
     guard let command = CommandTable.shared.command(words[0]) else {
       throw .reply("ERR Invalid command specified")
@@ -111,7 +113,16 @@ enum CommandCommand {
     if indexes.isEmpty, case .afterSubcommand? = command.keys.movable {
       throw .reply("ERR The command has no key arguments")
     }
-    return .array(indexes.map { .bulk(words[$0].copied) })
+    if call.isWord(1, "getkeys") { return .array(indexes.map { .bulk(words[$0].copied) }) }
+    return .array(
+      indexes.map { index in
+        let flags = KeyFlags.flags(of: command, words, isFirst: index == indexes[0])
+          .map(Reply.status)
+        return .array([
+          .bulk(words[index].copied),
+          call.client.protocolVersion == 3 ? .set(flags) : .array(flags),
+        ])
+      })
   }
 }
 

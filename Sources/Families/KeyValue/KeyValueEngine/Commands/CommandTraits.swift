@@ -1,7 +1,7 @@
 /// What Redis says of its commands besides what a ``Command`` needs to run: for COMMAND INFO, and
 /// for programs that ask by category.
 ///
-/// **Source:** the answers of redis-server 7.0.15 to COMMAND.
+/// **Source:** the answers of redis-server 7.0.15 to COMMAND, and of 7.4.7 for newer commands.
 enum CommandTraits {
   /// Flags in the order in which they are told, behind those of ``Command/Flags``.
   static let flags = table([
@@ -94,7 +94,8 @@ enum CommandTraits {
     (
       "hash",
       "hdel hexists hget hgetall hincrby hincrbyfloat hkeys hlen hmget hmset hrandfield "
-        + "hscan hset hsetnx hstrlen hvals"
+        + "hscan hset hsetnx hstrlen hvals hexpire hexpireat hexpiretime hgetdel hgetex hpersist "
+        + "hpexpire hpexpireat hpexpiretime hpttl hsetex httl"
     ),
     (
       "string",
@@ -130,7 +131,7 @@ enum CommandTraits {
     ),
     (
       "connection",
-      "asking auth command echo hello ping quit readonly readwrite reset select wait"
+      "asking auth command echo hello ping quit readonly readwrite reset select wait waitaof"
     ),
     (
       "transaction",
@@ -191,8 +192,8 @@ enum CommandTraits {
       ),
       (
         "client",
-        "caching getname getredir help id info kill list no-evict pause reply setname "
-          + "tracking trackinginfo unblock unpause"
+        "caching getname getredir help id info kill list no-evict no-touch pause reply setinfo "
+          + "setname tracking trackinginfo unblock unpause"
       ),
       (
         "cluster",

@@ -81,7 +81,7 @@ enum Expiry {
   private static func time(_ call: Call, _ unit: ExpiryUnit) throws(EngineError) -> Int64 {
     var when = try call.integer(at: 2)
     let error = EngineError.invalidExpireTime(call.name)
-    if unit == .seconds || unit == .secondsAt {
+    if unit.isSeconds {
       let (product, overflow) = when.multipliedReportingOverflow(by: 1000)
       if overflow { throw error }
       when = product

@@ -19,6 +19,7 @@ enum ExpiryUnit {
   }
 
   var isRelative: Bool { self == .seconds || self == .milliseconds }
+  var isSeconds: Bool { self == .seconds || self == .secondsAt }
 
   /// Milliseconds since 1970, from a word.
   /// - Parameter command: for the message when the time makes no sense.
@@ -26,7 +27,7 @@ enum ExpiryUnit {
     guard let value = word.integer else { throw .notInteger }
     guard value > 0 else { throw .invalidExpireTime(command) }
     var milliseconds = value
-    if self == .seconds || self == .secondsAt {
+    if isSeconds {
       let (product, overflow) = value.multipliedReportingOverflow(by: 1000)
       if overflow { throw .invalidExpireTime(command) }
       milliseconds = product

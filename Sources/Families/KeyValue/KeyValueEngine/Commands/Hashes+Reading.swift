@@ -15,24 +15,24 @@ enum HashReads {
     return replies
   }
 
-  /// HSCAN key cursor [MATCH pattern] [COUNT count]
+  /// HSCAN key cursor [MATCH pattern] [COUNT count] [NOVALUES]
   static func scan(_ call: Call) throws(EngineError) -> Reply {
     let start = try ScanOptions.cursor(call[2])
     guard let hash = try call.findHash(call[1]) else { return ScanOptions.reply(0, []) }
-    let options = try ScanOptions(call, from: 3)
+    let options = try ScanOptions(call, from: 3, takesNoValues: true)
     var replies: [Reply] = []
     func visit(_ field: Word, _ value: Word) {
       guard options.matches(field) else { return }
       replies.append(.bulk(field.copied))
-      replies.append(.bulk(value.copied))
+      if !options.omitsValues { replies.append(.bulk(value.copied)) }
     }
-    guard hash.entry.kind == .tableHash else {
+    guard hash.entry.kind != .packedHash else {
       // A listpack is small: all of it at once, whatever the cursor.
       hash.visit(visit)
       return ScanOptions.reply(0, replies)
     }
     let cursor = options.scan(hash.table.pointee, from: start) { entry in
-      visit(entry.key, HashValue.value(entry))
+      if hash.isLive(entry) { visit(entry.key, HashValue.value(entry)) }
     }
     return ScanOptions.reply(cursor, replies)
   }
@@ -70,7 +70,7 @@ enum HashReads {
       }
       return pairs
     }
-    if hash.entry.kind == .tableHash, count < hash.count {
+    if hash.entry.kind != .packedHash, count < hash.count {
       let table = hash.table.pointee
       let fields =
         count * 2 <= hash.count

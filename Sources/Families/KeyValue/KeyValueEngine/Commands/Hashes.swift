@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CommandTable {
-  static let hashes: [Command] = hashChanges + hashReads
+  static let hashes: [Command] = hashChanges + hashReads + hashFieldExpiry
 
   private static let writingFast: Command.Flags = [.write, .denyOutOfMemory, .fast]
 
@@ -73,18 +73,21 @@ extension CommandTable {
 
 extension Call {
   @inline(__always)
-  func hash(of entry: Entry) -> HashValue {
-    HashValue(
-      entry: entry, heap: heap, seed: keyspace.hashSeed,
-      packedCountMax: keyspace.settings.pointee.hashListpackEntriesMax,
-      packedSizeMax: keyspace.settings.pointee.hashListpackValueMax)
+  func hash(of entry: Entry) -> HashValue { keyspace.hash(of: entry, now: now) }
+
+  /// Reports a change to the hash under the command's key, and removes the key if it is empty.
+  @inline(__always)
+  func changed(_ hash: HashValue, _ event: StaticString) {
+    database.pointee.fieldExpiryChanged(of: hash.entry)
+    changed(self[1], event, .hash)
+    if hash.count == 0 { removeEmptied(hash.entry) }
   }
 
   /// The hash of a key, if it is there.
   @inline(__always)
   func findHash(_ key: Word, forWriting: Bool = false) throws(EngineError) -> HashValue? {
     guard let entry = forWriting ? findForWriting(key) : find(key) else { return nil }
-    guard entry.kind == .packedHash || entry.kind == .tableHash else { throw .wrongType }
+    guard entry.isHash else { throw .wrongType }
     return hash(of: entry)
   }
 
@@ -108,7 +111,7 @@ enum HashCommands {
       if hash.set(call[index], to: call[index + 1]) { newCount += 1 }
       index += 2
     }
-    call.changed(call[1], "hset", .hash)
+    call.changed(hash, "hset")
     return newCount
   }
 
@@ -124,10 +127,7 @@ enum HashCommands {
     guard let hash = try call.findHash(call[1], forWriting: true) else { return .integer(0) }
     var removedCount: Int64 = 0
     for index in 2..<call.count where hash.remove(call[index]) { removedCount += 1 }
-    if removedCount > 0 {
-      call.changed(call[1], "hdel", .hash)
-      if hash.count == 0 { call.removeEmptied(hash.entry) }
-    }
+    if removedCount > 0 { call.changed(hash, "hdel") }
     return .integer(removedCount)
   }
 
@@ -143,7 +143,7 @@ enum HashCommands {
     let (sum, overflow) = value.addingReportingOverflow(increment)
     if overflow { throw .overflow }
     let hash = present ?? call.insertHash(call[1])
-    _ = withDigits(sum) { hash.set(call[2], to: $0) }
+    _ = withDigits(sum) { hash.set(call[2], to: $0, keepsExpiry: true) }
     call.changed(call[1], "hincrby", .hash)
     return .integer(sum)
   }
@@ -162,8 +162,12 @@ enum HashCommands {
     }
     let text = Array(try value.adding(increment).text.utf8)
     let hash = present ?? call.insertHash(call[1])
-    _ = withWord(text) { hash.set(call[2], to: $0) }
-    call.logInstead([Array("HSET".utf8), call[1].copied, call[2].copied, text])
+    _ = withWord(text) { hash.set(call[2], to: $0, keepsExpiry: true) }
+    // HSET would remove the field's TTL.
+    let start =
+      hash.expiry(of: call[2]) == nil ? [] : ["KEEPTTL", "FIELDS", "1"].map(\.commandBytes)
+    let name = start.isEmpty ? "HSET" : "HSETEX"
+    call.logInstead([name.commandBytes, call[1].copied] + start + [call[2].copied, text])
     call.changed(call[1], "hincrbyfloat", .hash)
     return .bulk(text)
   }

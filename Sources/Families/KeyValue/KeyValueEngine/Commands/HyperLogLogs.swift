@@ -134,6 +134,8 @@ enum HyperLogLogCommands {
     if entry.kind == .blobString {
       Blob(payload: entry.payload).start.storeBytes(
         of: estimate.littleEndian, toByteOffset: 8, as: UInt64.self)
+      // Caching the count changes the string's bytes.
+      call.keyspace.watches.touched(entry.key, databaseIndex: call.client.databaseIndex)
     }
     return .integer(Int64(estimate))
   }

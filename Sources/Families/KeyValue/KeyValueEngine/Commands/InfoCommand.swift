@@ -1,3 +1,4 @@
+import Containers
 import EngineAPI
 import Storage
 
@@ -152,6 +153,7 @@ enum InfoCommand {
       "total_commands_processed:\(statistics.commandsProcessed)",
       "instantaneous_ops_per_sec:0", "rejected_connections:0", "sync_full:0", "sync_partial_ok:0",
       "sync_partial_err:0",
+      "expired_subkeys:\(statistics.expiredFields)",
       "expired_keys:\(statistics.expiredKeys)", "evicted_keys:\(statistics.evictedKeys)",
       "keyspace_hits:\(statistics.keyspaceHits)", "keyspace_misses:\(statistics.keyspaceMisses)",
       "pubsub_channels:\(call.keyspace.publications.activeChannels.count)",
@@ -193,7 +195,7 @@ enum InfoCommand {
         left.reduce(0) { $0 + $1 / count } + left.reduce(0) { $0 + $1 % count } / count
       return
         "db\(index):keys=\(database.pointee.table.count),expires=\(expiring.count)"
-        + ",avg_ttl=\(average)"
+        + ",avg_ttl=\(average),subexpiry=\(database.pointee.expiringHashes.count)"
     }
   }
 }

@@ -10,6 +10,7 @@ enum KeyMoves {
       call.remove(present)
     }
     relocate(call, source, to: call[2], in: call.database)
+    call.notify(call[2], "new", .new)
     call.changed(call[1], "rename_from", .generic)
     call.changed(call[2], "rename_to", .generic)
     call.becameReady(call[1])
@@ -29,6 +30,7 @@ enum KeyMoves {
       return .integer(0)
     }
     relocate(call, source, to: call[1], in: target)
+    call.keyspace.notify(call[1], databaseIndex: Int(index), "new", .new)
     call.changed(call[1], "move_from", .generic)
     call.keyspace.changed(call[1], databaseIndex: Int(index), "move_to", .generic)
     call.keyspace.waits.becameReady(call[1], databaseIndex: Int(index))
@@ -81,7 +83,8 @@ enum KeyMoves {
       call[2], kind: source.kind, payload: copiedPayload(of: source, to: call[2], call),
       inlineValue: isInline ? source.inlineValue : Word(start: nil, count: 0),
       expiry: source.expiry)
-    call.madeNew(copy)
+    call.keyspace.markNew(copy, now: call.now)
+    call.keyspace.notify(call[2], databaseIndex: Int(index), "new", .new)
     call.keyspace.changed(call[2], databaseIndex: Int(index), "copy_to", .generic)
     call.keyspace.waits.becameReady(call[2], databaseIndex: Int(index))
     return .integer(1)
@@ -128,7 +131,7 @@ enum KeyMoves {
   private static let ownDumpVersion: UInt8 = 1
   private static let badDump = EngineError.reply(
     "ERR DUMP payload version or checksum are wrong",
-    hint: "Pass the complete reply of DUMP. Payloads from Redis 7.0 and earlier are supported.")
+    hint: "Pass the complete reply of DUMP.")
 
   private struct RestoreOptions {
     var replaces = false
@@ -203,11 +206,14 @@ enum KeyMoves {
     case .own(let bytes):
       return install(call, bytes, key: call[1], in: call.database, expiry: expiry)
     case .commands(let commands):
-      guard run(commands, call), let entry = call.database.pointee.find(call[1]) else {
+      guard run(commands, call) else {
         if let rest = call.database.pointee.find(call[1]) { call.database.pointee.remove(rest) }
         return false
       }
+      // All fields of a hash may have expired since it was dumped.
+      guard let entry = call.database.pointee.find(call[1]) else { return true }
       if let expiry { _ = call.database.pointee.setExpiry(entry, to: expiry) }
+      call.notify(call[1], "new", .new)
       return true
     }
   }

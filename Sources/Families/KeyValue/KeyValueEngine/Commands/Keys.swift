@@ -51,9 +51,10 @@ enum KeyCommands {
   }
 
   static func touch(_ call: Call) throws(EngineError) -> Reply {
-    var count: Int64 = 0
-    for key in call.words(from: 1) where call.find(key) != nil { count += 1 }
-    return .integer(count)
+    let found = call.words(from: 1).count { key in
+      call.keyspace.find(key, in: call.database, now: call.now, isRead: true) != nil
+    }
+    return .integer(Int64(found))
   }
 
   /// Unlike TOUCH, it leaves the time of the last access as it is.

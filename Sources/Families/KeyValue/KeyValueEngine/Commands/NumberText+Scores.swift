@@ -110,10 +110,11 @@ extension NumberText {
   }
 
   /// A bound of a range: as ``double(_:)``, but blanks may stand in front, nothing at all is 0, and
-  /// what is out of range is infinite. Redis calls strtod and looks only at what is left.
+  /// what is out of range is infinite. Redis calls strtod and looks only at what is left,
+  /// so a NUL byte ends the number.
   static func leadingDouble(_ word: Word) -> Double? {
+    let word = Word(rebasing: word.prefix { $0 != 0 })
     if word.count == 0 { return 0 }
-    if word.contains(0) { return nil }
     if let plain = plainDecimal(word) { return plain }
     let text = String(word.text.drop { $0.isASCII && $0.isWhitespace })
     let body = text.drop { $0 == "+" || $0 == "-" }.lowercased()

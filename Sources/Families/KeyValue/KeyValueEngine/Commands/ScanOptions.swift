@@ -10,13 +10,22 @@ struct ScanOptions {
   private(set) var count = 10
   /// SCAN's TYPE.
   private(set) var typeName: Word?
+  /// HSCAN's NOVALUES.
+  private(set) var omitsValues = false
   private let interrupt: InterruptFlag
 
   /// - Parameter index: where the options begin.
-  init(_ call: Call, from index: Int, takesType: Bool = false) throws(EngineError) {
+  init(_ call: Call, from index: Int, takesType: Bool = false, takesNoValues: Bool = false)
+    throws(EngineError)
+  {
     interrupt = call.keyspace.interrupt
     var index = index
     while index < call.count {
+      if takesNoValues, call.isWord(index, "novalues") {
+        omitsValues = true
+        index += 1
+        continue
+      }
       guard index + 1 < call.count else { throw .syntax }
       if call.isWord(index, "count") {
         count = Int(clamping: try call.integer(at: index + 1))

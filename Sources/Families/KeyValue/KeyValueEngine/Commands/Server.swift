@@ -2,8 +2,8 @@ import EngineAPI
 
 /// What this server says it is.
 enum ServerFacts {
-  /// The release whose behaviour the family has.
-  static let version = "7.0.15"
+  /// The release whose commands the family has. Clients enable features by this number.
+  static let version = "7.4.7"
 }
 
 extension CommandTable {
@@ -46,10 +46,28 @@ extension CommandTable {
         if let reply = try call.delegatedReply() { return reply }
         return .integer(0)
       },
+      Command("waitaof", 4, [], .none, waitForLog),
       Command("lolwut", -1, [.readOnly, .fast], .none) { _ in
         .text("Redis ver. \(ServerFacts.version), as implemented by Loupe\n")
       },
     ] + absent
+
+  /// WAITAOF numlocal numreplicas timeout. It syncs the log instead of waiting for the next sync.
+  private static func waitForLog(_ call: Call) throws(EngineError) -> Reply {
+    guard (0...1).contains(try call.integer(at: 1)) else {
+      throw .reply("ERR value is out of range, value must between 0 and 1")
+    }
+    guard try call.integer(at: 2, else: .notPositive) >= 0 else { throw .notPositive }
+    guard try call.integer(at: 3, else: .timeoutNotInteger) >= 0 else { throw .timeoutNegative }
+    let engine = call.client.engine
+    guard engine.delegate == nil, engine.clusterMode == nil else {
+      throw .reply(
+        "ERR WAITAOF is not supported in a simulated deployment", .unsupported,
+        hint: "Use CONFIG SET appendfsync always, and WAIT for replicas.")
+    }
+    _ = try engine.perform(.flush)
+    return .array([.integer(1), .integer(0)])
+  }
 
   /// Commands of Redis that Loupe leaves out, each with an error that says so.
   private static let absent: [Command] = [

@@ -101,7 +101,7 @@ extension Call {
     return withWord(key) { key in
       guard let entry = find(key) else { return nil }
       guard let arrow else { return entry.isString ? entry.withString(\.copied) : nil }
-      guard entry.kind == .packedHash || entry.kind == .tableHash else { return nil }
+      guard entry.isHash else { return nil }
       let field = Word(rebasing: pattern[(arrow + 2)...])
       return hash(of: entry).value(of: field)?.copied
     }

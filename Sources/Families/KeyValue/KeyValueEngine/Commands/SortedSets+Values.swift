@@ -34,7 +34,7 @@ extension Call {
     _ kind: EventClass
   ) {
     if let present = findForWriting(key) {
-      present.freeValue(heap)
+      database.pointee.freeValue(of: present)
       let entry = database.pointee.rebuild(
         present, kind: value.kind, payload: value.payload, expiry: nil)
       keyspace.touch(entry, now: now)

@@ -59,16 +59,7 @@ extension CommandTable {
       return .array(
         call.words(from: 2).map { set?.score(of: $0).map(call.scoreReply) ?? .null })
     },
-    Command("zrank", 3, [.readOnly, .fast], .one) { (call) throws(EngineError) in
-      guard let found = try call.findSortedSet(call[1])?.rank(of: call[2]) else { return .null }
-      return .integer(Int64(found.rank))
-    },
-    Command("zrevrank", 3, [.readOnly, .fast], .one) { (call) throws(EngineError) in
-      guard let set = try call.findSortedSet(call[1]), let found = set.rank(of: call[2]) else {
-        return .null
-      }
-      return .integer(Int64(set.count - 1 - found.rank))
-    },
+    rank("zrank", isReversed: false), rank("zrevrank", isReversed: true),
     Command("zcount", 4, [.readOnly, .fast], .one) { (call) throws(EngineError) in
       guard let range = ScoreRange(call[2], call[3]) else { throw .rangeNotFloat }
       return .integer(Int64(try call.findSortedSet(call[1])?.ranks(in: range).count ?? 0))
@@ -124,6 +115,21 @@ extension CommandTable {
     Command(name, -4, [.write, .denyOutOfMemory], .one.and(.counted(at: 2))) {
       (call) throws(EngineError) in
       try SortedSetOperation.store(call, kind)
+    }
+  }
+}
+
+extension CommandTable {
+  /// ZRANK key member [WITHSCORE]
+  fileprivate static func rank(_ name: String, isReversed: Bool) -> Command {
+    Command(name, -3, [.readOnly, .fast], .one) { (call) throws(EngineError) in
+      let withScore = call.count == 4 && call.isWord(3, "withscore")
+      guard call.count == 3 || withScore else { throw .wrongArgumentCount(name) }
+      guard let set = try call.findSortedSet(call[1]), let found = set.rank(of: call[2]) else {
+        return withScore ? .nullArray : .null
+      }
+      let rank = Reply.integer(Int64(isReversed ? set.count - 1 - found.rank : found.rank))
+      return withScore ? .array([rank, call.scoreReply(found.score)]) : rank
     }
   }
 }

@@ -115,8 +115,12 @@ enum StreamReading {
         throw .noStreamGroup(key: key, group: group, suffix: " in XREADGROUP with GROUP option")
       }
       if word.isWord("$") {
-        guard request.group == nil else { throw dollarInGroup }
+        guard request.group == nil else { throw meaninglessInGroup("$") }
         starts.append(.after(stream?.pointee.lastID ?? .zero))
+      } else if word.isWord("+") {
+        guard request.group == nil else { throw meaninglessInGroup("+") }
+        starts.append(
+          .after(stream?.pointee.lastEntryID?.previous ?? stream?.pointee.lastID ?? .zero))
       } else if word.isWord(">") {
         guard request.group != nil else {
           throw .reply(
@@ -132,10 +136,12 @@ enum StreamReading {
     return starts
   }
 
-  private static let dollarInGroup = EngineError.reply(
-    "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of "
-      + "this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID "
-      + "would just return an empty result set.")
+  private static func meaninglessInGroup(_ id: String) -> EngineError {
+    .reply(
+      "ERR The \(id) ID is meaningless in the context of XREADGROUP: you want to read the history "
+        + "of this consumer by specifying a proper ID, or use the > ID to get new messages. The "
+        + "\(id) ID would just return an empty result set.")
+  }
 
   // MARK: - Reading
 

@@ -30,7 +30,8 @@ enum StringCounters {
       [Array("SET".utf8), call[1].copied, text, Array("KEEPTTL".utf8)])
     withWord(text) { value in
       call.setString(
-        call[1], to: value, present: present, expiry: present?.expiry, event: "incrbyfloat")
+        call[1], to: value, present: present, expiry: present?.expiry, event: "incrbyfloat",
+        as: .text)
     }
     return .bulk(text)
   }

@@ -5,16 +5,15 @@ struct DumpReader {
 
   init(_ bytes: Word) { self.bytes = bytes }
 
-  /// What stands before version and checksum; nil if either is not right.
+  /// The bytes before the version and the checksum; nil if the checksum is wrong.
+  ///
+  /// Any version is accepted, because Redis gives each new layout a new type byte.
   static func body(of payload: Word) -> Word? {
     guard payload.count > 10 else { return nil }
     let end = payload.count - 10
-    let version = UInt16(
-      littleEndian: payload.loadUnaligned(fromByteOffset: end, as: UInt16.self))
     let checksum = UInt64(
       littleEndian: payload.loadUnaligned(fromByteOffset: end + 2, as: UInt64.self))
-    guard version <= DumpWriter.version,
-      CRC64.checksum(Word(rebasing: payload[..<(end + 2)])) == checksum
+    guard CRC64.checksum(Word(rebasing: payload[..<(end + 2)])) == checksum
     else { return nil }
     return Word(rebasing: payload[..<end])
   }

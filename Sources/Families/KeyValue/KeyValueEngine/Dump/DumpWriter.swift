@@ -9,7 +9,8 @@
 ///
 /// A payload ends with the version of the form (2 bytes) and a checksum (8 bytes) of all before it.
 enum DumpWriter {
-  /// That of Redis 7.0.
+  /// That of Redis 7.0. Redis refuses newer versions than its own, so payloads name the oldest one
+  /// that can read them.
   static let version: UInt16 = 10
   /// Of the version and the checksum.
   static let endLength = 10
@@ -41,7 +42,7 @@ enum DumpWriter {
   }
 
   /// Adds the version and the checksum.
-  static func close(_ output: inout [UInt8]) {
+  static func close(_ output: inout [UInt8], version: UInt16 = version) {
     append(littleEndian: version, to: &output)
     append(littleEndian: output.withUnsafeBytes(CRC64.checksum), to: &output)
   }

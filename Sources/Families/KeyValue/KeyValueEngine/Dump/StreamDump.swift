@@ -11,6 +11,16 @@
 /// A listpack holds the master entry (entries, deleted ones, fields, 0) and the entries: flags, ID
 /// less the master's, fields unless they are the master's, values, and how many elements that were.
 ///
+/// Loupe writes type 19 and also reads the others:
+///
+/// | type | since Redis | adds |
+/// | --- | --- | --- |
+/// | 15 | 5.0 | |
+/// | 19 | 7.0 | first ID, highest deleted ID, entries added and read |
+/// | 21 | 7.2 | each consumer's active time, which is dropped |
+/// | 26 | 8.6 | after the groups, the state of idempotent producers, which is dropped |
+/// | 27 | 8.8 | after a group's consumers, the IDs that XNACK released |
+///
 /// **Source:** Redis, t_stream.c and rdb.c, the comments on the format.
 enum StreamDump {
   private static let isDeleted = 1
@@ -87,10 +97,7 @@ enum StreamDump {
 
   // MARK: - Reading
 
-  /// - Parameter hasCounts: since Redis 7.0 a stream knows how many entries it ever had.
-  static func commands(
-    _ reader: inout DumpReader, key: [UInt8], hasCounts: Bool
-  ) -> [[[UInt8]]]? {
+  static func commands(_ reader: inout DumpReader, key: [UInt8], type: UInt8) -> [[[UInt8]]]? {
     guard let nodeCount = reader.count() else { return nil }
     var entries: [Entry] = []
     for _ in 0..<nodeCount {
@@ -102,16 +109,16 @@ enum StreamDump {
     }
     guard reader.length() != nil, let lastID = reader.id() else { return nil }
     var end = words("XSETID", key, lastID.bytes)
-    if hasCounts {
+    if type >= 19 {
       guard reader.id() != nil, let deletedID = reader.id(), let added = reader.length() else {
         return nil
       }
       end += words("ENTRIESADDED", String(added), "MAXDELETEDID", deletedID.bytes)
     }
     var pendingIDs: Set<StreamID> = []
-    guard let groups = groups(&reader, key: key, hasCounts: hasCounts, &pendingIDs) else {
-      return nil
-    }
+    guard let groups = groups(&reader, key: key, type: type, &pendingIDs),
+      type < 26 || skipProducers(&reader), reader.isAtEnd
+    else { return nil }
     // Who has a message keeps it when it is deleted, but nobody can claim one that is not there.
     let deleted = pendingIDs.subtracting(entries.map(\.id)).sorted()
     if !deleted.isEmpty {
@@ -193,14 +200,14 @@ enum StreamDump {
 
   /// - Parameter pendingIDs: gets the messages that consumers have.
   private static func groups(
-    _ reader: inout DumpReader, key: [UInt8], hasCounts: Bool, _ pendingIDs: inout Set<StreamID>
+    _ reader: inout DumpReader, key: [UInt8], type: UInt8, _ pendingIDs: inout Set<StreamID>
   ) -> [[[UInt8]]]? {
     var commands: [[[UInt8]]] = []
     guard let count = reader.count() else { return nil }
     for _ in 0..<count {
       guard let name = reader.string(), let lastID = reader.id() else { return nil }
       var create = words("XGROUP", "CREATE", key, name, lastID.bytes)
-      if hasCounts {
+      if type >= 19 {
         guard let read = reader.length() else { return nil }
         create += words("ENTRIESREAD", String(Int64(bitPattern: read)))
       }
@@ -208,22 +215,44 @@ enum StreamDump {
       guard let pending = pendingEntries(&reader), let consumerCount = reader.count() else {
         return nil
       }
-      for _ in 0..<consumerCount {
-        guard let consumer = reader.string(), reader.take(8) != nil,
-          let ownedCount = reader.count()
-        else { return nil }
-        commands.append(words("XGROUP", "CREATECONSUMER", key, name, consumer))
-        for _ in 0..<ownedCount {
-          guard let bytes = reader.take(16)?.copied, let entry = pending[bytes] else { return nil }
+      func claim(by consumer: [UInt8], _ reader: inout DumpReader) -> Bool {
+        guard let count = reader.count() else { return false }
+        for _ in 0..<count {
+          guard let bytes = reader.take(16)?.copied, let entry = pending[bytes] else {
+            return false
+          }
           pendingIDs.insert(id(bytes))
           commands.append(
             words(
               "XCLAIM", key, name, consumer, "0", id(bytes).bytes, "TIME", String(entry.time),
               "RETRYCOUNT", String(entry.count), "FORCE", "JUSTID"))
         }
+        return true
       }
+      for _ in 0..<consumerCount {
+        guard let consumer = reader.string(), reader.take(type >= 21 ? 16 : 8) != nil else {
+          return nil
+        }
+        commands.append(words("XGROUP", "CREATECONSUMER", key, name, consumer))
+        guard claim(by: consumer, &reader) else { return nil }
+      }
+      // A pending entry needs an owner here. Redis shows released ones under the empty name, too.
+      guard type < 27 || claim(by: [], &reader) else { return nil }
     }
-    return reader.isAtEnd ? commands : nil
+    return commands
+  }
+
+  /// Skips two settings, each producer's recent IDs, and two counters.
+  private static func skipProducers(_ reader: inout DumpReader) -> Bool {
+    guard reader.length() != nil, reader.length() != nil, let producerCount = reader.count() else {
+      return false
+    }
+    for _ in 0..<producerCount {
+      guard reader.string() != nil, let count = reader.count(),
+        (0..<count).allSatisfy({ _ in reader.string() != nil && reader.id() != nil })
+      else { return false }
+    }
+    return reader.length() != nil && reader.length() != nil
   }
 
   private static func pendingEntries(

@@ -10,6 +10,7 @@
 /// | 4 | hash | count, fields and values in turn |
 /// | 5 | sorted set | count, members, each with its score (8 bytes) |
 /// | 19 | stream | see ``StreamDump`` |
+/// | 24 | hash with field TTLs | see ``HashExpiryDump`` |
 enum ValueDump {
   static func payload(of entry: Entry) -> [UInt8] {
     var output: [UInt8] = []
@@ -41,6 +42,7 @@ enum ValueDump {
         DumpWriter.append(string: field.key, to: &output)
         DumpWriter.append(string: HashValue.value(field), to: &output)
       }
+    case .expiringHash: HashExpiryDump.append(ExpiringHash(payload: entry.payload), to: &output)
     case .packedSortedSet, .treeSortedSet:
       output.append(5)
       DumpWriter.append(length: entry.sortedSetCount, to: &output)
@@ -50,7 +52,8 @@ enum ValueDump {
       }
     case .stream: StreamDump.append(Stream.at(payload: entry.payload).pointee, to: &output)
     }
-    DumpWriter.close(&output)
+    let version = entry.kind == .expiringHash ? HashExpiryDump.version : DumpWriter.version
+    DumpWriter.close(&output, version: version)
     return output
   }
 
@@ -97,10 +100,12 @@ enum ValueDump {
     case 12: elements = reader.string().flatMap(Ziplist.elements).map { ("ZADD", swapped($0)) }
     case 13: elements = reader.string().flatMap(Ziplist.elements).map { ("HSET", $0) }
     case 14, 18: elements = reader.listNodes(areListpacks: kind == 18).map { ("RPUSH", $0) }
-    case 15, 19: return StreamDump.commands(&reader, key: key, hasCounts: kind == 19)
+    case 15, 19, 21, 26, 27: return StreamDump.commands(&reader, key: key, type: kind)
     case 16: elements = reader.string().flatMap(RedisListpack.elements).map { ("HSET", $0) }
     case 17:
       elements = reader.string().flatMap(RedisListpack.elements).map { ("ZADD", swapped($0)) }
+    case 20: elements = reader.string().flatMap(RedisListpack.elements).map { ("SADD", $0) }
+    case 24, 25: return HashExpiryDump.commands(&reader, key: key, isListpack: kind == 25)
     default: return nil
     }
     guard let elements, reader.isAtEnd, !elements.words.isEmpty,
@@ -112,7 +117,7 @@ enum ValueDump {
   /// Long commands take room twice.
   private static let batchCountMax = 1000
 
-  private static func batches(
+  static func batches(
     _ command: String, _ key: [UInt8], _ words: [[UInt8]]
   ) -> [[[UInt8]]] {
     stride(from: 0, to: words.count, by: batchCountMax).map { start in

@@ -68,7 +68,7 @@ extension EncodingSnapshot {
     let settings = keyspace.settings.pointee
     switch entry.kind {
     case .integerSet: elementCountMax = settings.setIntegersMax
-    case .packedHash, .tableHash:
+    case .packedHash, .tableHash, .expiringHash:
       elementCountMax = settings.hashListpackEntriesMax
       elementSizeBytesMax = settings.hashListpackValueMax
     case .packedSortedSet, .treeSortedSet:
@@ -91,6 +91,8 @@ extension EncodingSnapshot {
     case .packedHash: "one listpack of alternating fields and values, searched from the front"
     case .tableHash:
       "a hash table; a field and its value share one allocation if the value is short"
+    case .expiringHash:
+      "a hash table, and a heap of the fields that have a TTL (Redis uses listpackex if it is small)"
     case .packedSortedSet: "one listpack of alternating members and scores, sorted by score"
     case .treeSortedSet:
       "a hash table of members, and a B+tree ordered by score, with counts for ranks"

@@ -1,6 +1,7 @@
+import Containers
 import EngineAPI
 
-/// `\view kv.expiry [DB]`: the keys with a TTL, soonest to expire first.
+/// `\view kv.expiry [DB]`: the keys and hash fields with a TTL, soonest to expire first.
 struct ExpirySnapshot: Snapshot {
   static let keysShownMax = 10
   /// A shorter TTL is drawn as a warning.
@@ -10,15 +11,19 @@ struct ExpirySnapshot: Snapshot {
     var key: String
     var type: String
     var remainingMilliseconds: Int64
+    /// Set if this is a field of the hash `key`.
+    var field: String?
 
     /// When it goes.
     func claim(after start: [Experiment.Step], _ bound: MemoryBound) -> Claim {
-      let question = "PTTL \(key)"
-      let name = QuotedBytes.short(key)
+      // HPTTL would return an array.
+      let question = field.map { "HEXISTS \(key) \($0)" } ?? "PTTL \(key)"
+      let missing = field == nil ? "-2" : "0"
+      let name = (field.map { "field \(QuotedBytes.short($0)) of " } ?? "") + QuotedBytes.short(key)
       guard remainingMilliseconds > 0 else {
         return Claim(
           "\(name) has expired, so commands treat it as missing",
-          shownBy: start + [.run(question, due: "-2")])
+          shownBy: start + [.run(question, due: missing)])
       }
       let time = ExpirySnapshot.duration(remainingMilliseconds)
       return Claim(
@@ -27,7 +32,7 @@ struct ExpirySnapshot: Snapshot {
         shownBy: start + [
           Experiment.Step(.pass(milliseconds: remainingMilliseconds - 1)),
           .run(question, due: "1"), Experiment.Step(.pass(milliseconds: 1)),
-          .run(question, due: "-2"),
+          .run(question, due: missing),
         ])
     }
   }
@@ -36,7 +41,8 @@ struct ExpirySnapshot: Snapshot {
   var keyCount: Int
   var expiringCount: Int
   var expiredCount: Int
-  /// The keys that go first.
+  var expiringFieldCount: Int
+  /// The keys and fields that expire first.
   var next: [Key]
   var bound: MemoryBound
 
@@ -47,7 +53,8 @@ struct ExpirySnapshot: Snapshot {
       let role: Figure.Role = left <= 0 ? .bad : left < Self.soonMilliseconds ? .warning : .good
       return FigureTable.Row(
         styled: [
-          FigureText(KeyspaceSnapshot.label(key.key)), FigureText(key.type, .dim),
+          FigureText(KeyspaceSnapshot.label(key.key)),
+          FigureText(key.field.map { "field \(KeyspaceSnapshot.label($0))" } ?? key.type, .dim),
           FigureText(left > 0 ? Self.duration(left) : "expired", role),
           .bar(Double(left) / Double(longest), columns: 16, role),
         ], item: key.key)
@@ -57,13 +64,14 @@ struct ExpirySnapshot: Snapshot {
         .init("key"), .init("type", isOptional: true),
         .init("ttl", alignsRight: true, meaning: "the time until the key expires"),
         .init("", isOptional: true),
-      ], rows: rows, omittedCount: expiringCount - next.count, omittedWhat: "keys with a TTL")
+      ], rows: rows, omittedCount: expiringCount + expiringFieldCount - next.count,
+      omittedWhat: expiringFieldCount == 0 ? "keys with a TTL" : "keys and fields with a TTL")
     return .panel(
       Figure.Panel(
         title: "expiry", subject: "kv:db\(databaseIndex)",
         facts: [
           "\(expiringCount) of \(counted(keyCount, "key")) with a TTL", "\(expiredCount) expired",
-        ],
+        ] + (expiringFieldCount == 0 ? [] : ["\(counted(expiringFieldCount, "field")) with a TTL"]),
         body: next.isEmpty
           ? .text("No keys have a TTL. Try SET session abc EX 60.") : .table(table),
         claim: claim,
@@ -117,27 +125,46 @@ extension ExpirySnapshot {
     expiringCount = database.expiries.count
     expiredCount = keyspace.statistics.pointee.expiredKeys
     bound = MemoryBound(keyspace)
-    next = database.expiries.soonest(Self.keysShownMax).map { entry in
+    let hashes = database.expiringHashes.elements
+    expiringFieldCount = hashes.reduce(0) { $0 + ExpiringHash(payload: $1.payload).queue.count }
+    let keys = database.expiries.soonest(Self.keysShownMax).map { entry in
       Key(
         key: QuotedBytes.plain(entry.key.copied), type: entry.typeName,
         remainingMilliseconds: (entry.expiry ?? now) - now)
     }
+    let first = hashes.heapTop(Self.keysShownMax) { ExpiringHash(payload: $0.payload).nextExpiry }
+    let fields = first.flatMap { entry in
+      // A field that outlives its key expires with it.
+      let keyExpiry = entry.expiry ?? .max
+      return ExpiringHash(payload: entry.payload).queue.soonest(Self.keysShownMax).map { field in
+        Key(
+          key: QuotedBytes.plain(entry.key.copied), type: entry.typeName,
+          remainingMilliseconds: min(field.expiry ?? now, keyExpiry) - now,
+          field: QuotedBytes.plain(field.key.copied))
+      }
+    }
+    next = Array(
+      (keys + fields).sorted { $0.remainingMilliseconds < $1.remainingMilliseconds }
+        .prefix(Self.keysShownMax))
   }
 }
 
 extension ExpiryQueue {
-  /// The entries that are due first, soonest first: walks the top of the heap only.
-  func soonest(_ limit: Int) -> [Entry] {
+  /// The entries that are due first, soonest first.
+  func soonest(_ limit: Int) -> [Entry] { entries.heapTop(limit) { $0.expiry ?? .max } }
+}
+
+extension [Entry] {
+  /// The first entries of a binary heap, in order. It visits only the top of the heap.
+  fileprivate func heapTop(_ limit: Int, by time: (Entry) -> Int64) -> [Entry] {
     var result: [Entry] = []
-    var candidates = entries.isEmpty ? [] : [0]
-    while result.count < limit, !candidates.isEmpty {
-      let place = candidates.indices.min { a, b in
-        (entries[candidates[a]].expiry ?? .max) < (entries[candidates[b]].expiry ?? .max)
-      }
+    var candidates = isEmpty ? [] : [0]
+    while result.count < limit {
+      let place = candidates.indices.min { time(self[candidates[$0]]) < time(self[candidates[$1]]) }
       guard let place else { break }
       let index = candidates.remove(at: place)
-      result.append(entries[index])
-      candidates += [2 * index + 1, 2 * index + 2].filter { $0 < entries.count }
+      result.append(self[index])
+      candidates += [2 * index + 1, 2 * index + 2].filter { $0 < count }
     }
     return result
   }

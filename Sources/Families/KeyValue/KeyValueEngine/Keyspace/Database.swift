@@ -1,8 +1,11 @@
+import Containers
+
 /// One numbered database: its keys, and which of them expire.
 struct Database {
   let heap: Heap
   var table: EntryTable
   var expiries = ExpiryQueue()
+  var expiringHashes = ExpiringHashQueue(NextFieldFirst())
 
   init(heap: Heap, seed: UInt64) {
     self.heap = heap
@@ -34,6 +37,7 @@ struct Database {
       entry.setExpiry(expiry)
       expiries.insert(entry)
     }
+    if kind == .expiringHash { expiringHashes.insert(entry) }
     return entry
   }
 
@@ -50,7 +54,14 @@ struct Database {
     let key = entry.key
     guard let entry = table.remove(key, hash: table.hash(key)) else { return nil }
     if entry.hasExpiry { expiries.remove(entry) }
+    unscheduleFields(of: entry)
     return entry
+  }
+
+  /// Frees the value of a key that ``rebuild(_:kind:payload:inlineValue:expiry:)`` replaces next.
+  mutating func freeValue(of entry: Entry) {
+    unscheduleFields(of: entry)
+    entry.freeValue(heap)
   }
 
   /// Makes an entry anew with another value, or with or without an expiry, in the place of the
@@ -73,6 +84,9 @@ struct Database {
     case (true, false): expiries.remove(entry)
     case (false, true): expiries.insert(newEntry)
     case (false, false): break
+    }
+    if kind == .expiringHash {
+      expiringHashes.replace(at: ExpiringHash(payload: payload).queueIndex, with: newEntry)
     }
     entry.free(heap)
     return newEntry
@@ -97,6 +111,7 @@ struct Database {
     destroy()
     table = EntryTable(heap: heap, seed: table.seed)
     expiries.removeAll()
+    expiringHashes = ExpiringHashQueue(NextFieldFirst())
   }
 
   /// Makes an empty database ready for so many keys.

@@ -1,3 +1,4 @@
+import Containers
 import EngineAPI
 
 /// The sixteen databases of an engine and what all commands share: memory, settings, statistics,
@@ -25,9 +26,9 @@ final class Keyspace {
   var notifiesWhileReplaying = false
   /// A replica hides expired keys from its clients, but only the primary's DEL removes them.
   var isReplica = false
-  /// Receives the key and the database of each key that expires.
-  var didExpire: (([UInt8], Int) -> Void)?
-  /// The latest end of a key that went by itself.
+  /// Receives the DEL or HDEL that stands for each expiration, and its database.
+  var didExpire: (([[UInt8]], Int) -> Void)?
+  /// The latest expiration time of the keys and fields that have been removed.
   var expiredUntil = Int64.min
   /// What commands draw from.
   var random: SeededRandom
@@ -118,12 +119,7 @@ final class Keyspace {
     _ key: Word, in database: UnsafeMutablePointer<Database>, now: Int64, isRead: Bool,
     touches: Bool = true
   ) -> Entry? {
-    guard let entry = database.pointee.table.find(key) else {
-      if isRead { missed(key, in: database) }
-      return nil
-    }
-    if entry.hasExpiry, let expiry = entry.expiry, expiry <= now {
-      expire(entry, in: database)
+    guard let entry = peek(key, in: database, now: now) else {
       if isRead { missed(key, in: database) }
       return nil
     }
@@ -133,12 +129,14 @@ final class Keyspace {
   }
 
   /// The live entry of a key, leaving no trace: for OBJECT, TTL and views.
+  @inline(__always)
   func peek(_ key: Word, in database: UnsafeMutablePointer<Database>, now: Int64) -> Entry? {
     guard let entry = database.pointee.table.find(key) else { return nil }
     if let expiry = entry.expiry, expiry <= now {
       expire(entry, in: database)
       return nil
     }
+    if entry.kind == .expiringHash, !expireFields(of: entry, in: database, now: now) { return nil }
     return entry
   }
 
@@ -153,7 +151,7 @@ final class Keyspace {
     database.pointee.remove(entry)
     statistics.pointee.expiredKeys += 1
     let index = self.index(of: database)
-    didExpire?(key, index)
+    didExpire?([Array("DEL".utf8), key], index)
     withWord(key) { key in
       watches.touched(key, databaseIndex: index)
       if isStream { waits.becameReady(key, databaseIndex: index) }
@@ -224,7 +222,7 @@ final class Keyspace {
     Swift.swap(&databases[first], &databases[second])
   }
 
-  /// Removes the keys that are due, soonest first.
+  /// Removes the keys and hash fields that are due, soonest first.
   /// - Parameter limit: how many at most, so that one call stays short.
   func expireDue(now: Int64, limit: Int) {
     guard !isReplica else { return }
@@ -237,6 +235,12 @@ final class Keyspace {
         expire(entry, in: database)
         left -= 1
       }
+      while left > 0, let entry = database.pointee.expiringHashes.first,
+        ExpiringHash(payload: entry.payload).nextExpiry <= now
+      {
+        expireFields(of: entry, in: database, now: now)
+        left -= 1
+      }
     }
   }
 
@@ -244,17 +248,22 @@ final class Keyspace {
   func hasDueKeys(now: Int64) -> Bool {
     for index in 0..<Self.databaseCount {
       if let expiry = databases[index].pointee.expiries.first?.expiry, expiry <= now { return true }
+      if let expiry = databases[index].pointee.nextFieldExpiry, expiry <= now { return true }
     }
     return false
   }
 
-  /// When the next key is due in any database.
+  /// When the next key or hash field is due in any database.
   var nextExpiry: Int64? {
     guard !isReplica else { return nil }
     var soonest: Int64?
     for index in 0..<Self.databaseCount {
-      guard let expiry = databases[index].pointee.expiries.first?.expiry else { continue }
-      soonest = Swift.min(soonest ?? expiry, expiry)
+      if let expiry = databases[index].pointee.expiries.first?.expiry {
+        soonest = Swift.min(soonest ?? expiry, expiry)
+      }
+      if let expiry = databases[index].pointee.nextFieldExpiry {
+        soonest = Swift.min(soonest ?? expiry, expiry)
+      }
     }
     return soonest
   }

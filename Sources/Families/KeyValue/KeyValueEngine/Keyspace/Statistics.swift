@@ -11,6 +11,7 @@ struct Statistics {
   var keyspaceHits = 0
   var keyspaceMisses = 0
   var expiredKeys = 0
+  var expiredFields = 0
   var evictedKeys = 0
   var commandsProcessed = 0
   var errorReplies = 0
@@ -40,6 +41,7 @@ struct Statistics {
     keyspaceHits = 0
     keyspaceMisses = 0
     expiredKeys = 0
+    expiredFields = 0
     evictedKeys = 0
     commandsProcessed = 0
     errorReplies = 0

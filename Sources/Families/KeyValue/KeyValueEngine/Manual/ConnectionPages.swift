@@ -48,6 +48,10 @@ extension KeyValueManual {
           "Has no effect, because Loupe never evicts clients.", "O(1)",
           ("CLIENT NO-EVICT ON", "OK")),
         page(
+          "CLIENT NO-TOUCH", "<ON | OFF>",
+          "Keeps this session's commands, except TOUCH, from updating the LRU and LFU data of keys.",
+          "O(1)", ("CLIENT NO-TOUCH ON", "OK")),
+        page(
           "CLIENT PAUSE", "timeout [WRITE | ALL]",
           "Suspends all commands, or only writes, for a number of milliseconds.", "O(1)",
           ("CLIENT PAUSE 0", "OK")),
@@ -56,6 +60,10 @@ extension KeyValueManual {
           "Turns replies on or off. SKIP suppresses the reply to the next command.",
           "O(1)",
           ("CLIENT REPLY ON", "OK")),
+        page(
+          "CLIENT SETINFO", "<LIB-NAME libname | LIB-VER libver>",
+          "Records the client library's name or version, for CLIENT LIST.", "O(1)",
+          ("CLIENT SETINFO LIB-NAME redis-py", "OK")),
         page(
           "CLIENT SETNAME", "connection-name",
           "Names the session, for CLIENT LIST.", "O(1)",

@@ -61,7 +61,7 @@ extension KeyValueManual {
           ("HSET user name Ann", "(integer) 1"), ("HRANDFIELD user", #""name""#),
           ("HRANDFIELD user 1 WITHVALUES", #"1) "name"\#n2) "Ann""#)),
         page(
-          "HSCAN", "key cursor [MATCH pattern] [COUNT count]",
+          "HSCAN", "key cursor [MATCH pattern] [COUNT count] [NOVALUES]",
           "Iterates over a hash: returns the next cursor and some fields with their values.",
           "O(1) a call, O(N) for all",
           ("HSET user name Ann age 30", "(integer) 2"),

@@ -4,9 +4,9 @@ import EngineAPI
 ///
 /// Pages are made when they are first asked for, by `\help` or by the first key that is typed.
 ///
-/// The syntax is that of Redis 7.0's own table of arguments: `[…]` may be left out, `<a | b>` is
+/// The syntax is that of Redis's own table of arguments: `[…]` may be left out, `<a | b>` is
 /// one of several, `[x ...]` may be repeated, words in capitals are typed as they are.
-/// ``CommandSyntax`` reads it. The answers of the examples are those of redis-server 7.0.15.
+/// ``CommandSyntax`` reads it. The answers of the examples are those of redis-server.
 enum KeyValueManual {
   static let manual = Manual(pages: allPages)
 
@@ -21,7 +21,8 @@ enum KeyValueManual {
 
   private static var allPages: [ManualPage] {
     let groups: [[ManualPage]] = [
-      strings, bitmaps, hyperLogLogs, lists, sets, hashes, sortedSets, sortedSetOperations, geo,
+      strings, bitmaps, hyperLogLogs, lists, sets, hashes, hashFieldExpiry, hashFieldReads,
+      sortedSets, sortedSetOperations, geo,
       streams, streamGroups, keyspace, expiry, transactions, publications, connection, server,
       scripting, replication,
     ]

@@ -26,6 +26,11 @@ extension KeyValueManual {
           "Extracts the keys from a full command.", "O(N), N words",
           ("COMMAND GETKEYS MSET a 1 b 2", #"1) "a"\#n2) "b""#)),
         page(
+          "COMMAND GETKEYSANDFLAGS", "command [arg [arg ...]]",
+          "Returns the keys of a command, each with flags that say how the command uses it.",
+          "O(N), N arguments",
+          ("COMMAND GETKEYSANDFLAGS GET a", #"1) 1) "a"\#n   2) 1) RO\#n      2) access"#)),
+        page(
           "COMMAND INFO", "[command-name [command-name ...]]",
           "Returns the arity, flags and key positions of commands.", "O(N), N commands",
           ("COMMAND INFO nosuch", "1) (nil)")),
@@ -163,6 +168,11 @@ extension KeyValueManual {
           "Waits for replicas to acknowledge writes. Without replicas, it returns 0 at once.",
           "O(1)",
           ("WAIT 0 1", "(integer) 0")),
+        page(
+          "WAITAOF", "numlocal numreplicas timeout",
+          "Returns when all earlier writes are synced to the append-only log. It works only on a "
+            + "standalone server, so it reports 0 replicas.",
+          "O(1)", ("SET a 1", "OK"), ("WAITAOF 1 0 0", "1) (integer) 1\n2) (integer) 0")),
       ])
   }
 }

@@ -120,10 +120,10 @@ extension KeyValueManual {
           ("ZRANGESTORE podium race 0 1", "(integer) 2"),
           ("ZRANGE podium 0 -1", #"1) "ann"\#n2) "bob""#)),
         page(
-          "ZRANK", "key member",
+          "ZRANK", "key member [WITHSCORE]",
           "Returns the rank of a member, counted from 0 at the lowest score.", "O(log N)",
           ("ZADD race 10 ann 12 bob", "(integer) 2"), ("ZRANK race bob", "(integer) 1"),
-          ("ZRANK race cid", "(nil)")),
+          ("ZRANK race cid", "(nil)"), ("ZRANK race bob WITHSCORE", #"1) (integer) 1\#n2) "12""#)),
         page(
           "ZREM", "key member [member ...]",
           "Removes members and returns the number removed.", "O(log N) per member",
@@ -167,7 +167,7 @@ extension KeyValueManual {
           ("ZADD race 10 ann 12 bob 15 cid", "(integer) 3"),
           ("ZREVRANGEBYSCORE race +inf (10 LIMIT 0 1", #"1) "cid""#)),
         page(
-          "ZREVRANK", "key member",
+          "ZREVRANK", "key member [WITHSCORE]",
           "Returns the rank of a member, counted from 0 at the highest score.", "O(log N)",
           ("ZADD race 10 ann 12 bob", "(integer) 2"), ("ZREVRANK race bob", "(integer) 0")),
         page(

@@ -30,6 +30,8 @@ struct Entry: Equatable {
     case integerString
     case quickList, integerSet, tableSet, packedHash, tableHash, packedSortedSet, treeSortedSet,
       stream
+    /// A hash with field TTLs. Snapshots store the raw values, so new kinds go last.
+    case expiringHash
   }
 
   let base: UnsafeMutableRawPointer

@@ -8,9 +8,9 @@ import Storage
 /// of a table that is still to grow; behind them stand the texts of function libraries. The other
 /// bodies hold, for each key: database, flags (1: expires), expiry (signed, if it does), key, value
 /// (``ValueCodec``). A key does not cross the end of a chunk. In format 1 no table has its seed,
-/// and before format 3 there are no libraries.
+/// before format 3 there are no libraries, and before format 4 no hash field has a TTL.
 enum SnapshotFile {
-  static let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV3", readingFrom: 1)
+  static let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV4", readingFrom: 1)
   private static let expiresFlag: UInt8 = 1
 
   // MARK: - Writing

@@ -5,7 +5,7 @@ extension ValueCodec {
     case .integerSet: encodeIntegerSet(entry, into: &output)
     case .tableSet: encodeTableSet(entry, into: &output)
     case .packedHash: encodePackedHash(entry, into: &output)
-    case .tableHash: encodeTableHash(entry, into: &output)
+    case .tableHash, .expiringHash: encodeTableHash(entry, into: &output)
     case .packedSortedSet, .treeSortedSet: encodeSortedSet(entry, into: &output)
     case .stream: encodeStream(entry, into: &output)
     default: break
@@ -20,7 +20,7 @@ extension ValueCodec {
     case .integerSet: decodeIntegerSet(bytes, at: &offset)
     case .tableSet: decodeTableSet(bytes, at: &offset, seed: tableSeed)
     case .packedHash: decodePackedHash(bytes, at: &offset)
-    case .tableHash: decodeTableHash(bytes, at: &offset, seed: tableSeed)
+    case .tableHash, .expiringHash: decodeTableHash(kind, bytes, at: &offset, seed: tableSeed)
     case .packedSortedSet: decodePackedSortedSet(bytes, at: &offset)
     case .treeSortedSet: decodeTreeSortedSet(bytes, at: &offset)
     case .stream: decodeStream(bytes, at: &offset)

@@ -1,6 +1,7 @@
 import EngineAPI
 
 /// A hash: the count of its fields as varint, then for each its name and its value (size, bytes).
+/// In an ``ExpiringHash``, each value is followed by its expiration time as a varint, or 0.
 extension ValueCodec {
   func encodePackedHash(_ entry: Entry, into output: inout [UInt8]) {
     let pack = Listpack(payload: entry.payload)
@@ -18,6 +19,7 @@ extension ValueCodec {
     for field in table.pointee.entries {
       Self.append(field.key, to: &output)
       Self.append(HashValue.value(field), to: &output)
+      if entry.kind == .expiringHash { Varint.append(signed: field.expiry ?? 0, to: &output) }
     }
   }
 
@@ -34,19 +36,25 @@ extension ValueCodec {
     return Decoded(kind: .packedHash, payload: pack.payload)
   }
 
-  func decodeTableHash(_ bytes: Word, at offset: inout Int, seed: UInt64?) -> Decoded? {
+  func decodeTableHash(_ kind: Entry.Kind, _ bytes: Word, at offset: inout Int, seed: UInt64?)
+    -> Decoded?
+  {
     guard let count = Self.count(bytes, at: &offset) else { return nil }
     let value = TableValue(heap: heap, seed: seed ?? tableSeed(bytes, offset), capacity: count)
+    var hasExpiries = false
     for _ in 0..<count {
       guard let name = Self.word(bytes, at: &offset), let text = Self.word(bytes, at: &offset),
-        value.table.pointee.find(name) == nil
+        let expiry = kind == .expiringHash ? Varint.readSigned(bytes, at: &offset) : 0,
+        (0...FieldExpiry.millisecondsMax).contains(expiry), value.table.pointee.find(name) == nil
       else {
         value.free(heap)
         return nil
       }
-      value.table.pointee.insert(
-        HashValue.makeField(name, text, heap: heap), hash: value.table.pointee.hash(name))
+      let field = HashValue.makeField(name, text, expiry: expiry == 0 ? nil : expiry, heap: heap)
+      value.table.pointee.insert(field, hash: value.table.pointee.hash(name))
+      if field.hasExpiry { hasExpiries = true }
     }
-    return Decoded(kind: .tableHash, payload: value.payload)
+    guard hasExpiries else { return Decoded(kind: .tableHash, payload: value.payload) }
+    return Decoded(kind: kind, payload: ExpiringHash(scheduling: value, heap: heap).fields.payload)
   }
 }

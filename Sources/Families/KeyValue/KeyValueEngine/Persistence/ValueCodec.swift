@@ -15,13 +15,14 @@ import EngineAPI
 /// Values that were written without one get a seed from their first element.
 struct ValueCodec {
   static let seededFlag: UInt8 = 0x80
+  private static let tableKinds: [Entry.Kind] = [.tableSet, .tableHash, .expiringHash]
 
   let heap: Heap
   /// Seeds the tables of decoded sets, hashes and sorted sets.
   let hashSeed: UInt64
 
   func encode(_ entry: Entry, into output: inout [UInt8]) {
-    let isTable = entry.kind == .tableSet || entry.kind == .tableHash
+    let isTable = Self.tableKinds.contains(entry.kind)
     output.append(entry.kind.rawValue | (isTable ? Self.seededFlag : 0))
     if isTable {
       let seed = TableValue(payload: entry.payload).table.pointee.seed
@@ -48,7 +49,7 @@ struct ValueCodec {
     else { return nil }
     var seed: UInt64?
     if bytes[offset] & Self.seededFlag != 0 {
-      guard kind == .tableSet || kind == .tableHash, bytes.count - offset > 8 else { return nil }
+      guard Self.tableKinds.contains(kind), bytes.count - offset > 8 else { return nil }
       seed = UInt64(
         littleEndian: bytes.loadUnaligned(fromByteOffset: offset + 1, as: UInt64.self))
       offset += 8

@@ -56,9 +56,10 @@ extension KeyValueEngine {
       ReplicationRecord(kind: kind, commands: commands, databaseIndex: databaseIndex, time: now))
   }
 
-  /// Sends DEL for an expired key. Within a transaction it keeps its position among the commands.
-  func propagateExpiry(of key: [UInt8], databaseIndex: Int) {
-    let deletion = [[Array("DEL".utf8), key]]
+  /// Sends the DEL or HDEL for an expiration. In a transaction, it keeps its position among the
+  /// commands.
+  func propagateExpiry(_ command: [[UInt8]], databaseIndex: Int) {
+    let deletion = [command]
     guard transactionRecord == nil else {
       transactionRecord?.append(contentsOf: selecting(databaseIndex, deletion))
       return

@@ -9,7 +9,7 @@ extension KeyValueNode {
       base.keyspace.didExpire = nil
       return
     }
-    base.keyspace.didExpire = { [unowned base] in base.propagateExpiry(of: $0, databaseIndex: $1) }
+    base.keyspace.didExpire = { [unowned base] in base.propagateExpiry($0, databaseIndex: $1) }
   }
 
   /// A replica neither expires nor evicts keys. It waits for the primary's DEL.

@@ -64,10 +64,7 @@ final class HashRows: RowSource {
     let keyspace = session.engine.keyspace
     let table = keyspace.databases[session.databaseIndex].pointee.table
     guard let entry = key.withUnsafeBytes({ table.find($0) }) else { return }
-    HashValue(
-      entry: entry, heap: keyspace.heap, seed: keyspace.hashSeed, packedCountMax: 0,
-      packedSizeMax: 0
-    ).visit(body)
+    keyspace.hash(of: entry, now: session.engine.environment.time.nowMilliseconds).visit(body)
   }
 
   func nextBatch() throws(EngineError) -> RowBatch? {

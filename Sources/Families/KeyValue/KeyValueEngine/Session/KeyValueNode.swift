@@ -108,7 +108,8 @@ package final class KeyValueNode {
   }
 
   /// The type of a value, and the arguments after the key of the commands that would create it:
-  /// a string, the members of a set, or the fields and values of a hash.
+  /// a string, the members of a set, or the fields and values of a hash. A hash with field TTLs
+  /// has the type `expiring hash`.
   package func contents(of value: EncodedValue) throws(EngineError) -> (
     type: String, words: [[UInt8]]
   ) {
@@ -117,6 +118,7 @@ package final class KeyValueNode {
       try insert(value, at: address)
       guard let entry = entry(at: address) else { return ("none", []) }
       if entry.isString { return (entry.typeName, [entry.withString(\.copied)]) }
+      if entry.kind == .expiringHash { return ("expiring hash", []) }
       let payload = ValueDump.payload(of: entry).dropLast(DumpWriter.endLength)
       let commands = payload.withUnsafeBytes { ValueDump.commands($0, key: []) } ?? []
       return (entry.typeName, commands.flatMap { $0.dropFirst(2) })

@@ -29,7 +29,7 @@ extension KeyValueSession {
         add(pack.element(at: offset))
         offset = pack.next(pack.next(offset))
       }
-    case .tableHash:
+    case .tableHash, .expiringHash:
       let table = TableValue(payload: entry.payload).table
       isCut = table.pointee.scan(from: 0, count: Self.fieldsLookedAtMax) { add($0.key) } != 0
     default: return ([], false)

@@ -12,6 +12,10 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   var protocolVersion = 2
   /// Set by CLIENT SETNAME and HELLO.
   var clientName: [UInt8] = []
+  /// Set by CLIENT SETINFO.
+  var library = (name: "", version: "")
+  /// Whether its commands update the access clocks of keys; cleared by CLIENT NO-TOUCH.
+  var touchesKeys = true
   /// Commands since MULTI; nil outside of a transaction.
   var queuedCommands: [[[UInt8]]]?
   /// A command could not be queued, so EXEC will refuse.
@@ -171,6 +175,11 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     if !clientName.isEmpty {
       statements.append("CLIENT SETNAME \(QuotedBytes.text(of: clientName))")
     }
+    for (attribute, text) in [("LIB-NAME", library.name), ("LIB-VER", library.version)]
+    where !text.isEmpty {
+      statements.append("CLIENT SETINFO \(attribute) \(QuotedBytes.text(of: Array(text.utf8)))")
+    }
+    if !touchesKeys { statements.append("CLIENT NO-TOUCH ON") }
     if !channels.isEmpty {
       statements.append(
         "SUBSCRIBE " + channels.map { QuotedBytes.text(of: $0) }.joined(separator: " "))

@@ -20,6 +20,11 @@ extension Entry {
     case .integerSet: IntegerSet(payload: payload).copy(heap: heap).payload
     case .packedHash: Listpack(payload: payload).copy(heap: heap).payload
     case .tableSet, .tableHash: TableValue(payload: payload).copy(heap: heap, seed: seed).payload
+    case .expiringHash:
+      ExpiringHash(
+        scheduling: TableValue(payload: payload).copy(heap: heap, seed: seed), heap: heap
+      )
+      .fields.payload
     case .packedSortedSet, .treeSortedSet: copySortedSet(heap)
     case .stream: copyStream(heap)
     default: 0
@@ -33,6 +38,7 @@ extension Entry {
     case .integerSet: IntegerSet(payload: payload).checkInvariants()
     case .packedHash: Listpack(payload: payload).checkInvariants()
     case .tableSet, .tableHash: TableValue(payload: payload).table.pointee.checkInvariants()
+    case .expiringHash: ExpiringHash(payload: payload).checkInvariants()
     case .packedSortedSet, .treeSortedSet: checkSortedSetInvariants()
     case .stream: checkStreamInvariants()
     default: break

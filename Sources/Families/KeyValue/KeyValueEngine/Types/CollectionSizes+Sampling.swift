@@ -22,8 +22,9 @@ extension Entry {
     let own = Heap.chunkSize(of: sizeBytes) + 8 + (hasExpiry ? 8 : 0)
     switch kind {
     case .quickList: return own + QuickList(payload: payload).sizeBytes(sampleCount: sampleCount)
-    case .tableSet, .tableHash:
-      return own + Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
+    case .tableSet, .tableHash, .expiringHash:
+      let extra = kind == .expiringHash ? ExpiringHash(payload: payload).extraSizeBytes : 0
+      return own + extra + Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
         + TableValue(payload: payload).table.pointee.sizeBytes(sampleCount: sampleCount)
     case .treeSortedSet:
       let set = TreeSortedSet.at(payload: payload)

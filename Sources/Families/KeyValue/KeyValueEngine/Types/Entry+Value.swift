@@ -8,13 +8,16 @@ extension Entry {
     }
   }
 
+  @inline(__always)
+  var isHash: Bool { kind == .packedHash || kind == .tableHash || kind == .expiringHash }
+
   /// What TYPE answers.
   var typeName: String {
     switch kind {
     case .none, .score, .inlineString, .blobString, .integerString: "string"
     case .quickList: "list"
     case .integerSet, .tableSet: "set"
-    case .packedHash, .tableHash: "hash"
+    case .packedHash, .tableHash, .expiringHash: "hash"
     case .packedSortedSet, .treeSortedSet: "zset"
     case .stream: "stream"
     }
@@ -29,7 +32,7 @@ extension Entry {
     case .integerString: "int"
     case .quickList: "quicklist"
     case .integerSet: "intset"
-    case .tableSet, .tableHash: "hashtable"
+    case .tableSet, .tableHash, .expiringHash: "hashtable"
     case .packedHash, .packedSortedSet: "listpack"
     case .treeSortedSet: "skiplist"
     case .stream: "stream"

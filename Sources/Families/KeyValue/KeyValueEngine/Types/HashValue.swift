@@ -3,8 +3,9 @@ import EngineAPI
 /// The value of a hash behind an entry: a listpack of fields and values in turn while they are few
 /// and short, a table of entries otherwise; never back.
 ///
-///     packedHash  [field│value│field│value]
-///     tableHash   field ─► inline: value behind the name, up to 128 bytes; else in a blob
+///     packedHash    [field│value│field│value]
+///     tableHash     field ─► inline: value behind the name, up to 128 bytes; else in a blob
+///     expiringHash  the same table, in an ``ExpiringHash``
 ///
 /// **Source:** Redis, t_hash.c.
 struct HashValue {
@@ -18,6 +19,8 @@ struct HashValue {
   let packedCountMax: Int
   /// Hashes with longer fields or values become tables: `hash-max-listpack-value`.
   let packedSizeMax: Int
+  /// Fields that have expired by this time are hidden. Commands find such fields only on a replica.
+  var now = Int64.min
 
   var count: Int {
     entry.kind == .packedHash ? Listpack(payload: entry.payload).count / 2 : table.pointee.count
@@ -31,9 +34,20 @@ struct HashValue {
   /// The value of a field. Valid until the hash is changed.
   @inline(__always)
   func value(of field: Word) -> Word? {
-    if entry.kind == .tableHash { return table.pointee.find(field).map(Self.value) }
+    if entry.kind != .packedHash {
+      guard let found = table.pointee.find(field), isLive(found) else { return nil }
+      return Self.value(found)
+    }
     let pack = Listpack(payload: entry.payload)
     return pack.find(field, step: 2).map { pack.element(at: pack.next($0)) }
+  }
+
+  @inline(__always)
+  func isLive(_ field: Entry) -> Bool { field.expiry.map { $0 > now } ?? true }
+
+  /// When a field expires; nil if it has no TTL or does not exist.
+  func expiry(of field: Word) -> Int64? {
+    entry.kind == .expiringHash ? table.pointee.find(field)?.expiry : nil
   }
 
   /// The value in a field's entry.
@@ -43,8 +57,8 @@ struct HashValue {
   }
 
   func visit(_ body: (_ field: Word, _ value: Word) -> Void) {
-    if entry.kind == .tableHash {
-      for entry in table.pointee.entries { body(entry.key, Self.value(entry)) }
+    if entry.kind != .packedHash {
+      for entry in table.pointee.entries where isLive(entry) { body(entry.key, Self.value(entry)) }
       return
     }
     let pack = Listpack(payload: entry.payload)
@@ -59,7 +73,7 @@ struct HashValue {
   /// A field drawn at random, with its value. The hash must not be empty.
   func randomField(_ random: inout SeededRandom) -> (field: Word, value: Word) {
     let nothing = Word(start: nil, count: 0)
-    if entry.kind == .tableHash {
+    if entry.kind != .packedHash {
       guard let field = table.pointee.randomEntry(&random) else { return (nothing, nothing) }
       return (field.key, Self.value(field))
     }
@@ -83,19 +97,32 @@ struct HashValue {
   /// Sets a field; neither word may be part of the hash.
   /// - Returns: whether the field is new.
   @inline(__always)
-  func set(_ field: Word, to value: Word) -> Bool {
+  func set(_ field: Word, to value: Word, keepsExpiry: Bool = false) -> Bool {
     if entry.kind == .packedHash, field.count > packedSizeMax || value.count > packedSizeMax {
       convertToTable()
     }
-    return entry.kind == .packedHash ? setPacked(field, to: value) : setInTable(field, to: value)
+    return entry.kind == .packedHash
+      ? setPacked(field, to: value) : setInTable(field, to: value, keepsExpiry: keepsExpiry)
+  }
+
+  /// Sets or removes the TTL of a field of an ``ExpiringHash``.
+  func setExpiry(of field: Word, to expiry: Int64?) {
+    let hash = table.pointee.hash(field)
+    guard let present = table.pointee.find(field, hash: hash) else { return }
+    if present.hasExpiry, let expiry {
+      present.setExpiry(expiry)
+      return ExpiringHash(payload: entry.payload).queue.reorder(present)
+    }
+    replace(present, with: Self.value(present), expiry: expiry, hash: hash)
   }
 
   /// - Returns: whether the field was there.
   func remove(_ field: Word) -> Bool {
-    if entry.kind == .tableHash {
+    if entry.kind != .packedHash {
       guard let removed = table.pointee.remove(field, hash: table.pointee.hash(field)) else {
         return false
       }
+      if removed.hasExpiry { ExpiringHash(payload: entry.payload).queue.remove(removed) }
       removed.freeValue(heap)
       removed.free(heap)
       return true
@@ -123,36 +150,47 @@ struct HashValue {
     return present == nil
   }
 
-  private func setInTable(_ field: Word, to value: Word) -> Bool {
+  private func setInTable(_ field: Word, to value: Word, keepsExpiry: Bool) -> Bool {
     let hash = table.pointee.hash(field)
     guard let present = table.pointee.find(field, hash: hash) else {
       table.pointee.insert(Self.makeField(field, value, heap: heap), hash: hash)
       return true
     }
-    if present.kind == .inlineString, present.payload == UInt64(value.count) {
+    let expiry = keepsExpiry ? present.expiry : nil
+    if present.kind == .inlineString, present.payload == UInt64(value.count),
+      present.expiry == expiry
+    {
       if let source = value.baseAddress {
         present.inlineValueAddress.copyMemory(from: source, byteCount: value.count)
       }
       return false
     }
-    table.pointee.replace(present, with: Self.makeField(field, value, heap: heap), hash: hash)
-    present.freeValue(heap)
-    present.free(heap)
+    replace(present, with: value, expiry: expiry, hash: hash)
     return false
   }
 
-  /// An entry for a field and its value.
-  static func makeField(_ field: Word, _ value: Word, heap: Heap) -> Entry {
-    if value.count <= inlineValueSizeMax {
-      return Entry.make(
-        key: field, kind: .inlineString, payload: UInt64(value.count), inlineValue: value,
-        heap: heap)
-    }
-    return Entry.make(
-      key: field, kind: .blobString, payload: Blob(value, heap: heap).payload, heap: heap)
+  private func replace(_ present: Entry, with value: Word, expiry: Int64?, hash: UInt64) {
+    let field = Self.makeField(present.key, value, expiry: expiry, heap: heap)
+    table.pointee.replace(present, with: field, hash: hash)
+    if present.hasExpiry { ExpiringHash(payload: entry.payload).queue.remove(present) }
+    if field.hasExpiry { ExpiringHash(payload: entry.payload).queue.insert(field) }
+    present.freeValue(heap)
+    present.free(heap)
   }
 
-  private func convertToTable() {
+  /// An entry for a field and its value.
+  static func makeField(_ field: Word, _ value: Word, expiry: Int64? = nil, heap: Heap) -> Entry {
+    let isInline = value.count <= inlineValueSizeMax
+    let entry = Entry.make(
+      key: field, kind: isInline ? .inlineString : .blobString,
+      payload: isInline ? UInt64(value.count) : Blob(value, heap: heap).payload,
+      inlineValue: isInline ? value : Word(start: nil, count: 0), expires: expiry != nil, heap: heap
+    )
+    if let expiry { entry.setExpiry(expiry) }
+    return entry
+  }
+
+  func convertToTable() {
     let pack = Listpack(payload: entry.payload)
     let converted = TableValue(
       heap: heap, seed: StableHash.hash(entry.key, seed: seed), capacity: count + 1)
@@ -167,7 +205,7 @@ struct HashValue {
 
   /// Checks the invariants; for tests.
   func checkInvariants() {
-    if entry.kind == .tableHash {
+    if entry.kind != .packedHash {
       table.pointee.checkInvariants()
       return
     }

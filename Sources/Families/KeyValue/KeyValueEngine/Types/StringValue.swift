@@ -5,15 +5,15 @@ extension Database {
   /// - Parameter expiry: nil removes an expiry.
   @discardableResult
   mutating func setString(
-    _ key: Word, to value: Word, present: Entry?, expiry: Int64?
+    _ key: Word, to value: Word, present: Entry?, expiry: Int64?, as form: StringForm = .compact
   ) -> Entry {
-    let (kind, payload) = Self.encoding(of: value)
+    let (kind, payload) = Self.encoding(of: value, form)
     if let entry = present {
       if canOverwrite(entry, kind: kind, payload: payload), entry.hasExpiry == (expiry != nil) {
         overwrite(entry, kind: kind, payload: payload, value: value, expiry: expiry)
         return entry
       }
-      entry.freeValue(heap)
+      freeValue(of: entry)
       return rebuild(
         entry, kind: kind, payload: filled(kind, payload, value),
         inlineValue: kind == .inlineString ? value : Word(start: nil, count: 0), expiry: expiry)
@@ -49,8 +49,9 @@ extension Database {
     return (newEntry, blob)
   }
 
-  private static func encoding(of value: Word) -> (Entry.Kind, UInt64) {
-    if value.count <= 20, let integer = value.integer {
+  private static func encoding(of value: Word, _ form: StringForm) -> (Entry.Kind, UInt64) {
+    if form == .raw { return (.blobString, 0) }
+    if form == .compact, value.count <= 20, let integer = value.integer {
       return (.integerString, UInt64(bitPattern: integer))
     }
     if value.count <= Entry.inlineValueSizeMax { return (.inlineString, UInt64(value.count)) }
@@ -79,6 +80,14 @@ extension Database {
       expiries.reorder(entry)
     }
   }
+}
+
+/// The encodings that a command may choose from for the string that it stores.
+enum StringForm {
+  case compact
+  /// Any but `int`.
+  case text
+  case raw
 }
 
 extension Entry {

@@ -40,7 +40,9 @@ struct TableValue {
         key: entry.key, kind: entry.kind,
         payload: entry.kind == .blobString
           ? Blob(Blob(payload: entry.payload).bytes, heap: heap).payload : entry.payload,
-        inlineValue: isInline ? entry.inlineValue : Word(start: nil, count: 0), heap: heap)
+        inlineValue: isInline ? entry.inlineValue : Word(start: nil, count: 0),
+        expires: entry.hasExpiry, heap: heap)
+      if let expiry = entry.expiry { newEntry.setExpiry(expiry) }
       copy.table.pointee.insert(newEntry, hash: copy.table.pointee.hash(entry.key))
     }
     return copy

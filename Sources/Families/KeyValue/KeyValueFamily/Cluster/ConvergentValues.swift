@@ -10,6 +10,10 @@ struct ConvergentValues {
   private static let counterCommands: Set = ["incr", "decr", "incrby", "decrby"]
   private static let elementCommands: Set = [
     "sadd", "srem", "spop", "smove", "hset", "hmset", "hsetnx", "hdel", "hincrby", "hincrbyfloat",
+    "hgetdel", "hgetex", "hsetex", "hexpire", "hpexpire", "hexpireat", "hpexpireat",
+  ]
+  private static let fieldExpiryCommands: Set = [
+    "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hgetex", "hsetex",
   ]
   private static let expiryCommands: Set = [
     "expire", "pexpire", "expireat", "pexpireat", "persist", "getex",
@@ -86,6 +90,13 @@ struct ConvergentValues {
     _ state: KeyState, from old: EncodedValue?, to new: EncodedValue?, by command: RingCommand
   ) throws(EngineError) -> KeyUpdate {
     guard let new else { return try replacing(state, with: nil) }
+    if Self.fieldExpiryCommands.contains(command.name),
+      try codec.contents(of: new).type == "expiring hash"
+    {
+      throw EngineError(
+        "unsupported", .unsupported, "merge=crdt cannot merge the TTLs of hash fields",
+        hint: "Use EXPIRE on the whole key, or another merge setting.")
+    }
     var update = KeyUpdate(base: state)
     if old == nil { update.base.removeAll() }
     if Self.counterCommands.contains(command.name), let before = try integer(old),

@@ -8,6 +8,7 @@ struct RingCommand {
     "multi", "exec", "watch", "eval", "evalsha", "eval_ro", "evalsha_ro", "script", "fcall",
     "fcall_ro", "function", "subscribe", "psubscribe", "ssubscribe",
     "blpop", "brpop", "blmove", "blmpop", "bzpopmin", "bzpopmax", "bzmpop", "brpoplpush", "wait",
+    "waitaof",
   ]
   private static let keySizeBytesMax = 32 << 20
 

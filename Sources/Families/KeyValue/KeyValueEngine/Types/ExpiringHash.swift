@@ -1,0 +1,84 @@
+/// The value of a hash in which some fields have a TTL: a table of fields, and an ``ExpiryQueue`` of
+/// those that expire.
+///
+///     [ EntryTable │ ExpiryQueue │ index in the database's ExpiringHashQueue ]
+///
+/// The table comes first, so the payload can also be read as a ``TableValue``.
+///
+/// Invariants:
+/// 1. The queue holds exactly the fields that have an expiry.
+/// 2. Between commands the queue is not empty; see ``Database/fieldExpiryChanged(of:)``.
+///
+/// **Source:** Redis 7.4, t_hash.c. **Differs:** Redis keeps a small hash with TTLs in a listpack
+/// (`listpackex`), and groups expiration times into buckets.
+struct ExpiringHash {
+  private struct Schedule {
+    var queue = ExpiryQueue()
+    var index = 0
+  }
+
+  private static let scheduleOffset = MemoryLayout<EntryTable>.stride
+  private static let sizeBytes = scheduleOffset + MemoryLayout<Schedule>.size
+
+  let fields: TableValue
+
+  private var schedule: UnsafeMutablePointer<Schedule> {
+    (UnsafeMutableRawPointer(fields.table) + Self.scheduleOffset)
+      .assumingMemoryBound(to: Schedule.self)
+  }
+
+  init(payload: UInt64) { fields = TableValue(payload: payload) }
+
+  /// Takes over a table in which no field has an expiry.
+  init(taking table: TableValue, heap: Heap) {
+    let memory = heap.allocate(Self.sizeBytes)
+    memory.initializeMemory(as: EntryTable.self, to: table.table.move())
+    (memory + Self.scheduleOffset).initializeMemory(as: Schedule.self, to: Schedule())
+    heap.free(table.table, size: MemoryLayout<EntryTable>.size)
+    self.init(payload: UInt64(UInt(bitPattern: memory)))
+  }
+
+  /// Takes over a table that was copied or decoded with its expiration times.
+  init(scheduling table: TableValue, heap: Heap) {
+    self.init(taking: table, heap: heap)
+    for field in fields.table.pointee.entries where field.hasExpiry { queue.insert(field) }
+  }
+
+  /// Frees everything but the table, which it returns.
+  func releaseTable(_ heap: Heap) -> TableValue {
+    let memory = heap.allocate(MemoryLayout<EntryTable>.size)
+    memory.initializeMemory(as: EntryTable.self, to: fields.table.move())
+    schedule.deinitialize(count: 1)
+    heap.free(fields.table, size: Self.sizeBytes)
+    return TableValue(payload: UInt64(UInt(bitPattern: memory)))
+  }
+
+  var queue: ExpiryQueue {
+    get { schedule.pointee.queue }
+    nonmutating _modify { yield &schedule.pointee.queue }
+  }
+
+  /// Its position in the database's ``ExpiringHashQueue``.
+  var queueIndex: Int {
+    get { schedule.pointee.index }
+    nonmutating set { schedule.pointee.index = newValue }
+  }
+
+  /// When the next field expires.
+  var nextExpiry: Int64 { queue.first?.expiry ?? .max }
+
+  /// The memory that it takes beyond that of its ``TableValue``.
+  var extraSizeBytes: Int {
+    Heap.chunkSize(of: Self.sizeBytes) - Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
+      + queue.count * 8
+  }
+
+  /// Checks the invariants; for tests.
+  func checkInvariants() {
+    fields.table.pointee.checkInvariants()
+    queue.checkInvariants()
+    let count = fields.table.pointee.entries.count { $0.hasExpiry && queue.entries.contains($0) }
+    precondition(count == queue.count, "the queue holds the fields that have an expiry")
+    precondition(count > 0, "a hash without TTLs is a plain table")
+  }
+}
