@@ -226,9 +226,9 @@ let interface: [Target] = [
   module(
     "Interface/Shell",
     uses: [
-      "ChangeCapture", "Compression", "DateTime", "Demos", "EngineAPI", "EngineHost",
-      "ImportExport", "RegularExpressions", "Rendering", "Samples", "Simulation", "Topologies",
-      "Workbench",
+      "ChangeCapture", "Compression", "DataFormats", "DateTime", "Demos", "EngineAPI",
+      "EngineHost", "ImportExport", "RegularExpressions", "Rendering", "Samples", "Simulation",
+      "Topologies", "Workbench",
     ]),
 ]
 

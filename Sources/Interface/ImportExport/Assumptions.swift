@@ -24,16 +24,16 @@ struct Assumptions {
       add(dialect)
       add(encoding)
       add(file.layout)
-    case .json(_, let member, let encoding):
-      if let member, !member.isEmpty {
-        add("the rows are the elements of `\(member)`", "rows none")
-      }
-      if encoding != .utf8 { add(encoding) }
+      addUnused(["sheet", "rows"], file, "CSV")
+    case .json(_, _, let encoding), .documents(_, let encoding):
+      if case .json(let reader) = rows.reader { add(reader.values, encoding, file) }
     case .workbook(let workbook, let sheet):
       let others = workbook.sheets.map(\.name).filter { $0 != sheet.name }
       let more = others.isEmpty ? "" : "; other sheets: \(others.joined(separator: ", "))"
       add("sheet `\(sheet.name)`\(more)", others.first.map { "sheet '\($0)'" } ?? "")
       add(file.layout)
+      if case .sheet(let reader) = rows.reader { add(reader) }
+      addUnused(["separator", "encoding", "rows"], file, "a workbook")
     }
     addNames(file, names)
     addNumbers(file, columns)
@@ -41,11 +41,62 @@ struct Assumptions {
     if file.rowCount > 1 { addTotal(last) }
     addOddLines(file, columns)
     addOdd(file, columns)
+    addKeptPlaceholder(file, columns)
     if rows.blankCount > 0 {
       add(Self.leftOut(rows.blankCount, "row"))
     }
     if case .delimited = file.way, let line = rows.shortLine {
       add("short rows, such as line \(line), are padded")
+    }
+  }
+
+  /// For a file of whole documents.
+  init(_ file: TableFile, _ reader: JSONDocumentReader, _ encoding: TextEncoding) {
+    add(reader.values, encoding, file)
+    if let line = reader.wrappedLine {
+      add("a value that is not an object, as in line \(line), is stored under `value`")
+    }
+  }
+
+  private mutating func add(_ values: JSONValues, _ encoding: TextEncoding, _ file: TableFile) {
+    if let member = values.foundMember {
+      add("the rows are the elements of `\(member)`", "rows none")
+    }
+    if let first = values.skippedMembers.first {
+      let more = values.skippedMembers.count - 1
+      add(
+        more == 0
+          ? "the member `\(first)` is skipped"
+          : "`\(first)` and \(counted(more, "other member")) are skipped", "rows none")
+    }
+    if let member = values.keptMember {
+      add("the file is one document, including `\(member)`", "rows '\(member)'")
+    }
+    if encoding != .utf8 { add(encoding) }
+    addUnused(["separator", "header", "skip", "sheet"], file, "JSON")
+  }
+
+  private mutating func add(_ sheet: SheetReader) {
+    if let (line, text) = sheet.firstError {
+      add("errors, such as \(text) in line \(line), are read as NULL")
+    }
+    if let line = sheet.firstUncomputedLine {
+      add("formulas without a saved result, as in line \(line), are read as NULL")
+    }
+  }
+
+  private mutating func addUnused(_ names: [String], _ file: TableFile, _ format: String) {
+    for name in file.options.names where names.contains(name) {
+      add("the option `\(name)` has no effect on \(format)")
+    }
+  }
+
+  private mutating func addKeptPlaceholder(_ file: TableFile, _ columns: [ColumnSurvey]) {
+    for (column, shown) in zip(columns, file.shape.columns) where shown.type == .text {
+      guard let (text, isBare) = column.placeholder, isBare || column.readings != nil,
+        !file.options.types.contains(where: { $0.name.lowercased() == shown.name.lowercased() })
+      else { continue }
+      return add("`\(text)` in \(shown.name) is kept as text", "null '\(text)'")
     }
   }
 
@@ -82,10 +133,14 @@ struct Assumptions {
 
   private mutating func addNames(_ file: TableFile, _ names: [String]) {
     let changed = zip(file.places, file.shape.columns).filter { place, column in
-      place < names.count && names[place] != column.name && file.layout.hasHeader
+      place < names.count && names[place] != column.name
+        && (file.layout.hasHeader || !names[place].isEmpty)
     }
     if let (place, column) = changed.first {
-      let old = names[place].isEmpty ? "an unnamed column" : "a second `\(names[place])`"
+      let isLong = names[place].utf8.count > ColumnNames.sizeBytesMax
+      let old =
+        names[place].isEmpty
+        ? "an unnamed column" : isLong ? "a long name" : "a second `\(names[place])`"
       let more = changed.count > 1 ? ", and \(changed.count - 1) more" : ""
       add("\(old) becomes \(column.name)\(more)")
     }
@@ -164,7 +219,7 @@ struct Assumptions {
         let isSaid = file.options.types.contains { $0.name.lowercased() == shown.name.lowercased() }
         guard type != .text, !isSaid else { continue }
         count += 1
-        add("\(shown.name) is text, like its cells", "types \(shown.name)=\(type.rawValue)")
+        add("\(shown.name) is text, like its cells", ImportOptions.option(shown.name, as: type))
         continue
       }
       guard let nearly = column.nearlyReadings, let odd = column.odd,

@@ -15,6 +15,12 @@ struct ColumnSurvey {
   private var oddCount = 0
   /// The first cell that is unlike those before it, or is text and nothing else.
   private(set) var odd: (line: Int, text: String)?
+  /// All such cells have the same text, so it probably stands for a missing value.
+  private var hasOneOddText = true
+  /// The first ``Placeholder``, and whether it was written without quotes.
+  private(set) var placeholder: (text: String, isBare: Bool)?
+  /// Placeholders are values, which makes the column text.
+  var keepsPlaceholders = false
   /// An array or an object was there: only then numbers and texts may be JSON.
   private var hasStructure = false
   private var hasNested = false
@@ -31,6 +37,10 @@ struct ColumnSurvey {
     // An empty text is no value where the others are no texts.
     if form == .text, record[index].isEmpty {
       hasEmptyText = true
+      return
+    }
+    if Placeholder.matches(record[index]) {
+      placeholder = placeholder ?? (record.text(index), form == .plain)
       return
     }
     if form != .text { hasOnlyTexts = false }
@@ -57,6 +67,7 @@ struct ColumnSurvey {
     if common.subtracting([.tight, .narrow]).isEmpty {
       oddCount += 1
       if odd == nil { odd = (record.line, String(record.text(index).prefix(30))) }
+      hasOneOddText = hasOneOddText && odd?.text.utf8.elementsEqual(record[index]) == true
     } else {
       readings = common
     }
@@ -65,10 +76,13 @@ struct ColumnSurvey {
   /// What all cells may mean; empty if that is nothing but text, nil if there are none.
   var commonReadings: TypeCandidates? {
     guard valueCount > 0 else { return nil }
-    let isText = hasEmptyText && hasOnlyTexts
+    let isText =
+      hasEmptyText && hasOnlyTexts || placeholder != nil && (hasOnlyTexts || keepsPlaceholders)
     if oddCount > 0 || readings == nil || isText { return hasNested ? .json : [] }
     var result = readings ?? []
-    if result.subtracting([.tight, .narrow]) == .json { return hasStructure ? .json : [] }
+    if result.subtracting([.tight, .narrow]) == .json {
+      return hasNested || hasStructure && placeholder == nil ? .json : []
+    }
     if result.intersection([.tf, .yesNo]) != [], !words.hasTrue || !words.hasFalse {
       result.subtract([.tf, .yesNo])
     }
@@ -80,7 +94,7 @@ struct ColumnSurvey {
 
   /// What the column would be but for a few cells; nil if there are none, or many.
   var nearlyReadings: TypeCandidates? {
-    guard oddCount > 0, oddCount * Self.oddShare <= valueCount else { return nil }
-    return readings
+    let areFew = oddCount * Self.oddShare <= valueCount || hasOneOddText && valueCount > 2
+    return oddCount > 0 && areFew ? readings : nil
   }
 }

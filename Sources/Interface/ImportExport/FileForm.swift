@@ -1,4 +1,3 @@
-import Compression
 import EngineAPI
 
 /// Tells what a file is by its first bytes: names are often wrong.
@@ -8,13 +7,8 @@ enum FileForm {
       [0xD0, 0xCF, 0x11, 0xE0], "it is an old Excel file (.xls), or one with a password",
       "Save it as .xlsx or .csv, without a password."
     ),
-    ([0x1F, 0x8B], "it is compressed more than once", "Decompress it with gunzip first."),
-    ([0x28, 0xB5, 0x2F, 0xFD], "it is compressed more than once", "Run unzstd on it first."),
-    (Array("BZh".utf8), "it is compressed with bzip2", "Decompress it with bunzip2 first."),
-    ([0xFD] + "7zXZ".utf8, "it is compressed with xz", "Decompress it with unxz first."),
-    ([4, 0x22, 0x4D, 0x18], "it is compressed with LZ4", "Decompress it with unlz4 first."),
-    (Array("PAR1".utf8), "it is a Parquet file", "Save it as .csv or .json."),
-    (Array("%PDF".utf8), "it is a PDF", "Copy its tables into a .csv file first."),
+    (Array("PAR1".utf8) + [0x15], "it is a Parquet file", "Save it as .csv or .json."),
+    (Array("%PDF-".utf8), "it is a PDF", "Copy its tables into a .csv file first."),
     (
       Array("SQLite format".utf8), "it is a SQLite database", "Export its tables with sqlite3 -csv."
     ),
@@ -22,15 +16,23 @@ enum FileForm {
     ([0xFF, 0xFE, 0, 0], "it is in UTF-32", "Convert it with iconv -f UTF-32 -t UTF-8."),
   ]
 
-  /// - Throws: `import` for what is no table, and for an empty file.
-  static func form(of head: [UInt8], name: String) throws(EngineError) -> ImportOptions.Form {
-    if head.starts(with: "PK\u{3}\u{4}".utf8) { return .workbook }
+  /// - Throws: `import` for a well-known format that is not text.
+  static func refuseBinary(_ head: [UInt8]) throws(EngineError) {
     if let refusal = refusals.first(where: { head.starts(with: $0.start) }) {
       throw .file(refusal.what, hint: refusal.hint)
     }
+  }
+
+  /// - Throws: `import` for what is no table, and for an empty file.
+  static func form(of file: SourceFile) throws(EngineError) -> ImportOptions.Form {
+    if file.archive != nil { return .workbook }
+    let (head, ending) = (file.head, file.fileExtension)
+    try refuseBinary(head)
+    let isNamedJSON = ["json", "jsonl", "ndjson"].contains(ending)
     let text = head.lazy.filter { $0 > 0x20 && $0 < 0x80 }
     var marks = text.prefix(2).makeIterator()
     guard let first = marks.next() else {
+      if isNamedJSON { return .json }
       // There are scripts without a letter of ASCII.
       if head.dropFirst(3).contains(where: { $0 >= 0x80 }) { return .delimited }
       throw .file("the file is empty")
@@ -39,11 +41,10 @@ enum FileForm {
       throw .file(
         "it contains HTML or XML, despite its name", hint: "Save it as .csv, .xlsx or .json.")
     }
-    let ending = Codec.uncompressedName(name).split(separator: ".").last?.lowercased() ?? ""
     if ["csv", "tsv", "tab"].contains(ending) { return .delimited }
     let second = marks.next() ?? 0
     let isObject = first == UInt8(ascii: "{")
     let isArray = first == UInt8(ascii: "[") && "{[]\"-0123456789tfn".utf8.contains(second)
-    return isObject || isArray || ["json", "jsonl", "ndjson"].contains(ending) ? .json : .delimited
+    return isObject || isArray || isNamedJSON ? .json : .delimited
   }
 }

@@ -27,7 +27,9 @@ public struct ImportOptions: Equatable, Sendable {
       name: "types", syntax: "COLUMN=TYPE,…",
       summary: ValueType.allCases.map(\.rawValue).joined(separator: ", ")),
     Option(name: "null", syntax: "WORD,…", summary: "words to read as NULL"),
-    Option(name: "key", syntax: "COLUMN | none", summary: "the key column, in cql and kv"),
+    Option(
+      name: "key", syntax: "COLUMN | none",
+      summary: "the key column, in kv, cql, stream, doc and search"),
     Option(name: "sheet", syntax: "NAME", summary: "the workbook sheet (default: the first)"),
     Option(
       name: "rows", syntax: "MEMBER | none",
@@ -67,8 +69,22 @@ public struct ImportOptions: Equatable, Sendable {
   public var rowsMember: String?
   /// Empty for none.
   public var key: String?
+  /// The names of the options that were given.
+  public private(set) var names: [String] = []
 
   public init() {}
+
+  /// Whether an option needs the file to be read as columns.
+  var refersToColumns: Bool {
+    !types.isEmpty || !nullWords.isEmpty || hasDecimalComma != nil || startsWithDay != nil
+      || key?.isEmpty == false
+  }
+
+  /// The option that gives a column a type, as a user would type it.
+  static func option(_ column: String, as type: ValueType) -> String {
+    let value = "\(column)=\(type.rawValue)"
+    return column.contains(" ") ? "types '\(value)'" : "types \(value)"
+  }
 
   /// Reads the words behind a file's name.
   /// - Throws: `usage` for what is no option, with the nearest one.
@@ -85,6 +101,7 @@ public struct ImportOptions: Equatable, Sendable {
         throw .option("'\(name)' needs a value: \(option.syntax)")
       }
       try set(option, value)
+      if !names.contains(option.name) { names.append(option.name) }
       // `types a=text b=date` reads as people type it.
       while option.name == "types", let more = rest.first, more.contains("=") {
         rest = rest.dropFirst()

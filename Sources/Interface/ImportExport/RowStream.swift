@@ -8,12 +8,14 @@ struct RowStream {
   enum Reader {
     case delimited(DelimitedReader)
     case json(JSONReader)
+    case documents(JSONDocumentReader)
     case sheet(SheetReader)
 
     func next(_ record: inout Record) throws(EngineError) -> Bool {
       switch self {
       case .delimited(let reader): try reader.next(&record)
       case .json(let reader): try reader.next(&record)
+      case .documents(let reader): try reader.next(&record)
       case .sheet(let reader): try reader.next(&record)
       }
     }
@@ -57,8 +59,10 @@ struct RowStream {
       if record.isBlank {
         blankCount += 1
       } else {
-        if case .json = reader { return true }
-        try fit(&record)
+        switch reader {
+        case .delimited, .sheet: try fit(&record)
+        case .json, .documents: break
+        }
         return true
       }
     }

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 extension TableFile {
@@ -28,7 +29,14 @@ extension TableFile {
       sizeBytes += record.bytes.count
       swap(&record, &last)
     }
-    try settle(columns, rows, keys, last: last)
+    if case .documents(let reader) = rows.reader, case .documents(_, let encoding) = way {
+      way = .documents(member: reader.values.foundMember ?? "", encoding)
+      shape = TableShape(documentsNamed: shape.name)
+      (places, readings, looseReadings) = ([0], [.json], [.json])
+      assumptions = Assumptions(self, reader, encoding).all
+    } else {
+      try settle(columns, rows, keys, last: last)
+    }
     return nil
   }
 
@@ -45,13 +53,16 @@ extension TableFile {
     var names = names(in: rows)
     names += repeatElement("", count: max(0, columns.count - names.count))
     if case .json(let reader) = rows.reader, case .json(_, _, let encoding) = way {
-      way = .json(names: names, member: reader.foundMember ?? "", encoding)
+      way = .json(names: names, member: reader.values.foundMember ?? "", encoding)
     }
     places = names.indices.filter { index in
       !names[index].isEmpty || index < columns.count && columns[index].valueCount > 0
     }
     guard !places.isEmpty else { throw .file("the file contains no table") }
-    let kept = places.map { $0 < columns.count ? columns[$0] : ColumnSurvey() }
+    var kept = places.map { $0 < columns.count ? columns[$0] : ColumnSurvey() }
+    shape.keyIndex = keys?.uniqueIndex.flatMap { places.firstIndex(of: $0) }
+    // A key cannot be NULL.
+    if let index = shape.keyIndex { kept[index].keepsPlaceholders = true }
     readings = kept.map(\.commonReadings)
     looseReadings = kept.map(\.readings)
     settlePreference()
@@ -59,7 +70,6 @@ extension TableFile {
       TableShape.Column($0, ColumnReading($1, preference).type)
     }
     try applyTypes()
-    shape.keyIndex = keys?.uniqueIndex.flatMap { places.firstIndex(of: $0) }
     assumptions = Assumptions(self, kept, rows, names, last: last).all
   }
 

@@ -1,4 +1,4 @@
-import Compression
+import DataFormats
 import EngineAPI
 
 /// A file, looked at as a table.
@@ -11,20 +11,17 @@ import EngineAPI
 /// So a column has the type that all its cells have, and memory stays flat however long the file
 /// is. Of a workbook, which can't be read from its beginning, the packed bytes are held.
 public final class TableFile {
-  /// Opens the file from its beginning; called several times.
-  public typealias Opening = () throws(EngineError) -> any InputSource
-
   /// How the file is read the second time.
   enum Way {
     case delimited(Dialect, TextEncoding)
     case json(names: [String], member: String?, TextEncoding)
+    /// JSON objects that are kept whole.
+    case documents(member: String?, TextEncoding)
     case workbook(Workbook, Workbook.Sheet)
   }
 
-  public let name: String
+  let source: SourceFile
   let options: ImportOptions
-  let budget: StatementBudget
-  private(set) var open: Opening
   var way = Way.json(names: [], member: nil, .utf8)
   var layout = Layout()
   /// Of the columns that are kept: their places in the file, and how they are read.
@@ -39,22 +36,22 @@ public final class TableFile {
   /// Of all cells.
   public internal(set) var sizeBytes = 0
   public internal(set) var assumptions: [Assumption] = []
+  var name: String { source.name }
 
   /// Looks at a whole file.
   /// - Parameters:
-  ///   - name: for messages, and for the table.
   ///   - findsKey: looks for a column whose values tell the rows apart, which takes some memory.
+  ///   - keepsDocuments: reads the objects of a JSON file whole, unless an option refers to columns.
   /// - Throws: `import` for what can't be read, with the line; `interrupted`.
   public init(
-    _ name: String, _ options: ImportOptions, findsKey: Bool, budget: StatementBudget,
-    open: @escaping Opening
+    _ source: SourceFile, _ options: ImportOptions, findsKey: Bool, keepsDocuments: Bool = false
   ) throws(EngineError) {
-    self.name = name
+    self.source = source
     self.options = options
-    self.budget = budget
-    self.open = open
-    shape = TableShape(name: options.target ?? Self.tableName(of: name), columns: [])
-    do throws(EngineError) { try look(findsKey) } catch { throw error.inFile(name) }
+    shape = TableShape(name: options.target ?? Self.tableName(of: source.name), columns: [])
+    do throws(EngineError) {
+      try look(findsKey, keepsDocuments: keepsDocuments && !options.refersToColumns)
+    } catch { throw error.inFile(source.name) }
   }
 
   /// `data/My Sales (2024).csv` → `my_sales_2024`
@@ -69,34 +66,24 @@ public final class TableFile {
 
   // Looking.
 
-  private func look(_ findsKey: Bool) throws(EngineError) {
-    var head = try Self.head(of: try open(), DialectGuess.sampleSizeBytes)
-    if let codec = Codec(fileHead: head.bytes[...], name: name) {
-      open = { [open, budget] () throws(EngineError) in
-        DecompressingInput(try open(), codec, budget: budget) {
-          .file("its \(codec.rawValue) data \($0)")
-        }
-      }
-      head = try Self.head(of: try open(), DialectGuess.sampleSizeBytes)
-    }
-    let form: ImportOptions.Form
-    if let given = options.form {
-      form = given
-    } else {
-      form = try FileForm.form(of: head.bytes, name: name)
-    }
+  private func look(_ findsKey: Bool, keepsDocuments: Bool) throws(EngineError) {
+    let form = if let given = options.form { given } else { try FileForm.form(of: source) }
     if form == .workbook {
-      let workbook = try Workbook(try readAll(), budget)
-      try look(at: workbook, findsKey)
-      return
+      guard let archive = source.archive else { throw .file("it is not an Excel workbook") }
+      return try look(at: try Workbook(archive), findsKey)
     }
-    var encoding = options.encoding ?? TextEncoding.told(by: head.bytes[...]) ?? .utf8
+    // Each line of JSON Lines is a row, even if there is only one.
+    let isLines = ["jsonl", "ndjson"].contains(source.fileExtension)
+    let member = options.rowsMember ?? (isLines ? "" : nil)
+    var encoding = options.encoding ?? TextEncoding.told(by: source.head[...]) ?? .utf8
     while true {
       if form == .json {
-        way = .json(names: [], member: options.rowsMember, encoding)
+        way =
+          keepsDocuments
+          ? .documents(member: member, encoding) : .json(names: [], member: member, encoding)
         layout = Layout()
       } else {
-        let sample = try Self.head(of: decoded(encoding), DialectGuess.sampleSizeBytes)
+        let sample = try SourceFile.head(of: decoded(encoding))
         let guess = DialectGuess(sample.bytes, isCut: sample.isCut, options)
         way = .delimited(guess.dialect, encoding)
         layout = Layout(guess.records, options)
@@ -105,25 +92,9 @@ public final class TableFile {
       guard encoding == .utf8, options.encoding == nil else {
         throw .file(line: line, "the text is not valid \(encoding.rawValue.uppercased())")
       }
-      try checkWestern()
+      try source.checkWindows1252(hasEncodingOption: true)
       encoding = .windows1252
       assumptions = []
-    }
-  }
-
-  /// A text that is no UTF-8 is taken for windows-1252 if it can be that.
-  private func checkWestern() throws(EngineError) {
-    let evidence = try ByteEvidence(try open(), budget)
-    if evidence.isDamagedUTF8 {
-      throw .file(
-        line: evidence.firstInvalidLine, "invalid byte sequence in a UTF-8 file",
-        hint: "Fix the line, or use `encoding latin1` to read the whole file as Latin-1.")
-    }
-    if evidence.isOtherScript {
-      throw .file(
-        line: evidence.firstInvalidLine, "the text is neither UTF-8 nor windows-1252",
-        hint: "Convert it with iconv (for Cyrillic, `iconv -f CP1251 -t UTF-8`), or use "
-          + "`encoding latin1` to read it unconverted.")
     }
   }
 
@@ -161,7 +132,7 @@ public final class TableFile {
   }
 
   func decoded(_ encoding: TextEncoding) throws(EngineError) -> any InputSource {
-    DecodedInput(try open(), as: encoding)
+    DecodedInput(try source.open(), as: encoding)
   }
 
   /// The rows from the first on.
@@ -172,32 +143,11 @@ public final class TableFile {
         .delimited(DelimitedReader(try decoded(encoding), dialect))
       case .json(let names, let member, let encoding):
         .json(JSONReader(try decoded(encoding), names: names, rowsMember: member))
+      case .documents(let member, let encoding):
+        .documents(JSONDocumentReader(try decoded(encoding), rowsMember: member))
       case .workbook(let workbook, let sheet): .sheet(try SheetReader(workbook, sheet))
       }
-    return RowStream(reader, layout, options, budget)
-  }
-
-  private static func head(of source: any InputSource, _ sizeBytesMax: Int) throws(EngineError)
-    -> (bytes: [UInt8], isCut: Bool)
-  {
-    var bytes: [UInt8] = []
-    var piece = [UInt8](repeating: 0, count: 64 << 10)
-    while bytes.count < sizeBytesMax {
-      let count = piece.withUnsafeMutableBytes { source.read(into: $0) }
-      if count == 0 {
-        if let failure = source.failure { throw failure }
-        return (bytes, false)
-      }
-      bytes += piece[..<count]
-    }
-    return (bytes, true)
-  }
-
-  private func readAll() throws(EngineError) -> [UInt8] {
-    let source = try open()
-    try budget.checkLimits(taking: source.sizeBytes ?? 0)
-    if let compressed = source as? DecompressingInput { return try compressed.decompressAll() }
-    return try source.readAll()
+    return RowStream(reader, layout, options, source.budget)
   }
 
   // Rows.

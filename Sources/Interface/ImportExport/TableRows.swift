@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// The rows of a file, with cells in the text form of their types.
@@ -5,10 +6,15 @@ public final class TableRows: RowSource {
   private static let batchSizeBytes = 256 << 10
   private static let batchRowCount = 1024
 
+  private enum Change: Hashable { case placeholder([UInt8]), rounded, truncated }
+
   public let columns: [Column]
   public private(set) var tag: String?
   /// The lines of the file that the last batch is from.
   public private(set) var lines = 0...0
+  /// The values that were changed so far: one example for each kind of change.
+  public private(set) var assumptions: [Assumption] = []
+  private var changes: Set<Change> = []
   private let file: TableFile
   private let readings: [ColumnReading]
   private var rows: RowStream
@@ -44,12 +50,13 @@ public final class TableRows: RowSource {
         let place = file.places[index]
         let form = record.form(place)
         let isEmpty = form == .missing || reading.type != .text && record[place].isEmpty
-        guard !isEmpty else {
+        guard !isEmpty, !isPlaceholder(index) else {
           batch.append(nil as [UInt8]?)
           continue
         }
         cell.removeAll(keepingCapacity: true)
         guard reading.convert(record[place], form, into: &cell) else { throw mismatch(index) }
+        noteLoss(in: cell, index)
         batch.append(cell)
         sizeBytes += cell.count
       }
@@ -57,6 +64,32 @@ public final class TableRows: RowSource {
     guard batch.rowCount > 0 else { return nil }
     lines = firstLine...lastLine
     return batch
+  }
+
+  private func isPlaceholder(_ index: Int) -> Bool {
+    let (cell, type) = (record[file.places[index]], readings[index].type)
+    guard type != .text, type != .json, Placeholder.matches(cell) else { return false }
+    note(.placeholder(Array(cell)), "is read as NULL", index)
+    return true
+  }
+
+  private func noteLoss(in converted: [UInt8], _ index: Int) {
+    switch readings[index].type {
+    case .real where !DecimalDigits.fitsDouble(converted[...]):
+      note(.rounded, "is rounded to a double", index)
+    case .time, .timestamp, .instant:
+      guard DecimalDigits.fractionCount(ofTime: record[file.places[index]]) > 6 else { return }
+      note(.truncated, "is truncated to microseconds", index)
+    default: break
+    }
+  }
+
+  private func note(_ change: Change, _ effect: String, _ index: Int) {
+    guard changes.insert(change).inserted else { return }
+    let (text, column) = (record.text(file.places[index]).prefix(40), columns[index].name)
+    assumptions.append(
+      Assumption(
+        "`\(text)` in \(column) \(effect)", otherwise: ImportOptions.option(column, as: .text)))
   }
 
   private func mismatch(_ index: Int) -> EngineError {

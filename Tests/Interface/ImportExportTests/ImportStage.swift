@@ -1,9 +1,14 @@
+import DocumentFamily
 import EngineAPI
 import EngineHost
+import GraphFamily
 import KeyValueFamily
+import QueueFamily
 import Rendering
 import SQLFamily
+import SearchFamily
 import Shell
+import StreamFamily
 import WideColumnFamily
 import Workbench
 
@@ -21,7 +26,10 @@ final class ImportStage {
 
   init() {
     workbench = Workbench(
-      families: [sqlFamily, keyValueFamily, wideColumnFamily], disks: .memory,
+      families: [
+        sqlFamily, keyValueFamily, wideColumnFamily, documentFamily, searchFamily, graphFamily,
+        streamFamily, queueFamily,
+      ], disks: .memory,
       clock: WorkbenchClock(virtual: VirtualClock()), interrupt: interrupt,
       options: Workbench.Options(seed: 1))
     console = Console(

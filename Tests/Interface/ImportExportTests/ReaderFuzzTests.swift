@@ -81,9 +81,10 @@ import Testing
   }
 
   static func table(_ bytes: [UInt8], _ name: String) throws(EngineError) -> TableFile {
-    try TableFile(
-      name, ImportOptions(), findsKey: true, budget: StatementBudget(interrupt: InterruptFlag())
-    ) { () throws(EngineError) in MemoryInput(bytes) }
+    let source = try SourceFile(name, budget: StatementBudget(interrupt: InterruptFlag())) {
+      () throws(EngineError) in MemoryInput(bytes)
+    }
+    return try TableFile(source, ImportOptions(), findsKey: true)
   }
 
   static func cells(_ file: TableFile) throws(EngineError) -> [[String?]] {

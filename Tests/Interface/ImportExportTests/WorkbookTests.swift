@@ -69,6 +69,55 @@ import Testing
       ])
   }
 
+  @Test func `parts are found by their relationships`() throws {
+    let names = [
+      "xl/workbook.xml": "book/main.xml", "xl/styles.xml": "looks.xml",
+      "xl/sharedStrings.xml": "book/my strings.xml", "xl/worksheets/sheet2.xml": "book/2.xml",
+    ]
+    func relationships(_ targets: [(id: String, type: String, path: String)]) -> String {
+      let all = targets.map {
+        #"<Relationship Id="\#($0.id)" Type="x/\#($0.type)" Target="\#($0.path)"/>"#
+      }
+      return "<Relationships>\(all.joined())</Relationships>"
+    }
+    var parts = Self.parts.compactMap { name, text in
+      names[name].map { ($0, text.split(separator: "r:id").joined(separator: "rel:id")) }
+    }
+    parts.append(("_rels/.rels", relationships([("a", "officeDocument", "/book/main.xml")])))
+    let targets = [
+      ("rId1", "chartsheet", "chart.xml"), ("rId2", "worksheet", "./2.xml"),
+      ("b", "styles", "../looks.xml"), ("c", "sharedStrings", "My%20strings.xml"),
+    ]
+    parts.append(("book/_rels/main.xml.rels", relationships(targets)))
+    let (moved, usual) = (zip(parts), zip(Self.parts))
+    #expect(
+      try ReaderFuzzTests.cells(try ReaderFuzzTests.table(moved, "a.xlsx"))
+        == ReaderFuzzTests.cells(try ReaderFuzzTests.table(usual, "a.xlsx")))
+  }
+
+  @Test func `missing strings are refused, and lost values are reported`() throws {
+    let withoutStrings = zip(Self.parts.filter { $0.0 != "xl/sharedStrings.xml" })
+    #expect(throws: EngineError.self) { try ReaderFuzzTests.table(withoutStrings, "a.xlsx") }
+    var parts = Self.parts
+    parts[parts.count - 1].1 = """
+      <worksheet><sheetData><row><c><v>1</v></c><c><f>A1*2</f><v/></c></row>
+      <row><c><v>2</v></c><c t="e"><v>#REF!</v></c></row></sheetData></worksheet>
+      """
+    let notes = try ReaderFuzzTests.table(zip(parts), "a.xlsx").assumptions.map(\.text)
+    #expect(notes.contains("errors, such as #REF! in line 2, are read as NULL"))
+    #expect(notes.contains("formulas without a saved result, as in line 1, are read as NULL"))
+  }
+
+  @Test func `a ZIP archive with one file stands for that file`() throws {
+    let stage = ImportStage()
+    stage.files.contents["a.zip"] = zip([("data/", ""), ("data/a.csv", "id,name\n1,nut\n")])
+    stage.files.contents["b.zip"] = zip([("a.csv", "1\n"), ("b.csv", "2\n")])
+    #expect(stage.reply("\\import a.zip").hasPrefix("table a: 1 row"))
+    _ = stage.reply("cypher")
+    #expect(stage.reply("LOAD CSV WITH HEADERS FROM 'a.zip' AS r RETURN r.name;").contains("nut"))
+    #expect(stage.reply("LOAD CSV FROM 'b.zip' AS r RETURN r;").contains("several files"))
+  }
+
   @Test func `more rows than a sheet holds are refused`() throws {
     var rows = RowBatch(columnCount: 1)
     for _ in 0...Workbook.rowCountMax { rows.append(nil as [UInt8]?) }

@@ -25,6 +25,7 @@ private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
   shell.example = "db.pets.insertOne({name: 'Rex'})"
   shell.clientPrograms = ["mongosh**", "mongo"]
+  shell.importsDocuments = true
   shell.typicalStatements = ["db.**", "show dbs", "show collections", "const * = **"]
   shell.equivalents = [
     .listTables: "show collections", .listDatabases: "show dbs", .showSchema: "\\view doc.schema",

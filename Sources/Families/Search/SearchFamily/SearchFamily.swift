@@ -19,6 +19,7 @@ public var searchFamily: Family {
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
   shell.example = "PUT /pets/_doc/1 {\"name\": \"Rex\"}"
+  shell.importsDocuments = true
   shell.typicalStatements = ["get /**", "put /**", "post /**", "delete /**"]
   shell.equivalents = [
     .listTables: "GET /_cat/indices?v", .showSchema: "GET /_mapping",

@@ -5,6 +5,17 @@ enum JSONText {
   static func readings(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
     (try? JSON(parsing: Array(cell))) == nil ? [] : .json
   }
+
+  /// The text with `0` for each `NaN` and `Infinity`, to check the remaining syntax.
+  static func withoutNonFinite(_ text: [UInt8]) -> [UInt8] {
+    var (result, rest) = ([UInt8](), text[...])
+    while let byte = rest.first {
+      let word = ["NaN", "Infinity"].first { rest.starts(with: $0.utf8) }
+      result.append(word == nil ? byte : UInt8(ascii: "0"))
+      rest = rest.dropFirst(word?.utf8.count ?? 1)
+    }
+    return result
+  }
 }
 
 extension Record {

@@ -14,13 +14,17 @@ final class SheetReader {
   private var lastRow = 0
   /// The row that comes after a blank one, which was read already.
   private var held: Record?
+  /// The first cell with an error, such as `#DIV/0!`.
+  private(set) var firstError: (line: Int, text: String)?
+  /// The first row with a formula that was never computed, as libraries write them.
+  private(set) var firstUncomputedLine: Int?
 
   init(_ workbook: Workbook, _ sheet: Workbook.Sheet) throws(EngineError) {
     self.workbook = workbook
-    guard let source = try workbook.archive.open(sheet.path) else {
+    guard let xml = try workbook.parts.xml(at: sheet.path) else {
       throw .file("the sheet '\(sheet.name)' is missing from the workbook")
     }
-    xml = XMLReader(source)
+    self.xml = xml
   }
 
   /// Goes to the next row. Rows that the file leaves out are one blank row.
@@ -75,7 +79,7 @@ final class SheetReader {
     let type = xml.attribute("t") ?? []
     let style = xml.attributeText("s").flatMap { Int($0) } ?? 0
     var value: [UInt8] = []
-    var isValue = false
+    var (isValue, hasFormula) = (false, false)
     while let event = try xml.next() {
       if event == .close {
         if xml.isNamed("c") { break }
@@ -86,23 +90,34 @@ final class SheetReader {
         try SharedStrings.readText(xml, until: "is", into: &value)
       } else {
         isValue = xml.isNamed("v")
+        if xml.isNamed("f") { hasFormula = true }
       }
     }
-    add(value, type, style, to: &record)
+    if hasFormula, value.isEmpty, !type.elementsEqual("str".utf8) {
+      firstUncomputedLine = firstUncomputedLine ?? record.line
+    }
+    try add(value, type, style, to: &record)
   }
 
-  private func add(_ value: [UInt8], _ type: [UInt8], _ style: Int, to record: inout Record) {
+  private func add(_ value: [UInt8], _ type: [UInt8], _ style: Int, to record: inout Record)
+    throws(EngineError)
+  {
     switch String(decoding: type, as: UTF8.self) {
     // An empty text is written out only by who means it.
     case "inlineStr" where value.isEmpty: record.endCell(.text)
     case _ where value.isEmpty: record.endCell(.missing)
     case "s":
-      let text = Int(String(decoding: value, as: UTF8.self)).flatMap { workbook.strings[$0] } ?? []
+      let index = Int(String(decoding: value, as: UTF8.self))
+      guard let text = index.flatMap({ workbook.strings[$0] }) else {
+        throw .file(line: record.line, "a cell refers to a string that the workbook does not have")
+      }
       record.add(text, text.isEmpty ? .missing : .text)
     case "inlineStr" where format(of: style) == .valueAsText: record.add(value, .value)
     case "str", "inlineStr": record.add(value, .text)
     case "b": record.add((value == [49] ? "true" : "false").utf8, .value)
-    case "e": record.endCell(.missing)
+    case "e":
+      firstError = firstError ?? (record.line, String(decoding: value.prefix(20), as: UTF8.self))
+      record.endCell(.missing)
     case "d": record.add(value, .value)
     default: add(number: value, style, to: &record)
     }

@@ -3,8 +3,8 @@ import EngineAPI
 
 /// An Excel workbook: what its sheets share.
 ///
-///     xl/workbook.xml       names of the sheets     xl/sharedStrings.xml   texts, once each
-///     xl/_rels/…            where each sheet is     xl/styles.xml          which numbers are dates
+/// The main part names the sheets. The shared strings hold each text once, and the styles say which
+/// numbers are dates.
 ///
 /// **Source:** ECMA-376, part 1, 18 "SpreadsheetML".
 struct Workbook {
@@ -17,41 +17,58 @@ struct Workbook {
   /// As many rows as a sheet of Excel has.
   static let rowCountMax = 1_048_576
 
-  let archive: ZipArchive
+  let parts: PackageParts
   private(set) var sheets: [Sheet] = []
   private(set) var startsIn1904 = false
   private(set) var strings = SharedStrings()
   /// By the number of a cell's style.
   private(set) var formats: [NumberFormat] = []
 
-  init(_ bytes: [UInt8], _ budget: StatementBudget) throws(EngineError) {
-    archive = try ZipArchive(bytes, budget)
-    let relations = try readRelations()
-    guard let source = try archive.open("xl/workbook.xml") else {
-      let isOpenDocument = archive.entries.contains { $0.name == "content.xml" }
+  init(_ archive: ZipArchive) throws(EngineError) {
+    parts = PackageParts(archive)
+    let root = try parts.relationships(of: "")
+    let main = root.first { $0.type == "officeDocument" }?.path ?? "xl/workbook.xml"
+    guard !main.hasSuffix(".bin") else {
+      throw .file("it is a binary Excel workbook (.xlsb)", hint: "Save it as .xlsx or .csv.")
+    }
+    guard let xml = try parts.xml(at: main) else {
+      let isOpenDocument = parts.contains("content.xml")
       throw .file(
         isOpenDocument
           ? "it is an OpenDocument file" : "it is a ZIP file, but not an Excel workbook",
         hint: isOpenDocument
-          ? "Save it as .xlsx or .csv." : "Unzip it and import the extracted file.")
+          ? "Save it as .xlsx or .csv." : "Unzip it and import the extracted files.")
     }
-    let xml = XMLReader(source)
+    let relationships = try parts.relationships(of: main)
+    try readSheets(xml, relationships)
+    if let xml = try part("styles", relationships) { try readStyles(xml) }
+    if let xml = try part("sharedStrings", relationships) { strings = try SharedStrings(xml) }
+  }
+
+  /// The part of a type. Without a relationship of that type, it is found by its usual name.
+  private func part(_ type: String, _ relationships: [PackageParts.Relationship])
+    throws(EngineError) -> XMLReader?
+  {
+    try parts.xml(at: relationships.first { $0.type == type }?.path ?? "xl/\(type).xml")
+  }
+
+  private mutating func readSheets(_ xml: XMLReader, _ relationships: [PackageParts.Relationship])
+    throws(EngineError)
+  {
+    let targets = Dictionary(relationships.map { ($0.id, $0) }) { first, _ in first }
     while let event = try xml.next() {
       guard event == .open else { continue }
       if xml.isNamed("workbookPr") {
         startsIn1904 = ["1", "true"].contains(xml.attributeText("date1904") ?? "")
-      } else if xml.isNamed("sheet"), let id = xml.attributeText("r:id"),
-        let target = relations[id]
-      {
+      } else if xml.isNamed("sheet") {
+        // The namespace of `r:id` may have any prefix.
+        let target = xml.attributes.first { $0.name == "id" }.flatMap { targets[$0.value] }
+        guard let target, target.type != "chartsheet" else { continue }
         sheets.append(
           Sheet(
-            name: xml.attributeText("name") ?? "", path: target,
+            name: xml.attributeText("name") ?? "", path: target.path,
             isHidden: xml.attribute("state") != nil && xml.attributeText("state") != "visible"))
       }
-    }
-    try readStyles()
-    if let source = try archive.open("xl/sharedStrings.xml") {
-      strings = try SharedStrings(XMLReader(source))
     }
   }
 
@@ -69,22 +86,7 @@ struct Workbook {
       hint: names.isEmpty ? nil : "Available: \(names.joined(separator: ", "))")
   }
 
-  private func readRelations() throws(EngineError) -> [String: String] {
-    var targets: [String: String] = [:]
-    guard let source = try archive.open("xl/_rels/workbook.xml.rels") else { return targets }
-    let xml = XMLReader(source)
-    while let event = try xml.next() {
-      guard event == .open, let id = xml.attributeText("Id"),
-        let target = xml.attributeText("Target")
-      else { continue }
-      targets[id] = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/\(target)"
-    }
-    return targets
-  }
-
-  private mutating func readStyles() throws(EngineError) {
-    guard let source = try archive.open("xl/styles.xml") else { return }
-    let xml = XMLReader(source)
+  private mutating func readStyles(_ xml: XMLReader) throws(EngineError) {
     var custom: [Int: NumberFormat] = [:]
     var isInCells = false
     while let event = try xml.next() {

@@ -76,10 +76,14 @@ struct ZipArchive {
     return Int(truncatingIfNeeded: value)
   }
 
-  /// What is under a name, unpacked; nil if there is nothing of the name.
-  func open(_ name: String) throws(EngineError) -> (any InputSource)? {
-    let wanted = name.lowercased()
-    guard let entry = entries.first(where: { $0.name.lowercased() == wanted }) else { return nil }
+  /// The archive's file if it has exactly one, apart from folders and the metadata of macOS.
+  var onlyFile: Entry? {
+    let files = entries.filter { !$0.name.hasSuffix("/") && !$0.name.hasPrefix("__MACOSX/") }
+    return files.count == 1 ? files[0] : nil
+  }
+
+  /// The decompressed contents of an entry.
+  func open(_ entry: Entry) throws(EngineError) -> any InputSource {
     guard !entry.isEncrypted else { throw .file("it is encrypted; save it without a password") }
     let header = entry.headerOffset
     guard number(header, 4) == 0x0403_4B50 else { throw Self.damaged() }
@@ -93,7 +97,7 @@ struct ZipArchive {
     case 8:
       return DecompressingInput(
         MemoryInput(Array(packed)), .deflate, checksum: entry.checksum, budget: budget
-      ) { .file("its entry \(name) \($0)") }
+      ) { .file("its entry \(entry.name) \($0)") }
     default: throw .file("it uses the unsupported ZIP compression method \(entry.method)")
     }
   }

@@ -45,8 +45,14 @@ public final class DelimitedWriter: TableWriter {
   private var classifier = CellClassifier()
   private var buffer: [UInt8] = []
   private var hasBegun = false
+  private let escapesFormulas: Bool
+  public private(set) var formulas = FormulaCheck()
 
-  public init(_ output: any TextOutput, separator: UInt8, hasHeader: Bool) {
+  /// - Parameter escapesFormulas: puts an apostrophe before each cell that would be a formula.
+  public init(
+    _ output: any TextOutput, separator: UInt8, hasHeader: Bool, escapesFormulas: Bool = false
+  ) {
+    self.escapesFormulas = escapesFormulas
     self.output = output
     self.separator = separator
     dialect = CSVDialect(delimiter: separator)
@@ -64,7 +70,7 @@ public final class DelimitedWriter: TableWriter {
     guard hasHeader else { return }
     for (index, column) in columns.enumerated() {
       if index > 0 { buffer.append(separator) }
-      let name = ArraySlice(column.name.utf8)
+      let name = checked(ArraySlice(column.name.utf8))
       if let batch, kinds[index] == .text, !needsQuotes(name), isMistakable(batch, index) {
         dialect.append(name, forcesQuotes: true, to: &buffer)
       } else {
@@ -90,7 +96,8 @@ public final class DelimitedWriter: TableWriter {
       let start = buffer.count
       for (index, kind) in kinds.enumerated() {
         if index > 0 { buffer.append(separator) }
-        if let cell = batch.cell(row: row, column: index) { append(cell, kind) }
+        guard let cell = batch.cell(row: row, column: index) else { continue }
+        append(kind == .number ? cell : checked(cell), kind)
       }
       let isBlank = buffer.count == start + kinds.count - 1
       if isBlank { buffer.insert(contentsOf: "NULL".utf8, at: start) }
@@ -102,6 +109,12 @@ public final class DelimitedWriter: TableWriter {
   public func end() {
     if !hasBegun { writeHeader(over: nil) }
     flush()
+  }
+
+  private func checked(_ cell: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    if escapesFormulas, FormulaCheck.isFormula(cell) { return [UInt8(ascii: "'")] + cell }
+    formulas.add(cell: cell)
+    return cell
   }
 
   private func flush() {

@@ -19,8 +19,10 @@ struct JSONRows: RowWriter {
   mutating func begin(_ columns: [Column], sample: RowBatch?, to sink: inout LineSink) {
     kinds = columns.map(\.kind)
     var uses: [String: Int] = [:]
+    var taken = Set(columns.map(\.name))
     names = columns.map { column in
-      let use = uses[column.name, default: 0] + 1
+      var use = uses[column.name, default: 0] + 1
+      while use > 1, !taken.insert("\(column.name)_\(use)").inserted { use += 1 }
       uses[column.name] = use
       var bytes: [UInt8] = []
       JSON.write(use == 1 ? column.name : "\(column.name)_\(use)", to: &bytes)

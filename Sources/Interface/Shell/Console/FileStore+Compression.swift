@@ -1,5 +1,6 @@
 import Compression
 import EngineAPI
+import ImportExport
 
 /// Data files, which may be compressed with gzip or Zstandard.
 extension FileStore {
@@ -8,12 +9,24 @@ extension FileStore {
     throws(EngineError) -> [UInt8]
   {
     let bytes = try open(path).readAll(behind: prefix)
-    guard let codec = Codec(fileHead: bytes[prefix.count...], name: path) else { return bytes }
-    let compressed = MemoryInput(Array(bytes[prefix.count...]))
-    let input = DecompressingInput(compressed, codec, budget: budget) {
-      EngineError("import", .syntax, "\(path), its \(codec.rawValue) data \($0)")
+    guard SourceFile.isPacked(bytes[prefix.count...], name: path) else { return bytes }
+    let packed = Array(bytes[prefix.count...])
+    let file = try SourceFile(path, budget: budget) { () throws(EngineError) in MemoryInput(packed)
     }
-    return try input.decompressAll(after: prefix)
+    return try file.contents(after: prefix)
+  }
+
+  /// A file that can be read more than once. Input from a pipe is buffered for that.
+  func source(_ path: String, _ budget: StatementBudget) throws(EngineError) -> SourceFile {
+    var buffered: [UInt8]?
+    return try SourceFile(path, budget: budget) { () throws(EngineError) in
+      if let buffered { return MemoryInput(buffered) }
+      let input = try self.open(path)
+      guard input.sizeBytes == nil || path == "-" else { return input }
+      let bytes = try input.readAll()
+      buffered = bytes
+      return MemoryInput(bytes)
+    }
   }
 
   /// Like ``replace(_:)``, but compresses the file if its name ends in `.gz` or `.zst`.

@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import ImportExport
 import Workbench
 
 extension Workbench {
@@ -11,26 +12,53 @@ extension Workbench {
     guard let names = conversation.session.importExport?.filesRead(by: statement), !names.isEmpty
     else { return try execute(statement, parameters: parameters, in: conversation) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
-    let attached = try read(names, for: conversation, files)
+    let (attached, notices) = try read(names, for: conversation, files)
     let whole = AttachedFiles.joined(text, attached)
-    return try execute(whole.span, parameters: parameters, in: conversation)
+    let outcome = try execute(whole.span, parameters: parameters, in: conversation)
+    switch outcome {
+    case .tag(let tag, let own): return .tag(tag, notices: notices + own)
+    case .rows(let rows) where !notices.isEmpty: return .rows(RowsWithNotices(rows, notices))
+    default: return outcome
+    }
   }
 
-  /// Files that are read may read others.
+  /// Unpacks and decodes files as `\import` does. A script among them may read further files.
   private func read(_ names: [String], for conversation: HostedSession, _ files: any FileStore)
-    throws(EngineError) -> [AttachedFiles.File]
+    throws(EngineError) -> (files: [AttachedFiles.File], notices: [String])
   {
     var open = names
     var found: [AttachedFiles.File] = []
+    var notices: [String] = []
     while let name = open.popLast() {
       if found.contains(where: { $0.name == name }) { continue }
-      let content = try files.contents(of: name, budget)
+      let source = try files.source(name, budget)
+      if source.fileExtension == "bson" {
+        found.append((name, try source.contents()))
+        continue
+      }
+      let (content, encoding) = try source.text()
+      if encoding != .utf8 { notices.append("\(name) was read as \(encoding.rawValue)") }
       if let stop = budget.poll(taking: content.count), case .interrupted = stop {
         throw .interrupted()
       }
       found.append((name, content))
       open += conversation.session.importExport?.filesRead(by: content.span) ?? []
     }
-    return found
+    return (found, notices)
   }
+}
+
+private final class RowsWithNotices: RowSource {
+  private let source: any RowSource
+  private let added: [String]
+
+  init(_ source: any RowSource, _ notices: [String]) { (self.source, added) = (source, notices) }
+
+  var columns: [Column] { source.columns }
+  var tag: String? { source.tag }
+  var notices: [String] { added + source.notices }
+  var isStreaming: Bool { source.isStreaming }
+  var drawing: Figure? { source.drawing }
+
+  func nextBatch() throws(EngineError) -> RowBatch? { try source.nextBatch() }
 }

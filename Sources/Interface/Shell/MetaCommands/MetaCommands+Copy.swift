@@ -1,5 +1,7 @@
+import Compression
 import EngineAPI
 import EngineHost
+import ImportExport
 import Workbench
 
 extension MetaCommand {
@@ -24,8 +26,12 @@ extension MetaCommand {
     }
     switch transfer.direction {
     case .intoSession:
+      let statement = Array(transfer.statement.utf8)
+      if conversation.session.importExport?.filesRead(by: statement.span).isEmpty == false {
+        return try call.workbench.execute(statement.span, in: conversation, call.files)
+      }
       var text = try call.files.contents(
-        of: transfer.path, after: Array(transfer.statement.utf8) + [0x0A], call.workbench.budget)
+        of: transfer.path, after: statement + [0x0A], call.workbench.budget)
       if text.last != 0x0A { text.append(0x0A) }
       return try conversation.host.runStep(named: "\\copy \(call.rest)", sizeBytes: text.count) {
         () throws(EngineError) in try call.workbench.execute(text.span, in: conversation)
@@ -36,15 +42,20 @@ extension MetaCommand {
       guard case .rows(let source) = outcome else { return outcome }
       let file = try call.files.replaceCompressing(transfer.path)
       let interrupt = call.workbench.interrupt
+      let name = Codec.uncompressedName(transfer.path).lowercased()
+      let words = transfer.statement.lowercased().split { !$0.isLetter }
+      let isCSV = name.hasSuffix(".csv") || name.hasSuffix(".tsv") || words.contains("csv")
+      var formulas = FormulaCheck()
       while !file.isClosed, !interrupt.isSet, let batch = try source.nextBatch() {
         for row in 0..<batch.rowCount where !interrupt.isSet {
-          if let cell = batch.cell(row: row, column: 0) { file.write(Array(cell)) }
-          file.write([0x0A])
+          let line = batch.cell(row: row, column: 0) ?? []
+          if isCSV { formulas.add(line: line) }
+          file.write(line + [0x0A])
         }
       }
       if interrupt.isSet { throw .interrupted() }
       try file.finish()
-      return .said(source.tag ?? "")
+      return .tag(source.tag ?? "", notices: formulas.notices)
     }
   }
 }

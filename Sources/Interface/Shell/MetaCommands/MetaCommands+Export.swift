@@ -9,7 +9,7 @@ extension MetaCommand {
   /// `\export`: the way back of `\import`.
   static let exportCommand = MetaCommand(
     name: "export", group: .data,
-    syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME]",
+    syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME] [formulas escape]",
     summary: "export a table or query result to a file",
     details: [
       "The file extension selects the format: .csv, .tsv, .xlsx, .json, .jsonl, .md, "
@@ -19,6 +19,9 @@ extension MetaCommand {
         + "imports them as strings. Spreadsheet programs ignore these quotes, so use .xlsx if "
         + "you plan to open the file in one. In kv, NAME is the key prefix of the hashes to "
         + "export.",
+      "A spreadsheet evaluates a CSV cell that starts with =, +, - or @ as a formula, so such "
+        + "cells cause a warning. `formulas escape` puts an apostrophe before them, and "
+        + "`formulas keep` turns the warning off.",
       "In an .xlsx file, values that Excel cannot store exactly are written as text, and "
         + "a notice is printed. This applies to integers and decimals with more than 15 "
         + "digits, NaN, infinity, dates before March 1900 or after 9999, and times with a "
@@ -67,13 +70,23 @@ private struct ExportRequest {
   let path: String
   private let form: Form
   private let options: ImportOptions
+  /// Whether to escape formulas; nil to warn about them.
+  private var escapesFormulas: Bool?
 
   init(parsing call: MetaCall) throws(EngineError) {
     guard let (source, rest) = Self.split(call.rest) else { throw call.wrongUsage() }
-    let words = MetaCall.words(of: rest)
+    var words = MetaCall.words(of: rest)
     guard let path = words.first, !source.isEmpty else { throw call.wrongUsage() }
     self.source = source
     self.path = path
+    let names = stride(from: 1, to: words.count - 1, by: 2)
+    if let index = names.first(where: { words[$0].lowercased() == "formulas" }) {
+      guard let escapes = ["escape": true, "keep": false][words[index + 1].lowercased()] else {
+        throw .usage("'formulas' must be escape | keep, not '\(words[index + 1])'")
+      }
+      escapesFormulas = escapes
+      words.removeSubrange(index...index + 1)
+    }
     options = try ImportOptions(parsing: words.dropFirst())
     let ending = Codec.uncompressedName(path).split(separator: ".").last?.lowercased() ?? ""
     guard let form = Self.forms.first(where: { $0.ending == ending })?.form else {
@@ -99,7 +112,13 @@ private struct ExportRequest {
     let output = try call.files.replaceCompressing(path)
     output.write(content)
     try output.finish()
-    return .said("\(counted(content.count, "byte")) to \(path)")
+    let words = MetaCall.words(of: rest)
+    let names = stride(from: 1, to: words.count, by: 2).map { words[$0] }
+    return .tag("\(counted(content.count, "byte")) to \(path)", notices: unused(names, path))
+  }
+
+  private static func unused(_ options: [String], _ path: String) -> [String] {
+    options.map { "WARNING:  the option `\($0)` has no effect on \(path)" }
   }
 
   /// Splits at the last `to` outside of quotes.
@@ -148,24 +167,40 @@ private struct ExportRequest {
     throws(EngineError) -> (count: Int, notices: [String])
   {
     var notices: [String] = []
+    var unused = options.names + (escapesFormulas == nil ? [] : ["formulas"])
     let counted = CountedRows(rows)
     let hasHeader = options.hasHeader ?? true
     switch form {
     case .rendered(let format):
+      counted.checksEncoding = true
       let renderer = Renderer(Presentation(format: format), interrupt: workbench.interrupt)
       try renderer.render(.rows(counted), to: output)
+      if counted.invalidCount > 0 {
+        notices = [
+          "WARNING:  bytes that are not UTF-8 were replaced in \(counted.invalidCount) of the "
+            + "values\nHINT:  A .csv file keeps them."
+        ]
+      }
     case .delimited(let usual):
       var separator = usual
-      if case .byte(let byte) = options.separator { separator = byte }
-      let writer = DelimitedWriter(output, separator: separator, hasHeader: hasHeader)
+      if case .byte(let byte) = options.separator {
+        separator = byte
+        unused.removeAll { $0 == "separator" }
+      }
+      unused.removeAll { $0 == "header" || $0 == "formulas" }
+      let writer = DelimitedWriter(
+        output, separator: separator, hasHeader: hasHeader, escapesFormulas: escapesFormulas == true
+      )
       try write(UnquotedRows.around(counted), to: writer, output, workbench)
+      if escapesFormulas == nil { notices = writer.formulas.notices }
     case .workbook:
       let writer = WorkbookWriter(output, hasHeader: hasHeader, sheet: options.sheet)
       try write(UnquotedRows.around(counted), to: writer, output, workbench)
       notices = writer.notices
+      unused.removeAll { $0 == "header" || $0 == "sheet" }
     }
     if workbench.interrupt.isSet { throw .interrupted() }
-    return (counted.rowCount, notices)
+    return (counted.rowCount, notices + Self.unused(unused, path))
   }
 
   private func write(
@@ -184,6 +219,9 @@ private struct ExportRequest {
 private final class CountedRows: RowSource {
   private let source: any RowSource
   private(set) var rowCount = 0
+  var checksEncoding = false
+  /// The number of cells that are not UTF-8, if that is checked.
+  private(set) var invalidCount = 0
 
   init(_ source: any RowSource) { self.source = source }
 
@@ -193,8 +231,16 @@ private final class CountedRows: RowSource {
   var isStreaming: Bool { source.isStreaming }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
-    let batch = try source.nextBatch()
-    rowCount += batch?.rowCount ?? 0
+    guard let batch = try source.nextBatch() else { return nil }
+    rowCount += batch.rowCount
+    guard checksEncoding else { return batch }
+    for row in 0..<batch.rowCount {
+      invalidCount += (0..<batch.columnCount).count { column in
+        guard let cell = batch.cell(row: row, column: column), cell.contains(where: { $0 >= 0x80 })
+        else { return false }
+        return String(validating: cell, as: UTF8.self) == nil
+      }
+    }
     return batch
   }
 }

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 import EngineHost
 import ImportExport
@@ -13,12 +14,12 @@ extension MetaCommand {
       "The separator, encoding, header and column types are inferred from the whole file. "
         + "The output shows each inferred setting and the option that overrides it. If the "
         + "table exists and has matching columns, the rows are appended. Existing data is "
-        + "never replaced. The file may be compressed with gzip or Zstandard.",
+        + "never replaced. The file may be compressed with gzip, Zstandard or ZIP.",
       "In kv, each row becomes a hash. In cql, Loupe chooses a primary key for the new "
-        + "table. An error or "
-        + "Ctrl-C rolls back the import, except on a real MongoDB server, which keeps any "
-        + "JSON or BSON documents imported before the error. `\\undo` reverts a completed "
-        + "import.",
+        + "table. In doc and search, the objects of a JSON file are stored as they are.",
+      "An error or Ctrl-C rolls back the import. Where that is impossible, such as in a capped "
+        + "collection on a MongoDB server, the error says which rows remain. `\\undo` reverts a "
+        + "completed import.",
       "Options: "
         + ImportOptions.all.map { "\($0.name) (\($0.syntax))" }.joined(separator: ", ") + ".",
     ],
@@ -39,11 +40,14 @@ extension MetaCommand {
     let own = try conversation.session.importExport?.importStatement(
       file: path, into: options.target)
     if let statement = own {
+      if let name = options.names.first(where: { $0 != "into" }) {
+        throw .usage("the option `\(name)` does not apply to \(path)")
+      }
       let text = Array(statement.utf8)
       return try call.workbench.execute(text.span, in: conversation, call.files)
     }
-    let run = ImportRun(call.workbench, conversation, ReopenedFile(path, call.files))
-    return .view(name: "import", try run.run(options))
+    let run = ImportRun(call.workbench, conversation, path)
+    return .view(name: "import", try run.run(options, call.files))
   }
 }
 
@@ -51,38 +55,49 @@ extension MetaCommand {
 private struct ImportRun {
   private let workbench: Workbench
   private let conversation: HostedSession
-  private let source: ReopenedFile
+  private let path: String
 
-  init(_ workbench: Workbench, _ conversation: HostedSession, _ source: ReopenedFile) {
+  init(_ workbench: Workbench, _ conversation: HostedSession, _ path: String) {
     self.workbench = workbench
     self.conversation = conversation
-    self.source = source
+    self.path = path
   }
 
-  func run(_ options: ImportOptions) throws(EngineError) -> ImportReport {
-    let session = conversation.session.importExport
+  func run(_ options: ImportOptions, _ files: any FileStore) throws(EngineError) -> ImportReport {
+    let (session, family) = (conversation.session.importExport, conversation.host.family)
+    let keepsDocuments = family.shellSupport.importsDocuments
+    let findsKey = session?.wantsKeys == true || keepsDocuments && options.key != nil
     let file = try TableFile(
-      source.path, options, findsKey: session?.wantsKeys ?? false, budget: workbench.budget
-    ) { () throws(EngineError) in try source.open() }
+      try files.source(path, workbench.budget), options, findsKey: findsKey,
+      keepsDocuments: keepsDocuments)
     guard let intake = try session?.bulkLoader(for: file.shape) else {
-      throw .usage("\(conversation.host.family.name) does not support \\import")
+      throw .usage("\(family.name) does not support \\import")
     }
     let rows = try file.rows(as: intake.columns.map(\.type))
-    let name = "\\import \(source.path)"
+    let name = "\\import \(path)"
     workbench.steps.hold(as: name)
     defer { workbench.steps.release() }
     try conversation.host.runStep(named: name, sizeBytes: file.sizeBytes) {
       () throws(EngineError) in try move(rows, intake)
     }
+    var assumptions = file.assumptions + rows.assumptions + intake.assumptions
+    if options.key != nil, !findsKey {
+      assumptions.append(Assumption("the option `key` has no effect in \(family.name)"))
+    }
+    let columns = file.shape.holdsDocuments ? [] : intake.columns
     return ImportReport(
-      file: source.path, target: intake.target, rowCount: file.rowCount,
-      columns: intake.columns.map { .init(name: $0.name, type: $0.type.rawValue) },
-      assumptions: file.assumptions + intake.assumptions)
+      file: path, target: intake.target,
+      rowCount: (intake as? any DetailedLoader)?.storedCount ?? file.rowCount,
+      columns: columns.map { .init(name: $0.name, type: $0.type.rawValue) },
+      assumptions: assumptions)
   }
 
   private func move(_ rows: TableRows, _ intake: any BulkLoader) throws(EngineError) {
+    // If this fails, there is nothing to roll back, and the target may belong to another client.
+    let opening = intake.opening
+    try execute(Array(opening.prefix(1)))
     do throws(EngineError) {
-      try execute(intake.opening)
+      try execute(Array(opening.dropFirst()))
       while let batch = try rows.nextBatch() {
         let statements = try intake.statements(adding: batch)
         do throws(EngineError) { try execute(statements) } catch {
@@ -91,16 +106,17 @@ private struct ImportRun {
       }
       try execute(intake.closing)
     } catch {
+      // A position refers to a statement that the user has not seen.
+      var error = error
+      error.span = nil
       throw abandon(intake, after: error)
     }
   }
 
   /// Converts an error's line numbers from the batch that the family received to the file.
   private func placed(_ error: EngineError, _ lines: ClosedRange<Int>) -> EngineError {
-    var error = error
-    let place =
-      "The rows are from lines \(lines.lowerBound) to \(lines.upperBound) of \(source.path)."
-    error.detail = error.detail.map { "\($0)\($0.hasSuffix(".") ? "" : ".") \(place)" } ?? place
+    var error = error.adding(
+      detail: "The rows are from lines \(lines.lowerBound) to \(lines.upperBound) of \(path).")
     // A line number in the context counts from the start of the batch, not of the file.
     let context = error.context?.split(separator: "\n").filter { !$0.hasPrefix("COPY ") } ?? []
     error.context = context.isEmpty ? nil : context.joined(separator: "\n")
@@ -113,11 +129,9 @@ private struct ImportRun {
     workbench.interrupt.clear()
     defer { if wasAsked { workbench.interrupt.set() } }
     do throws(EngineError) { try execute(intake.abandoning) } catch let second {
-      var error = error
-      error.detail = "The partial import could not be rolled back: \(second.message)"
-      return error
+      return error.adding(detail: "The import could not be rolled back: \(second.message)")
     }
-    return error
+    return (intake as? any DetailedLoader)?.remainder.map { error.adding(detail: $0) } ?? error
   }
 
   private func execute(_ statements: [RawStatement]) throws(EngineError) {
@@ -127,6 +141,12 @@ private struct ImportRun {
         case .text(let text): try workbench.execute(text.span, in: conversation)
         case .words(let words): try workbench.execute(words: words, in: conversation)
         }
+      if case .response(let response) = outcome, response.status >= 400 {
+        let cause = (try? JSON(parsing: response.body))?["error"]
+        throw EngineError(
+          cause?["type"]?.stringValue ?? "import", .usage,
+          cause?["reason"]?.stringValue ?? "the request failed with status \(response.status)")
+      }
       if case .blocked(let holder) = outcome {
         workbench.cancelWait(of: conversation)
         if holder == nil, Topology.isReplicated(conversation.host.engine) {
@@ -142,24 +162,11 @@ private struct ImportRun {
   }
 }
 
-/// A file that can be read again from the start. Input from a pipe is buffered.
-private final class ReopenedFile {
-  let path: String
-  private let files: any FileStore
-  private var kept: [UInt8]?
-
-  init(_ path: String, _ files: any FileStore) {
-    self.path = path
-    self.files = files
-  }
-
-  func open() throws(EngineError) -> any InputSource {
-    if let kept { return MemoryInput(kept) }
-    let source = try files.open(path)
-    guard source.sizeBytes == nil || path == "-" else { return source }
-    let bytes = try source.readAll()
-    kept = bytes
-    return MemoryInput(bytes)
+extension EngineError {
+  fileprivate func adding(detail sentence: String) -> EngineError {
+    var error = self
+    error.detail = detail.map { "\($0)\($0.hasSuffix(".") ? "" : ".") \(sentence)" } ?? sentence
+    return error
   }
 }
 
@@ -173,18 +180,20 @@ struct ImportReport: Snapshot {
   var file: String
   var target: String
   var rowCount: Int
+  /// Empty for whole documents.
   var columns: [Column]
   var assumptions: [Assumption]
 
   func figure() -> Figure {
-    let rows = counted(rowCount, "row")
+    let rows = counted(rowCount, columns.isEmpty ? "document" : "row")
     let names = columns.map { "\($0.name) \($0.type)" }.joined(separator: ", ")
+    let lines = columns.isEmpty ? [] : HelpColumns.wrap(names, to: HelpColumns.width - 2)
     let table = FigureTable(
       [.init("inferred"), .init("to override")],
       rows: assumptions.map { .init([$0.text, $0.otherwise]) })
     return .stack(
       [.text("\(target): \(rows) from \(file)")]
-        + HelpColumns.wrap(names, to: HelpColumns.width - 2).map { .text("  \($0)") }
+        + lines.map { .text("  \($0)") }
         + (assumptions.isEmpty ? [] : [.table(table)]))
   }
 }

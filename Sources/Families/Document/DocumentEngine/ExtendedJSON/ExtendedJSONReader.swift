@@ -16,7 +16,12 @@ struct ExtendedJSONReader {
   /// A list of documents was begun.
   private var isInList = false
 
-  init(_ text: [UInt8]) { scanner = JSONScanner(text) }
+  private let keepsDigits: Bool
+
+  /// - Parameter keepsDigits: reads a number that is too long for a double as a Decimal128.
+  init(_ text: [UInt8], keepsDigits: Bool = false) {
+    (scanner, self.keepsDigits) = (JSONScanner(text), keepsDigits)
+  }
 
   /// The one value of a text.
   static func value(_ text: String) throws(EngineError) -> BSONValue {
@@ -73,7 +78,16 @@ struct ExtendedJSONReader {
     }
     let text = String(decoding: scanner.text[range], as: UTF8.self)
     if let whole = Int(text) { return .integer(whole) }
-    return .double(Double(text) ?? .nan)
+    let double = Double(text) ?? .nan
+    guard keepsDigits, !DecimalDigits.fitsDouble(scanner.text[range]) else {
+      return .double(double)
+    }
+    // Many programs print a double with 17 digits, where fewer would identify it.
+    let isPrintedDouble =
+      text.contains(".") && double.isNormal
+      && DecimalDigits.significant(in: scanner.text[range]).count <= 17
+    return isPrintedDouble
+      ? .double(double) : Decimal128(text).map { .decimal128($0) } ?? .double(double)
   }
 
   private mutating func readString() throws(EngineError) -> String {

@@ -130,6 +130,7 @@ final class DocumentSession: Session {
         shell.lastCursor = cursor
         return .documents(try CursorDocuments(cursor))
       }
+      if let rows = value.object?.host as? DocumentRows { return .rows(rows) }
       if let result = try shell.result(value) { return .value(result) }
       return .written(try shell.realm.inspected(value) + "\n", then: nil)
     } catch {

@@ -28,6 +28,8 @@ final class Shell {
   var lastCursor: CursorObject?
   /// The files that the running statement reads, by their names.
   var files: [String: [UInt8]] = [:]
+  /// The `\import` that is in progress.
+  var activeImport: CollectionImport?
   /// How deep the value that is being turned into a document has been gone down.
   var nesting = 0
   /// The size of that value so far.

@@ -24,6 +24,7 @@ extension QueryCompiler {
       var lineNumber: Int64 = load.hasHeaders ? 1 : 0
       while let fields = reader.next() {
         try frame.context.step()
+        if reader.hasOpenQuote { break }
         let cells = fields.map {
           $0.value.isEmpty && !$0.isQuoted ? GraphValue.null : .text($0.value)
         }
@@ -39,6 +40,11 @@ extension QueryCompiler {
         lineNumber += 1
         (frame.slots[lineSlot], frame.slots[fileSlot]) = (.integer(lineNumber), path)
         guard try next(frame) else { return false }
+      }
+      guard !reader.hasOpenQuote else {
+        throw EngineError(
+          "ExternalResourceFailed", .syntax,
+          "\(ValueText.plain(url)) has a quote that is opened and never closed")
       }
       return true
     }

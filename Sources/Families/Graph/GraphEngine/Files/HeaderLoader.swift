@@ -42,7 +42,7 @@ final class HeaderLoader: BulkLoader {
 
   let columns: [TableShape.Column]
   let target: String
-  let assumptions: [Assumption] = []
+  private(set) var assumptions: [Assumption] = []
   private let fields: [Field]
   private let isOfNodes: Bool
   /// Of rows that name none: after the file.
@@ -138,14 +138,23 @@ final class HeaderLoader: BulkLoader {
       return "[\(items.joined(separator: ", "))]"
     }
     switch type {
-    case "int", "long", "short", "byte": return Int64(text).map(String.init) ?? quoted(text)
+    case "int", "long", "short", "byte": return Int64(text).map(String.init) ?? kept(text, type)
     case "float", "double":
-      return Double(text)?.isFinite == true ? "toFloat(\(quoted(text)))" : quoted(text)
+      return Double(text)?.isFinite == true ? "toFloat(\(quoted(text)))" : kept(text, type)
     case "boolean": return text.lowercased() == "true" ? "true" : "false"
     case "date", "time", "localtime", "datetime", "localdatetime", "duration":
       return "\(type)(\(quoted(text)))"
-    default: return quoted(text)
+    case "string", "char": return quoted(text)
+    default: return kept(text, type)
     }
+  }
+
+  /// The string literal for a value that cannot be read as its column's type.
+  private func kept(_ text: String, _ type: String) -> String {
+    if assumptions.isEmpty {
+      assumptions = [Assumption("`\(text.prefix(40))` is stored as a string, not as \(type)")]
+    }
+    return quoted(text)
   }
 }
 

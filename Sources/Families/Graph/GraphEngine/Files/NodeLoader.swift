@@ -1,14 +1,16 @@
+import DataFormats
 import EngineAPI
 
 /// Rows of a file on their way into the graph: each becomes a node with the table's name as label.
 final class NodeLoader: BulkLoader {
   let columns: [TableShape.Column]
   let target: String
-  let assumptions: [Assumption] = []
+  private(set) var assumptions: [Assumption] = []
   private let label: String
 
   init(_ table: TableShape) {
-    columns = table.columns
+    // Cypher has no exact decimals.
+    columns = table.columns.map { $0.type == .decimal ? TableShape.Column($0.name, .real) : $0 }
     let name = table.name.prefix(1).uppercased() + table.name.dropFirst()
     label = ValueText.name(name)
     target = "nodes :\(label)"
@@ -23,7 +25,7 @@ final class NodeLoader: BulkLoader {
       let cells = columns.indices.compactMap { column in
         batch.cell(row: row, column: column).map { cell in
           ValueText.name(columns[column].name) + ": "
-            + Self.literal(Array(cell), columns[column].type)
+            + literal(Array(cell), columns[column])
         }
       }
       text += "{" + cells.joined(separator: ", ") + "}"
@@ -31,18 +33,58 @@ final class NodeLoader: BulkLoader {
     return [.text(text + "] AS row CREATE (n:\(label)) SET n = row;")]
   }
 
-  private static func literal(_ cell: [UInt8], _ type: EngineAPI.ValueType) -> String {
+  private func literal(_ cell: [UInt8], _ column: TableShape.Column) -> String {
     let text = String(decoding: cell, as: UTF8.self)
     let quoted = ValueText.text(of: .text(cell))
-    switch type {
+    switch column.type {
     case .boolean: return ["t", "true"].contains(text.lowercased()) ? "true" : "false"
     case .integer: return Int64(text) == nil ? quoted : text
-    case .decimal, .real: return Double(text)?.isFinite == true ? "toFloat(\(quoted))" : quoted
+    case .decimal, .real: return Self.float(text)
     case .date: return "date(\(quoted))"
     case .time: return "localtime(\(quoted))"
-    case .timestamp: return "localdatetime(\(instant(text)))"
-    case .instant: return "datetime(\(instant(text)))"
-    case .json, .text: return quoted
+    case .timestamp: return "localdatetime(\(Self.instant(text)))"
+    case .instant: return "datetime(\(Self.instant(text)))"
+    case .text: return quoted
+    case .json:
+      if let property = (try? JSON(parsing: cell)).flatMap(Self.property) { return property }
+      let note = Assumption("objects and mixed lists in \(column.name) are stored as JSON strings")
+      if !assumptions.contains(note) { assumptions.append(note) }
+      return quoted
+    }
+  }
+
+  private static func float(_ text: String) -> String {
+    let special = ["NaN": "(0.0 / 0.0)", "Infinity": "(1.0 / 0.0)", "-Infinity": "(-1.0 / 0.0)"]
+    return special[text] ?? "toFloat('\(text)')"
+  }
+
+  /// The literal of a scalar or of a list of one scalar type; nil if no property holds the value
+  /// unchanged.
+  private static func property(_ json: JSON) -> String? {
+    guard case .array(let items) = json else { return scalar(json)?.literal }
+    var scalars = items.compactMap { scalar($0) }
+    if scalars.contains(where: { $0.type == .real }) {
+      scalars = items.compactMap { scalar($0, prefersFloat: true) }
+    }
+    guard scalars.count == items.count, scalars.allSatisfy({ $0.type == scalars[0].type }) else {
+      return nil
+    }
+    return "[\(scalars.map(\.literal).joined(separator: ", "))]"
+  }
+
+  private static func scalar(_ json: JSON, prefersFloat: Bool = false)
+    -> (literal: String, type: EngineAPI.ValueType)?
+  {
+    switch json {
+    case .bool(let flag): return ("\(flag)", .boolean)
+    case .string(let text): return (ValueText.text(of: .text(text)), .text)
+    case .number(let digits):
+      if !prefersFloat, let integer = Int64(digits) { return ("\(integer)", .integer) }
+      let bytes = ArraySlice(digits.utf8)
+      // Many programs print a double with 17 digits, where fewer would identify it.
+      let isPrintedDouble = digits.contains(".") && DecimalDigits.significant(in: bytes).count == 17
+      return isPrintedDouble || DecimalDigits.fitsDouble(bytes) ? (float(digits), .real) : nil
+    case .null, .array, .object: return nil
     }
   }
 

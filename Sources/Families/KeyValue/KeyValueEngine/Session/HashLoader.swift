@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Rows of a file on their way into hashes, one a row.
@@ -7,10 +8,10 @@ import EngineAPI
 ///
 /// The key is the table's name with the row's key behind it, or the row's number where no column
 /// tells the rows apart. Cells without a value are no fields.
-final class HashLoader: BulkLoader {
+final class HashLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
-  let assumptions: [Assumption]
+  private(set) var assumptions: [Assumption]
   private let session: KeyValueSession
   private let prefix: [UInt8]
   private let keyIndex: Int?
@@ -41,6 +42,8 @@ final class HashLoader: BulkLoader {
     ]
   }
 
+  var storedCount: Int? { made.rowCount }
+
   var opening: [RawStatement] { [] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
@@ -59,6 +62,11 @@ final class HashLoader: BulkLoader {
       var words = [Array("HSET".utf8), key]
       for (column, field) in fields.enumerated() {
         if let cell = batch.cell(row: row, column: column) { words += [field, Array(cell)] }
+      }
+      guard words.count > 2 else {
+        let note = Assumption("rows without any value are skipped, because a hash cannot be empty")
+        if !assumptions.contains(note) { assumptions.append(note) }
+        continue
       }
       made.append(key)
       statements.append(.words(words))

@@ -1,13 +1,17 @@
+import DataFormats
 import EngineAPI
 
 /// Rows of a file on their way into a queue: a persistent message each, its body a JSON object.
 ///
 ///     id,name          {"id": 7, "name": "nut"}
 ///     7,nut    ──►
-final class MessageLoader: BulkLoader {
+final class MessageLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
-  let assumptions = [Assumption("each row becomes a message: a JSON object keyed by column name")]
+  private(set) var assumptions = [
+    Assumption("each row becomes a message: a JSON object keyed by column name")
+  ]
+  private(set) var remainder: String?
   private let queue: String
   /// A queue that exists keeps its settings and bindings, whatever happens.
   private let isNew: Bool
@@ -26,6 +30,15 @@ final class MessageLoader: BulkLoader {
     columns = table.columns
     queue = table.name
     target = "queue \(table.name)"
+    guard let queue = host.queues[table.name] else { return }
+    let holder = try broker.reachableHolder(of: queue).queue
+    if holder.settings.hasBound {
+      assumptions.append(
+        Assumption("the queue drops messages beyond its length limit", otherwise: "into NAME"))
+    }
+    if holder.consumers.first != nil {
+      remainder = "The queue was purged, but its consumers keep the messages that they received."
+    }
   }
 
   var opening: [RawStatement] {

@@ -144,7 +144,8 @@ struct BulkLines {
 
   /// What a line of a file, or two of them, bring.
   enum Item {
-    case document(id: String?, JSON)
+    /// - Parameter isNew: the write fails if the ID exists.
+    case document(id: String?, JSON, isNew: Bool = false)
     case deletion(id: String)
     /// A part of a document, or a script that changes it.
     case update(id: String, JSON)
@@ -166,6 +167,9 @@ struct BulkLines {
         items.append(Self.document(json))
         continue
       }
+      if let option = action.value.members.first(where: { Self.bulkOptions.contains($0.name) }) {
+        throw .illegalArgument("line \(number) has the option [\(option.name)], which needs _bulk")
+      }
       let id = action.value["_id"]?.text
       if action.name == "delete", let id {
         items.append(.deletion(id: id))
@@ -179,16 +183,22 @@ struct BulkLines {
       if action.name == "update", let id {
         items.append(.update(id: id, body))
       } else {
-        items.append(.document(id: id, body))
+        items.append(.document(id: id, body, isNew: action.name == "create"))
       }
     }
     return items
   }
 
+  /// The keys of an action that only `_bulk` supports.
+  private static let bulkOptions: Set<String> = [
+    "routing", "pipeline", "version_type", "if_seq_no", "if_primary_term", "retry_on_conflict",
+    "require_alias", "dynamic_templates",
+  ]
+
   /// `{"index": {"_id": "1"}}`, and no document that looks nearly so.
-  private static func action(_ json: JSON) -> JSON.Member? {
+  static func action(_ json: JSON) -> JSON.Member? {
     guard let action = json.members.first, json.members.count == 1, action.value.isObject,
-      action.value.members.allSatisfy({ $0.name.hasPrefix("_") })
+      action.value.members.allSatisfy({ $0.name.hasPrefix("_") || bulkOptions.contains($0.name) })
     else { return nil }
     switch action.name {
     case "index", "create": return action

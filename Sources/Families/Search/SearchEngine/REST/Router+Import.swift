@@ -16,25 +16,29 @@ extension Router {
     // The session has read the file, and an import always refreshes.
     try call.url.hint(.text, "file", "refresh")
     let writer = try DocumentWriter(call)
-    options.operation = isStream ? "create" : "index"
+    // The client deletes a new index if the import fails.
+    let isNewIndex = try call.url.flag("new_index") ?? false
     var outcomes: [WriteOutcome] = []
-    do throws(SearchFault) {
-      for item in items {
-        if outcomes.count % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
-        let outcome =
-          switch item {
-          case .document(let id, let source): try writer.put(source, id: id, in: name, options)
-          case .deletion(let id): try writer.delete(id, in: name, options)
-          case .update(let id, let body): try update(id, with: body, in: name, writer, options)
-          }
-        outcomes.append(outcome)
+    var failure: (error: SearchFault, number: Int)?
+    // A cluster sends all writes to its shards at once, and cannot roll them back.
+    for (offset, item) in items.enumerated() where failure == nil || call.distributed != nil {
+      do throws(SearchFault) {
+        if offset % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
+        outcomes.append(try write(item, to: name, writer, options, isStream: isStream))
+      } catch {
+        if error.engineError != nil, call.distributed != nil { throw error }
+        failure = failure ?? (error, offset + 1)
       }
-    } catch {
+    }
+    if let (error, number) = failure {
       if call.distributed == nil { try rollBack(outcomes, to: descriptions, call) }
       if error.engineError != nil { throw error }
       var cause = error.cause.map { ": " + $0.reason } ?? ""
-      if call.distributed?.hasWritten == true { cause += "; a cluster keeps the other documents" }
-      throw importFault(error, "document \(outcomes.count + 1): " + error.reason + cause)
+      if call.distributed?.hasWritten == true, !isNewIndex {
+        cause +=
+          "; the cluster keeps the \(outcomes.count) of \(items.count) documents that it accepted"
+      }
+      throw importFault(error, "document \(number): " + error.reason + cause)
     }
     for name in Set(outcomes.map(\.index)).sorted() {
       call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
@@ -42,13 +46,21 @@ extension Router {
     return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
   }
 
-  private static func update(
-    _ id: String, with body: JSON, in name: String, _ writer: DocumentWriter,
-    _ options: WriteOptions
+  private static func write(
+    _ item: BulkLines.Item, to name: String, _ writer: DocumentWriter, _ options: WriteOptions,
+    isStream: Bool
   ) throws(SearchFault) -> WriteOutcome {
     var options = options
-    let update = try UpdateRequest(body, &options)
-    return try writer.update(update, id: id, in: name, options).0
+    options.operation = isStream ? "create" : "index"
+    switch item {
+    case .document(let id, let source, let isNew):
+      if isNew { options.operation = "create" }
+      return try writer.put(source, id: id, in: name, options)
+    case .deletion(let id): return try writer.delete(id, in: name, options)
+    case .update(let id, let body):
+      let update = try UpdateRequest(body, &options)
+      return try writer.update(update, id: id, in: name, options).0
+    }
   }
 
   /// Restores the documents and mappings that writes changed, and deletes indices they created.

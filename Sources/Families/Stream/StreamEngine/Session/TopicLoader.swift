@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Rows of a file on their way into a topic, each a record whose value is a JSON object.
@@ -7,13 +8,14 @@ import EngineAPI
 ///
 /// A topic that is there already gets them in one transaction, so that a reader of
 /// committed records sees all of them or none.
-final class TopicLoader: BulkLoader {
+final class TopicLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
   let assumptions: [Assumption]
   private let topic: String
   private let keyIndex: Int?
   private let isNew: Bool
+  private var sentCount = 0
 
   init(_ table: TableShape, in session: StreamSession) throws(EngineError) {
     guard !session.producer.isInTransaction else {
@@ -49,6 +51,7 @@ final class TopicLoader: BulkLoader {
       words.append(key.map { Array($0) } ?? [])
       words.append(Array(JSON.object(members).serialized().utf8))
     }
+    sentCount += batch.rowCount
     return [.words(words)]
   }
 
@@ -65,6 +68,12 @@ final class TopicLoader: BulkLoader {
   }
 
   var closing: [RawStatement] { isNew ? [] : [.text("commit")] }
+
+  var remainder: String? {
+    guard !isNew, sentCount > 0 else { return nil }
+    return "The import's transaction was aborted. Up to \(counted(sentCount, "record")) of it "
+      + "remain in the log, where only a read_committed consumer skips them."
+  }
 
   var abandoning: [RawStatement] {
     [.text(isNew ? "topic delete \(topic) if-exists" : "abort")]

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// Rows of a file on their way into a new table, some at once in a batch.
@@ -18,6 +19,7 @@ final class TableLoader: BulkLoader {
   private let creations: [String]
   private let removals: [String]
   private let numberColumn: String?
+  private let keyIndex: Int?
   private var rowCount = 0
 
   init(_ table: TableShape, in session: WideColumnSession) throws(EngineError) {
@@ -47,6 +49,7 @@ final class TableLoader: BulkLoader {
           "the primary key is \(number), the row's number", otherwise: "key COLUMN"))
     }
     target = "table \(name)"
+    keyIndex = table.keyIndex
     var creations = ["CREATE TABLE \(name) (\(types.joined(separator: ", ")))"]
     var removals = ["DROP TABLE IF EXISTS \(name)"]
     if session.engine.catalog.keyspaces[keyspace] == nil, parts.count < 2 {
@@ -86,6 +89,7 @@ final class TableLoader: BulkLoader {
   var opening: [RawStatement] { creations.map { .text($0) } }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
+    try checkTimestamps(in: batch)
     var (statements, row) = ([RawStatement](), 0)
     while row < batch.rowCount {
       var text = Array("BEGIN UNLOGGED BATCH\n".utf8)
@@ -108,6 +112,23 @@ final class TableLoader: BulkLoader {
       size
         + (batch.cell(row: row, column: column).map { $0.count + 8 + BatchSize.cellOverheadBytes }
           ?? 0)
+    }
+  }
+
+  /// A timestamp has milliseconds, so rows whose keys differ by less would overwrite each other.
+  private func checkTimestamps(in batch: RowBatch) throws(EngineError) {
+    for (index, column) in columns.enumerated() where [.timestamp, .instant].contains(column.type) {
+      let isTruncated = (0..<batch.rowCount).contains { row in
+        DecimalDigits.fractionCount(ofTime: batch.cell(row: row, column: index) ?? []) > 3
+      }
+      guard isTruncated else { continue }
+      guard index != keyIndex else {
+        throw EngineError(
+          "import", .usage, "the key \(column.name) has times that are finer than milliseconds",
+          hint: "Use `key none` to number the rows, or `types \(column.name)=text`.")
+      }
+      let note = Assumption("times in \(column.name) are truncated to milliseconds")
+      if !assumptions.contains(note) { assumptions.append(note) }
     }
   }
 

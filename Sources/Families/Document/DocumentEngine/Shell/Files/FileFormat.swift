@@ -1,12 +1,12 @@
 import Compression
-import DataFormats
-import DateTime
 import EngineAPI
 import JavaScript
 
 /// The forms in which MongoDB's tools keep documents.
 enum FileFormat: String {
-  case json, jsonl, bson, csv
+  case json, jsonl, bson
+  /// A table, which the shell writes in any of its formats.
+  case rows = "csv"
   case metadata = "metadata.json"
 
   /// By a file's name; nil for others.
@@ -26,7 +26,7 @@ enum FileFormat: String {
 }
 
 extension CollectionObject {
-  /// `importFile(name)` and `exportFile(format)`: what `\import` and `\export` run.
+  /// The methods that `\import` and `\export` run.
   static var filing: KeyValuePairs<String, NativeFunction> {
     [
       "importFile": { call throws(ScriptFault) in
@@ -35,7 +35,14 @@ extension CollectionObject {
         guard let content = collection.shell.files[name] else {
           throw call.realm.unsupported("importFile() needs the file name as a string literal")
         }
-        return try collection.importing(content, FileFormat(file: name) ?? .json)
+        let format = FileFormat(file: name) ?? .json
+        if format == .metadata { return try collection.restoreMetadata(content) }
+        let count = try collection.importWhole(content, format)
+        return .string("collection \(collection.name): \(counted(count, "document"))")
+      },
+      "importStep": { call throws(ScriptFault) in
+        try this(call).run(importStep: try call.realm.text(of: call[0]))
+        return .undefined
       },
       "exportFile": { call throws(ScriptFault) in
         let collection = try this(call)
@@ -45,47 +52,6 @@ extension CollectionObject {
         return try cursor.exporting(format)
       },
     ]
-  }
-
-  private func importing(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault)
-    -> ScriptValue
-  {
-    if format == .metadata { return try restoreMetadata(content) }
-    // A real server has transactions only if it is a replica set, and a shard router has none.
-    // A time series cannot be written in a transaction.
-    guard database.connection.transaction == nil, shell.server == nil,
-      shell.engine.interceptor == nil, !name.hasPrefix(TimeSeriesBuckets.prefix)
-    else {
-      return try inserting(content, format)
-    }
-    return try SessionObject.inTransaction(of: shell) { (connection) throws(ScriptFault) in
-      let database = DatabaseObject(shell, name: database.name, connection)
-      return try CollectionObject(database, name: name).inserting(content, format)
-    }
-  }
-
-  private func inserting(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault)
-    -> ScriptValue
-  {
-    var count = 0
-    var batch: [BSONValue] = []
-    var reader = DocumentReader(content, format)
-    while true {
-      let next: BSONDocument?
-      do throws(EngineError) { next = try reader.next() } catch { throw shell.refusal(error) }
-      if let next { batch.append(.document(next)) }
-      if batch.count == 1000 || next == nil, !batch.isEmpty {
-        try shell.realm.take(bytes: 1 << 16)
-        _ = try write([
-          "insert": .string(name), "documents": .array(batch),
-          "comment": .string(Writing.importComment),
-        ])
-        count += batch.count
-        batch = []
-      }
-      if next == nil { break }
-    }
-    return .string("collection \(name): \(counted(count, "document"))")
   }
 
   // What mongodump writes beside the documents.
@@ -138,32 +104,32 @@ extension CollectionObject {
 extension CursorObject {
   /// All that is left as the content of a file.
   func exporting(_ format: FileFormat) throws(ScriptFault) -> ScriptValue {
-    var output: [UInt8] = []
-    if format == .csv {
-      output = DelimitedDocuments.text(of: try rest())
-    } else {
-      var count = 0
-      if format == .json { output.append(UInt8(ascii: "[")) }
-      while let next = try nextDocument() {
-        let before = output.count
-        if format == .bson {
-          output += next.bytes
-        } else {
-          if format == .json { output += Array((count > 0 ? ",\n" : "\n").utf8) }
-          output += ExtendedJSONWriter.text(of: next, .relaxed).utf8
-          if format == .jsonl { output.append(0x0A) }
-        }
-        count += 1
-        try shell.realm.take(bytes: output.count - before)
-      }
-      if format == .json { output += Array("\n]\n".utf8) }
+    if format == .rows {
+      let rows = DocumentRows(try rest())
+      return .object(shell.realm.object(of: rows, prototype: ScriptObject(in: shell.realm)))
     }
+    var output: [UInt8] = []
+    var count = 0
+    if format == .json { output.append(UInt8(ascii: "[")) }
+    while let next = try nextDocument() {
+      let before = output.count
+      if format == .bson {
+        output += next.bytes
+      } else {
+        if format == .json { output += Array((count > 0 ? ",\n" : "\n").utf8) }
+        output += ExtendedJSONWriter.text(of: next, .relaxed).utf8
+        if format == .jsonl { output.append(0x0A) }
+      }
+      count += 1
+      try shell.realm.take(bytes: output.count - before)
+    }
+    if format == .json { output += Array("\n]\n".utf8) }
     return shell.scalar(.binary(output, subtype: 0))
   }
 }
 
 /// Documents of a file, one by one.
-private struct DocumentReader {
+struct DocumentReader {
   private var json: ExtendedJSONReader
   private let content: [UInt8]
   private let isBinary: Bool
@@ -172,7 +138,7 @@ private struct DocumentReader {
   init(_ content: [UInt8], _ format: FileFormat) {
     self.content = content
     isBinary = format == .bson
-    json = ExtendedJSONReader(isBinary ? [] : content)
+    json = ExtendedJSONReader(isBinary ? [] : content, keepsDigits: true)
   }
 
   mutating func next() throws(EngineError) -> BSONDocument? {
@@ -188,50 +154,4 @@ private struct DocumentReader {
   private var cut: EngineError {
     .server(.invalidBSON, "the file is truncated or is not BSON (byte \(offset))")
   }
-}
-
-/// Documents as rows: a column for each field, those of documents in it with dots.
-enum DelimitedDocuments {
-  static func text(of documents: [BSONDocument]) -> [UInt8] {
-    var names: [String] = []
-    var known: Set<String> = []
-    let rows = documents.map { document in
-      var cells: [String: BSONValue] = [:]
-      collect(document, "", &cells) { name in
-        if known.insert(name).inserted { names.append(name) }
-      }
-      return cells
-    }
-    var output = line(names)
-    for row in rows { output += line(names.map { row[$0].map(cell) ?? "" }) }
-    return output
-  }
-
-  private static func collect(
-    _ document: BSONDocument, _ prefix: String, _ cells: inout [String: BSONValue],
-    _ note: (String) -> Void
-  ) {
-    for (name, value) in document {
-      if case .document(let inner) = value, !inner.isEmpty {
-        collect(inner, "\(prefix)\(name).", &cells, note)
-      } else {
-        note(prefix + name)
-        cells[prefix + name] = value
-      }
-    }
-  }
-
-  private static func cell(_ value: BSONValue) -> String {
-    switch value {
-    case .string(let text): text
-    case .null, .undefined: ""
-    case .date(let time): InstantText.text(ofMilliseconds: time)
-    case .objectID(let id): "ObjectId(\(id.text))"
-    case .array, .document: ExtendedJSONWriter.text(of: value, .relaxed)
-    default:
-      value.isNumber ? BSONScalar(value).plainText : ExtendedJSONWriter.text(of: value, .relaxed)
-    }
-  }
-
-  private static func line(_ cells: [String]) -> [UInt8] { CSVDialect().line(cells) }
 }

@@ -46,7 +46,7 @@ final class SessionObject: HostObject {
       EngineError("MongoTransactionError", .usage, message), named: "MongoTransactionError")
   }
 
-  private func end(_ command: String) throws(ScriptFault) {
+  func end(_ command: String) throws(ScriptFault) {
     guard let number = connection.transaction else { throw fault("No transaction started") }
     guard connection.endTransaction() else { return }
     var request: BSONDocument = [
@@ -77,22 +77,10 @@ final class SessionObject: HostObject {
   }
 
   /// Ends the connection; its open transaction is taken back.
-  private func close() {
+  func close() {
     hasEnded = true
     shell.engine.close(connection.client)
     shell.sessions.removeAll { $0 === connection }
-  }
-
-  /// Runs some work in a transaction of a new session: all of its writes are kept, or none.
-  static func inTransaction<Result>(
-    of shell: Shell, _ work: (Connection) throws(ScriptFault) -> Result
-  ) throws(ScriptFault) -> Result {
-    let session = SessionObject(shell)
-    defer { session.close() }
-    try session.start(options: .undefined)
-    let result = try work(session.connection)
-    try session.end("commitTransaction")
-    return result
   }
 
   static var methods: KeyValuePairs<String, NativeFunction> {

@@ -1,0 +1,135 @@
+import DataFormats
+import EngineAPI
+
+/// Turns the rows of a file into Extended JSON, and sends them to a ``CollectionImport``.
+///
+///     No.,size.unit         {"No.": 1, "size": {"unit": "cm"}}
+///     1,cm           ──►
+///
+/// A dot in a column name nests the field, as in mongoimport. The name is kept whole if it reads
+/// like a label (`No.`, `Price excl. tax`), and in a row that also has a value for `size` itself.
+final class DocumentLoader: BulkLoader {
+  private enum Note { case nested, unnested, decimal, rounded, truncated }
+
+  let target: String
+  let columns: [TableShape.Column]
+  private(set) var assumptions: [Assumption] = []
+  private var notes: Set<Note> = []
+  private let table: TableShape
+  private let paths: [[String]]
+  /// For each column, the columns whose values would take the place of its parent fields.
+  private let rivals: [[Int]]
+  /// The column that is copied to `_id`.
+  private let keyIndex: Int?
+
+  init(_ table: TableShape) throws(EngineError) {
+    self.table = table
+    target = "collection \(table.name)"
+    columns = table.columns
+    let names = table.columns.map(\.name)
+    let paths = names.map(Self.path)
+    let indexes = Dictionary(zip(names, names.indices)) { first, _ in first }
+    self.paths = paths
+    rivals = paths.map { path in
+      (1..<path.count).compactMap { indexes[path[..<$0].joined(separator: ".")] }
+    }
+    keyIndex = table.keyIndex.flatMap { names[$0] == "_id" ? nil : $0 }
+    guard let keyIndex else { return }
+    guard !paths.contains(where: { $0[0] == "_id" }) else {
+      throw EngineError(
+        "usage", .usage, "\(names[keyIndex]) cannot be the key, because the file has a column _id")
+    }
+    assumptions = [Assumption("\(names[keyIndex]) is also stored as _id", otherwise: "key none")]
+  }
+
+  private static func path(of name: String) -> [String] {
+    let parts = name.split(separator: ".", omittingEmptySubsequences: false)
+    return parts.contains { $0.isEmpty || $0.first == " " || $0.last == " " }
+      ? [name] : parts.map(String.init)
+  }
+
+  var opening: [RawStatement] { [.text(statement(.begin))] }
+  var closing: [RawStatement] { [.text(statement(.commit))] }
+  var abandoning: [RawStatement] { [.text(statement(.rollBack))] }
+
+  private func statement(_ step: CollectionImport.Step) -> String {
+    "db.getCollection(\(DocumentSession.quoted(table.name))).importStep('\(step.rawValue)')"
+  }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
+    var text: [UInt8] = []
+    for row in 0..<batch.rowCount {
+      if table.holdsDocuments {
+        text += batch.cell(row: row, column: 0) ?? []
+      } else {
+        write(fields(of: batch, row), to: &text)
+      }
+      text.append(0x0A)
+    }
+    let file = (CollectionImport.batchFileName, text)
+    return [.text(AttachedFiles.joined(Array(statement(.add).utf8), [file]))]
+  }
+
+  private typealias Field = (path: ArraySlice<String>, column: Int, cell: ArraySlice<UInt8>)
+
+  private func fields(of batch: RowBatch, _ row: Int) -> [Field] {
+    var fields: [Field] = []
+    for (index, column) in columns.enumerated() {
+      guard let cell = batch.cell(row: row, column: index) else { continue }
+      if index == keyIndex { fields.insert((["_id"], index, cell), at: 0) }
+      let hasRival = rivals[index].contains { batch.cell(row: row, column: $0) != nil }
+      let path = hasRival ? [column.name] : paths[index]
+      if path.count > 1 {
+        note(.nested, "`\(column.name)` is a field inside `\(path[0])`")
+      } else if column.name.utf8.contains(UInt8(ascii: ".")) {
+        note(.unnested, "`\(column.name)` is one field name; query it with $getField")
+      }
+      fields.append((path[...], index, cell))
+    }
+    return fields
+  }
+
+  private func write(_ fields: [Field], to text: inout [UInt8]) {
+    text.append(UInt8(ascii: "{"))
+    var parents: Set<String> = []
+    for (index, field) in fields.enumerated() {
+      let name = field.path.first ?? ""
+      if field.path.count > 1, !parents.insert(name).inserted { continue }
+      if index > 0 { text.append(UInt8(ascii: ",")) }
+      JSON.write(name, to: &text)
+      text.append(UInt8(ascii: ":"))
+      if field.path.count > 1 {
+        let children = fields.filter { $0.path.first == name }
+        write(children.map { ($0.path.dropFirst(), $0.column, $0.cell) }, to: &text)
+      } else {
+        write(field.cell, columns[field.column], to: &text)
+      }
+    }
+    text.append(UInt8(ascii: "}"))
+  }
+
+  private func write(_ cell: ArraySlice<UInt8>, _ column: TableShape.Column, to text: inout [UInt8])
+  {
+    var string: String { String(decoding: cell, as: UTF8.self) }
+    switch column.type {
+    case .decimal where !DecimalDigits.fitsDouble(cell):
+      if DecimalDigits.significant(in: cell).count > 34 {
+        note(.rounded, "long numbers in \(column.name) are rounded to 34 digits")
+      }
+      note(.decimal, "numbers in \(column.name) that a double would round are Decimal128")
+      text += "{\"$numberDecimal\":\"\(string)\"}".utf8
+    case .real: text += "{\"$numberDouble\":\"\(string)\"}".utf8
+    case .boolean, .integer, .decimal, .json: text += cell
+    case .date, .timestamp, .instant:
+      if DecimalDigits.fractionCount(ofTime: cell) > 3 {
+        note(.truncated, "times in \(column.name) are truncated to milliseconds")
+      }
+      text += "{\"$date\":\"\(string)\"}".utf8
+    case .time, .text: JSON.write(string, to: &text)
+    }
+  }
+
+  private func note(_ note: Note, _ text: @autoclosure () -> String) {
+    if notes.insert(note).inserted { assumptions.append(Assumption(text())) }
+  }
+}

@@ -1,0 +1,146 @@
+import DataFormats
+import EngineAPI
+
+/// Sends the rows of a file to `_import`, which writes all documents of a request or none.
+///
+/// A new index gets a table batch by batch, and is deleted if the import fails. Everything else is
+/// sent as one request.
+final class IndexLoader: DetailedLoader {
+  let target: String
+  let columns: [TableShape.Column]
+  private(set) var assumptions: [Assumption] = []
+  private let name: String
+  private let table: TableShape
+  private let isNew: Bool
+  private let keyIndex: Int?
+  /// The lines that are not sent yet.
+  private var body: [UInt8] = []
+  private var itemCount = 0
+  /// The previous line is a bulk action that needs a document.
+  private var awaitsSource = false
+
+  init(_ table: TableShape, _ name: String, isNew: Bool) {
+    (self.name, self.table, self.isNew) = (name, table, isNew)
+    target = "index \(name)"
+    let names = table.columns.map(\.name)
+    keyIndex = table.keyIndex ?? names.firstIndex(of: "_id")
+    columns = table.holdsDocuments ? table.columns : Self.fields(for: table.columns)
+    for (old, new) in zip(names, columns) where old != new.name {
+      assumptions.append(Assumption("`\(old)` becomes \(new.name), because a dot nests fields"))
+    }
+    if let keyIndex { assumptions.append(Assumption("\(names[keyIndex]) is the document ID")) }
+    if !isNew { assumptions.append(Assumption("added to \(name)", otherwise: "into NAME")) }
+  }
+
+  /// Replaces the dots in names that cannot be paths: `No.`, or `size.unit` beside `size`.
+  private static func fields(for columns: [TableShape.Column]) -> [TableShape.Column] {
+    let names = Set(columns.map(\.name))
+    var taken = names
+    return columns.map { column in
+      let parts = column.name.split(separator: ".", omittingEmptySubsequences: false)
+      let hasRival = (1..<parts.count).contains {
+        names.contains(parts[..<$0].joined(separator: "."))
+      }
+      guard hasRival || parts.contains(where: { $0.allSatisfy(\.isWhitespace) }) else {
+        return column
+      }
+      var name = parts.joined(separator: "_")
+      while !taken.insert(name).inserted { name += "_" }
+      return TableShape.Column(name, column.type)
+    }
+  }
+
+  var storedCount: Int? { table.holdsDocuments ? itemCount : nil }
+
+  var opening: [RawStatement] {
+    guard isNew else { return [] }
+    guard !table.holdsDocuments else { return [.text("PUT /\(name)")] }
+    let fields = columns.filter { $0.name != "_id" }.compactMap { column in
+      Self.mapping(of: column.type).map { JSON.Member(column.name, $0) }
+    }
+    let body: JSON = ["mappings": ["properties": .object(fields)]]
+    return [.text("PUT /\(name)\n" + body.serialized())]
+  }
+
+  var closing: [RawStatement] { body.isEmpty ? [] : [request] }
+
+  var abandoning: [RawStatement] { isNew ? [.text("DELETE /\(name)?ignore_unavailable=true")] : [] }
+
+  private var request: RawStatement {
+    .text(Array("POST /\(name)/_import\(isNew ? "?new_index=true" : "")\n".utf8) + body)
+  }
+
+  /// Nil for JSON, which may hold objects or arrays and is mapped dynamically.
+  private static func mapping(of type: ValueType) -> JSON? {
+    switch type {
+    case .boolean: ["type": "boolean"]
+    case .integer: ["type": "long"]
+    case .decimal, .real: ["type": "double"]
+    case .date, .timestamp, .instant: ["type": "date"]
+    case .json: nil
+    case .time: ["type": "keyword"]
+    case .text: ["type": "text", "fields": ["keyword": ["type": "keyword", "ignore_above": 256]]]
+    }
+  }
+
+  func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
+    for row in 0..<batch.rowCount {
+      if table.holdsDocuments {
+        add(line: batch.cell(row: row, column: 0) ?? [])
+      } else {
+        add(row, of: batch)
+      }
+    }
+    guard isNew, !table.holdsDocuments else { return [] }
+    defer { body = [] }
+    return [request]
+  }
+
+  private func add(line: ArraySlice<UInt8>) {
+    body += line
+    body.append(0x0A)
+    guard !awaitsSource else { return awaitsSource = false }
+    itemCount += 1
+    // Only a short line is worth parsing again.
+    guard line.count < 1024,
+      let action = (try? JSON(parsing: Array(line))).flatMap(BulkLines.action)
+    else { return }
+    awaitsSource = action.name != "delete"
+    note("the file has _bulk actions, which may replace or delete documents")
+    if let index = action.value["_index"]?.text, index != name {
+      note("all actions apply to \(name), whatever their `_index`")
+    }
+  }
+
+  private func add(_ row: Int, of batch: RowBatch) {
+    func cell(_ column: Int) -> String? {
+      batch.cell(row: row, column: column).map { String(decoding: $0, as: UTF8.self) }
+    }
+    let key = keyIndex.flatMap(cell).map { [JSON.Member("_id", .string($0))] } ?? []
+    // `create` refuses to replace a document.
+    JSON.object([.init("create", .object(key))]).write(to: &body)
+    body.append(0x0A)
+    let members = columns.indices.filter { columns[$0].name != "_id" }.compactMap { index in
+      cell(index).map { JSON.Member(columns[index].name, value($0, columns[index].type)) }
+    }
+    JSON.object(members).write(to: &body)
+    body.append(0x0A)
+  }
+
+  private func value(_ cell: String, _ type: ValueType) -> JSON {
+    switch type {
+    case .boolean: return .bool(cell.hasPrefix("t"))
+    case .integer, .decimal, .real:
+      if case .number(let digits)? = try? JSON(parsing: cell) { return .number(digits) }
+      note("NaN and Infinity are stored as null, because JSON has no such numbers")
+      return .null
+    case .timestamp, .instant: return .string(String(cell.map { $0 == " " ? "T" : $0 }))
+    case .json: return (try? JSON(parsing: cell)) ?? .string(cell)
+    case .date, .time, .text: return .string(cell)
+    }
+  }
+
+  private func note(_ text: String) {
+    if !assumptions.contains(where: { $0.text == text }) { assumptions.append(Assumption(text)) }
+  }
+}

@@ -1,0 +1,13 @@
+/// The words that R, Python and spreadsheets write for a missing value.
+///
+/// They are NULL in a column of numbers, dates or booleans. In a text column they stay text,
+/// because `NA` is also a country code.
+enum Placeholder {
+  private static let words = ["NA", "N/A", "n/a", "#N/A", "<NA>", "None", "null", "nan", "NaT"]
+    .map { Array($0.utf8) }
+
+  static func matches(_ cell: ArraySlice<UInt8>) -> Bool {
+    guard cell.count <= 4, let last = cell.last, last > UInt8(ascii: "9") else { return false }
+    return words.contains { $0.elementsEqual(cell) }
+  }
+}
