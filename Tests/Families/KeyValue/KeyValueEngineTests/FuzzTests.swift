@@ -16,12 +16,15 @@ import Workbench
     ProcessInfo.processInfo.environment["FUZZ_SECONDS"].flatMap(Double.init) ?? 1
 
   /// Calls with ever new seeds until the time is up.
-  private static func fuzz(_ what: String, _ run: (inout SeededRandom) throws -> Void) rethrows {
+  private static func fuzz(_ what: String, _ run: (inout SeededRandom) throws -> Void) {
     let end = Date().addingTimeInterval(seconds)
     var count: UInt64 = 0
     while Date() < end {
       var random = SeededRandom(seed: count)
-      try run(&random)
+      do { try run(&random) } catch {
+        Issue.record(error, "seed \(count)")
+        return
+      }
       count += 1
     }
     print("fuzz: \(count) runs of \(what) in \(Int(seconds)) s, no crash")
@@ -55,7 +58,7 @@ import Workbench
     let commands = CommandTable.shared.commands.map { Array($0.name.utf8) }
     let unsafe: Set<String> = ["debug", "save", "bgsave", "bgrewriteaof"]
     let usable = commands.filter { !unsafe.contains(String(decoding: $0, as: UTF8.self)) }
-    try Self.fuzz("command sequences") { random in
+    Self.fuzz("command sequences") { random in
       let harness = try Harness(seed: random.next())
       for _ in 0..<100 {
         var words = [usable[random.below(usable.count)]]
@@ -74,7 +77,7 @@ import Workbench
   @Test func `what a sequence of commands leaves behind is what its log replays`() throws {
     let commands = CommandTable.shared.commands.filter { $0.flags.contains(.write) }
       .map { Array($0.name.utf8) }
-    try Self.fuzz("replayed sequences") { random in
+    Self.fuzz("replayed sequences") { random in
       let disk = MemoryDisk()
       let harness = try Harness(disk: disk, seed: random.next())
       for _ in 0..<60 {
@@ -109,7 +112,7 @@ import Workbench
       "#c\n", "\r\n",
       "*1\r\n$4\r\nPING\r\n", "$999999999\r\n", "*99999999\r\n", " ", "\u{0}", "\\",
     ]
-    try Self.fuzz("texts") { (random) throws in
+    Self.fuzz("texts") { (random) throws in
       let harness = try Harness()
       var text: [UInt8] = []
       for _ in 0..<random.below(20) {
@@ -131,7 +134,7 @@ import Workbench
   @Test func `any line at the prompt is answered`() throws {
     let heads =
       MetaCommand.all.map { "\\" + $0.name }.filter { $0 != "\\quit" } + ["kv", "kv/B", "cql"]
-    try Self.fuzz("prompt lines") { (random) throws in
+    Self.fuzz("prompt lines") { (random) throws in
       let workbench = Workbench(
         families: [keyValueEngineFamily], disks: .memory,
         clock: WorkbenchClock(virtual: VirtualClock()),

@@ -140,6 +140,12 @@ final class Harness {
 
   /// Appends a value in a form that does not depend on how its table lies.
   private func appendValue(of entry: Entry, database: Int, to bytes: inout [UInt8]) {
+    // As in Redis, INCRBYFLOAT stores `embstr` but is logged as a SET, which may store `int`.
+    if entry.kind == .integerString || entry.kind == .inlineString {
+      bytes += [Entry.Kind.inlineString.rawValue] + entry.withString(\.copied)
+      return
+    }
+    bytes.append(entry.kind.rawValue)
     if entry.kind == .stream {
       appendStream(entry.key.copied, database: database, to: &bytes)
       return
@@ -179,7 +185,6 @@ final class Harness {
         if let expiry = entry.expiry, expiry <= clock.nowMilliseconds { continue }
         var bytes: [UInt8] = []
         Varint.append(signed: entry.expiry ?? -1, to: &bytes)
-        bytes.append(entry.kind.rawValue)
         appendValue(of: entry, database: index, to: &bytes)
         contents["\(index):\(QuotedBytes.text(of: entry.key.copied))"] = bytes
       }
