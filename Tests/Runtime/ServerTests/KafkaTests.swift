@@ -140,7 +140,7 @@ import Testing
     let other = harness.connect()
     for bytes in [
       Array("GET / HTTP/1.1\r\n".utf8), [0x7F, 0xFF, 0xFF, 0xFF], [0xFF, 0, 0, 0],
-      [0, 0, 0, 4, 0, 1, 0, 4], Self.frame(99, 0, []), Self.frame(1, 99, []),
+      [0, 0, 0, 4, 0, 1, 0, 4], Self.frame(99, 0, []),
       Self.frame(1, 11, [1, 2]),
     ] {
       let socket = harness.connect()

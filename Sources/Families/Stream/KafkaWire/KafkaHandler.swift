@@ -19,6 +19,8 @@ final class KafkaHandler: ProtocolHandler {
   private var held: HeldAnswer?
   /// Of the request in progress. Its response repeats it.
   private var correlationID: Int32 = 0
+  /// After version 0 of SaslHandshake, the client sends its token in a frame without a header.
+  private var expectsRawToken = false
 
   /// An answer that waits for a better one.
   private struct HeldAnswer {
@@ -38,6 +40,12 @@ final class KafkaHandler: ProtocolHandler {
     guard size <= Self.sizeBytesMax else { return end(input) }
     guard input.count >= 4 + size else { return 0 }
     let frame = input.extracting(4..<4 + size).withUnsafeBufferPointer { Array($0) }
+    if expectsRawToken {
+      expectsRawToken = false
+      guard (try? logIn(token: frame)) != nil else { return end(input) }
+      connection.output.append(bigEndian: Int32(0))
+      return 4 + size
+    }
     guard
       let (request, number) = try? KafkaRequest.decode(
         frame, clientHost: String(client.address.prefix { $0 != ":" }),
@@ -45,11 +53,11 @@ final class KafkaHandler: ProtocolHandler {
     else { return end(input) }
     correlationID = number
     if client.program.isEmpty { client.program = request.clientID }
-    take(request)
+    if request.hasKnownVersion { take(request) } else { finish(request, request.versionRefusal) }
     return 4 + size
   }
 
-  /// A broker says nothing to whom it does not understand.
+  /// A frame that is not a request has no response format, so it closes the connection.
   private func end(_ input: Span<UInt8>) -> Int {
     connection.end()
     return input.count
@@ -59,6 +67,9 @@ final class KafkaHandler: ProtocolHandler {
     do throws(EngineError) {
       if request.name == "SaslAuthenticate" { try logIn(token: request.fields.bytes("token")) }
       let session = try openSession()
+      // `\fault` and `\clients` know topics by name.
+      let request = request.namingTopics(in: session.session.prompting as? any TopicDirectory)
+      expectsRawToken = request.precedesRawToken
       session.run(request: request) { [unowned self] answer in
         switch answer {
         case .success(let outcome): finish(request, outcome)

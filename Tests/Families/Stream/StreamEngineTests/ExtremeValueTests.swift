@@ -67,7 +67,7 @@ import Testing
     #expect(client.engine.broker.retentionDeadline == nil)
     #expect(client.engine.broker.groups["g"]?.offsets.isEmpty == false)
     try client.run("consumer kill")
-    for _ in 0..<2 { try client.pass(Broker.retentionIntervalMilliseconds) }
+    for _ in 0..<2 { try client.pass(Configuration().number(BrokerKeys.retentionInterval)) }
     #expect(client.engine.broker.groups["g"]?.offsets.isEmpty != false)
   }
 

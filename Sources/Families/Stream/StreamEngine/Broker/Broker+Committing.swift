@@ -13,13 +13,28 @@ extension Broker {
     if let gateway { return try gateway.commit(set) }
     var payload: [UInt8] = []
     for change in set.changes { change.encode(to: &payload) }
+    let due = partitionsDueForSync(set)
     do throws(StorageError) {
       try heal()
-      try isSynced || !set.isOnlyRecords ? writeSynced(payload) : writeBuffered(payload)
+      try isSynced || !set.isOnlyRecords || !due.isEmpty
+        ? writeSynced(payload) : writeBuffered(payload)
     } catch { throw .storage(error) }
     for change in set.changes { try apply(change, set) }
+    for partition in due where partition.unsyncedSizeBytes == 0 { partition.unflushedCount = 0 }
     changeCount += 1
     if log.isCheckpointDue { checkpointQuietly() }
+  }
+
+  /// The partitions that reach their `flush.messages` with the records of a set.
+  private func partitionsDueForSync(_ set: ChangeSet) -> [PartitionLog] {
+    set.changes.compactMap { change in
+      guard case .appended(let place, let batch) = change, let partition = partition(at: place),
+        partition.settings.flushCount < .max,
+        let header = batch.withUnsafeBytes({ BatchHeader($0) }),
+        partition.unflushedCount + Int64(header.recordCount) >= partition.settings.flushCount
+      else { return nil }
+      return partition
+    }
   }
 
   private func writeSynced(_ payload: [UInt8]) throws(StorageError) {
@@ -86,7 +101,7 @@ extension Broker {
       }
       try result.get()
     case .topicCreated(let record): register(set.newTopics[record.number] ?? topic(record))
-    case .topicConfigured:
+    case .topicConfigured, .brokerConfigured:
       applyPlain(change)
       updateEarliestExpiry()
     case .topicDeleted(let number):
@@ -102,7 +117,8 @@ extension Broker {
   /// Changes that mean the same when they are made and when the log is read again.
   func applyPlain(_ change: Change) {
     switch change {
-    case .topicConfigured(let number, let changes): topicsByNumber[number]?.configure(changes)
+    case .topicConfigured(let number, let changes):
+      topicsByNumber[number]?.configure(changes, defaults: topicDefaults)
     case .partitionsAdded(let number, let count): topicsByNumber[number]?.grow(to: count)
     case .brokerConfigured(let changes): configure(changes)
     case .rolled(let place, _): partition(at: place)?.roll()
@@ -122,11 +138,11 @@ extension Broker {
   }
 
   func topic(_ record: Change.TopicRecord) -> StreamTopic {
-    var configuration = Configuration()
-    for change in record.configuration { configuration.set(change.name, change.value) }
+    let configuration = Configuration().applying(record.configuration)
     return StreamTopic(
       number: record.number, name: record.name, partitionCount: record.partitionCount,
-      configuration: configuration, createdMilliseconds: record.createdMilliseconds,
+      settings: TopicSettings(configuration, defaults: topicDefaults),
+      createdMilliseconds: record.createdMilliseconds,
       disk: environment.disk)
   }
 

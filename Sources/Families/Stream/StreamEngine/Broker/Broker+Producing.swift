@@ -172,6 +172,7 @@ extension Broker {
       number: number ?? nextTopicNumber, name: name, partitionCount: partitionCount,
       configuration: configuration, createdMilliseconds: now)
     let topic = topic(record)
+    try topic.settings.checkConsistency()
     set.add(topic, record)
     return topic
   }

@@ -5,9 +5,6 @@ import Storage
 ///
 /// **Source:** Kafka's `UnifiedLog.deleteOldSegments`.
 extension Broker {
-  /// `log.retention.check.interval.ms`; checks fall on its multiples.
-  static let retentionIntervalMilliseconds: Int64 = 300_000
-
   /// Removes the segments of a partition that may not be read any more, or that its topic's
   /// settings let go.
   /// - Parameter isForAge: false leaves those that are only old, until that is looked at again.
@@ -70,6 +67,7 @@ extension Broker {
     var set = ChangeSet()
     set.add(.rolled(partition.place, closed: partition.active.summary))
     try commit(set)
+    noteExpiry(of: partition)
   }
 
   /// Puts other closed segments in the place of those that there are.
@@ -106,12 +104,13 @@ extension Broker {
 
   // MARK: - By itself
 
-  /// When a segment next goes for its age; nil if none ever does.
+  /// When a segment is next deleted or compacted because of its age; nil if none ever is. Checks
+  /// fall on multiples of `log.retention.check.interval.ms`.
   ///
   /// It follows from what is in the logs, so that an engine over a copy of them finds the same.
   var retentionDeadline: Int64? {
     guard let earliestExpiry else { return nil }
-    let interval = Self.retentionIntervalMilliseconds
+    let interval = max(1, configuration.number(BrokerKeys.retentionInterval))
     let (deadline, overflows) = (earliestExpiry / interval + 1).multipliedReportingOverflow(
       by: interval)
     return overflows ? nil : deadline
@@ -121,9 +120,10 @@ extension Broker {
   func advanceRetention() throws(EngineError) {
     guard let deadline = retentionDeadline, deadline <= now else { return }
     for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number })
-    where topic.settings.isDeleted && gateway == nil {
-      for partition in topic.partitions where partition.expiry.map({ $0 < now }) == true {
-        try applyRetention(to: partition)
+    where gateway == nil {
+      for partition in topic.partitions {
+        if partition.expiry.map({ $0 < now }) == true { try applyRetention(to: partition) }
+        if compactionDeadline(of: partition).map({ $0 < now }) == true { try compact(partition) }
       }
     }
     if member == nil, offsetsLog?.isLeader == true { try forgetOldGroups() }
@@ -132,9 +132,27 @@ extension Broker {
 
   /// Looks through all partitions for the first segment to go, and through all groups.
   func updateEarliestExpiry() {
-    let segments = topicsByNumber.values.flatMap(\.partitions).compactMap(\.expiry).min()
+    let segments = topicsByNumber.values.flatMap(\.partitions).compactMap(deadline).min()
     let offsets = groups.groups.values.compactMap(expiry).min()
     earliestExpiry = [segments, offsets].compactMap { $0 }.min().map { max($0, now) }
+  }
+
+  private func deadline(of partition: PartitionLog) -> Int64? {
+    [partition.expiry, compactionDeadline(of: partition)].compactMap { $0 }.min()
+  }
+
+  /// When `max.compaction.lag.ms` forces a compaction, whatever the dirty ratio.
+  private func compactionDeadline(of partition: PartitionLog) -> Int64? {
+    let settings = partition.settings
+    guard settings.isCompacted, settings.maxCompactionLagMilliseconds < .max,
+      configuration.flag(BrokerKeys.cleaner),
+      let dirty = partition.segments.dropLast().first(where: {
+        $0.summary.endOffset > partition.cleanedOffset
+      })?.summary
+    else { return nil }
+    return max(
+      dirty.firstTimestamp.later(by: settings.maxCompactionLagMilliseconds),
+      dirty.maxTimestamp.later(by: settings.minCompactionLagMilliseconds))
   }
 
   /// When the offsets of a group are too old, if no consumer comes: `offsets.retention.minutes`
@@ -171,9 +189,9 @@ extension Broker {
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
-  /// A partition has got its first records.
+  /// A partition has received its first records, or closed a segment.
   func noteExpiry(of partition: PartitionLog) {
-    guard let expiry = partition.expiry.map({ max($0, now) }) else { return }
+    guard let expiry = deadline(of: partition).map({ max($0, now) }) else { return }
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
@@ -189,10 +207,13 @@ extension Broker {
       }
       do throws(EngineError) {
         if partition.settings.isDeleted { try applyRetention(to: partition, isForAge: false) }
-        if partition.settings.isCompacted, partition.dirtyRatio >= partition.settings.minDirtyRatio
+        if partition.settings.isCompacted, configuration.flag(BrokerKeys.cleaner),
+          partition.dirtyRatio >= partition.settings.minDirtyRatio
+            || compactionDeadline(of: partition).map({ $0 < now }) == true
         {
           try compact(partition)
         }
+        noteExpiry(of: partition)
       } catch {
         // The next segment that is closed brings another try.
       }

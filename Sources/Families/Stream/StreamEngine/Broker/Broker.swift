@@ -30,8 +30,11 @@ final class Broker {
   var log: WriteAheadLog
   private(set) var topics: [String: StreamTopic] = [:]
   private(set) var topicsByNumber: [Int: StreamTopic] = [:]
+  private(set) var topicsByID: [TopicID: StreamTopic] = [:]
   var nextTopicNumber = StreamTopic.firstNumber
   private(set) var configuration = Configuration()
+  /// The topic settings to which ``configuration`` gives new defaults.
+  private(set) var topicDefaults = Configuration()
   /// The first producer ids are free for batches that are typed by hand.
   private(set) var nextProducerID: Int64 = 1000
   /// What streams, tables and queries were made by, in the order of their making.
@@ -92,6 +95,11 @@ final class Broker {
     throw .unknownTopic(name, among: sortedTopics.map(\.name))
   }
 
+  func topic(withID id: TopicID) throws(EngineError) -> StreamTopic {
+    if let topic = topicsByID[id] { return topic }
+    throw .unknownTopicID(id.description)
+  }
+
   func partition(_ name: TopicPartition) throws(EngineError) -> PartitionLog {
     let topic = try topic(name.topic)
     guard topic.partitions.indices.contains(name.partition) else {
@@ -114,6 +122,7 @@ final class Broker {
   func register(_ topic: StreamTopic) {
     topics[topic.name] = topic
     topicsByNumber[topic.number] = topic
+    topicsByID[topic.id] = topic
     if !topic.isInternal { focus.use(topic: topic.number) }
     nextTopicNumber = max(nextTopicNumber, topic.number + 1)
   }
@@ -122,13 +131,16 @@ final class Broker {
   func unregister(_ number: Int) -> StreamTopic? {
     guard let topic = topicsByNumber.removeValue(forKey: number) else { return nil }
     topics[topic.name] = nil
+    topicsByID[topic.id] = nil
     return topic
   }
 
   // MARK: - Small state
 
   func configure(_ changes: [ConfigurationChange]) {
-    for change in changes { configuration.set(change.name, change.value) }
+    configuration = configuration.applying(changes)
+    topicDefaults = BrokerKeys.topicDefaults(in: configuration)
+    for topic in topicsByNumber.values { topic.configure([], defaults: topicDefaults) }
   }
 
   func reserveProducerIDs(before next: Int64) { nextProducerID = max(nextProducerID, next) }
@@ -151,7 +163,8 @@ final class Broker {
     // They are read whole at each start.
     configuration.set("segment.bytes", "1048576")
     return StreamTopic(
-      number: number, name: name, partitionCount: 1, configuration: configuration,
+      number: number, name: name, partitionCount: 1,
+      settings: TopicSettings(configuration, defaults: topicDefaults),
       createdMilliseconds: 0, disk: environment.disk)
   }
 }

@@ -13,14 +13,28 @@ struct ConfigurationKey: Sendable {
     /// Words apart by commas.
     case list([String])
     case text
+    /// The types of Kafka that only settings without an effect have.
+    case decimal, texts, className, password
+  }
+
+  /// What Loupe does with a value.
+  enum Support: Sendable {
+    case honored
+    /// It is stored and has no effect, because it only tunes a real broker.
+    case idle
+    /// Any value but the default is refused.
+    case fixed
   }
 
   var name: String
   var kind: Kind
   var defaultValue: String
   var summary: String
-  /// Nothing depends on it where there is one broker.
-  var isIdle = false
+  var support = Support.honored
+  /// False if the default is null. ``defaultValue`` is then empty.
+  var hasDefault = true
+  /// Whether AlterConfigs may change it on a running broker.
+  var isDynamic = true
 
   /// A number from a bound on.
   static func number(
@@ -30,6 +44,13 @@ struct ConfigurationKey: Sendable {
     ConfigurationKey(
       name: name, kind: .number(atLeast: atLeast, atMost: atMost), defaultValue: "\(defaultValue)",
       summary: summary)
+  }
+
+  /// A number of Kafka's type INT.
+  static func integer(_ name: String, _ defaultValue: Int64, _ summary: String, atLeast: Int64 = 0)
+    -> ConfigurationKey
+  {
+    number(name, defaultValue, summary, atLeast: atLeast, atMost: Int64(Int32.max))
   }
 
   static func word(
@@ -43,12 +64,16 @@ struct ConfigurationKey: Sendable {
       name: name, kind: .boolean, defaultValue: "\(defaultValue)", summary: summary)
   }
 
-  /// The same, for a setting that one broker has no use for.
-  var idle: ConfigurationKey {
+  /// The same key with other properties.
+  func with(_ change: (inout ConfigurationKey) -> Void) -> ConfigurationKey {
     var key = self
-    key.isIdle = true
+    change(&key)
     return key
   }
+
+  var idle: ConfigurationKey { with { $0.support = .idle } }
+  var fixed: ConfigurationKey { with { $0.support = .fixed } }
+  var readOnly: ConfigurationKey { with { $0.isDynamic = false } }
 
   /// - Throws: `InvalidConfigurationException` in Kafka's words.
   func check(_ value: String) throws(EngineError) {
@@ -77,14 +102,21 @@ struct ConfigurationKey: Sendable {
       guard parts.allSatisfy(words.contains) else {
         throw refusal(value, "String must be one of: \(words.joined(separator: ", "))")
       }
-    case .text: break
+    case .decimal:
+      guard Double(value) != nil else { throw refusal(value, "Not a number of type DOUBLE") }
+    case .text, .texts, .className, .password: break
     }
+    guard support == .fixed, !hasDefault || value.lowercased() != defaultValue.lowercased() else {
+      return
+    }
+    throw .invalidConfiguration(
+      "Loupe does not support "
+        + (defaultValue.isEmpty
+          ? "setting \(name)" : "a value of \(name) other than \(defaultValue)"))
   }
 
   private func refusal(_ value: String, _ reason: String) -> EngineError {
-    .kafka(
-      "InvalidConfigurationException", .constraint,
-      "Invalid value \(value) for configuration \(name): \(reason)")
+    .invalidConfiguration("Invalid value \(value) for configuration \(name): \(reason)")
   }
 }
 
@@ -103,6 +135,13 @@ struct Configuration: Equatable, Sendable {
 
   /// Sets a value, or with nil goes back to the default.
   mutating func set(_ name: String, _ value: String?) { values[name] = value }
+
+  /// The settings after some changes.
+  func applying(_ changes: [ConfigurationChange]) -> Configuration {
+    var changed = self
+    for change in changes { changed.set(change.name, change.value) }
+    return changed
+  }
 
   func text(_ key: ConfigurationKey) -> String { values[key.name] ?? key.defaultValue }
 

@@ -9,20 +9,22 @@ final class StreamTopic {
   /// Never given out twice.
   let number: Int
   let name: String
+  let id: TopicID
   let createdMilliseconds: Int64
   private(set) var settings: TopicSettings
   private(set) var partitions: [PartitionLog] = []
   private let disk: any Disk
 
   init(
-    number: Int, name: String, partitionCount: Int, configuration: Configuration,
+    number: Int, name: String, partitionCount: Int, settings: TopicSettings,
     createdMilliseconds: Int64, disk: any Disk
   ) {
     self.number = number
     self.name = name
     self.createdMilliseconds = createdMilliseconds
+    id = TopicID(number: number, name: name, createdMilliseconds: createdMilliseconds)
     self.disk = disk
-    settings = TopicSettings(configuration)
+    self.settings = settings
     grow(to: partitionCount)
   }
 
@@ -41,24 +43,14 @@ final class StreamTopic {
     }
   }
 
-  func configure(_ changes: [ConfigurationChange]) {
-    var configuration = settings.configuration
-    for change in changes { configuration.set(change.name, change.value) }
-    settings = TopicSettings(configuration)
+  func configure(_ changes: [ConfigurationChange], defaults: Configuration) {
+    settings = TopicSettings(settings.configuration.applying(changes), defaults: defaults)
     // A linked log gets its settings from its own broker.
     for log in partitions where log.disk === disk { log.settings = settings }
   }
 
   /// Makes a gateway's topic use another log for a partition.
   func link(_ log: PartitionLog, at index: Int) { partitions[index] = log }
-
-  /// What Kafka's tools show as the topic's id: 22 letters.
-  var id: String {
-    let high = StableHash.hash(UInt64(number), seed: UInt64(bitPattern: createdMilliseconds))
-    let low = StableHash.hash(name, seed: high)
-    let text = Base64.text(of: BigEndian.bytes(high) + BigEndian.bytes(low))
-    return String(text.prefix(22).map { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 })
-  }
 
   /// - Throws: `InvalidPartitionsException` unless there are more partitions than before, and not
   ///   too many.

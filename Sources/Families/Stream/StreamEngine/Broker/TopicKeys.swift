@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// Every setting of a topic.
 enum TopicKeys {
   static let cleanupPolicy = ConfigurationKey(
@@ -40,75 +42,48 @@ enum TopicKeys {
     "message.timestamp.difference.max.ms", .max,
     "how far a record's time may be from the broker's")
 
-  static let minInSyncReplicas = ConfigurationKey.number(
-    "min.insync.replicas", 1, "replicas that must have a record", atLeast: 1
-  ).idle
+  static let timestampBefore = ConfigurationKey.number(
+    "message.timestamp.before.max.ms", .max, "how far a record's time may be before the broker's")
+  static let timestampAfter = ConfigurationKey.number(
+    "message.timestamp.after.max.ms", .max, "how far a record's time may be after the broker's")
+  static let maxCompactionLagMs = ConfigurationKey.number(
+    "max.compaction.lag.ms", .max, "how long a record may wait for compaction", atLeast: 1)
+  static let downConversion = ConfigurationKey.flag(
+    "message.downconversion.enable", true, "convert records for consumers older than Kafka 0.11")
+  static let minInSyncReplicas = ConfigurationKey.integer(
+    "min.insync.replicas", 1, "replicas that must have a record", atLeast: 1)
   static let uncleanElection = ConfigurationKey.flag(
-    "unclean.leader.election.enable", false, "allow an out-of-sync replica to become leader"
-  ).idle
+    "unclean.leader.election.enable", false, "allow an out-of-sync replica to become leader")
 
-  static let all: [ConfigurationKey] = [
-    cleanupPolicy, compressionType, deleteRetentionMs,
-    .number("file.delete.delay.ms", 60_000, "how long deleted files stay").idle, flushMessages,
-    .number("flush.ms", .max, "the maximum time between syncs").idle,
-    throttled("follower"), indexIntervalBytes, throttled("leader"),
-    .number("max.compaction.lag.ms", .max, "how long a record may wait for compaction", atLeast: 1)
-      .idle, maxMessageBytes, timestampDifference, timestampType, minCleanableDirtyRatio,
-    minCompactionLagMs,
-    minInSyncReplicas,
-    .flag("preallocate", false, "allocate segment files at their full size").idle, retentionBytes,
-    retentionMs, retentionRecords, segmentBytes,
-    .number("segment.index.bytes", 10_485_760, "the size of an index", atLeast: 4).idle,
-    .number("segment.jitter.ms", 0, "random jitter for segment rolls").idle, segmentMs,
-    uncleanElection,
+  static let all: [ConfigurationKey] =
+    ([
+      cleanupPolicy, compressionType, deleteRetentionMs, downConversion, flushMessages,
+      indexIntervalBytes, maxCompactionLagMs, maxMessageBytes, minCleanableDirtyRatio,
+      minCompactionLagMs, minInSyncReplicas, retentionBytes, retentionMs, retentionRecords,
+      segmentBytes, segmentMs, timestampAfter, timestampBefore, timestampDifference, timestampType,
+      uncleanElection,
+      ConfigurationKey.flag("remote.storage.enable", false, "use tiered storage").fixed,
+    ] + idle.map(\.idle)).sorted { $0.name < $1.name }
+
+  private static let idle: [ConfigurationKey] = [
+    .number("file.delete.delay.ms", 60_000, "how long deleted files stay"),
+    .number("flush.ms", .max, "the maximum time between syncs"),
+    throttled("follower"), throttled("leader"),
+    .number("local.retention.bytes", -2, "retention.bytes with tiered storage", atLeast: -2),
+    .number("local.retention.ms", -2, "retention.ms with tiered storage", atLeast: -2),
+    ConfigurationKey(
+      name: "message.format.version", kind: .text, defaultValue: "3.0-IV1",
+      summary: "ignored since Kafka 3.0, which always writes format 2"),
+    .flag("preallocate", false, "allocate segment files at their full size"),
+    .integer("segment.index.bytes", 10_485_760, "the size of an index", atLeast: 4),
+    .number("segment.jitter.ms", 0, "random jitter for segment rolls"),
   ]
 
   private static func throttled(_ role: String) -> ConfigurationKey {
     ConfigurationKey(
-      name: "\(role).replication.throttled.replicas", kind: .text, defaultValue: "",
-      summary: "replicas whose replication is throttled", isIdle: true)
+      name: "\(role).replication.throttled.replicas", kind: .texts, defaultValue: "",
+      summary: "replicas whose replication is throttled")
   }
 
   static func key(named name: String) -> ConfigurationKey? { all.first { $0.name == name } }
-}
-
-/// A topic's settings, read once for the paths that ask for them with every record.
-struct TopicSettings: Equatable, Sendable {
-  private(set) var configuration: Configuration
-  private(set) var isCompacted = false
-  private(set) var isDeleted = true
-  private(set) var segmentSizeBytes = 0
-  private(set) var segmentMilliseconds: Int64 = 0
-  private(set) var indexIntervalBytes = 0
-  private(set) var maxMessageSizeBytes = 0
-  private(set) var flushCount: Int64 = 0
-  /// Nil leaves it to the producer.
-  private(set) var compression: CompressionType?
-  private(set) var usesAppendTime = false
-
-  init(_ configuration: Configuration = Configuration()) {
-    self.configuration = configuration
-    let policies = configuration.text(TopicKeys.cleanupPolicy).split(separator: ",")
-    isCompacted = policies.contains { $0.contains("compact") }
-    isDeleted = policies.contains { $0.contains("delete") }
-    segmentSizeBytes = Int(configuration.number(TopicKeys.segmentBytes))
-    segmentMilliseconds = configuration.number(TopicKeys.segmentMs)
-    indexIntervalBytes = Int(configuration.number(TopicKeys.indexIntervalBytes))
-    maxMessageSizeBytes = Int(configuration.number(TopicKeys.maxMessageBytes))
-    flushCount = configuration.number(TopicKeys.flushMessages)
-    usesAppendTime = configuration.text(TopicKeys.timestampType) == "LogAppendTime"
-    let compression = configuration.text(TopicKeys.compressionType)
-    self.compression =
-      compression == "uncompressed" ? CompressionType.none : CompressionType(named: compression)
-  }
-
-  var deleteRetentionMilliseconds: Int64 { configuration.number(TopicKeys.deleteRetentionMs) }
-  var retentionMilliseconds: Int64 { configuration.number(TopicKeys.retentionMs) }
-  var retentionSizeBytes: Int64 { configuration.number(TopicKeys.retentionBytes) }
-  var retentionRecordCount: Int64 { configuration.number(TopicKeys.retentionRecords) }
-  var minDirtyRatio: Double {
-    Double(configuration.text(TopicKeys.minCleanableDirtyRatio)) ?? 0.5
-  }
-  var minCompactionLagMilliseconds: Int64 { configuration.number(TopicKeys.minCompactionLagMs) }
-  var timestampDifferenceMilliseconds: Int64 { configuration.number(TopicKeys.timestampDifference) }
 }

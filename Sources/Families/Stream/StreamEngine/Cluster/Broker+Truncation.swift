@@ -56,7 +56,7 @@ extension Broker {
 
 /// Following the cluster's metadata.
 extension Broker {
-  /// The changes that would give this broker the topics of the metadata.
+  /// The changes that would give this broker the topics and settings of the metadata.
   func changes(toMatch metadata: ClusterMetadata) -> [Change] {
     func matches(_ topic: StreamTopic) -> Bool {
       guard let record = metadata.topics[topic.number]?.record else { return false }
@@ -65,6 +65,8 @@ extension Broker {
     var changes = topicsByNumber.values.filter { !matches($0) }.map(\.number).sorted().map {
       Change.topicDeleted(number: $0)
     }
+    let settings = metadata.configuration.changes(from: configuration)
+    if !settings.isEmpty { changes.append(.brokerConfigured(settings)) }
     for record in metadata.sortedTopics.map(\.record) {
       guard let topic = topicsByNumber[record.number], matches(topic) else {
         changes.append(.topicCreated(record))
@@ -73,8 +75,7 @@ extension Broker {
       if topic.partitions.count < record.partitionCount {
         changes.append(.partitionsAdded(number: record.number, count: record.partitionCount))
       }
-      var wanted = Configuration()
-      for item in record.configuration { wanted.set(item.name, item.value) }
+      let wanted = Configuration().applying(record.configuration)
       let differences = wanted.changes(from: topic.settings.configuration)
       if !differences.isEmpty {
         changes.append(.topicConfigured(number: record.number, differences))

@@ -8,9 +8,6 @@ import EngineAPI
 ///
 /// **Source:** Kafka's `ReplicaManager`.
 package final class ClusterBroker {
-  /// `replica.lag.time.max.ms`
-  private static let lagMillisecondsMax = 30_000
-
   package let node: Int
   /// The metadata that this broker has applied.
   package private(set) var metadata: ClusterMetadata
@@ -177,7 +174,7 @@ package final class ClusterBroker {
   /// - Returns: all proposals that the controller has not answered; nil if there are none.
   package func isrRequest() -> MetadataRecord? {
     hasNewProposal = false
-    let oldest = gateway.clock() - Self.lagMillisecondsMax
+    let oldest = gateway.clock() - Int(metadata.configuration.number(BrokerKeys.replicaLag))
     var requests: [PartitionRequest] = []
     for log in led {
       guard let replica = log.replica else { continue }

@@ -121,7 +121,7 @@ package final class ClusterGateway {
 
   func minInSyncCount(of log: PartitionLog, _ state: ClusterMetadata.Partition) -> Int {
     guard log.place.topicNumber >= StreamTopic.firstNumber else { return 1 }
-    let own = log.settings.configuration[TopicKeys.minInSyncReplicas.name].flatMap { Int($0) }
+    let own = log.settings.effective[TopicKeys.minInSyncReplicas.name].flatMap { Int($0) }
     return min(own ?? defaultMinInSyncCount(state.replicationFactor), state.replicas.count)
   }
 
@@ -162,7 +162,6 @@ package final class ClusterGateway {
   private func matchMetadata() {
     (needsMatching, needsLinking) = (false, true)
     for change in broker.changes(toMatch: metadata) { applyLocally(change) }
-    broker.configure(metadata.configuration.changes(from: broker.configuration))
     broker.nextTopicNumber = max(broker.nextTopicNumber, metadata.nextTopicNumber)
     guard !broker.definitions.elementsEqual(metadata.definitions, by: { $0 == $1 }) else { return }
     for (name, _) in broker.definitions { broker.define(name, as: nil) }

@@ -59,14 +59,14 @@ extension ClusterMetadata {
       topics[number]?.record.partitionCount = count
     case .topicConfigured(let number, let changes):
       guard let topic = topics[number] else { return }
-      var settings = Configuration()
-      for item in topic.record.configuration + changes { settings.set(item.name, item.value) }
+      let settings = Configuration().applying(topic.record.configuration + changes)
       topics[number]?.record.configuration = settings.changes(from: Configuration())
       for index in topic.partitions.indices {
         update(LogPlace(topicNumber: number, partition: index)) { _ in }
       }
     case .brokerConfigured(let changes):
-      for item in changes { configuration.set(item.name, item.value) }
+      configuration = configuration.applying(changes)
+      for place in places { update(place) { _ in } }
     case .producerIDs(let next): nextProducerID = max(nextProducerID, next)
     case .defined(let name, let statement):
       definitions.removeAll { $0.name == name }
@@ -140,7 +140,7 @@ extension ClusterMetadata {
     let eligible = state.replicas.filter { isLive($0) && state.isr.contains($0) }
     if state.leader.map(eligible.contains) != true { state.leader = eligible.first }
     if state.leader == nil,
-      forcesElection || topics[place.topicNumber]?.allowsUncleanElection == true,
+      forcesElection || allowsUncleanElection(in: place.topicNumber),
       let node = state.replicas.first(where: isLive)
     {
       (state.leader, state.isr) = (node, [node])

@@ -41,12 +41,6 @@ package struct ClusterMetadata: Sendable {
   struct Topic: Sendable {
     var record: Change.TopicRecord
     var partitions: [Partition] = []
-
-    var allowsUncleanElection: Bool {
-      record.configuration.contains {
-        $0.name == TopicKeys.uncleanElection.name && $0.value?.lowercased() == "true"
-      }
-    }
   }
 
   /// Kafka's default is 1, which allows no failover.
@@ -75,7 +69,15 @@ package struct ClusterMetadata: Sendable {
     (configuration, definitions) = (broker.configuration, broker.definitions)
   }
 
-  var defaultFactor: Int { min(Self.defaultReplicationFactor, brokers.count) }
+  var defaultFactor: Int {
+    configuration[BrokerKeys.replicationFactor.name].flatMap { Int($0) }
+      ?? min(Self.defaultReplicationFactor, brokers.count)
+  }
+
+  func allowsUncleanElection(in topicNumber: Int) -> Bool {
+    let own = topics[topicNumber]?.record.configuration ?? []
+    return configuration.applying(own).flag(TopicKeys.uncleanElection)
+  }
 
   /// The brokers that are registered and not fenced, in order.
   package var liveBrokers: [Int] { brokers.keys.sorted().filter(isLive) }
@@ -150,6 +152,7 @@ package struct ClusterMetadata: Sendable {
 
   /// The election that returns partitions to their preferred leaders; nil if none can move.
   package var rebalance: MetadataRecord? {
+    guard configuration.flag(BrokerKeys.leaderRebalance) else { return nil }
     let movable = places.filter { electionError($0, isUnclean: false) == nil }
     return movable.isEmpty ? nil : .elect(movable.map { PartitionRequest($0) }, isUnclean: false)
   }

@@ -11,6 +11,7 @@ package final class GatewaySession {
 
   private static let brokerRequests: Set<String> = [
     "Produce", "Fetch", "ListOffsets", "OffsetForLeaderEpoch", "DeleteRecords", "DescribeLogDirs",
+    "AlterReplicaLogDirs", "DescribeProducers",
   ]
 
   private let gateway: ClusterGateway

@@ -169,12 +169,7 @@ enum ProduceCommands {
         "Compacted topic cannot accept message without key in topic partition \(log.name).",
         hint: "produce \(log.name.topic) key=K VALUE")
     }
-    let distance = (message.timestamp &- call.now).magnitude
-    guard distance > UInt64(log.settings.timestampDifferenceMilliseconds) else { return }
-    throw .kafka(
-      "InvalidTimestampException", .constraint,
-      "Timestamp \(message.timestamp) of message with offset 0 is out of range. The timestamp "
-        + "should be within \(log.settings.timestampDifferenceMilliseconds) ms of the broker's")
+    try log.settings.check(timestamp: message.timestamp, now: call.now)
   }
 
   /// By the partition that is said, by the key, or where other records without one went last.

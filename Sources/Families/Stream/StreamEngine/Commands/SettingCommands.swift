@@ -9,9 +9,9 @@ enum SettingCommands {
       group: "settings", settings: ClientKeys.all, wordCount: 0...0,
       examples: [.init("set acks=1 compression.type=lz4", "")], run: set),
     Command(
-      name: "broker", syntax: "[SETTING=VALUE | SETTING= …]",
-      summary: "Changes the broker's settings, or shows them.", group: "settings",
-      settings: BrokerKeys.all, wordCount: 0...0, run: broker),
+      name: "broker", syntax: "[all | SETTING=VALUE | SETTING= …]",
+      summary: "Shows or changes the broker's settings. `all` includes those without an effect.",
+      group: "settings", settings: BrokerKeys.all, flags: ["all"], wordCount: 0...0, run: broker),
   ]
 
   private static func set(_ call: Call) throws(EngineError) -> Outcome {
@@ -23,21 +23,28 @@ enum SettingCommands {
 
   private static func broker(_ call: Call) throws(EngineError) -> Outcome {
     let changes = try TopicCommands.changes(call.arguments, BrokerKeys.all)
-    guard !changes.isEmpty else { return list(BrokerKeys.all, call.broker.configuration) }
-    var set = ChangeSet()
-    set.add(.brokerConfigured(changes))
-    try call.broker.commit(set)
-    return call.done("")
+    guard changes.isEmpty else {
+      try call.session.configureBroker(changes, isDynamicOnly: false)
+      return call.done("", notices: TopicCommands.notices(changes, BrokerKeys.all, call.session))
+    }
+    let (showsAll, own) = (try call.arguments.flag("all"), call.broker.configuration)
+    let entries = call.session.brokerEntries(
+      of: call.session.node ?? call.session.liveNodes.first ?? 0
+    )
+    .filter { showsAll || $0.key.support == .honored || own[$0.key.name] != nil }
+    return .records(entries.map { record($0.key, $0.value, isDefault: own[$0.key.name] == nil) })
   }
 
   private static func list(_ keys: [ConfigurationKey], _ configuration: Configuration) -> Outcome {
     .records(
-      keys.map { key in
-        [
-          "setting": .text(key.name), "value": .text(configuration.text(key)),
-          "default": .boolean(configuration[key.name] == nil), "meaning": .text(key.summary),
-        ]
-      })
+      keys.map { record($0, configuration.text($0), isDefault: configuration[$0.name] == nil) })
+  }
+
+  private static func record(_ key: ConfigurationKey, _ value: String?, isDefault: Bool) -> Record {
+    [
+      "setting": .text(key.name), "value": value.map(Value.text) ?? .null,
+      "default": .boolean(isDefault), "meaning": .text(key.summary),
+    ]
   }
 }
 

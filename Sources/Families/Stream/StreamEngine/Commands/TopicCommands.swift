@@ -3,13 +3,14 @@ import EngineAPI
 /// Topics: made, looked at, changed, deleted.
 enum TopicCommands {
   private static let replicationFactor = "replication.factor"
+  private static let replicaAssignment = "replica.assignment"
 
   static let all: [Command] = [
     Command(
       name: "topic.create",
       syntax: "NAME [partitions=N] [SETTING=VALUE …]",
       summary: "Creates a topic, with settings such as `cleanup.policy` and `retention.ms`.",
-      group: "topics", options: ["partitions", replicationFactor],
+      group: "topics", options: ["partitions", replicationFactor, replicaAssignment],
       settings: TopicKeys.all, flags: ["if-not-exists"], wordCount: 1...1,
       examples: [
         .init("topic create orders partitions=3 retention.ms=86400000", "Created topic orders.")
@@ -25,7 +26,8 @@ enum TopicCommands {
       name: "topic.alter", syntax: "NAME [partitions=N] [SETTING=VALUE | SETTING=]",
       summary:
         "Adds partitions or changes settings. An empty value restores the default.",
-      group: "topics", options: ["partitions"], settings: TopicKeys.all, wordCount: 1...1,
+      group: "topics", options: ["partitions", replicaAssignment], settings: TopicKeys.all,
+      wordCount: 1...1,
       examples: [
         .init("topic create orders", "Created topic orders."),
         .init("topic alter orders cleanup.policy=compact", "Altered topic orders."),
@@ -58,12 +60,14 @@ enum TopicCommands {
 
   /// Settings without an effect are named to the user.
   static func notices(
-    _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], _ call: Call
+    _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], _ session: StreamSession
   ) -> [String] {
-    var honored = call.isAlone ? [] : [TopicKeys.minInSyncReplicas.name]
-    if call.broker.gateway != nil { honored.append(TopicKeys.uncleanElection.name) }
-    return changes.filter { change in keys.contains { $0.name == change.name && $0.isIdle } }
-      .filter { !honored.contains($0.name) }
+    var idle = keys.filter { $0.support == .idle }
+    if session.isAlone { idle.append(TopicKeys.minInSyncReplicas) }
+    if session.engine.broker.gateway == nil {
+      idle += [TopicKeys.uncleanElection, BrokerKeys.leaderRebalance, BrokerKeys.replicaLag]
+    }
+    return changes.filter { change in idle.contains { $0.name == change.name } }
       .map { "\($0.name) is stored but has no effect in Loupe" }
   }
 
@@ -72,30 +76,37 @@ enum TopicCommands {
     if call.broker.topics[name] != nil, try call.arguments.flag("if-not-exists") {
       return call.done("", notices: ["topic '\(name)' already exists"])
     }
-    try checkReplicas(call)
     let changes = try changes(call.arguments, TopicKeys.all).filter { $0.value != nil }
+    var set = ChangeSet()
+    set.placement = ReplicaPlacement(
+      factor: try call.arguments.number(replicationFactor, as: Int.self),
+      assignments: try assignments(call))
+    let usual = Int(call.broker.configuration.number(BrokerKeys.partitionCount))
     let partitionCount =
       try call.arguments.number("partitions", as: Int.self)
-      ?? Int(call.broker.configuration.number(BrokerKeys.partitionCount))
-    var set = ChangeSet()
-    set.placement.factor = try call.arguments.number(replicationFactor, as: Int.self)
+      ?? (set.placement.assignments.isEmpty ? usual : set.placement.assignments.count)
+    try call.session.check(set.placement, partitionCount: partitionCount)
     _ = try call.broker.newTopic(
       name, partitionCount: partitionCount, configuration: changes, in: &set)
     try call.broker.commit(set)
     try call.engine.noteChange(of: name)
     return call.done(
-      "Created topic \(name).", notices: notices(changes, TopicKeys.all, call))
+      "Created topic \(name).", notices: notices(changes, TopicKeys.all, call.session))
   }
 
-  private static func checkReplicas(_ call: Call) throws(EngineError) {
-    let available = call.session.replicaPlaces.all.count
-    guard call.broker.gateway == nil,
-      let count = try call.arguments.number(replicationFactor, as: Int.self),
-      !(1...available).contains(count)
-    else { return }
-    throw .kafka(
-      "InvalidReplicationFactorException", .constraint,
-      "Replication factor: \(count) larger than available brokers: \(available).")
+  /// `1:2,2:3` puts partition 0 on brokers 1 and 2, and partition 1 on brokers 2 and 3.
+  private static func assignments(_ call: Call) throws(EngineError) -> [[Int]] {
+    guard let text = call.arguments.text(replicaAssignment) else { return [] }
+    var assignments: [[Int]] = []
+    for part in text.split(separator: ",", omittingEmptySubsequences: false) {
+      let words = part.split(separator: ":", omittingEmptySubsequences: false)
+      let nodes = words.compactMap { Int32($0.filter { $0 != " " }) }.map { Int($0) - 1 }
+      guard nodes.count == words.count else {
+        throw .usage("a replica assignment lists the broker IDs of each partition, as in 1:2,2:3")
+      }
+      assignments.append(nodes)
+    }
+    return assignments
   }
 
   private static func list(_ call: Call) throws(EngineError) -> Outcome {
@@ -147,10 +158,20 @@ enum TopicCommands {
     guard !topic.isInternal else { throw .readOnlyInternalTopic }
     var set = ChangeSet()
     let changes = try changes(call.arguments, TopicKeys.all)
-    if !changes.isEmpty { set.add(.topicConfigured(number: topic.number, changes)) }
+    if !changes.isEmpty { set.add(try call.broker.change(of: topic, changes)) }
     if let count = try call.arguments.number("partitions", as: Int.self) {
       try topic.checkGrowth(to: count)
+      // As in Kafka's tool, the assignment also lists the partitions that exist.
+      let assigned = try assignments(call)
+      guard assigned.isEmpty || assigned.count == count else {
+        throw .invalidAssignment(
+          "The manual partition assignment must list all \(count) partitions.")
+      }
+      set.placement.assignments = Array(assigned.dropFirst(topic.partitions.count))
+      try call.session.check(set.placement, partitionCount: count - topic.partitions.count)
       set.add(.partitionsAdded(number: topic.number, count: count))
+    } else if call.arguments.option(replicaAssignment) != nil {
+      throw .usage("a replica assignment places new partitions, so it needs a number of partitions")
     }
     guard !set.isEmpty else {
       throw .usage("there is nothing to change", syntax: call.command.usage)
@@ -159,7 +180,7 @@ enum TopicCommands {
     if call.arguments.option("partitions") != nil { try call.engine.noteChange(of: topic.name) }
     return call.done(
       "Altered topic \(topic.name).",
-      notices: notices(changes, TopicKeys.all, call))
+      notices: notices(changes, TopicKeys.all, call.session))
   }
 
   private static func delete(_ call: Call) throws(EngineError) -> Outcome {
@@ -168,8 +189,7 @@ enum TopicCommands {
       return call.done("", notices: ["there is no topic '\(name)'"])
     }
     let topic = try call.topic()
-    guard !topic.isInternal else { throw .readOnlyInternalTopic }
-    try call.engine.queries.checkUnused(topic.name)
+    try call.engine.checkDeletion(of: topic)
     try call.engine.delete(topic)
     return call.done("Deleted topic \(topic.name).")
   }
@@ -185,6 +205,17 @@ extension String {
 }
 
 extension StreamEngine {
+  /// - Throws: unless a client may delete a topic.
+  func checkDeletion(of topic: StreamTopic) throws(EngineError) {
+    guard broker.configuration.flag(BrokerKeys.topicDeletion) else {
+      throw .kafka(
+        "TopicDeletionDisabledException", .constraint, "Topic deletion is disabled.",
+        hint: "`broker delete.topic.enable=true` enables it.")
+    }
+    guard !topic.isInternal else { throw .readOnlyInternalTopic }
+    try queries.checkUnused(topic.name)
+  }
+
   /// Deletes a topic, and what groups have said of it.
   func delete(_ topic: StreamTopic) throws(EngineError) {
     var set = ChangeSet()

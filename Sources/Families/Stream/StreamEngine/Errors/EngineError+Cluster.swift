@@ -76,6 +76,19 @@ extension EngineError {
     kafka("InvalidReplicaAssignmentException", .constraint, message)
   }
 
+  /// A topic asks for a number of replicas that is not possible outside a cluster.
+  static func invalidReplicationFactor(_ factor: Int, brokerCount: Int) -> EngineError {
+    guard factor > 0 else {
+      return kafka(
+        "InvalidReplicationFactorException", .constraint,
+        "Replication factor must be larger than 0.")
+    }
+    return kafka(
+      "InvalidReplicationFactorException", .constraint,
+      "Replication factor: \(factor) larger than available brokers: \(brokerCount).",
+      hint: "\\topology stream cluster starts three brokers, and nodes=N sets their number.")
+  }
+
   static func needsCluster(_ subject: String) -> EngineError {
     kafka(
       "UnsupportedVersionException", .unsupported, "\(subject) needs a cluster of brokers",

@@ -37,6 +37,25 @@ extension EngineError {
       hint: NearestName.hint(name, among: names) ?? "`topic create \(name)` creates it")
   }
 
+  static func unknownTopicID(_ id: String) -> EngineError {
+    kafka("UnknownTopicIdException", .reference, "TopicId '\(id.prefix(60))' does not exist")
+  }
+
+  static func invalidRequest(_ message: String, hint: String? = nil) -> EngineError {
+    kafka("InvalidRequestException", .usage, message, hint: hint)
+  }
+
+  static func unsupportedVersion(_ message: String) -> EngineError {
+    kafka("UnsupportedVersionException", .unsupported, message)
+  }
+
+  static func invalidConfiguration(_ message: String, hint: String? = nil) -> EngineError {
+    kafka("InvalidConfigurationException", .constraint, message, hint: hint)
+  }
+
+  static let securityDisabled = kafka(
+    "SecurityDisabledException", .unsupported, "No Authorizer is configured on the broker")
+
   static func unknownPartition(_ name: TopicPartition, count: Int) -> EngineError {
     kafka(
       "UnknownTopicOrPartitionException", .reference, "There is no partition \(name)",

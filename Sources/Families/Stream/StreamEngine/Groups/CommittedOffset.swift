@@ -6,6 +6,8 @@ struct CommittedOffset: Equatable, Sendable {
   var offset: Int64
   var metadata = ""
   var commitMilliseconds: Int64
+  /// The leader epoch of the last record read, with which a consumer detects truncation.
+  var leaderEpoch: Int32 = -1
 }
 
 /// A record of `__consumer_offsets`: a group's offset in a partition, or a group itself.
@@ -36,7 +38,7 @@ enum OffsetRecord: Equatable, Sendable {
       if let committed {
         var bytes: [UInt8] = [0, 3]
         bytes.append(bigEndian: committed.offset)
-        bytes.append(bigEndian: Int32(-1))
+        bytes.append(bigEndian: committed.leaderEpoch)
         bytes.append(wire: committed.metadata)
         bytes.append(bigEndian: committed.commitMilliseconds)
         value = bytes
@@ -80,10 +82,12 @@ enum OffsetRecord: Equatable, Sendable {
     guard let value = record.value else { return }
     var rest = WireReader(value)
     guard rest.number(Int16.self) != nil, let offset = rest.number(Int64.self),
-      rest.number(Int32.self) != nil, let metadata = rest.text(), let time = rest.number(Int64.self)
+      let epoch = rest.number(Int32.self), let metadata = rest.text(),
+      let time = rest.number(Int64.self)
     else { return nil }
     self = .offset(
       group: group, place,
-      CommittedOffset(offset: offset, metadata: metadata, commitMilliseconds: time))
+      CommittedOffset(
+        offset: offset, metadata: metadata, commitMilliseconds: time, leaderEpoch: epoch))
   }
 }

@@ -39,6 +39,7 @@ extension StreamEngine {
       group.add(member)
       if old.topics == member.topics, group.state == .stable { return }
     } else {
+      try checkRoom(in: group)
       group.add(member)
     }
     guard group.agreedAssignor != nil else {
@@ -49,6 +50,15 @@ extension StreamEngine {
         hint: "`group describe \(group.name)` shows the group's assignor")
     }
     try beginRebalance(group, "\(session.name) joined")
+  }
+
+  /// - Throws: if a group has `group.max.size` members.
+  func checkRoom(in group: ConsumerGroup) throws(EngineError) {
+    let limit = broker.configuration.number(BrokerKeys.groupMaxSize)
+    guard group.members.count >= limit else { return }
+    throw .kafka(
+      "GroupMaxSizeReachedException", .limit,
+      "Consumer group \(group.name) already has the configured maximum number of members.")
   }
 
   /// A name that is free in the group: the session's, and some letters.

@@ -66,7 +66,7 @@ extension CompactionSnapshot {
     var cleaner = LogCleaner(log, now: broker.now, budget: broker.environment.budget)
     try cleaner.run(begin: { _ in }, { _, _ in })
     partition = "\(log.name.topic)/\(log.name.partition)"
-    policy = log.settings.configuration.text(TopicKeys.cleanupPolicy)
+    policy = log.settings.effective.text(TopicKeys.cleanupPolicy)
     closedSegmentCount = log.segments.count - 1
     activeRecordCount = log.active.summary.recordCount
     report = cleaner.report

@@ -80,7 +80,9 @@ extension KafkaCLI {
       "\tTopic: \(topic.name)\tPartition: \(number)\tLeader: \(places.leader)\t"
         + "Replicas: \(list(places.all))\tIsr: \(list(places.inSync))"
     }
-    let (inSync, needed) = (places.inSync.count, configuration.number(TopicKeys.minInSyncReplicas))
+    let (inSync, needed) = (
+      places.inSync.count, topic.settings.effective.number(TopicKeys.minInSyncReplicas)
+    )
     // The node that runs the statement leads every partition, so none is unavailable.
     let filters: KeyValuePairs<String, Bool> = [
       "--unavailable-partitions": false, "--under-replicated-partitions": inSync < places.all.count,

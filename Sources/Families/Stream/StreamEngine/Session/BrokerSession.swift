@@ -20,7 +20,7 @@ package struct CommandDescription {
 }
 
 /// What the shard router needs from a session at a broker.
-package protocol BrokerSession: Session {
+package protocol BrokerSession: Session, TopicDirectory {
   func describe(text: [UInt8]) throws(EngineError) -> CommandDescription
   func describe(words: [[UInt8]]) throws(EngineError) -> CommandDescription
   /// The partitions of all topics that are not internal, in order.
@@ -72,6 +72,8 @@ extension StreamSession: BrokerSession {
       topic.partitions.map { (topic.name, $0.place.partition, $0.startOffset..<$0.endOffset) }
     }
   }
+
+  func topicName(withID id: TopicID) -> String? { engine.broker.topicsByID[id]?.name }
 
   var createsMissingTopics: Bool { engine.broker.configuration.flag(BrokerKeys.autoCreate) }
 

@@ -4,7 +4,7 @@ import EngineAPI
 final class StreamPrompt: Prompting {
   private static let candidatesMax = 100
 
-  private let session: StreamSession
+  let session: StreamSession
   private let manual: ManualPrompt
 
   init(_ session: StreamSession) {
@@ -104,4 +104,9 @@ final class StreamPrompt: Prompting {
     default: return []
     }
   }
+}
+
+/// Every topology exposes a session's prompt, so the protocol handler resolves topic IDs here.
+extension StreamPrompt: TopicDirectory {
+  func topicName(withID id: TopicID) -> String? { session.topicName(withID: id) }
 }

@@ -1,9 +1,6 @@
 import EngineAPI
 
 extension Call {
-  /// Nobody else has the data.
-  var isAlone: Bool { session.replicaPlaces == .single && broker.gateway == nil }
-
   /// Checks that a command about groups or transactions can reach their coordinator.
   func checkCoordinator() throws(EngineError) {
     guard broker.gateway != nil else { return }
@@ -16,6 +13,9 @@ extension Call {
 
 /// `acks` and `min.insync.replicas`, for a cluster that runs this engine.
 extension StreamSession: Replicable {
+  /// Whether no other node has the data.
+  var isAlone: Bool { replicaPlaces == .single && engine.broker.gateway == nil }
+
   /// Says who has to have some records before they are acknowledged.
   /// - Throws: `NotEnoughReplicasException`; then none has been appended.
   func demandReplicas(of shipments: [Shipment], _ delivery: Delivery) throws(EngineError) {
@@ -34,7 +34,7 @@ extension StreamSession: Replicable {
     var least = 1
     for shipment in shipments {
       let needed = Int(
-        clamping: shipment.log.settings.configuration.number(TopicKeys.minInSyncReplicas))
+        clamping: shipment.log.settings.effective.number(TopicKeys.minInSyncReplicas))
       guard needed <= replicaPlaces.inSync.count else {
         throw .kafka(
           "NotEnoughReplicasException", .conflict,

@@ -8,13 +8,7 @@ enum ConfigurationMessages {
     case broker = 4
 
     var keys: [ConfigurationKey] { self == .topic ? TopicKeys.all : BrokerKeys.all }
-
-    /// Where a value is from that has been set.
-    var source: Int { self == .topic ? 1 : 2 }
   }
-
-  /// A value is from nowhere, and so the default.
-  private static let standardSource = 5
 
   private enum Operation {
     static let set: Int64 = 0
@@ -28,21 +22,21 @@ enum ConfigurationMessages {
 
   static let all = [
     DriverMessage(
-      number: 32, name: "DescribeConfigs", versions: 1...3, isReading: true,
-      request: WireSchema("resources:[type:i1 name:s keys:[s]?] synonyms:b documentation:b@3"),
+      number: 32, name: "DescribeConfigs", versions: 0...4, flexibleVersion: 4, isReading: true,
+      request: WireSchema("resources:[type:i1 name:s keys:[s]?] synonyms:b@1 documentation:b@3"),
       response: WireSchema(
         """
         throttle:i4 resources:[error:i2 message:s? type:i1 name:s settings:[name:s value:s?
-          read_only:b source:i1 sensitive:b synonyms:[name:s value:s? source:i1] kind:i1@3
-          documentation:s?@3]]
+          read_only:b is_default:b@0-0 source:i1@1 sensitive:b
+          synonyms:[name:s value:s? source:i1]@1 kind:i1@3 documentation:s?@3]]
         """), run: describe),
     DriverMessage(
-      number: 33, name: "AlterConfigs", versions: 0...1,
+      number: 33, name: "AlterConfigs", versions: 0...2, flexibleVersion: 2,
       request: WireSchema("resources:[type:i1 name:s settings:[name:s value:s?]] is_trial:b"),
       response: altered,
       run: { (call) throws(EngineError) in alter(call, isWhole: true) }),
     DriverMessage(
-      number: 44, name: "IncrementalAlterConfigs", versions: 0...0,
+      number: 44, name: "IncrementalAlterConfigs", versions: 0...1, flexibleVersion: 1,
       request: WireSchema(
         "resources:[type:i1 name:s settings:[name:s operation:i1 value:s?]] is_trial:b"),
       response: altered,
@@ -55,37 +49,34 @@ enum ConfigurationMessages {
     throw .kafka("InvalidRequestException", .unsupported, "Unsupported resource type: \(type)")
   }
 
-  private static func configuration(
-    of resource: MessageFields, _ scope: Scope, _ call: DriverCall
-  ) throws(EngineError) -> Configuration {
-    scope == .broker
-      ? call.broker.configuration
-      : try call.broker.topic(resource.text("name")).settings.configuration
-  }
-
-  /// All settings, with their present values.
-  static func settings(
-    of configuration: Configuration, _ scope: Scope, wanted: [String]? = nil
-  ) -> Value {
-    .array(
-      scope.keys.filter { wanted?.contains($0.name) ?? true }.map { key in
-        [
-          "name": .text(key.name), "value": .text(configuration.text(key)),
-          "source": .number(configuration[key.name] == nil ? standardSource : scope.source),
-          "kind": .number(key.kind.number), "documentation": .text(key.summary),
-        ]
-      })
+  /// A setting in the response to DescribeConfigs or CreateTopics.
+  static func value(of entry: ConfigurationEntry, _ call: DriverCall) -> Value {
+    let synonyms = (call.request.flag("synonyms") ? entry.synonyms : []).map { synonym -> Value in
+      [
+        "name": .text(synonym.name), "value": .text(synonym.value),
+        "source": .number(synonym.source.rawValue),
+      ]
+    }
+    return [
+      "name": .text(entry.key.name), "value": entry.value.map(Value.text) ?? .null,
+      "read_only": .boolean(!entry.key.isDynamic),
+      "is_default": .boolean(entry.source == .standard),
+      "source": .number(entry.source.rawValue), "sensitive": .boolean(entry.key.kind == .password),
+      "synonyms": .array(synonyms), "kind": .number(entry.key.kind.number),
+      "documentation": call.request.flag("documentation") ? .text(entry.key.summary) : .null,
+    ]
   }
 
   private static func describe(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     [
       "resources": call.forEach("resources") { (resource) throws(EngineError) in
-        let wanted = resource.optionalList("keys") == nil ? nil : resource.texts("keys")
-        let scope = try scope(of: resource)
-        return [
-          "settings": settings(
-            of: try configuration(of: resource, scope, call), scope, wanted: wanted)
-        ]
+        let (name, wanted) = (resource.text("name"), Set(resource.texts("keys")))
+        let entries =
+          try scope(of: resource) == .topic
+          ? call.broker.entries(of: try call.broker.topic(name))
+          : call.session.brokerEntries(of: try call.session.node(named: name), address: call.server)
+        let chosen = entries.filter { wanted.isEmpty || wanted.contains($0.key.name) }
+        return ["settings": .array(chosen.map { value(of: $0, call) })]
       }
     ]
   }
@@ -106,34 +97,46 @@ enum ConfigurationMessages {
     }
   }
 
-  /// - Parameter isWhole: what is not named goes back to the default.
+  /// - Parameter isWhole: the dynamic settings that are not named return to their defaults.
   private static func alter(_ call: DriverCall, isWhole: Bool) -> DriverAnswer {
     [
       "resources": call.forEach("resources") { (resource) throws(EngineError) in
-        let scope = try scope(of: resource)
-        let present = try configuration(of: resource, scope, call)
-        var settings = resource.list("settings")
-        if !isWhole {
-          settings = try settings.map { (setting) throws(EngineError) in
-            try merged(setting, present, scope)
-          }
-        }
-        var changes = try changes(settings, of: scope)
-        if isWhole {
-          changes += present.sorted.filter { item in !changes.contains { $0.name == item.name } }
-            .map { ConfigurationChange(name: $0.name, value: nil) }
-        }
-        guard !call.request.flag("is_trial"), !changes.isEmpty else { return [:] }
-        var set = ChangeSet()
-        set.add(
-          scope == .broker
-            ? .brokerConfigured(changes)
-            : .topicConfigured(
-              number: try call.broker.topic(resource.text("name")).number, changes))
-        try call.broker.commit(set)
+        try alter(resource, call, isWhole: isWhole)
         return [:]
       }
     ]
+  }
+
+  private static func alter(_ resource: MessageFields, _ call: DriverCall, isWhole: Bool)
+    throws(EngineError)
+  {
+    let (scope, name) = (try scope(of: resource), resource.text("name"))
+    let topic = scope == .topic ? try call.broker.topic(name) : nil
+    if topic == nil { _ = try call.session.node(named: name) }
+    var settings = resource.list("settings")
+    let names = Set(settings.compactMap(\.name))
+    guard names.count == settings.count else {
+      throw .invalidRequest("Error due to duplicate config keys")
+    }
+    if !isWhole {
+      let present = topic?.settings.effective ?? call.broker.configuration
+      settings = try settings.map { (item) throws(EngineError) in try merged(item, present, scope) }
+    }
+    var changes = try changes(settings, of: scope)
+    if isWhole {
+      let own = topic?.settings.configuration ?? call.broker.configuration
+      changes += scope.keys.filter {
+        $0.isDynamic && own[$0.name] != nil && !names.contains($0.name)
+      }
+      .map { ConfigurationChange(name: $0.name, value: nil) }
+    }
+    let isTrial = call.request.flag("is_trial")
+    guard let topic else {
+      return try call.session.configureBroker(changes, isDynamicOnly: true, isTrial: isTrial)
+    }
+    var set = ChangeSet()
+    set.add(try call.broker.change(of: topic, changes))
+    if !isTrial, !changes.isEmpty { try call.broker.commit(set) }
   }
 
   /// What an operation makes of a setting.
@@ -145,8 +148,11 @@ enum ConfigurationMessages {
       MessageFields(["name": .text(name), "value": value])
     }
     let key = scope.keys.first { $0.name == name }
-    var words = (key.map(present.text) ?? "").split(separator: ",").map(String.init)
-    let others = value.split(separator: ",").map(String.init)
+    func items(_ text: String) -> [String] {
+      text.split(separator: ",").map { $0.filter { $0 != " " } }
+    }
+    var (words, others) = (items(key.map(present.text) ?? ""), items(value))
+    others.removeAll(where: \.isEmpty)
     switch setting.integer("operation") {
     case Operation.set: return setting
     case Operation.delete: return result(.null)
@@ -154,7 +160,7 @@ enum ConfigurationMessages {
     case Operation.subtract: words.removeAll(where: others.contains)
     default: throw .kafka("InvalidRequestException", .usage, "There is no such operation")
     }
-    guard case .list? = key?.kind else {
+    guard key?.kind.number == ConfigurationKey.Kind.texts.number else {
       throw .kafka("InvalidConfigurationException", .constraint, "Config \(name) is not a list")
     }
     return result(.text(words.joined(separator: ",")))
@@ -167,9 +173,11 @@ extension ConfigurationKey.Kind {
     switch self {
     case .boolean: 1
     case .text, .word: 2
-    case .number(_, let most): most <= Int64(Int32.max) ? 3 : 5
-    case .ratio: 6
-    case .list: 7
+    case .number(_, let most): most == Int64(Int16.max) ? 4 : most <= Int64(Int32.max) ? 3 : 5
+    case .ratio, .decimal: 6
+    case .list, .texts: 7
+    case .className: 8
+    case .password: 9
     }
   }
 }

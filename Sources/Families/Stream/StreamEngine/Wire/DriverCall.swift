@@ -6,8 +6,21 @@ struct DriverCall {
   let sent: KafkaRequest
   /// False while the request is only peeked at, when it must not change anything.
   let isStatement: Bool
+  /// The request's fields, or those of one element of a batched request.
+  private(set) var request: MessageFields
 
-  var request: MessageFields { sent.fields }
+  init(session: StreamSession, sent: KafkaRequest, isStatement: Bool) {
+    (self.session, self.sent, self.isStatement) = (session, sent, isStatement)
+    request = sent.fields
+  }
+
+  /// The call for one element of a request that batches several groups or transactions.
+  func part(_ fields: MessageFields) -> DriverCall {
+    var part = self
+    part.request = fields
+    return part
+  }
+
   var form: WireForm { sent.form }
   var clientID: String { sent.clientID }
   var clientHost: String { sent.clientHost }
@@ -23,22 +36,32 @@ struct DriverCall {
     return (address[..<colon].filter { $0 != "[" && $0 != "]" }, port)
   }
 
+  /// An `AuthorizedOperations` field: without an authorizer, all operations are allowed.
+  /// - Parameter flag: the field with which a client asks for it.
+  func authorizedOperations(_ operations: AuthorizedOperations, if flag: String) -> Value {
+    request.flag(flag) ? .number(operations.rawValue) : .null
+  }
+
   /// Answers for each partition that a list of topics names. An error is that partition's alone.
   func forEachPartition(
     _ answer: (TopicPartition, MessageFields) throws(EngineError) -> Value
   ) -> Value {
     .array(
       request.list("topics").map { topic in
-        let name = topic.text("name")
+        let id = topic.topicID
+        let name = id.map { broker.topicsByID[$0]?.name } ?? topic.name
         let partitions = topic.list("partitions").map { fields -> Value in
-          let partition = TopicPartition(name, fields.partition)
+          let partition = TopicPartition(name ?? "", fields.partition)
           var values: [Value.Field] = [.init("partition", .number(partition.partition))]
           do throws(EngineError) {
+            if let id, name == nil { throw .unknownTopicID(id.description) }
             if case .document(let more) = try answer(partition, fields) { values += more }
           } catch { values += DriverError.fields(of: error) }
           return .document(values)
         }
-        return ["name": .text(name), "partitions": .array(partitions)]
+        return [
+          "name": .text(name ?? ""), "id": id?.value ?? .null, "partitions": .array(partitions),
+        ]
       })
   }
 
@@ -60,4 +83,11 @@ struct DriverCall {
         return .document(values)
       })
   }
+}
+
+/// The operations on each type of resource, as bits numbered by Kafka's `AclOperation`.
+enum AuthorizedOperations: Int {
+  case topic = 0b1101_1111_1000
+  case group = 0b1_0100_1000
+  case cluster = 0b1_1111_1010_0000
 }

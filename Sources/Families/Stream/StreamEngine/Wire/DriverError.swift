@@ -28,7 +28,10 @@ enum DriverError {
     85: "NoReassignmentInProgress",
     76: "UnsupportedCompressionType", 82: "FencedInstanceId", 86: "GroupSubscribedToTopic",
     87: "InvalidRecord", 88: "UnstableOffsetCommit", 89: "ThrottlingQuotaExceeded",
-    90: "ProducerFenced", 105: "TransactionalIdNotFound",
+    43: "UnsupportedForMessageFormat", 54: "SecurityDisabled", 57: "LogDirNotFound",
+    64: "UnsupportedByAuthentication", 73: "TopicDeletionDisabled", 81: "GroupMaxSizeReached",
+    91: "ResourceNotFound", 100: "UnknownTopicId", 114: "MismatchedEndpointType",
+    115: "UnsupportedEndpointType", 90: "ProducerFenced", 105: "TransactionalIdNotFound",
   ]
 
   private static let numbers = Dictionary(

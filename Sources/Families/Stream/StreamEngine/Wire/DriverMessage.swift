@@ -10,9 +10,13 @@ struct DriverMessage: Sendable {
   var flexibleVersion = Int.max
   /// It mostly changes nothing, and then no journal has it.
   var isReading = false
+  var availability = Availability.always
   var request: WireSchema
   var response: WireSchema
   var run: @Sendable (DriverCall) throws(EngineError) -> DriverAnswer
+
+  /// Where ApiVersions lists a request. Elsewhere it gets `UNSUPPORTED_VERSION`.
+  enum Availability { case always, cluster, never }
 
   func form(_ version: Int) -> WireForm {
     WireForm(version: version, isFlexible: version >= flexibleVersion)
@@ -61,13 +65,8 @@ enum DriverMessages {
   static let all: [DriverMessage] = [
     ProduceMessages.all, FetchMessages.all, GroupMessages.all, OffsetMessages.all,
     TransactionMessages.all, TopicMessages.all, ConfigurationMessages.all, ClusterMessages.all,
-    ReplicationMessages.all,
+    ReplicationMessages.all, LogMessages.all, SecurityMessages.all, UnsupportedMessages.all,
   ].flatMap { $0 }.sorted { $0.number < $1.number }
-
-  /// Those that a single broker serves.
-  static let standalone = all.filter { message in
-    !ReplicationMessages.all.contains { $0.number == message.number }
-  }
 
   private static let byName = Dictionary(
     all.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })

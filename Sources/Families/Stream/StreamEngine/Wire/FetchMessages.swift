@@ -2,72 +2,71 @@ import EngineAPI
 
 /// What consumers read, and where they begin.
 enum FetchMessages {
-  /// Whatever a client asks for: a broker has such a bound, too (`fetch.max.bytes`).
-  private static let sizeBytesMax: Int64 = 55 << 20
-
-  /// Times that stand for places.
-  private enum Place {
-    static let latest: Int64 = -1
-    static let earliest: Int64 = -2
-    static let maxTimestamp: Int64 = -3
-  }
-
   static let all = [
     DriverMessage(
-      number: 1, name: "Fetch", versions: 4...11, isReading: true,
+      number: 1, name: "Fetch", versions: 0...16, flexibleVersion: 12, isReading: true,
       request: WireSchema(
         """
-        replica:i4 max_wait:i4 min_bytes:i4 max_bytes:i4 isolation:i1 session:i4@7 epoch:i4@7
-        topics:[name:s partitions:[partition:i4 leader_epoch:i4@9 offset:i8 start:i8@5
-          max_bytes:i4]]
-        forgotten:[name:s partitions:[i4]]@7 rack:s@11
+        replica:i4@0-14 max_wait:i4 min_bytes:i4 max_bytes:i4@3=2147483647 isolation:i1@4
+        session:i4@7 epoch:i4@7
+        topics:[name:s@0-12 id:u@13 partitions:[partition:i4 leader_epoch:i4@9=-1 offset:i8
+          last_epoch:i4@12=-1 start:i8@5 max_bytes:i4]]
+        forgotten:[name:s@0-12 id:u@13 partitions:[i4]]@7 rack:s@11
         """),
       response: WireSchema(
         """
-        throttle:i4 error:i2@7 session:i4@7
-        topics:[name:s partitions:[partition:i4 error:i2 end:i8=-1 stable:i8=-1 start:i8@5=-1
-          aborted:[producer:i8 first:i8]? replica:i4@11=-1 records:d]]
+        throttle:i4@1 error:i2@7 session:i4@7
+        topics:[name:s@0-12 id:u@13 partitions:[partition:i4 error:i2 end:i8=-1 stable:i8@4=-1
+          start:i8@5=-1 aborted:[producer:i8 first:i8]?@4 replica:i4@11=-1 records:d]]
         """), run: fetch),
     DriverMessage(
-      number: 2, name: "ListOffsets", versions: 1...7, flexibleVersion: 6, isReading: true,
+      number: 2, name: "ListOffsets", versions: 0...8, flexibleVersion: 6, isReading: true,
       request: WireSchema(
         """
         replica:i4 isolation:i1@2
-        topics:[name:s partitions:[partition:i4 leader_epoch:i4@4 timestamp:i8]]
+        topics:[name:s partitions:[partition:i4 leader_epoch:i4@4=-1 timestamp:i8 count:i4@0-0]]
         """),
       response: WireSchema(
         """
-        throttle:i4@2 topics:[name:s partitions:[partition:i4 error:i2 timestamp:i8=-1 offset:i8=-1
-          leader_epoch:i4@4=-1]]
+        throttle:i4@2 topics:[name:s partitions:[partition:i4 error:i2 offsets:[i8]@0-0
+          timestamp:i8@1=-1 offset:i8@1=-1 leader_epoch:i4@4=-1]]
         """), run: listOffsets),
     DriverMessage(
-      number: 23, name: "OffsetForLeaderEpoch", versions: 2...3, isReading: true,
+      number: 23, name: "OffsetForLeaderEpoch", versions: 0...4, flexibleVersion: 4,
+      isReading: true,
       request: WireSchema(
         """
-        replica:i4@3 topics:[name:s partitions:[partition:i4 current_epoch:i4 leader_epoch:i4]]
+        replica:i4@3
+        topics:[name:s partitions:[partition:i4 current_epoch:i4@2=-1 leader_epoch:i4]]
         """),
       response: WireSchema(
         """
-        throttle:i4 topics:[name:s partitions:[error:i2 partition:i4 leader_epoch:i4=-1 end:i8=-1]]
+        throttle:i4@2
+        topics:[name:s partitions:[error:i2 partition:i4 leader_epoch:i4@1=-1 end:i8=-1]]
         """), run: endOfEpoch),
   ]
 
   private static func fetch(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let request = call.request
     let isCommittedOnly = request.integer("isolation") == 1
-    let limit = min(request.integer("max_bytes"), sizeBytesMax)
+    let limit = min(
+      request.integer("max_bytes"), call.broker.configuration.number(BrokerKeys.fetchMaxBytes))
+    let magic = call.form.version < 2 ? 0 : call.form.version < 4 ? 1 : nil
     var sizeBytes: Int64 = 0
     var hasNews = false
     let topics = call.forEachPartition { (name, fields) throws(EngineError) in
       do throws(EngineError) {
         let log = try call.broker.partition(name)
-        try log.checkLeader(epoch: call.form.version < 9 ? -1 : fields.integer("leader_epoch"))
+        try log.checkLeader(epoch: fields.integer("leader_epoch"))
+        if magic != nil, !log.settings.effective.flag(TopicKeys.downConversion) {
+          throw .unsupportedVersion("Conversion to an older message format is disabled")
+        }
         let offset = fields.integer("offset")
         // A batch that is too large comes all the same, or the consumer would never get past it.
         let batches = try log.batches(
           from: offset, isCommittedOnly: isCommittedOnly,
           sizeBytesMax: Int(min(limit - sizeBytes, fields.integer("max_bytes"))),
-          isFirstWhole: sizeBytes == 0)
+          isFirstWhole: sizeBytes == 0, magic: magic)
         try call.checkCompression(of: batches.bytes, zstdVersion: 10)
         sizeBytes += Int64(batches.bytes.count)
         let aborted: Value? = isCommittedOnly ? log.aborted(from: offset, to: batches.end) : nil
@@ -93,26 +92,23 @@ enum FetchMessages {
     return [
       "topics": call.forEachPartition { (name, fields) throws(EngineError) in
         let log = try call.broker.partition(name)
-        try log.checkLeader(epoch: call.form.version < 4 ? -1 : fields.integer("leader_epoch"))
-        func answer(_ offset: Int64, timestamp: Int64 = -1) throws(EngineError) -> Value {
-          let found = log.replica == nil ? 0 : try log.leaderEpoch(at: offset)
+        try log.checkLeader(epoch: fields.integer("leader_epoch"))
+        let time = fields.integer("timestamp")
+        guard call.form.version > 0 else {
+          let offsets = try log.segmentOffsets(before: time, now: call.now)
           return [
-            "offset": .int64(offset), "timestamp": .int64(timestamp),
-            "leader_epoch": .number(found ?? log.replica?.state.leaderEpoch ?? 0),
+            "offsets": .array(
+              offsets.prefix(max(0, Int(fields.integer("count")))).map { .int64($0) })
           ]
         }
-        var time = fields.integer("timestamp")
-        if time == Place.earliest { return try answer(log.startOffset) }
-        let end = try log.readableEnd(isCommittedOnly: isCommittedOnly)
-        switch time {
-        case Place.latest: return try answer(end)
-        case Place.maxTimestamp: time = log.segments.map(\.summary.maxTimestamp).max() ?? -1
-        default: break
-        }
-        guard time >= 0, let found = try log.find(timestamp: time), found.offset < end else {
+        guard let found = try log.offset(at: time, isCommittedOnly: isCommittedOnly) else {
           return [:]
         }
-        return try answer(found.offset, timestamp: found.timestamp)
+        let epoch = log.replica == nil ? 0 : try log.leaderEpoch(at: found.offset)
+        return [
+          "offset": .int64(found.offset), "timestamp": .int64(found.timestamp),
+          "leader_epoch": .number(epoch ?? log.replica?.state.leaderEpoch ?? 0),
+        ]
       }
     ]
   }
@@ -138,10 +134,11 @@ enum FetchMessages {
 extension PartitionLog {
   /// Whole batches from an offset on, as they lie in the log.
   /// - Parameter isFirstWhole: the first one is given whatever its size.
+  /// - Parameter magic: converts the batches to a ``MessageSet`` of this format.
   /// - Returns: the bytes, and the offset behind them.
   /// - Throws: `OffsetOutOfRangeException` if the offset is not in the log, nor at its end.
   fileprivate func batches(
-    from offset: Int64, isCommittedOnly: Bool, sizeBytesMax: Int, isFirstWhole: Bool
+    from offset: Int64, isCommittedOnly: Bool, sizeBytesMax: Int, isFirstWhole: Bool, magic: Int?
   ) throws(EngineError) -> (bytes: [UInt8], end: Int64) {
     guard offset >= startOffset, offset <= endOffset else {
       throw .offsetOutOfRange(offset, in: self)
@@ -149,10 +146,14 @@ extension PartitionLog {
     let stop = isCommittedOnly ? lastStableOffset : highWatermark
     var (bytes, end) = ([UInt8](), offset)
     guard offset < stop else { return (bytes, end) }
-    try visitBatches(from: offset) { batch, header in
-      let isTooMuch = bytes.count + batch.count > sizeBytesMax && !(bytes.isEmpty && isFirstWhole)
-      guard header.baseOffset < stop, !isTooMuch else { return false }
-      bytes.append(contentsOf: batch)
+    try visitBatches(from: offset) { (batch, header) throws(EngineError) in
+      guard header.baseOffset < stop else { return false }
+      let converted = try magic.map { (magic) throws(EngineError) in
+        try MessageSet.bytes(of: batch, header, from: offset, magic: magic)
+      }
+      let size = bytes.count + (converted?.count ?? batch.count)
+      guard size <= sizeBytesMax || bytes.isEmpty && isFirstWhole else { return false }
+      if let converted { bytes += converted } else { bytes.append(contentsOf: batch) }
       end = header.nextOffset
       return true
     }

@@ -4,7 +4,7 @@ import EngineAPI
 enum GroupListMessages {
   static let all = [
     DriverMessage(
-      number: 15, name: "DescribeGroups", versions: 0...4, isReading: true,
+      number: 15, name: "DescribeGroups", versions: 0...5, flexibleVersion: 5, isReading: true,
       request: WireSchema("groups:[s] operations:b@3"),
       response: WireSchema(
         """
@@ -16,7 +16,8 @@ enum GroupListMessages {
       request: WireSchema("states:[s]@4"),
       response: WireSchema("throttle:i4@1 error:i2 groups:[group:s type:s state:s@4]"), run: list),
     DriverMessage(
-      number: 42, name: "DeleteGroups", versions: 0...1, request: WireSchema("groups:[s]"),
+      number: 42, name: "DeleteGroups", versions: 0...2, flexibleVersion: 2,
+      request: WireSchema("groups:[s]"),
       response: WireSchema("throttle:i4 groups:[group:s error:i2]"), run: delete),
   ]
 
@@ -24,11 +25,14 @@ enum GroupListMessages {
     [
       "groups": call.forEach("groups") { name in
         guard case .text(let name) = name.value, let group = call.broker.groups[name] else {
-          return ["state": "Dead"]
+          return [
+            "state": "Dead", "operations": call.authorizedOperations(.group, if: "operations"),
+          ]
         }
         return [
           "state": .text(group.state.rawValue), "type": .text(group.protocolType),
           "protocol": .text(group.members.isEmpty ? "" : group.assignor),
+          "operations": call.authorizedOperations(.group, if: "operations"),
           "members": .array(group.members.map { value(of: $0, in: group) }),
         ]
       }

@@ -2,48 +2,48 @@ import EngineAPI
 
 /// How drivers are members of a group: they join, hear who is in it, and one of them shares out.
 enum GroupMessages {
-  /// `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
-  private static let sessionTimeouts: ClosedRange<Int64> = 6_000...1_800_000
-
   static let all = [
     DriverMessage(
-      number: 11, name: "JoinGroup", versions: 0...5,
+      number: 11, name: "JoinGroup", versions: 0...9, flexibleVersion: 6,
       request: WireSchema(
         """
         group:s session_timeout:i4 rebalance_timeout:i4@1 member:s instance:s?@5 type:s
-        protocols:[name:s metadata:d]
+        protocols:[name:s metadata:d] reason:s?@8
         """),
       response: WireSchema(
         """
-        throttle:i4@2 error:i2 generation:i4=-1 protocol:s leader:s member:s
-        members:[member:s instance:s?@5 metadata:d]
+        throttle:i4@2 error:i2 generation:i4=-1 type:s?@7 protocol:s leader:s skips_assignment:b@9
+        member:s members:[member:s instance:s?@5 metadata:d]
         """), run: join),
     DriverMessage(
-      number: 12, name: "Heartbeat", versions: 0...3,
+      number: 12, name: "Heartbeat", versions: 0...4, flexibleVersion: 4,
       request: WireSchema("group:s generation:i4 member:s instance:s?@3"),
       response: WireSchema("throttle:i4@1 error:i2"), run: heartbeat),
     DriverMessage(
-      number: 13, name: "LeaveGroup", versions: 0...3,
-      request: WireSchema("group:s member:s@0-2 members:[member:s instance:s?]@3"),
+      number: 13, name: "LeaveGroup", versions: 0...5, flexibleVersion: 4,
+      request: WireSchema("group:s member:s@0-2 members:[member:s instance:s? reason:s?@5]@3"),
       response: WireSchema(
         "throttle:i4@1 error:i2 members:[member:s instance:s? error:i2]@3"), run: leave),
     DriverMessage(
-      number: 14, name: "SyncGroup", versions: 0...3,
+      number: 14, name: "SyncGroup", versions: 0...5, flexibleVersion: 4,
       request: WireSchema(
         """
-        group:s generation:i4 member:s instance:s?@3 assignments:[member:s assignment:d]
+        group:s generation:i4 member:s instance:s?@3 type:s?@5 protocol:s?@5
+        assignments:[member:s assignment:d]
         """),
-      response: WireSchema("throttle:i4@1 error:i2 assignment:d"), run: sync),
+      response: WireSchema("throttle:i4@1 error:i2 type:s?@5 protocol:s?@5 assignment:d"), run: sync
+    ),
   ]
 
   private static func join(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     guard !call.request.text("group").isEmpty else { throw .invalidGroupID }
-    guard sessionTimeouts.contains(call.request.integer("session_timeout")) else {
+    let least = call.broker.configuration.number(BrokerKeys.minSessionTimeout)
+    let most = call.broker.configuration.number(BrokerKeys.maxSessionTimeout)
+    let timeout = call.request.integer("session_timeout")
+    guard timeout >= least, timeout <= most else {
       throw .kafka(
         "InvalidSessionTimeoutException", .constraint,
-        "session.timeout.ms must be from \(sessionTimeouts.lowerBound) to "
-          + "\(sessionTimeouts.upperBound)"
-      )
+        "session.timeout.ms must be from \(least) to \(most)")
     }
     let (engine, broker) = (call.engine, call.broker)
     let group = broker.groups.group(call.request.text("group"))
@@ -62,6 +62,9 @@ enum GroupMessages {
     return [
       "generation": .number(group.generation), "protocol": .text(group.assignor),
       "leader": .text(group.leader), "member": .text(member.id),
+      "type": .text(group.protocolType),
+      // A static leader that returns to a stable group keeps the assignment (KIP-814).
+      "skips_assignment": .boolean(isLeader && group.state == .stable),
       "members": .array(
         (isLeader ? group.members : []).map { member in
           [
@@ -104,6 +107,9 @@ enum GroupMessages {
 
   private static func sync(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
     let (group, id) = try membership(call)
+    guard call.request.optionalText("type") ?? group.protocolType == group.protocolType,
+      call.request.optionalText("protocol") ?? group.assignor == group.assignor
+    else { throw .inconsistentProtocol }
     if group.state == .preparingRebalance { throw .rebalanceInProgress }
     if group.state == .completingRebalance, group.leader == id {
       var shares: [String: [UInt8]] = [:]
@@ -119,7 +125,11 @@ enum GroupMessages {
         guard group.generation == generation, group.state != .preparingRebalance else {
           return ["error": 27]
         }
-        return group.state == .stable ? ["assignment": .bytes(member.assignment)] : nil
+        guard group.state == .stable else { return nil }
+        return [
+          "type": .text(group.protocolType), "protocol": .text(group.assignor),
+          "assignment": .bytes(member.assignment),
+        ]
       })
   }
 

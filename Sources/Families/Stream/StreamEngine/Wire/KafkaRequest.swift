@@ -8,7 +8,7 @@ import EngineAPI
 /// **Source:** Kafka's protocol guide, "Request Header".
 package struct KafkaRequest: Request {
   let message: DriverMessage
-  let version: Int
+  private(set) var version: Int
   package private(set) var fields = MessageFields(.null)
   package let clientID: String
   let clientHost: String
@@ -17,7 +17,7 @@ package struct KafkaRequest: Request {
   private var body: [UInt8]
 
   /// - Parameter frame: without its size.
-  /// - Throws: for an unknown API or version, or a malformed request.
+  /// - Throws: for an unknown API or a malformed request.
   package static func decode(_ frame: [UInt8], clientHost: String, serverAddress: String)
     throws(EngineError) -> (request: KafkaRequest, correlationID: Int32)
   {
@@ -49,29 +49,56 @@ package struct KafkaRequest: Request {
   {
     (self.message, self.version, self.body) = (message, version, body)
     (clientID, clientHost, serverAddress) = (context[0], context[1], context[2])
-    guard hasKnownVersion else {
-      // The response tells a newer client which version to retry with.
-      if isAPIVersions { return }
-      throw .kafka(
-        "UnsupportedVersionException", .unsupported,
-        "\(message.name) has no version \(version) here, only \(message.versions)")
+    guard !hasKnownVersion else {
+      fields = try decoded(body, message.request)
+      return
     }
-    fields = try decoded(body, message.request)
+    // A newer version often has the same fields, so that the refusal can name its topics.
+    if !isAPIVersions, let found = try? decoded(body, message.request) { fields = found }
   }
 
   /// The name of the API, such as `Produce`.
   package var name: String { message.name }
-  var hasKnownVersion: Bool { message.versions.contains(version) }
-  var form: WireForm { hasKnownVersion ? message.form(version) : WireForm(version: 0) }
+  package var hasKnownVersion: Bool { message.versions.contains(version) }
+  /// An unknown version is refused in the nearest known one, except that ApiVersions uses version
+  /// 0, which every client can read.
+  var form: WireForm {
+    if hasKnownVersion { return message.form(version) }
+    return message.form(isAPIVersions || version < 0 ? 0 : message.versions.upperBound)
+  }
+
   private var isAPIVersions: Bool { message.number == ClusterMessages.apiVersionsNumber }
 
   /// False for a produce request with `acks=0`, even if it fails.
-  package var expectsResponse: Bool { name != "Produce" || fields.integer("acks") != 0 }
+  package var expectsResponse: Bool { name != "Produce" || fields.value["acks"] != .int64(0) }
+
+  /// Whether it is a successful version 0 SaslHandshake, which a bare SASL token follows.
+  package var precedesRawToken: Bool {
+    version == 0 && name == "SaslHandshake"
+      && fields.text("mechanism") == SecurityMessages.mechanism
+  }
 
   package var summary: RequestSummary {
-    let topics =
-      fields.texts("topics") + fields.list("topics").compactMap { $0.optionalText("name") }
-    return RequestSummary(operation: name, targets: topics)
+    RequestSummary(operation: name, targets: fields.list("topics").compactMap(\.name))
+  }
+
+  /// The same request, with the name of each topic that it refers to by ID. Its stored form does
+  /// not change.
+  package func namingTopics(in directory: @autoclosure () -> (any TopicDirectory)?) -> KafkaRequest
+  {
+    let topics = fields.list("topics")
+    guard topics.contains(where: { $0.topicID != nil }), let directory = directory() else {
+      return self
+    }
+    let named = topics.map { topic -> Value in
+      guard topic.name == nil, let name = topic.topicID.flatMap(directory.topicName) else {
+        return topic.value
+      }
+      return topic.replacing([.init("name", .text(name))]).value
+    }
+    var copy = self
+    copy.fields = fields.replacing([.init("topics", .array(named))])
+    return copy
   }
 
   package var storedWords: [[UInt8]] {
@@ -79,12 +106,13 @@ package struct KafkaRequest: Request {
     return [Array("\(name)/\(version)".utf8), body, Array(context.utf8)]
   }
 
-  /// The same request with other values for some fields.
-  package func replacing(_ changes: [Value.Field]) -> KafkaRequest {
+  /// The same request with other values for some fields, and optionally in another version.
+  package func replacing(_ changes: [Value.Field], version: Int? = nil) -> KafkaRequest {
     var copy = self
+    copy.version = version ?? self.version
     copy.fields = fields.replacing(changes)
-    var writer = MessageWriter(form)
-    if form.isFlexible { writer.writeNoTags() }
+    var writer = MessageWriter(copy.form)
+    if copy.form.isFlexible { writer.writeNoTags() }
     writer.write(copy.fields.value, message.request)
     copy.body = writer.bytes
     return copy
@@ -107,8 +135,20 @@ package struct KafkaRequest: Request {
   /// The response that fails every topic and partition of the request with one error.
   package func refusal(_ error: EngineError) -> Outcome {
     guard expectsResponse else { return .reply(.nothing) }
-    return .reply(
-      .bulk(encoded(isAPIVersions ? ClusterMessages.versions : fields.value, error: error)))
+    let response =
+      if isAPIVersions {
+        ClusterMessages.versions(isCluster: false)
+      } else if fields.value == .null {
+        message.response.errorCarrier
+      } else {
+        fields.value
+      }
+    return .reply(.bulk(encoded(response, error: error)))
+  }
+
+  /// The response to a version that the server does not know.
+  package var versionRefusal: Outcome {
+    refusal(.unsupportedVersion("\(name) has no version \(version)"))
   }
 
   package func decoded(response: [UInt8]) throws(EngineError) -> MessageFields {

@@ -26,8 +26,12 @@ struct MessageReader {
   private mutating func record(_ fields: [WireSchema.Field]) throws(Fault) -> Value {
     var values: [Value.Field] = []
     values.reserveCapacity(fields.count)
-    for field in fields where field.versions.contains(form.version) {
-      values.append(.init(field.name, try value(field.type)))
+    for field in fields {
+      if field.versions.contains(form.version) {
+        values.append(.init(field.name, try value(field.type)))
+      } else if field.standard != 0 {
+        values.append(.init(field.name, .int64(field.standard)))
+      }
     }
     if form.isFlexible { try skipTags() }
     return .document(values)
@@ -40,6 +44,7 @@ struct MessageReader {
     case .text:
       return try sized(2).map { .text(String(decoding: $0, as: UTF8.self)) } ?? .null
     case .bytes: return try sized(4).map { .bytes(Array($0)) } ?? .null
+    case .uuid: return .bytes(Array(try take(TopicID.sizeBytes)))
     case .list(let element):
       guard let count = try count(4) else { return .null }
       // Each element takes a byte at least.
@@ -134,6 +139,14 @@ package struct MessageFields: Sendable {
   package func texts(_ name: String) -> [String] {
     list(name).compactMap { if case .text(let text) = $0.value { text } else { nil } }
   }
+
+  /// The name of a topic or group, which some messages list alone and others in a record.
+  package var name: String? {
+    if case .text(let text) = value { text } else { optionalText("name") }
+  }
+
+  /// The ID by which a message refers to a topic; nil if it uses the name.
+  package var topicID: TopicID? { TopicID(bytes("id")) }
 
   /// The number of a partition, which some messages list alone and others with more fields.
   package var partition: Int {

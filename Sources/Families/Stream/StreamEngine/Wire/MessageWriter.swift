@@ -56,6 +56,8 @@ struct MessageWriter {
     case (.bytes, .bytes(let content, _)):
       write(count: content.count, sizeBytes: 4)
       bytes.append(contentsOf: content)
+    case (.uuid, .bytes(let content, _)) where content.count == TopicID.sizeBytes: bytes += content
+    case (.uuid, _): bytes += repeatElement(0, count: TopicID.sizeBytes)
     case (.list(let element), .array(let values)):
       write(count: values.count, sizeBytes: 4)
       for value in values { write(value, element) }

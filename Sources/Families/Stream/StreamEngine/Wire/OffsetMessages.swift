@@ -2,28 +2,33 @@ import EngineAPI
 
 /// How far groups have read.
 enum OffsetMessages {
-  /// `offset.metadata.max.bytes`
-  private static let metadataSizeBytesMax = 4096
+  private static let committed = """
+    [name:s partitions:[partition:i4 offset:i8=-1 leader_epoch:i4@5=-1 metadata:s error:i2]]
+    """
 
   static let all = [
     DriverMessage(
-      number: 8, name: "OffsetCommit", versions: 2...7,
+      number: 8, name: "OffsetCommit", versions: 0...9, flexibleVersion: 8,
       request: WireSchema(
         """
-        group:s generation:i4 member:s instance:s?@7 retention:i8@2-4
-        topics:[name:s partitions:[partition:i4 offset:i8 leader_epoch:i4@6 metadata:s?]]
+        group:s generation:i4@1=-1 member:s@1 instance:s?@7 retention:i8@2-4
+        topics:[name:s partitions:[partition:i4 offset:i8 leader_epoch:i4@6=-1 time:i8@1-1=-1
+          metadata:s?]]
         """),
       response: WireSchema("throttle:i4@3 topics:[name:s partitions:[partition:i4 error:i2]]"),
       run: commit),
     DriverMessage(
-      number: 9, name: "OffsetFetch", versions: 1...7, flexibleVersion: 6, isReading: true,
-      request: WireSchema("group:s topics:[name:s partitions:[i4]]? require_stable:b@7"),
+      number: 9, name: "OffsetFetch", versions: 0...9, flexibleVersion: 6, isReading: true,
+      request: WireSchema(
+        """
+        group:s@0-7 topics:[name:s partitions:[i4]]?@0-7
+        groups:[group:s member:s?@9 epoch:i4@9=-1 topics:[name:s partitions:[i4]]?]@8
+        require_stable:b@7
+        """),
       response: WireSchema(
         """
-        throttle:i4@3
-        topics:[name:s partitions:[partition:i4 offset:i8=-1 leader_epoch:i4@5=-1 metadata:s
-          error:i2]]
-        error:i2@2
+        throttle:i4@3 topics:\(committed)@0-7 error:i2@2-7
+        groups:[group:s topics:\(committed) error:i2]@8
         """), run: fetch),
     DriverMessage(
       number: 47, name: "OffsetDelete", versions: 0...0,
@@ -38,13 +43,16 @@ enum OffsetMessages {
   {
     _ = try call.broker.partition(name)
     let metadata = fields.text("metadata")
+    let metadataSizeBytesMax = call.broker.configuration.number(BrokerKeys.offsetMetadataMaxBytes)
     guard metadata.utf8.count <= metadataSizeBytesMax else {
       throw .kafka(
         "OffsetMetadataTooLargeException", .limit,
         "Offset metadata is limited to \(metadataSizeBytesMax) bytes")
     }
     return CommittedOffset(
-      offset: fields.integer("offset"), metadata: metadata, commitMilliseconds: call.now)
+      offset: fields.integer("offset"), metadata: metadata,
+      commitMilliseconds: fields.integer("time") > 0 ? fields.integer("time") : call.now,
+      leaderEpoch: Int32(truncatingIfNeeded: fields.integer("leader_epoch")))
   }
 
   /// Who is no member may commit for a group that has none.
@@ -73,33 +81,30 @@ enum OffsetMessages {
   }
 
   private static func fetch(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
+    let isStableOnly = call.request.flag("require_stable")
+    guard call.form.version >= 8 else { return ["topics": offsets(call, isStableOnly)] }
+    return ["groups": call.forEach("groups") { ["topics": offsets(call.part($0), isStableOnly)] }]
+  }
+
+  /// The committed offsets of one group: those that the request lists, or else all.
+  private static func offsets(_ call: DriverCall, _ isStableOnly: Bool) -> Value {
     let name = call.request.text("group")
     let offsets = call.broker.groups[name]?.offsets ?? [:]
-    let isStableOnly = call.request.flag("require_stable")
-    func fields(_ partition: TopicPartition) throws(EngineError) -> Value {
+    let listed =
+      call.request.optionalList("topics") != nil
+      ? call : call.part(MessageFields(["topics": ConsumerProtocol.value(of: Array(offsets.keys))]))
+    return listed.forEachPartition { (partition, _) throws(EngineError) in
       if isStableOnly, call.broker.groups.isPending(partition, of: name) {
         throw .kafka(
           "UnstableOffsetCommitException", .conflict,
           "An open transaction has a pending offset commit for \(partition)")
       }
       guard let committed = offsets[partition] else { return [:] }
-      return ["offset": .int64(committed.offset), "metadata": .text(committed.metadata)]
+      return [
+        "offset": .int64(committed.offset), "metadata": .text(committed.metadata),
+        "leader_epoch": .number(committed.leaderEpoch),
+      ]
     }
-    if call.request.optionalList("topics") != nil {
-      return ["topics": call.forEachPartition { (name, _) throws(EngineError) in try fields(name) }]
-    }
-    let partitions = offsets.keys.sorted()
-    let topics = Set(partitions.map(\.topic)).sorted().map { topic -> Value in
-      let answers = partitions.filter { $0.topic == topic }.map { partition -> Value in
-        var values: [Value.Field] = [.init("partition", .number(partition.partition))]
-        do throws(EngineError) {
-          if case .document(let more) = try fields(partition) { values += more }
-        } catch { values += DriverError.fields(of: error) }
-        return .document(values)
-      }
-      return ["name": .text(topic), "partitions": .array(answers)]
-    }
-    return ["topics": .array(topics)]
   }
 
   private static func delete(_ call: DriverCall) throws(EngineError) -> DriverAnswer {

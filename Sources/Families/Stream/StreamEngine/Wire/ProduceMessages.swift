@@ -4,17 +4,17 @@ import EngineAPI
 enum ProduceMessages {
   static let all = [
     DriverMessage(
-      number: 0, name: "Produce", versions: 3...9, flexibleVersion: 9,
+      number: 0, name: "Produce", versions: 0...10, flexibleVersion: 9,
       request: WireSchema(
         """
-        transactional_id:s? acks:i2 timeout:i4
+        transactional_id:s?@3 acks:i2 timeout:i4
         topics:[name:s partitions:[partition:i4 records:d?]]
         """),
       response: WireSchema(
         """
-        topics:[name:s partitions:[partition:i4 error:i2 offset:i8=-1 append_time:i8=-1
+        topics:[name:s partitions:[partition:i4 error:i2 offset:i8=-1 append_time:i8@2=-1
           start:i8@5=-1 record_errors:[index:i4 message:s?]@8 message:s?@8]]
-        throttle:i4
+        throttle:i4@1
         """), run: produce)
   ]
 
@@ -37,7 +37,10 @@ enum ProduceMessages {
       }
       try call.session.demandReplicas(
         of: [.init(log: log, messages: [])], .init(acks: acks == -1 ? "all" : "\(acks)"))
-      let records = fields.bytes("records")
+      var records = fields.bytes("records")
+      if call.form.version < 3, MessageSet.isMessageSet(records) {
+        records = try MessageSet.batch(from: records, budget: broker.environment.budget)
+      }
       try call.checkCompression(of: records, zstdVersion: 7)
       let sent = try SentBatch(records, for: log, now: call.now)
       let placement = try broker.stage(sent, for: log, in: &set, isSynced: acks == -1)

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The requests that only a cluster serves, and those that it serves differently.
+/// The requests about leaders, replicas and the controller quorum, and the routing of requests to
+/// a cluster's coordinators.
 enum ReplicationMessages {
   private static let groupRequests: Set<String> = [
     "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup", "OffsetCommit", "OffsetFetch",
@@ -9,6 +10,8 @@ enum ReplicationMessages {
   private static let transactionRequests: Set<String> = [
     "AddPartitionsToTxn", "AddOffsetsToTxn", "EndTxn", "DescribeTransactions",
   ]
+
+  private static let voters = "[node:i4 end:i8 fetch_time:i8@1=-1 caught_up_time:i8@1=-1]"
 
   static let all = [
     DriverMessage(
@@ -33,28 +36,25 @@ enum ReplicationMessages {
         throttle:i4 error:i2 message:s?
         topics:[name:s partitions:[partition:i4 replicas:[i4] adding:[i4] removing:[i4]]]
         """), run: listReassignments),
+    DriverMessage(
+      number: 55, name: "DescribeQuorum", versions: 0...1, flexibleVersion: 0, isReading: true,
+      availability: .cluster, request: WireSchema("topics:[name:s partitions:[partition:i4]]"),
+      response: WireSchema(
+        """
+        error:i2 topics:[name:s partitions:[partition:i4 error:i2 leader:i4=-1 epoch:i4=-1
+          high_watermark:i8=-1 voters:\(voters) observers:\(voters)]]
+        """), run: describeQuorum),
   ]
 
-  /// Answers discovery requests, and refuses those that are for another coordinator.
+  /// Refuses the requests that are for another coordinator.
   /// - Returns: nil if the request runs as it does on a single broker.
-  static func answer(_ call: DriverCall, _ gateway: ClusterGateway) throws(EngineError)
-    -> DriverAnswer?
-  {
+  static func answer(_ call: DriverCall) throws(EngineError) -> DriverAnswer? {
     func coordinates(_ log: PartitionLog?) -> Bool {
       guard let node = log?.replica?.broker?.node else { return false }
       return node == call.session.node ?? node
     }
     let name = call.sent.name
     switch name {
-    case "ApiVersions": return .message(ClusterMessages.versions(of: DriverMessages.all))
-    case "Metadata": return try metadata(call, gateway)
-    case "DescribeCluster": return .message(.document(brokers(call, gateway)))
-    case "FindCoordinator":
-      let place = LogPlace(topicNumber: call.request.integer("type") == 1 ? 1 : 0, partition: 0)
-      guard let leader = gateway.metadata(for: call.session)[place]?.leader else {
-        return ["error": 15, "node": -1, "port": -1]
-      }
-      return .message(broker(leader, gateway))
     case "ListGroups": return coordinates(call.broker.offsetsLog) ? nil : [:] as DriverAnswer
     case "ListTransactions":
       return coordinates(call.broker.transactionsLog) ? nil : [:] as DriverAnswer
@@ -72,65 +72,7 @@ enum ReplicationMessages {
     ]
   }
 
-  // MARK: - Discovery
-
-  private static func broker(_ node: Int, _ gateway: ClusterGateway) -> Value {
-    let address = gateway.address(node)
-    return ["node": .number(node + 1), "host": .text(address.host), "port": .number(address.port)]
-  }
-
-  /// Clients cannot reach a KRaft controller, so a broker names a live broker that forwards their
-  /// requests.
-  private static func brokers(_ call: DriverCall, _ gateway: ClusterGateway) -> [Value.Field] {
-    let live = gateway.metadata(for: call.session).liveBrokers
-    let forwarder = live.first { $0 == call.session.node } ?? live.first
-    return [
-      .init("brokers", .array(live.map { broker($0, gateway) })),
-      .init("cluster", .text(ClusterMessages.clusterID)),
-      .init("controller", .number(forwarder.map { $0 + 1 } ?? -1)),
-    ]
-  }
-
-  private static func metadata(_ call: DriverCall, _ gateway: ClusterGateway) throws(EngineError)
-    -> DriverAnswer
-  {
-    let (broker, metadata) = (call.broker, gateway.metadata(for: call.session))
-    let names = call.request.optionalList("topics") == nil ? nil : call.request.texts("topics")
-    let missing = ClusterMessages.topicsToCreate(call)
-    if !missing.isEmpty {
-      guard call.isStatement else { return .isChanging }
-      try ClusterMessages.create(missing, call)
-    }
-    let topics = (names ?? broker.sortedTopics.map(\.name)).compactMap { name -> Value? in
-      let known = broker.topics[name]
-      guard let topic = known.flatMap({ metadata.topics[$0.number] }) ?? metadata.topic(named: name)
-      else {
-        let error: Value = known != nil ? 5 : StreamTopic.isName(name) ? 3 : 17
-        return names == nil ? nil : ["name": .text(name), "error": error]
-      }
-      let partitions = topic.partitions.enumerated().map { number, state -> Value in
-        [
-          "error": .number(state.leader == nil ? 5 : 0), "partition": .number(number),
-          "leader": .number(state.leader.map { $0 + 1 } ?? -1),
-          "leader_epoch": .number(state.leaderEpoch), "replicas": state.replicas.brokerIDs,
-          "in_sync": state.isr.brokerIDs,
-          "offline": state.replicas.filter { !metadata.isLive($0) }.brokerIDs,
-        ]
-      }
-      return [
-        "name": .text(name), "partitions": .array(partitions),
-        "is_internal": .boolean(topic.record.number < StreamTopic.firstNumber),
-      ]
-    }
-    return .message(.document(brokers(call, gateway) + [.init("topics", .array(topics))]))
-  }
-
   // MARK: - Administration
-
-  private static func gateway(_ call: DriverCall) throws(EngineError) -> ClusterGateway {
-    guard let gateway = call.broker.gateway else { throw .needsCluster(call.sent.name) }
-    return gateway
-  }
 
   /// Lists the partitions for which `fields` returns something, by topic.
   private static func topics(
@@ -149,8 +91,7 @@ enum ReplicationMessages {
   }
 
   private static func elect(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
-    let gateway = try gateway(call)
-    let (metadata, type) = (gateway.metadata, call.request.integer("type"))
+    let (metadata, type) = (call.session.metadata, call.request.integer("type"))
     guard type == 0 || type == 1 else {
       throw .kafka("InvalidRequestException", .usage, "Unknown election type \(type)")
     }
@@ -172,13 +113,12 @@ enum ReplicationMessages {
         return [:]
       }
     }
-    if !requests.isEmpty { gateway.propose(.elect(requests, isUnclean: type == 1)) }
+    if !requests.isEmpty { call.broker.gateway?.propose(.elect(requests, isUnclean: type == 1)) }
     return ["topics": answer]
   }
 
   private static func reassign(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
-    let gateway = try gateway(call)
-    let metadata = gateway.metadata
+    let metadata = call.session.metadata
     var requests: [PartitionRequest] = []
     let answer = call.forEachPartition { (name, fields) throws(EngineError) in
       let request = PartitionRequest(try metadata.place(of: name), nodes: fields.nodes("replicas"))
@@ -191,16 +131,35 @@ enum ReplicationMessages {
           "No partition reassignment is in progress."
         )
       }
-      if let error = metadata.reassignmentError(request) { throw error }
+      try call.session.check(request, metadata)
       requests.append(request)
       return [:]
     }
-    if !requests.isEmpty { gateway.propose(.reassign(requests)) }
+    if !requests.isEmpty { call.broker.gateway?.propose(.reassign(requests)) }
     return ["topics": answer]
   }
 
+  private static func describeQuorum(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
+    guard let gateway = call.broker.gateway else { throw .needsCluster(call.sent.name) }
+    return [
+      "topics": call.forEachPartition { (name, _) throws(EngineError) in
+        guard name == TopicPartition("__cluster_metadata", 0) else {
+          throw .unknownTopic(name.topic, among: [])
+        }
+        guard let quorum = gateway.quorum() else { throw .notLeader(of: name, leader: nil) }
+        let voters = quorum.voters.map { node, end -> Value in
+          ["node": .number(node + 1), "end": .number(end)]
+        }
+        return [
+          "leader": .number(quorum.leader + 1), "epoch": .number(quorum.epoch),
+          "high_watermark": .number(quorum.highWatermark), "voters": .array(voters),
+        ]
+      }
+    ]
+  }
+
   private static func listReassignments(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
-    let metadata = try gateway(call).metadata
+    let metadata = call.session.metadata
     let wanted = call.request.optionalList("topics")?.flatMap { topic in
       topic.list("partitions").map { TopicPartition(topic.text("name"), $0.partition) }
     }

@@ -98,11 +98,7 @@ struct SentBatch {
       throw invalid(
         "Compacted topic cannot accept message without key in topic partition \(log.name).")
     }
-    let limit = log.settings.timestampDifferenceMilliseconds
-    guard limit < .max, (record.timestamp &- now).magnitude > UInt64(limit) else { return }
-    throw .kafka(
-      "InvalidTimestampException", .constraint,
-      "Timestamp \(record.timestamp) is more than \(limit) ms from the broker's")
+    try log.settings.check(timestamp: record.timestamp, now: now)
   }
 
   private mutating func pack(

@@ -13,6 +13,7 @@ extension StreamEngine {
     let type = call.request.text("type")
     let old = try knownMember(call, in: group)
     guard group.members.isEmpty || group.protocolType == type else { throw .inconsistentProtocol }
+    if old == nil { try checkRoom(in: group) }
     var member = member(call, old)
     if let old { group.remove(old.id) }
     group.add(member)

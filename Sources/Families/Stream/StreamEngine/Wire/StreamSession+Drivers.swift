@@ -12,14 +12,12 @@ extension StreamSession {
   /// - Returns: the answer as bytes, with milliseconds in front if it may wait so long for more;
   ///   `.nothing` if the client wants none. Nil if this only may not be done by asking.
   func answer(_ call: DriverCall) throws(EngineError) -> Outcome? {
-    guard call.sent.hasKnownVersion else {
-      return call.sent.refusal(.kafka("UnsupportedVersionException", .unsupported, ""))
-    }
+    guard call.sent.hasKnownVersion else { return call.sent.versionRefusal }
     do throws(EngineError) {
       var routed: DriverAnswer?
       if let gateway = engine.broker.gateway {
         gateway.refresh()
-        routed = try ReplicationMessages.answer(call, gateway)
+        routed = try ReplicationMessages.answer(call)
       }
       let answer = if let routed { routed } else { try call.sent.message.run(call) }
       switch answer {

@@ -2,26 +2,31 @@ import EngineAPI
 
 /// Producers' numbers, and their transactions.
 enum TransactionMessages {
-  /// `transaction.max.timeout.ms`
-  private static let timeoutMillisecondsMax: Int64 = 900_000
-
   static let all = [
     DriverMessage(
       number: 22, name: "InitProducerId", versions: 0...4, flexibleVersion: 2,
       request: WireSchema("transactional_id:s? timeout:i4 producer:i8@3=-1 epoch:i2@3=-1"),
       response: WireSchema("throttle:i4 error:i2 producer:i8=-1 epoch:i2=-1"), run: initialize),
     DriverMessage(
-      number: 24, name: "AddPartitionsToTxn", versions: 0...2,
+      number: 24, name: "AddPartitionsToTxn", versions: 0...4, flexibleVersion: 3,
       request: WireSchema(
-        "transactional_id:s producer:i8 epoch:i2 topics:[name:s partitions:[i4]]"),
-      response: WireSchema("throttle:i4 topics:[name:s partitions:[partition:i4 error:i2]]"),
-      run: addPartitions),
+        """
+        transactions:[transactional_id:s producer:i8 epoch:i2 verifies:b
+          topics:[name:s partitions:[i4]]]@4
+        transactional_id:s@0-3 producer:i8@0-3 epoch:i2@0-3 topics:[name:s partitions:[i4]]@0-3
+        """),
+      response: WireSchema(
+        """
+        throttle:i4 error:i2@4
+        transactions:[transactional_id:s topics:[name:s partitions:[partition:i4 error:i2]]]@4
+        topics:[name:s partitions:[partition:i4 error:i2]]@0-3
+        """), run: addPartitions),
     DriverMessage(
-      number: 25, name: "AddOffsetsToTxn", versions: 0...2,
+      number: 25, name: "AddOffsetsToTxn", versions: 0...3, flexibleVersion: 3,
       request: WireSchema("transactional_id:s producer:i8 epoch:i2 group:s"),
       response: WireSchema("throttle:i4 error:i2"), run: addOffsets),
     DriverMessage(
-      number: 26, name: "EndTxn", versions: 0...2,
+      number: 26, name: "EndTxn", versions: 0...3, flexibleVersion: 3,
       request: WireSchema("transactional_id:s producer:i8 epoch:i2 committed:b"),
       response: WireSchema("throttle:i4 error:i2"), run: end),
     DriverMessage(
@@ -29,7 +34,7 @@ enum TransactionMessages {
       request: WireSchema(
         """
         transactional_id:s group:s producer:i8 epoch:i2 generation:i4@3 member:s@3 instance:s?@3
-        topics:[name:s partitions:[partition:i4 offset:i8 leader_epoch:i4@2 metadata:s?]]
+        topics:[name:s partitions:[partition:i4 offset:i8 leader_epoch:i4@2=-1 metadata:s?]]
         """),
       response: WireSchema("throttle:i4 topics:[name:s partitions:[partition:i4 error:i2]]"),
       run: commitOffsets),
@@ -60,6 +65,7 @@ enum TransactionMessages {
       throw .kafka("InvalidRequestException", .usage, "The transactional id must not be empty")
     }
     let timeout = request.integer("timeout")
+    let timeoutMillisecondsMax = call.broker.configuration.number(BrokerKeys.maxTransactionTimeout)
     guard (1...timeoutMillisecondsMax).contains(timeout) else {
       throw .kafka(
         "InvalidTxnTimeoutException", .constraint,
@@ -97,32 +103,47 @@ enum TransactionMessages {
     return producer
   }
 
-  /// All partitions or none of them are added.
   private static func addPartitions(_ call: DriverCall) throws(EngineError) -> DriverAnswer {
-    let producer = try producer(call)
-    var partitions: [TopicPartition] = []
-    var isWhole = true
-    let answer = call.forEachPartition { (name, _) throws(EngineError) in
-      do throws(EngineError) { partitions.append(try call.broker.partition(name).name) } catch {
-        isWhole = false
-        throw error
-      }
-      return [:]
-    }
-    guard isWhole else {
-      return [
-        "topics": call.forEachPartition { (name, _) throws(EngineError) in
-          _ = try call.broker.partition(name)
-          throw .kafka(
-            "OperationNotAttemptedException", .conflict,
-            "Another partition in the request does not exist")
+    guard call.form.version >= 4 else { return ["topics": try add(call)] }
+    return [
+      "transactions": call.forEach("transactions") { fields in
+        let part = call.part(fields)
+        do throws(EngineError) {
+          return ["topics": fields.flag("verifies") ? try verify(part) : try add(part)]
+        } catch {
+          return ["topics": part.forEachPartition { (_, _) throws(EngineError) in throw error }]
         }
-      ]
+      }
+    ]
+  }
+
+  /// Reports whether each partition is in the open transaction, without adding it (KIP-890).
+  private static func verify(_ call: DriverCall) throws(EngineError) -> Value {
+    let state = try call.broker.transaction(of: try producer(call))
+    return call.forEachPartition { (name, _) throws(EngineError) in
+      if let state, state.status == .ongoing, state.partitions.contains(name) { return [:] }
+      throw .invalidTransactionState("\(name) is not part of the transaction")
+    }
+  }
+
+  /// Adds all partitions or none of them.
+  private static func add(_ call: DriverCall) throws(EngineError) -> Value {
+    let producer = try producer(call)
+    let partitions = call.request.list("topics").flatMap { topic in
+      topic.list("partitions").map { TopicPartition(topic.text("name"), $0.partition) }
+    }
+    guard partitions.allSatisfy({ call.broker.existingPartition($0) != nil }) else {
+      return call.forEachPartition { (name, _) throws(EngineError) in
+        _ = try call.broker.partition(name)
+        throw .kafka(
+          "OperationNotAttemptedException", .conflict,
+          "Another partition in the request does not exist")
+      }
     }
     var set = ChangeSet()
     try call.broker.join(partitions, of: producer, in: &set)
     try call.broker.commit(set)
-    return ["topics": answer]
+    return call.forEachPartition { _, _ in [:] }
   }
 
   private static func addOffsets(_ call: DriverCall) throws(EngineError) -> DriverAnswer {

@@ -7,11 +7,11 @@ import EngineAPI
 /// | type | is |
 /// | --- | --- |
 /// | `b`, `i1`, `i2`, `i4`, `i8` | a boolean, integers by their size |
-/// | `s`, `d` | a text, bytes |
+/// | `s`, `d`, `u` | a string, bytes, a UUID |
 /// | `[…]` | a list of a type, or of records with such fields |
 /// | `?` behind it | it may be null |
 /// | `@3`, `@0-2` | the versions that have the field; all of them without |
-/// | `=-1` | what is written where an answer does not say |
+/// | `=-1` | the default, for a value that is omitted or a version that lacks the field |
 struct WireSchema: Sendable {
   struct Field: Sendable {
     var name: String
@@ -22,7 +22,7 @@ struct WireSchema: Sendable {
   }
 
   indirect enum FieldType: Sendable {
-    case boolean, text, bytes
+    case boolean, text, bytes, uuid
     case integer(sizeBytes: Int)
     case list(FieldType)
     case record([Field])
@@ -35,6 +35,18 @@ struct WireSchema: Sendable {
     var parser = Parser(text: Array(text.utf8))
     fields = parser.fields()
     precondition(parser.place == parser.text.count, "this is no schema: \(text)")
+  }
+
+  /// The smallest message that has an error field: it has one element in each list that leads to
+  /// one.
+  var errorCarrier: Value { Self.errorCarrier(fields) ?? [:] }
+
+  private static func errorCarrier(_ fields: [Field]) -> Value? {
+    let lists = fields.compactMap { field -> Value.Field? in
+      guard case .list(.record(let inner)) = field.type else { return nil }
+      return errorCarrier(inner).map { Value.Field(field.name, [$0]) }
+    }
+    return lists.isEmpty && !fields.contains { $0.name == "error" } ? nil : .document(lists)
   }
 
   private struct Parser {
@@ -93,7 +105,7 @@ struct WireSchema: Sendable {
     }
 
     private static let plainTypes: [String: FieldType] = [
-      "b": .boolean, "s": .text, "d": .bytes, "i1": .integer(sizeBytes: 1),
+      "b": .boolean, "s": .text, "d": .bytes, "u": .uuid, "i1": .integer(sizeBytes: 1),
       "i2": .integer(sizeBytes: 2), "i4": .integer(sizeBytes: 4), "i8": .integer(sizeBytes: 8),
     ]
   }

@@ -15,15 +15,18 @@ struct KafkaRoute {
   let router: StreamRouter
   let client: ShardClient
   let cluster: ShardedEngine
+  let directory: any TopicDirectory
 
   func run() throws(EngineError) -> Outcome {
     let fields = request.fields
-    guard fields.optionalText("transactional_id") == nil else {
+    guard fields.optionalText("transactional_id") == nil, fields.list("transactions").isEmpty else {
       return request.refusal(StreamRouter.unsupported("transaction"))
     }
     switch request.name {
     case "Fetch": return try fetch()
-    case "Produce", "ListOffsets", "OffsetForLeaderEpoch", "DeleteRecords", "OffsetFetch":
+    case "OffsetFetch" where fields.optionalList("groups") != nil: return try fetchOffsets()
+    case "Produce", "ListOffsets", "OffsetForLeaderEpoch", "DeleteRecords", "OffsetFetch",
+      "DescribeProducers":
       return outcome(try scatter(request))
     case "OffsetCommit", "OffsetDelete": return try changeOffsets()
     case "DescribeLogDirs": return try describeLogDirectories()
@@ -55,9 +58,11 @@ struct KafkaRoute {
     return answers[0].outcome
   }
 
-  private func response(_ outcome: Outcome) throws(EngineError) -> MessageFields {
+  private func response(_ outcome: Outcome, to other: KafkaRequest? = nil) throws(EngineError)
+    -> MessageFields
+  {
     guard case .reply(.bulk(let bytes)) = outcome else { return MessageFields(.null) }
-    return try request.decoded(response: bytes)
+    return try (other ?? request).decoded(response: bytes)
   }
 
   private func outcome(_ response: MessageFields) -> Outcome {
@@ -66,25 +71,32 @@ struct KafkaRoute {
 
   // Requests by partition.
 
-  private typealias Part = (topic: String, fields: MessageFields)
+  private typealias Part = (topic: String, id: TopicID?, fields: MessageFields)
 
-  private static func parts(of message: MessageFields) -> [Part] {
+  /// An unknown topic ID serves as its topic's name.
+  private func parts(of message: MessageFields) -> [Part] {
     message.list("topics").flatMap { topic in
-      topic.list("partitions").map { (topic.text("name"), $0) }
+      let id = topic.topicID
+      let name = id.map { directory.topicName(withID: $0) ?? $0.description } ?? topic.text("name")
+      return topic.list("partitions").map { (name, id, $0) }
     }
   }
 
   /// The `topics` field of a request or a response.
   private static func topics(of parts: [Part]) -> Value.Field {
-    var names: [String] = []
+    var firsts: [Part] = []
     var partitions: [String: [Value]] = [:]
     for part in parts {
-      if partitions[part.topic] == nil { names.append(part.topic) }
+      if partitions[part.topic] == nil { firsts.append(part) }
       partitions[part.topic, default: []].append(part.fields.value)
     }
-    return Value.Field(
-      "topics",
-      .array(names.map { ["name": .text($0), "partitions": .array(partitions[$0] ?? [])] }))
+    let topics = firsts.map { part -> Value in
+      [
+        "name": .text(part.topic), "id": part.id?.value ?? .null,
+        "partitions": .array(partitions[part.topic] ?? []),
+      ]
+    }
+    return Value.Field("topics", .array(topics))
   }
 
   /// The home broker answers for a partition that does not exist.
@@ -97,7 +109,7 @@ struct KafkaRoute {
   private func scatter(_ request: KafkaRequest) throws(EngineError) -> MessageFields {
     client.route.reason = "each partition is on one broker"
     let home = try cluster.home()
-    let wanted = Self.parts(of: request.fields)
+    let wanted = parts(of: request.fields)
     let namesAll = request.fields.optionalList("topics") == nil
     var (merged, found) = (MessageFields(.null), [Part]())
     for node in cluster.serving {
@@ -109,9 +121,9 @@ struct KafkaRoute {
         if namesAll || error.category == .interrupted { throw error }
         outcome = part.refusal(EngineError("LeaderNotAvailableException", .conflict, error.message))
       }
-      let response = try response(outcome)
+      let response = try response(outcome, to: request)
       if merged.value == .null || merged.integer("error") != 0 { merged = response }
-      found += Self.parts(of: response).filter { owner(of: $0, home: home) == node }
+      found += parts(of: response).filter { owner(of: $0, home: home) == node }
     }
     // Clients expect the order of the request.
     let names = wanted.enumerated().map { ("\($1.topic)/\($1.fields.partition)", $0) }
@@ -122,10 +134,20 @@ struct KafkaRoute {
     return merged.replacing([Self.topics(of: found.sorted { rank($0) < rank($1) })])
   }
 
+  /// A request for several groups is sent as one version 7 request for each.
+  private func fetchOffsets() throws(EngineError) -> Outcome {
+    let groups = try request.fields.list("groups").map { (group) throws(EngineError) -> Value in
+      let name = Value.Field("group", .text(group.text("group")))
+      let topics = Value.Field("topics", group.value["topics"] ?? .null)
+      return try scatter(request.replacing([name, topics], version: 7)).replacing([name]).value
+    }
+    return outcome(MessageFields(["groups": .array(groups)]))
+  }
+
   /// The size limits and the wait apply to the whole response, so the router applies them.
   private func fetch() throws(EngineError) -> Outcome {
     let fields = request.fields
-    var parts = Self.parts(of: try scatter(request.replacing([.init("max_wait", .int64(0))])))
+    var parts = self.parts(of: try scatter(request.replacing([.init("max_wait", .int64(0))])))
     var sizeBytes: Int64 = 0
     for index in parts.indices {
       let size = Int64(parts[index].fields.bytes("records").count)
@@ -147,14 +169,14 @@ struct KafkaRoute {
   private func changeOffsets() throws(EngineError) -> Outcome {
     let (home, others) = try homeAndOthers()
     let outcome = try run(request, at: home)
-    let accepted = zip(Self.parts(of: try response(outcome)), Self.parts(of: request.fields))
+    let accepted = zip(parts(of: try response(outcome)), parts(of: request.fields))
       .filter { $0.0.fields.integer("error") == 0 }.map(\.1)
     let copy = request.replacing([
       .init("generation", .int64(-1)), .init("member", .text("")), .init("instance", .null),
       Self.topics(of: accepted),
     ])
     for node in others where !accepted.isEmpty {
-      let parts = Self.parts(of: try response(try run(copy, at: node)))
+      let parts = self.parts(of: try response(try run(copy, at: node)))
       if let code = parts.map({ $0.fields.integer("error") }).first(where: { $0 != 0 }) {
         return request.refusal(EngineError("\(code)", .conflict, ""))
       }
@@ -183,7 +205,7 @@ struct KafkaRoute {
     var folders: [Value] = []
     for node in cluster.serving {
       for folder in try response(try run(request, at: node)).list("folders") {
-        let own = Self.parts(of: folder).filter { owner(of: $0, home: home) == node }
+        let own = parts(of: folder).filter { owner(of: $0, home: home) == node }
         let name = Value.Field("folder", .text("n\(node + 1)"))
         folders.append(folder.replacing([name, Self.topics(of: own)]).value)
       }

@@ -27,7 +27,10 @@ final class StreamRouter: ShardRouter {
     throws(EngineError) -> Outcome
   {
     if let request = try Self.request(in: statement) {
-      return try KafkaRoute(request: request, router: self, client: client, cluster: cluster).run()
+      let home = try keeper(at: try cluster.home(), cluster)
+      return try KafkaRoute(
+        request: request, router: self, client: client, cluster: cluster, directory: home
+      ).run()
     }
     let command = try describe(statement, cluster)
     let kind = String((command.name ?? "").prefix { $0 != "." })

@@ -1,0 +1,149 @@
+import EngineAPI
+
+/// A setting with its current value, as DescribeConfigs and `kafka-configs.sh` report it.
+///
+/// **Source:** Kafka's `ConfigHelper`.
+struct ConfigurationEntry {
+  /// Where a value comes from, by Kafka's numbers.
+  enum Source: Int {
+    case topic = 1
+    case broker, brokerDefault, staticBroker, standard
+
+    var name: String {
+      switch self {
+      case .topic: "DYNAMIC_TOPIC_CONFIG"
+      case .broker: "DYNAMIC_BROKER_CONFIG"
+      case .brokerDefault: "DYNAMIC_DEFAULT_BROKER_CONFIG"
+      case .staticBroker: "STATIC_BROKER_CONFIG"
+      case .standard: "DEFAULT_CONFIG"
+      }
+    }
+  }
+
+  typealias Synonym = (name: String, value: String, source: Source)
+
+  var key: ConfigurationKey
+  var value: String?
+  /// Each setting that could supply the value, in order of precedence.
+  var synonyms: [Synonym]
+
+  var source: Source { synonyms.first?.source ?? .standard }
+
+  /// The values that some broker settings have been given, and then their defaults. The `broker`
+  /// command stands for `server.properties`, so a read-only setting is reported as static.
+  fileprivate static func synonyms(
+    _ keys: [ConfigurationKey], in configuration: Configuration, source: Source = .broker
+  ) -> [Synonym] {
+    let given = keys.compactMap { key -> Synonym? in
+      configuration[key.name].map { (key.name, $0, key.isDynamic ? source : .staticBroker) }
+    }
+    return given + keys.filter(\.hasDefault).map { ($0.name, $0.defaultValue, .standard) }
+  }
+}
+
+extension Broker {
+  func entries(of topic: StreamTopic) -> [ConfigurationEntry] {
+    TopicKeys.all.map { key in
+      let keys = BrokerKeys.topicDefaults.filter { $0.topicName == key.name }.map(\.key)
+      var synonyms = ConfigurationEntry.synonyms(keys, in: configuration)
+      if let own = topic.settings.configuration[key.name] {
+        synonyms.insert((key.name, own, .topic), at: 0)
+      }
+      return ConfigurationEntry(
+        key: key, value: topic.settings.effective.text(key), synonyms: synonyms)
+    }
+  }
+
+  /// The change of a topic's settings.
+  /// - Throws: if the settings would contradict each other.
+  func change(of topic: StreamTopic, _ changes: [ConfigurationChange]) throws(EngineError) -> Change
+  {
+    try TopicSettings(topic.settings.configuration.applying(changes), defaults: topicDefaults)
+      .checkConsistency()
+    return .topicConfigured(number: topic.number, changes)
+  }
+}
+
+/// All brokers share one set of settings, whichever broker ID a client names.
+extension StreamSession {
+  /// The node of a broker ID; nil for the empty name, which stands for the cluster's defaults.
+  func node(named name: String) throws(EngineError) -> Int? {
+    if name.isEmpty { return nil }
+    guard let id = Int32(name) else {
+      throw .invalidRequest("Broker id must be an integer, but it is: \(name.prefix(60))")
+    }
+    let nodes = metadata.brokers.keys.sorted()
+    guard nodes.contains(Int(id) - 1) else {
+      throw .invalidRequest(
+        "Unexpected broker id, expected \(nodes.brokerList) or empty string, but received \(id)")
+    }
+    return Int(id) - 1
+  }
+
+  /// - Parameters:
+  ///   - node: nil lists only the dynamic settings that have been set.
+  ///   - address: of a single broker.
+  func brokerEntries(of node: Int?, address: (host: String, port: Int) = ("localhost", 9092))
+    -> [ConfigurationEntry]
+  {
+    var configuration = engine.broker.configuration
+    let keys = BrokerKeys.all.filter {
+      node != nil || $0.isDynamic && configuration[$0.name] != nil
+    }
+    let facts = node.map { self.facts(of: $0, address) } ?? [:]
+    for (name, value) in facts { configuration.set(name, value) }
+    return keys.map { key in
+      let source: ConfigurationEntry.Source =
+        node == nil ? .brokerDefault : facts[key.name] == nil ? .broker : .staticBroker
+      let synonyms = ConfigurationEntry.synonyms([key], in: configuration, source: source)
+      return ConfigurationEntry(key: key, value: synonyms.first?.value, synonyms: synonyms)
+    }
+  }
+
+  /// The settings that follow from the topology.
+  private func facts(of node: Int, _ single: (host: String, port: Int)) -> [String: String] {
+    let (metadata, address) = (metadata, engine.broker.gateway?.address(node) ?? single)
+    var facts = [
+      "broker.id": "\(node + 1)", "node.id": "\(node + 1)",
+      "listeners": "PLAINTEXT://\(address.host):\(address.port)",
+    ]
+    for (number, name) in ["offsets.topic", "transaction.state.log"].enumerated() {
+      let state = metadata[LogPlace(topicNumber: number, partition: 0)]
+      facts[name + ".replication.factor"] = "\(state?.replicationFactor ?? 1)"
+    }
+    if metadata.brokers.count > 1 {
+      let factor = engine.broker.gateway == nil ? metadata.brokers.count : metadata.defaultFactor
+      facts[BrokerKeys.replicationFactor.name] = "\(factor)"
+    }
+    return facts
+  }
+
+  /// Changes the broker's settings, whose values have been checked one by one.
+  /// - Parameter isDynamicOnly: refuses the settings for which Kafka needs a restart.
+  func configureBroker(_ changes: [ConfigurationChange], isDynamicOnly: Bool, isTrial: Bool = false)
+    throws(EngineError)
+  {
+    let keys = BrokerKeys.all.filter { key in changes.contains { $0.name == key.name } }
+    let readOnly = keys.filter { !$0.isDynamic }.map(\.name)
+    if isDynamicOnly, let name = readOnly.first {
+      throw .invalidRequest(
+        "Cannot update these configs dynamically: \(readOnly.joined(separator: ", "))",
+        hint: "`broker \(name)=VALUE` stands for editing server.properties.")
+    }
+    let changed = engine.broker.configuration.applying(changes)
+    try TopicSettings(Configuration(), defaults: BrokerKeys.topicDefaults(in: changed))
+      .checkConsistency()
+    if changes.contains(where: { $0.name == BrokerKeys.replicationFactor.name }) {
+      let factor = Int(changed.number(BrokerKeys.replicationFactor))
+      try check(ReplicaPlacement(factor: factor), partitionCount: 0)
+    }
+    // A fixed setting can only have been given the value that it already has.
+    let stored = changes.filter { change in
+      keys.contains { $0.name == change.name && $0.support != .fixed }
+    }
+    guard !isTrial, !stored.isEmpty else { return }
+    var set = ChangeSet()
+    set.add(.brokerConfigured(stored))
+    try engine.broker.commit(set)
+  }
+}

@@ -1,0 +1,67 @@
+import EngineAPI
+
+/// Replicas and leaders as administrators see them, with or without a cluster.
+///
+/// Outside `\topology stream cluster`, the node that runs a statement leads every partition, and
+/// every node has a replica of it.
+extension StreamSession {
+  /// The newest metadata. Outside a cluster it is built on each call.
+  var metadata: ClusterMetadata {
+    engine.broker.gateway?.metadata ?? ClusterMetadata(engine.broker, on: replicaPlaces)
+  }
+
+  /// The brokers that clients can connect to.
+  var liveNodes: [Int] {
+    engine.broker.gateway?.metadata(for: self).liveBrokers ?? [replicaPlaces.leader - 1]
+  }
+
+  /// Checks the replicas of new partitions outside a cluster. In one, the controller does.
+  func check(_ placement: ReplicaPlacement, partitionCount: Int) throws(EngineError) {
+    guard engine.broker.gateway == nil else { return }
+    let count = replicaPlaces.all.count
+    if let factor = placement.factor, !(1...count).contains(factor) {
+      throw .invalidReplicationFactor(factor, brokerCount: count)
+    }
+    guard !placement.assignments.isEmpty else { return }
+    for nodes in placement.assignments { try checkIsEveryNode(nodes) }
+    guard placement.assignments.count == partitionCount else {
+      throw .invalidAssignment(
+        "The manual partition assignment must list \(counted(partitionCount, "partition")).")
+    }
+  }
+
+  /// Checks a reassignment, or without nodes its cancellation.
+  func check(_ request: PartitionRequest, _ metadata: ClusterMetadata) throws(EngineError) {
+    if engine.broker.gateway == nil { return try checkIsEveryNode(request.nodes) }
+    if let error = metadata.reassignmentError(request) { throw error }
+  }
+
+  private func checkIsEveryNode(_ nodes: [Int]) throws(EngineError) {
+    let all = replicaPlaces.all.map { $0 - 1 }.sorted()
+    guard nodes.sorted() != all else { return }
+    var error = EngineError.invalidAssignment(
+      "The manual partition assignment must list broker \(all.brokerList), not "
+        + "\(Array(nodes.prefix(10)).brokerList).")
+    error.hint = "\\topology stream cluster starts brokers among which you can place replicas."
+    throw error
+  }
+}
+
+extension ClusterMetadata {
+  fileprivate init(_ broker: Broker, on places: ReplicaPlaces) {
+    for id in places.all { brokers[id - 1] = Registration() }
+    topics = broker.topicsByNumber.mapValues { Topic($0, on: places) }
+  }
+}
+
+extension ClusterMetadata.Topic {
+  /// A topic outside a cluster. The leader comes first, because it is the only one preferred.
+  init(_ topic: StreamTopic, on places: ReplicaPlaces) {
+    let replicas = [places.leader] + places.all.filter { $0 != places.leader }
+    let state = ClusterMetadata.Partition(
+      replicas: replicas.map { $0 - 1 }, isr: places.inSync.map { $0 - 1 },
+      leader: places.leader - 1)
+    self.init(
+      record: topic.record, partitions: Array(repeating: state, count: topic.partitions.count))
+  }
+}
