@@ -72,6 +72,7 @@ struct Assumptions {
     if let member = values.keptMember {
       add("the file is one document, including `\(member)`", "rows '\(member)'")
     }
+    if let line = values.firstCommentLine { add("comments, as in line \(line), are skipped") }
     if encoding != .utf8 { add(encoding) }
     addUnused(["separator", "header", "skip", "sheet"], file, "JSON")
   }

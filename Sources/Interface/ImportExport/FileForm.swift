@@ -28,7 +28,7 @@ enum FileForm {
     if file.archive != nil { return .workbook }
     let (head, ending) = (file.head, file.fileExtension)
     try refuseBinary(head)
-    let isNamedJSON = ["json", "jsonl", "ndjson"].contains(ending)
+    let isNamedJSON = file.isNamedJSON
     let text = head.lazy.filter { $0 > 0x20 && $0 < 0x80 }
     var marks = text.prefix(2).makeIterator()
     guard let first = marks.next() else {

@@ -80,6 +80,11 @@ public struct ImportOptions: Equatable, Sendable {
       || key?.isEmpty == false
   }
 
+  /// One warning for each option that does not apply to a file.
+  public static func warnings(unused names: [String], file: String) -> [String] {
+    names.map { "WARNING:  the option `\($0)` has no effect on \(file)" }
+  }
+
   /// The option that gives a column a type, as a user would type it.
   static func option(_ column: String, as type: ValueType) -> String {
     let value = "\(column)=\(type.rawValue)"

@@ -101,6 +101,8 @@ public final class SourceFile {
   /// The lowercase extension of the contents' name.
   public var fileExtension: String { contentName.split(separator: ".").last?.lowercased() ?? "" }
 
+  public var isNamedJSON: Bool { ["json", "jsonl", "ndjson"].contains(fileExtension) }
+
   /// The unpacked bytes, in their own encoding.
   public func contents(after prefix: [UInt8] = []) throws(EngineError) -> [UInt8] {
     do throws(EngineError) {

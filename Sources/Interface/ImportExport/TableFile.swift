@@ -48,17 +48,22 @@ public final class TableFile {
   ) throws(EngineError) {
     self.source = source
     self.options = options
-    shape = TableShape(name: options.target ?? Self.tableName(of: source.name), columns: [])
+    // As in mongoimport, a collection of documents gets the file's name unchanged.
+    let keepsName = keepsDocuments && source.isNamedJSON
+    let name = keepsName ? Self.stem(of: source.name) : Self.tableName(of: source.name)
+    shape = TableShape(name: options.target ?? name, columns: [])
     do throws(EngineError) {
       try look(findsKey, keepsDocuments: keepsDocuments && !options.refersToColumns)
     } catch { throw error.inFile(source.name) }
   }
 
+  private static func stem(of path: String) -> String {
+    path.split(separator: "/").last?.split(separator: ".").first.map(String.init) ?? "imported"
+  }
+
   /// `data/My Sales (2024).csv` → `my_sales_2024`
   static func tableName(of path: String) -> String {
-    let file = path.split(separator: "/").last.map(String.init) ?? path
-    let stem = file.split(separator: ".").first.map(String.init) ?? file
-    let words = stem.split { !$0.isLetter && !$0.isNumber }.map { $0.lowercased() }
+    let words = stem(of: path).split { !$0.isLetter && !$0.isNumber }.map { $0.lowercased() }
     let name = words.joined(separator: "_")
     guard let first = name.first else { return "imported" }
     return first.isNumber ? "t_\(name)" : name

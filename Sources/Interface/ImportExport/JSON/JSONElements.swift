@@ -1,8 +1,12 @@
 import EngineAPI
 
-/// Cuts a stream into values of JSON, those of an array one by one, without reading them.
+/// Splits a stream into JSON values without parsing them. An outer array is split into its elements.
+///
+/// It also accepts what Kibana's Console adds to JSON: comments (`//`, `/* */` and `#`), which it
+/// removes, and strings between `"""`, which it rewrites.
 final class JSONElements {
   private static let pieceSizeBytes = 64 << 10
+  private static let quote = UInt8(ascii: "\"")
 
   private let source: any InputSource
   private var buffer: [UInt8]
@@ -12,6 +16,7 @@ final class JSONElements {
   /// Where the last value begins, from 1.
   private(set) var line = 1
   private(set) var isInArray = false
+  private(set) var firstCommentLine: Int?
   private var isStarted = false
   private var isDone = false
   /// An array of objects may end with a comma, and may be followed by another array.
@@ -25,13 +30,13 @@ final class JSONElements {
   /// The next value's text; nil at the end.
   func next() throws(EngineError) -> [UInt8]? {
     guard !isDone else { return nil }
-    skipBlanks()
+    try skipBlanks()
     if !isStarted {
       isStarted = true
       if peek() == UInt8(ascii: "[") {
         isInArray = true
         place += 1
-        skipBlanks()
+        try skipBlanks()
         if peek() == UInt8(ascii: "]") { return try finish() }
       }
     } else if isInArray {
@@ -40,7 +45,7 @@ final class JSONElements {
         throw error(peek() == nil ? "the array is not closed" : "expected ',' or ']'")
       }
       place += 1
-      skipBlanks()
+      try skipBlanks()
       if endsWithObject, peek() == UInt8(ascii: "]") { return try finish() }
     }
     guard peek() != nil else {
@@ -50,18 +55,18 @@ final class JSONElements {
     }
     line = lineFeedCount + 1
     endsWithObject = peek() == UInt8(ascii: "{")
-    return readValue()
+    return try readValue()
   }
 
   /// Nothing but blanks follows.
   func isAtEnd() throws(EngineError) -> Bool {
-    skipBlanks()
+    try skipBlanks()
     return peek() == nil
   }
 
   private func finish() throws(EngineError) -> [UInt8]? {
     place += 1
-    skipBlanks()
+    try skipBlanks()
     if endsWithObject, peek() == UInt8(ascii: "[") {
       (isStarted, endsWithObject) = (false, false)
       return try next()
@@ -77,45 +82,93 @@ final class JSONElements {
     source.failure ?? .file(line: line ?? lineFeedCount + 1, "invalid JSON: \(message)")
   }
 
-  /// Copies a value up to the bracket that closes it, or up to what can't be part of it.
-  private func readValue() -> [UInt8] {
+  /// Copies a value up to its closing bracket, or up to a byte that cannot be part of it.
+  private func readValue() throws(EngineError) -> [UInt8] {
     var value: [UInt8] = []
     var depth = 0
-    var isQuoted = false
-    var isEscaped = false
     while let byte = peek() {
-      if isQuoted {
-        if isEscaped {
-          isEscaped = false
-        } else if byte == UInt8(ascii: "\\") {
-          isEscaped = true
-        } else if byte == UInt8(ascii: "\"") {
-          isQuoted = false
-        }
-      } else {
-        switch byte {
-        case UInt8(ascii: "\""): isQuoted = true
-        case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-        case UInt8(ascii: "}"), UInt8(ascii: "]"):
-          if depth == 0 { return value }
-          depth -= 1
-        case UInt8(ascii: ","), 0x20, 9, 10, 13: if depth == 0 { return value }
-        default: break
-        }
+      switch byte {
+      case Self.quote:
+        try copyString(to: &value)
+        continue
+      case UInt8(ascii: "/"), UInt8(ascii: "#"):
+        if depth == 0 { return value }
+        // The line feeds stay, so that a syntax error gets the right line.
+        let before = lineFeedCount
+        try skipComment()
+        value += [0x20] + repeatElement(10, count: lineFeedCount - before)
+        continue
+      case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
+      case UInt8(ascii: "}"), UInt8(ascii: "]"):
+        if depth == 0 { return value }
+        depth -= 1
+      case UInt8(ascii: ","), 0x20, 9, 10, 13: if depth == 0 { return value }
+      default: break
       }
-      if byte == 10 { lineFeedCount += 1 }
       value.append(byte)
-      place += 1
+      _ = take()
       if depth == 0, byte == UInt8(ascii: "}") || byte == UInt8(ascii: "]") { return value }
     }
     return value
   }
 
-  private func skipBlanks() {
-    while let byte = peek(), byte == 0x20 || byte == 9 || byte == 10 || byte == 13 {
-      if byte == 10 { lineFeedCount += 1 }
-      place += 1
+  private func copyString(to value: inout [UInt8]) throws(EngineError) {
+    let start = value.count
+    value.append(Self.quote)
+    place += 1
+    while let byte = take() {
+      value.append(byte)
+      if byte == Self.quote { break }
+      if byte == UInt8(ascii: "\\"), let escaped = take() { value.append(escaped) }
     }
+    guard value.count == start + 2, peek() == Self.quote else { return }
+    place += 1
+    value.removeLast(2)
+    let text = try take(upTo: "\"\"\"")
+    // Text in another encoding is passed on as it is, so that the caller notices it.
+    guard let string = String(validating: text, as: UTF8.self) else { return value += text }
+    JSON.write(string, to: &value)
+  }
+
+  private func skipBlanks() throws(EngineError) {
+    while let byte = peek() {
+      switch byte {
+      case 0x20, 9, 10, 13: _ = take()
+      case UInt8(ascii: "/"), UInt8(ascii: "#"): try skipComment()
+      default: return
+      }
+    }
+  }
+
+  private func skipComment() throws(EngineError) {
+    let line = lineFeedCount + 1
+    firstCommentLine = firstCommentLine ?? line
+    if take() == UInt8(ascii: "/") {
+      switch take() {
+      case UInt8(ascii: "*"): return _ = try take(upTo: "*/")
+      case UInt8(ascii: "/"): break
+      default: throw error("unexpected '/'", line: line)
+      }
+    }
+    while let byte = peek(), byte != 10, byte != 13 { place += 1 }
+  }
+
+  /// Consumes the bytes up to and including a closing mark, and returns those before it.
+  private func take(upTo mark: String) throws(EngineError) -> [UInt8] {
+    let (line, ending) = (lineFeedCount + 1, Array(mark.utf8))
+    var text: [UInt8] = []
+    while !text.suffix(ending.count).elementsEqual(ending) {
+      guard let byte = take() else { throw error("the closing \(mark) is missing", line: line) }
+      text.append(byte)
+    }
+    return text.dropLast(ending.count)
+  }
+
+  private func take() -> UInt8? {
+    guard let byte = peek() else { return nil }
+    if byte == 10 { lineFeedCount += 1 }
+    place += 1
+    return byte
   }
 
   private func peek() -> UInt8? {

@@ -29,8 +29,7 @@ final class JSONValues {
   /// A member that might hold the rows, but that is kept inside its document.
   private(set) var keptMember: String?
 
-  /// - Parameter areDocuments: allows NaN and Infinity, and opens an envelope only if that loses no
-  ///   other member.
+  /// - Parameter areDocuments: allows NaN and Infinity, and opens an envelope only on request.
   init(_ source: any InputSource, rowsMember: String?, areDocuments: Bool) {
     (elements, self.rowsMember, self.areDocuments) = (
       JSONElements(source), rowsMember, areDocuments
@@ -39,6 +38,8 @@ final class JSONValues {
 
   /// The line on which the last value starts.
   var line: Int { elements.line }
+
+  var firstCommentLine: Int? { elements.firstCommentLine }
 
   func next() throws(EngineError) -> Element? {
     if let value = list.popFirst() { return .value(value) }
@@ -77,7 +78,7 @@ final class JSONValues {
     }
     guard lists.count == 1, case .array(let rows) = lists[0].value else { return }
     let name = lists[0].name
-    if areDocuments, rowsMember == nil, members.count > 1 {
+    if areDocuments, rowsMember == nil {
       keptMember = name
     } else {
       (foundMember, list) = (name, rows[...])

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// Finds the cells of a CSV file that a spreadsheet would evaluate as formulas.
 ///
 /// Quotes do not prevent that, so exported data can run commands when the file is opened.
@@ -11,8 +13,11 @@ public struct FormulaCheck {
 
   /// Whether a cell starts with `=`, `+`, `-` or `@` and is more than a sign or a signed number.
   static func isFormula(_ cell: ArraySlice<UInt8>) -> Bool {
-    let text = cell.drop { $0 <= 0x20 }
-    guard let first = text.first, isSign(first), text.count > 1 else { return false }
+    guard let start = cell.firstIndex(where: { $0 > 0x20 }), isSign(cell[start]) else {
+      return false
+    }
+    let (first, text) = (cell[start], cell[start...])
+    guard text.count > 1 else { return false }
     guard first == UInt8(ascii: "-") || first == UInt8(ascii: "+") else { return true }
     return Double(String(decoding: text, as: UTF8.self)) == nil
   }
@@ -26,6 +31,20 @@ public struct FormulaCheck {
     guard Self.isFormula(cell) else { return }
     if count == 0 { example = String(decoding: cell.drop { $0 <= 0x20 }.prefix(30), as: UTF8.self) }
     count += 1
+  }
+
+  public mutating func add(header columns: [Column]) {
+    for column in columns { add(cell: ArraySlice(column.name.utf8)) }
+  }
+
+  public mutating func add(_ batch: RowBatch, _ columns: [Column]) {
+    for row in 0..<batch.rowCount {
+      for (index, column) in columns.enumerated() where column.kind != .number {
+        guard let cell = batch.cell(row: row, column: index) else { continue }
+        let isQuoted = column.kind == .quoted && cell.first == UInt8(ascii: "\"")
+        add(cell: isQuoted ? cell.dropFirst().dropLast() : cell)
+      }
+    }
   }
 
   /// Checks a row that a family has formatted, with any of the usual separators.

@@ -31,8 +31,10 @@ enum CellKind {
 ///
 /// A text that looks like something else, a number or a date, stands in quotes, which tell the
 /// reader that it is a text. Where it would have them anyhow, its column's name has them, too. An
-/// empty text is `""`, no value is nothing; a row without a value begins with `NULL`, as readers
-/// leave blank rows out.
+/// empty text is `""`, and NULL is an empty field.
+///
+/// Readers skip blank rows, so a row of only NULLs needs a mark. That is `""` in a column of numbers,
+/// booleans or times, where it cannot be text. Without such a column, it is the word `NULL`.
 ///
 /// **Source:** RFC 4180. **Differs:** lines end with a line feed alone.
 public final class DelimitedWriter: TableWriter {
@@ -47,6 +49,9 @@ public final class DelimitedWriter: TableWriter {
   private var hasBegun = false
   private let escapesFormulas: Bool
   public private(set) var formulas = FormulaCheck()
+  /// A column that is not text and has had a value.
+  private var typedColumn: Int?
+  private var nullWordCount = 0
 
   /// - Parameter escapesFormulas: puts an apostrophe before each cell that would be a formula.
   public init(
@@ -92,6 +97,12 @@ public final class DelimitedWriter: TableWriter {
 
   public func write(_ batch: RowBatch) {
     if !hasBegun { writeHeader(over: batch) }
+    typedColumn =
+      typedColumn
+      ?? kinds.indices.first { column in
+        kinds[column] != .text && kinds[column] != .other
+          && (0..<batch.rowCount).contains { batch.cell(row: $0, column: column) != nil }
+      }
     for row in 0..<batch.rowCount {
       let start = buffer.count
       for (index, kind) in kinds.enumerated() {
@@ -100,7 +111,7 @@ public final class DelimitedWriter: TableWriter {
         append(kind == .number ? cell : checked(cell), kind)
       }
       let isBlank = buffer.count == start + kinds.count - 1
-      if isBlank { buffer.insert(contentsOf: "NULL".utf8, at: start) }
+      if isBlank { markBlankRow(at: start) }
       endLine()
     }
     flush()
@@ -109,6 +120,21 @@ public final class DelimitedWriter: TableWriter {
   public func end() {
     if !hasBegun { writeHeader(over: nil) }
     flush()
+  }
+
+  /// A warning if other programs will not read the same values.
+  public var notices: [String] {
+    guard nullWordCount > 0 else { return [] }
+    return [
+      "WARNING:  the word NULL marks \(counted(nullWordCount, "row")) without any value, and "
+        + "other programs may read it as text\nHINT:  A .json file needs no such mark."
+    ]
+  }
+
+  private func markBlankRow(at start: Int) {
+    if let typedColumn { return buffer.insert(contentsOf: "\"\"".utf8, at: start + typedColumn) }
+    buffer.insert(contentsOf: "NULL".utf8, at: start)
+    nullWordCount += 1
   }
 
   private func checked(_ cell: ArraySlice<UInt8>) -> ArraySlice<UInt8> {

@@ -85,7 +85,7 @@ extension Console {
     guard !path.hasPrefix("|") else { throw .notThereYet("\\g into a program") }
     let outcome = try answer(statement, in: conversation)
     let file = try files.create(path)
-    try renderer.render(outcome, to: file)
+    try renderCheckingFormulas(outcome, to: file)
     try file.finish()
   }
 

@@ -170,10 +170,7 @@ public final class Console {
 
   /// Writes the engine's notices to standard error when results are not being read interactively.
   func showRemarks(of outcome: Outcome) {
-    guard !presentation.isTerminal || quietRun != nil, !outcome.notices.isEmpty else { return }
-    output.flush()
-    errorRenderer.render(noticesOf: outcome, to: errors)
-    errors.flush()
+    if !presentation.isTerminal || quietRun != nil { warn(outcome.notices) }
   }
 
   /// Writes a result, unless a file is running quietly. At the prompt, it is kept for `\last`.
@@ -183,9 +180,9 @@ public final class Console {
       return
     }
     if screen?.takes(outcome) == true { return }
-    guard presentation.hasPrompt else { return try renderer.render(outcome, to: output) }
+    guard presentation.hasPrompt else { return try renderCheckingFormulas(outcome, to: output) }
     defer { last.end() }
-    try renderer.render(last.keeping(outcome, runMeter), to: output)
+    try renderCheckingFormulas(last.keeping(outcome, runMeter), to: output)
   }
 
   private func noteExtras() {

@@ -17,7 +17,7 @@ extension Workbench {
     let outcome = try execute(whole.span, parameters: parameters, in: conversation)
     switch outcome {
     case .tag(let tag, let own): return .tag(tag, notices: notices + own)
-    case .rows(let rows) where !notices.isEmpty: return .rows(RowsWithNotices(rows, notices))
+    case .rows(let rows) where !notices.isEmpty: return .rows(ObservedRows(rows, notices: notices))
     default: return outcome
     }
   }
@@ -46,19 +46,4 @@ extension Workbench {
     }
     return (found, notices)
   }
-}
-
-private final class RowsWithNotices: RowSource {
-  private let source: any RowSource
-  private let added: [String]
-
-  init(_ source: any RowSource, _ notices: [String]) { (self.source, added) = (source, notices) }
-
-  var columns: [Column] { source.columns }
-  var tag: String? { source.tag }
-  var notices: [String] { added + source.notices }
-  var isStreaming: Bool { source.isStreaming }
-  var drawing: Figure? { source.drawing }
-
-  func nextBatch() throws(EngineError) -> RowBatch? { try source.nextBatch() }
 }

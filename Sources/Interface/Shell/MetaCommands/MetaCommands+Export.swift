@@ -114,11 +114,8 @@ private struct ExportRequest {
     try output.finish()
     let words = MetaCall.words(of: rest)
     let names = stride(from: 1, to: words.count, by: 2).map { words[$0] }
-    return .tag("\(counted(content.count, "byte")) to \(path)", notices: unused(names, path))
-  }
-
-  private static func unused(_ options: [String], _ path: String) -> [String] {
-    options.map { "WARNING:  the option `\($0)` has no effect on \(path)" }
+    let notices = ImportOptions.warnings(unused: names, file: path)
+    return .tag("\(counted(content.count, "byte")) to \(path)", notices: notices)
   }
 
   /// Splits at the last `to` outside of quotes.
@@ -168,16 +165,18 @@ private struct ExportRequest {
   {
     var notices: [String] = []
     var unused = options.names + (escapesFormulas == nil ? [] : ["formulas"])
-    let counted = CountedRows(rows)
+    var rowCount = 0
+    let counted = ObservedRows(rows) { rowCount += $0.rowCount }
     let hasHeader = options.hasHeader ?? true
     switch form {
     case .rendered(let format):
-      counted.checksEncoding = true
+      var invalidCount = 0
+      let checked = ObservedRows(counted) { invalidCount += $0.invalidCellCount }
       let renderer = Renderer(Presentation(format: format), interrupt: workbench.interrupt)
-      try renderer.render(.rows(counted), to: output)
-      if counted.invalidCount > 0 {
+      try renderer.render(.rows(checked), to: output)
+      if invalidCount > 0 {
         notices = [
-          "WARNING:  bytes that are not UTF-8 were replaced in \(counted.invalidCount) of the "
+          "WARNING:  bytes that are not UTF-8 were replaced in \(invalidCount) of the "
             + "values\nHINT:  A .csv file keeps them."
         ]
       }
@@ -192,7 +191,7 @@ private struct ExportRequest {
         output, separator: separator, hasHeader: hasHeader, escapesFormulas: escapesFormulas == true
       )
       try write(UnquotedRows.around(counted), to: writer, output, workbench)
-      if escapesFormulas == nil { notices = writer.formulas.notices }
+      notices = writer.notices + (escapesFormulas == nil ? writer.formulas.notices : [])
     case .workbook:
       let writer = WorkbookWriter(output, hasHeader: hasHeader, sheet: options.sheet)
       try write(UnquotedRows.around(counted), to: writer, output, workbench)
@@ -200,7 +199,7 @@ private struct ExportRequest {
       unused.removeAll { $0 == "header" || $0 == "sheet" }
     }
     if workbench.interrupt.isSet { throw .interrupted() }
-    return (counted.rowCount, notices + Self.unused(unused, path))
+    return (rowCount, notices + ImportOptions.warnings(unused: unused, file: path))
   }
 
   private func write(
@@ -215,32 +214,16 @@ private struct ExportRequest {
   }
 }
 
-/// Rows that are counted as they pass.
-private final class CountedRows: RowSource {
-  private let source: any RowSource
-  private(set) var rowCount = 0
-  var checksEncoding = false
-  /// The number of cells that are not UTF-8, if that is checked.
-  private(set) var invalidCount = 0
-
-  init(_ source: any RowSource) { self.source = source }
-
-  var columns: [Column] { source.columns }
-  var tag: String? { source.tag }
-  var notices: [String] { source.notices }
-  var isStreaming: Bool { source.isStreaming }
-
-  func nextBatch() throws(EngineError) -> RowBatch? {
-    guard let batch = try source.nextBatch() else { return nil }
-    rowCount += batch.rowCount
-    guard checksEncoding else { return batch }
-    for row in 0..<batch.rowCount {
-      invalidCount += (0..<batch.columnCount).count { column in
-        guard let cell = batch.cell(row: row, column: column), cell.contains(where: { $0 >= 0x80 })
-        else { return false }
-        return String(validating: cell, as: UTF8.self) == nil
-      }
+extension RowBatch {
+  /// The number of cells that are not valid UTF-8.
+  fileprivate var invalidCellCount: Int {
+    (0..<rowCount).reduce(0) { sum, row in
+      sum
+        + (0..<columnCount).count { column in
+          guard let cell = cell(row: row, column: column), cell.contains(where: { $0 >= 0x80 })
+          else { return false }
+          return String(validating: cell, as: UTF8.self) == nil
+        }
     }
-    return batch
   }
 }

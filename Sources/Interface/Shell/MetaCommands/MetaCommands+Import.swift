@@ -2,6 +2,7 @@ import DataFormats
 import EngineAPI
 import EngineHost
 import ImportExport
+import Rendering
 import Topologies
 import Workbench
 
@@ -40,14 +41,31 @@ extension MetaCommand {
     let own = try conversation.session.importExport?.importStatement(
       file: path, into: options.target)
     if let statement = own {
-      if let name = options.names.first(where: { $0 != "into" }) {
-        throw .usage("the option `\(name)` does not apply to \(path)")
-      }
+      let unused = options.names.filter { $0 != "into" }
       let text = Array(statement.utf8)
-      return try call.workbench.execute(text.span, in: conversation, call.files)
+      let outcome = try call.workbench.execute(text.span, in: conversation, call.files)
+      return call.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
     }
     let run = ImportRun(call.workbench, conversation, path)
-    return .view(name: "import", try run.run(options, call.files))
+    let (report, reply) = try run.run(options, call.files)
+    guard let reply, call.isReadByProgram else { return .view(name: "import", report) }
+    let notices = report.assumptions.map {
+      "NOTICE:  \($0.text)" + ($0.otherwise.isEmpty ? "" : "\nHINT:  To override: \($0.otherwise)")
+    }
+    return call.result(reply, notices: notices)
+  }
+}
+
+extension MetaCall {
+  fileprivate var isReadByProgram: Bool {
+    console.map { [.json, .jsonl, .csv, .tsv].contains($0.presentation.format) } ?? true
+  }
+
+  /// Reports notices along with a result that has no field for them.
+  fileprivate func result(_ outcome: Outcome, notices: [String]) -> Outcome {
+    console?.warn(notices)
+    guard console == nil, !notices.isEmpty else { return outcome }
+    return .written(notices.map { $0 + "\n" }.joined(), then: outcome)
   }
 }
 
@@ -63,12 +81,17 @@ private struct ImportRun {
     self.path = path
   }
 
-  func run(_ options: ImportOptions, _ files: any FileStore) throws(EngineError) -> ImportReport {
+  /// - Returns: the report and, for a JSON file of documents, the family's own reply. Programs
+  ///   depend on getting that reply.
+  func run(_ options: ImportOptions, _ files: any FileStore) throws(EngineError)
+    -> (report: ImportReport, reply: Outcome?)
+  {
     let (session, family) = (conversation.session.importExport, conversation.host.family)
     let keepsDocuments = family.shellSupport.importsDocuments
     let findsKey = session?.wantsKeys == true || keepsDocuments && options.key != nil
+    let source = try files.source(path, workbench.budget)
     let file = try TableFile(
-      try files.source(path, workbench.budget), options, findsKey: findsKey,
+      source, options, findsKey: findsKey,
       keepsDocuments: keepsDocuments)
     guard let intake = try session?.bulkLoader(for: file.shape) else {
       throw .usage("\(family.name) does not support \\import")
@@ -77,7 +100,7 @@ private struct ImportRun {
     let name = "\\import \(path)"
     workbench.steps.hold(as: name)
     defer { workbench.steps.release() }
-    try conversation.host.runStep(named: name, sizeBytes: file.sizeBytes) {
+    let reply = try conversation.host.runStep(named: name, sizeBytes: file.sizeBytes) {
       () throws(EngineError) in try move(rows, intake)
     }
     var assumptions = file.assumptions + rows.assumptions + intake.assumptions
@@ -85,14 +108,16 @@ private struct ImportRun {
       assumptions.append(Assumption("the option `key` has no effect in \(family.name)"))
     }
     let columns = file.shape.holdsDocuments ? [] : intake.columns
-    return ImportReport(
+    let report = ImportReport(
       file: path, target: intake.target,
       rowCount: (intake as? any DetailedLoader)?.storedCount ?? file.rowCount,
       columns: columns.map { .init(name: $0.name, type: $0.type.rawValue) },
       assumptions: assumptions)
+    return (report, file.shape.holdsDocuments && source.isNamedJSON ? reply : nil)
   }
 
-  private func move(_ rows: TableRows, _ intake: any BulkLoader) throws(EngineError) {
+  /// - Returns: the result of the last closing statement.
+  private func move(_ rows: TableRows, _ intake: any BulkLoader) throws(EngineError) -> Outcome? {
     // If this fails, there is nothing to roll back, and the target may belong to another client.
     let opening = intake.opening
     try execute(Array(opening.prefix(1)))
@@ -104,7 +129,7 @@ private struct ImportRun {
           throw placed(error, rows.lines)
         }
       }
-      try execute(intake.closing)
+      return try execute(intake.closing)
     } catch {
       // A position refers to a statement that the user has not seen.
       var error = error
@@ -134,7 +159,9 @@ private struct ImportRun {
     return (intake as? any DetailedLoader)?.remainder.map { error.adding(detail: $0) } ?? error
   }
 
-  private func execute(_ statements: [RawStatement]) throws(EngineError) {
+  @discardableResult
+  private func execute(_ statements: [RawStatement]) throws(EngineError) -> Outcome? {
+    var last: Outcome?
     for statement in statements {
       let outcome =
         switch statement {
@@ -147,6 +174,7 @@ private struct ImportRun {
           cause?["type"]?.stringValue ?? "import", .usage,
           cause?["reason"]?.stringValue ?? "the request failed with status \(response.status)")
       }
+      last = outcome
       if case .blocked(let holder) = outcome {
         workbench.cancelWait(of: conversation)
         if holder == nil, Topology.isReplicated(conversation.host.engine) {
@@ -159,6 +187,7 @@ private struct ImportRun {
           hint: "Retry the import after its transaction ends.")
       }
     }
+    return last
   }
 }
 

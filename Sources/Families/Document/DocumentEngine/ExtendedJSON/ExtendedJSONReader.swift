@@ -76,16 +76,18 @@ struct ExtendedJSONReader {
     do throws(JSONScanner.Fault) { range = try scanner.takeNumber() } catch {
       throw fault("expected a value")
     }
-    let text = String(decoding: scanner.text[range], as: UTF8.self)
+    return Self.number(scanner.text[range], keepsDigits: keepsDigits)
+  }
+
+  static func number(_ digits: ArraySlice<UInt8>, keepsDigits: Bool) -> BSONValue {
+    let text = String(decoding: digits, as: UTF8.self)
     if let whole = Int(text) { return .integer(whole) }
     let double = Double(text) ?? .nan
-    guard keepsDigits, !DecimalDigits.fitsDouble(scanner.text[range]) else {
-      return .double(double)
-    }
+    guard keepsDigits, !DecimalDigits.fitsDouble(digits) else { return .double(double) }
     // Many programs print a double with 17 digits, where fewer would identify it.
     let isPrintedDouble =
       text.contains(".") && double.isNormal
-      && DecimalDigits.significant(in: scanner.text[range]).count <= 17
+      && DecimalDigits.significant(in: digits).count <= 17
     return isPrintedDouble
       ? .double(double) : Decimal128(text).map { .decimal128($0) } ?? .double(double)
   }

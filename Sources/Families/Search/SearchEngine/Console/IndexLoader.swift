@@ -62,12 +62,14 @@ final class IndexLoader: DetailedLoader {
     return [.text("PUT /\(name)\n" + body.serialized())]
   }
 
-  var closing: [RawStatement] { body.isEmpty ? [] : [request] }
+  var closing: [RawStatement] { body.isEmpty && !table.holdsDocuments ? [] : [request] }
 
   var abandoning: [RawStatement] { isNew ? [.text("DELETE /\(name)?ignore_unavailable=true")] : [] }
 
   private var request: RawStatement {
-    .text(Array("POST /\(name)/_import\(isNew ? "?new_index=true" : "")\n".utf8) + body)
+    .text(
+      Array("POST /\(name)/_import\(isNew ? "?new_index=true" : "")\n".utf8)
+        + (body.isEmpty ? Array("[]".utf8) : body))
   }
 
   /// Nil for JSON, which may hold objects or arrays and is mapped dynamically.

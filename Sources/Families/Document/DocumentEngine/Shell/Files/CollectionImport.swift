@@ -24,7 +24,7 @@ final class CollectionImport {
   private let isTransaction: Bool
   private var isNew = false
   private var isCapped = false
-  private(set) var count = 0
+  private var count = 0
   /// Of the documents that were inserted outside of a transaction.
   private var insertedIDs: [BSONValue] = []
   /// Of a batch whose outcome is unknown, and whether no other document can have these IDs.
@@ -76,12 +76,11 @@ final class CollectionImport {
     guard !batch.isEmpty else { return }
     try shell.realm.take(bytes: 1 << 16)
     let documents = isTransaction ? batch : batch.map(withID)
-    var command: BSONDocument = [
+    let command: BSONDocument = [
       "insert": .string(collection.name), "documents": .array(documents.map { .document($0) }),
+      "comment": .string(Writing.importComment),
     ]
-    if isTransaction {
-      command.append("comment", .string(Writing.importComment))
-    } else {
+    if !isTransaction {
       inDoubt = (documents.compactMap { $0["_id"] }, isNew || batch.allSatisfy { $0["_id"] == nil })
     }
     let reply = try collection.run(command)
@@ -99,9 +98,11 @@ final class CollectionImport {
     return BSONDocument([("_id", .objectID(shell.engine.makeObjectID()))] + Array(document))
   }
 
-  func commit() throws(ScriptFault) {
+  /// - Returns: the result of the import.
+  func commit() throws(ScriptFault) -> ScriptValue {
     if isTransaction { try session.end("commitTransaction") }
     session.close()
+    return .string("collection \(collection.name): \(counted(count, "document"))")
   }
 
   /// - Throws: if documents remain.
@@ -167,13 +168,11 @@ final class CollectionImport {
 
 extension CollectionObject {
   /// Imports a whole file in one statement.
-  /// - Returns: the number of documents.
-  func importWhole(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault) -> Int {
+  func importWhole(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault) -> ScriptValue {
     let work = try CollectionImport(into: self)
     do throws(ScriptFault) {
       try work.add(content, format)
-      try work.commit()
-      return work.count
+      return try work.commit()
     } catch {
       var failure = shell.realm.uncaught(error)
       do throws(EngineError) { try work.rollBack() } catch {
@@ -184,7 +183,7 @@ extension CollectionObject {
     }
   }
 
-  func run(importStep name: String) throws(ScriptFault) {
+  func run(importStep name: String) throws(ScriptFault) -> ScriptValue {
     switch (CollectionImport.Step(rawValue: name), shell.activeImport) {
     case (.begin, let earlier):
       try? earlier?.rollBack()
@@ -192,12 +191,14 @@ extension CollectionObject {
       shell.activeImport = try CollectionImport(into: self)
     case (.add, let work?): try work.add(shell.files[CollectionImport.batchFileName] ?? [], .jsonl)
     case (.commit, let work?):
-      try work.commit()
+      let result = try work.commit()
       shell.activeImport = nil
+      return result
     case (.rollBack, let work?):
       shell.activeImport = nil
       do throws(EngineError) { try work.rollBack() } catch { throw shell.refusal(error) }
     default: throw shell.invalid("importStep() is internal; use \\import to load a file")
     }
+    return .undefined
   }
 }

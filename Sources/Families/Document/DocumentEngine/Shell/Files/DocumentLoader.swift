@@ -60,7 +60,7 @@ final class DocumentLoader: BulkLoader {
     var text: [UInt8] = []
     for row in 0..<batch.rowCount {
       if table.holdsDocuments {
-        text += batch.cell(row: row, column: 0) ?? []
+        write(json: batch.cell(row: row, column: 0) ?? [], to: &text)
       } else {
         write(fields(of: batch, row), to: &text)
       }
@@ -113,13 +113,11 @@ final class DocumentLoader: BulkLoader {
     var string: String { String(decoding: cell, as: UTF8.self) }
     switch column.type {
     case .decimal where !DecimalDigits.fitsDouble(cell):
-      if DecimalDigits.significant(in: cell).count > 34 {
-        note(.rounded, "long numbers in \(column.name) are rounded to 34 digits")
-      }
-      note(.decimal, "numbers in \(column.name) that a double would round are Decimal128")
+      noteDecimal(cell)
       text += "{\"$numberDecimal\":\"\(string)\"}".utf8
     case .real: text += "{\"$numberDouble\":\"\(string)\"}".utf8
-    case .boolean, .integer, .decimal, .json: text += cell
+    case .boolean, .integer, .decimal: text += cell
+    case .json: write(json: cell, to: &text)
     case .date, .timestamp, .instant:
       if DecimalDigits.fractionCount(ofTime: cell) > 3 {
         note(.truncated, "times in \(column.name) are truncated to milliseconds")
@@ -127,6 +125,44 @@ final class DocumentLoader: BulkLoader {
       text += "{\"$date\":\"\(string)\"}".utf8
     case .time, .text: JSON.write(string, to: &text)
     }
+  }
+
+  /// Copies JSON text, and notes its numbers that do not fit a double.
+  private func write(json: ArraySlice<UInt8>, to text: inout [UInt8]) {
+    text += json
+    var (index, isQuoted) = (json.startIndex, false)
+    while index < json.endIndex {
+      let byte = json[index]
+      guard !isQuoted, ASCII.isDigit(byte) else {
+        if byte == UInt8(ascii: "\"") { isQuoted.toggle() }
+        index += byte == UInt8(ascii: "\\") ? 2 : 1
+        continue
+      }
+      let start =
+        index > json.startIndex && json[index - 1] == UInt8(ascii: "-") ? index - 1 : index
+      let number = json[start...].prefix { ASCII.isDigit($0) || ".eE+-".utf8.contains($0) }
+      index = number.endIndex
+      guard !DecimalDigits.fitsDouble(number) else { continue }
+      switch ExtendedJSONReader.number(number, keepsDigits: true) {
+      case .decimal128: noteDecimal(number)
+      case .double(let value) where !value.isNormal: noteRounding(number, to: "\(value)")
+      default: break
+      }
+    }
+  }
+
+  private func noteDecimal(_ number: ArraySlice<UInt8>) {
+    note(.decimal, "numbers that a double would round are stored as Decimal128")
+    guard let stored = Decimal128(String(decoding: number, as: UTF8.self))?.text,
+      DecimalDigits.significant(in: ArraySlice(stored.utf8))
+        != DecimalDigits.significant(in: number)
+    else { return }
+    noteRounding(number, to: stored)
+  }
+
+  private func noteRounding(_ number: ArraySlice<UInt8>, to stored: String) {
+    let start = String(decoding: number.prefix(12), as: UTF8.self) + (number.count > 12 ? "…" : "")
+    note(.rounded, "`\(start)` is rounded to \(stored)")
   }
 
   private func note(_ note: Note, _ text: @autoclosure () -> String) {

@@ -37,12 +37,10 @@ extension CollectionObject {
         }
         let format = FileFormat(file: name) ?? .json
         if format == .metadata { return try collection.restoreMetadata(content) }
-        let count = try collection.importWhole(content, format)
-        return .string("collection \(collection.name): \(counted(count, "document"))")
+        return try collection.importWhole(content, format)
       },
       "importStep": { call throws(ScriptFault) in
         try this(call).run(importStep: try call.realm.text(of: call[0]))
-        return .undefined
       },
       "exportFile": { call throws(ScriptFault) in
         let collection = try this(call)

@@ -1,0 +1,27 @@
+import EngineAPI
+
+/// Passes rows through, shows each batch to an observer, and can add notices.
+final class ObservedRows: RowSource {
+  private let source: any RowSource
+  private let addedNotices: [String]
+  private let observe: (RowBatch) -> Void
+
+  init(
+    _ source: any RowSource, notices: [String] = [],
+    observe: @escaping (RowBatch) -> Void = { _ in }
+  ) {
+    (self.source, addedNotices, self.observe) = (source, notices, observe)
+  }
+
+  var columns: [Column] { source.columns }
+  var tag: String? { source.tag }
+  var notices: [String] { addedNotices + source.notices }
+  var isStreaming: Bool { source.isStreaming }
+  var drawing: Figure? { source.drawing }
+
+  func nextBatch() throws(EngineError) -> RowBatch? {
+    let batch = try source.nextBatch()
+    if let batch { observe(batch) }
+    return batch
+  }
+}
