@@ -34,7 +34,7 @@ import Testing
   private static let definitions = """
     {"vhosts": [{"name": "sda"}],
      "queues": [
-       {"name": "events", "vhost": "sda", "durable": true, "arguments": {"x-queue-type": "stream"}},
+       {"name": "events", "vhost": "sda", "durable": false, "arguments": {"x-queue-type": "stream"}},
        {"name": "jobs", "vhost": "sda", "durable": true, "arguments": {}}],
      "exchanges": [{"name": "x", "vhost": "sda", "type": "topic", "durable": true}],
      "bindings": [

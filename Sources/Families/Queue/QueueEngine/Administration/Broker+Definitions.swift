@@ -20,6 +20,10 @@ extension Broker {
     }
   }
 
+  /// False while the journal or a cluster's catalog is applied. These can hold definitions that an
+  /// earlier release accepted.
+  private var isAddingNewDefinition: Bool { !wal.isReplaying && cluster?.applied == nil }
+
   private func addHost(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("name")
     let host = hosts[name] ?? VirtualHost(name: name)
@@ -77,6 +81,7 @@ extension Broker {
       target: target, priority: definition.number("priority") ?? 0,
       definition: try definition.table("definition"))
     try Policy.check(policy.definition, isOperators: isOperators)
+    if isAddingNewDefinition { try Policy.checkWords(policy.definition) }
     if cluster != nil { try ClusterContext.check(policy.definition) }
     if isOperators {
       host.operatorPolicies.removeAll { $0.name == policy.name }
@@ -131,6 +136,9 @@ extension Broker {
     let resource = host.resource("queue", name)
     plan.kind = try QueueArguments.kind(plan.arguments, resource)
     try QueueArguments.check(plan.arguments, plan.kind, resource)
+    if isAddingNewDefinition, plan.kind != .classic {
+      try QueueArguments.checkReplicated(plan, resource)
+    }
     try cluster?.check(plan, resource)
     plan.isExclusive = cluster?.applied?.isExclusive == true
     // A number is the journal's own: in a file it means nothing.

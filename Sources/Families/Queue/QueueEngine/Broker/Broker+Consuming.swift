@@ -7,7 +7,7 @@ extension Broker {
   func subscribe(_ request: QueueRequest, isBrief: Bool, on channel: Channel) throws(EngineError)
     -> String
   {
-    let (tag, isExclusive) = (request[.consumerTag], request.has(.exclusive))
+    let tag = request[.consumerTag]
     if channel.consumers[tag] != nil
       || !tag.isEmpty && channel.replyConsumer?.tag == tag
     {
@@ -17,23 +17,20 @@ extension Broker {
     let name = try expanded(request[.queue], channel)
     try check(channel.connection, .read, "queue", name)
     let queue = try queue(name, for: channel)
-    if let priority = request.arguments[field: "x-priority"], priority.integer == nil {
-      throw .precondition(
-        "invalid arg 'x-priority' for \(queue.description): \"expected integer, got "
-          + "\(priority.typeName)\"")
+    // A replica applies only requests that the client's node has validated.
+    if channel.connection.origin == nil {
+      try QueueArguments.checkConsumer(request.arguments, of: queue)
     }
-    if request.arguments[field: "x-stream-offset"] != nil {
-      throw .precondition(
-        "invalid arg 'x-stream-offset' for \(queue.description) of queue type "
-          + "rabbit_\(queue.kind.rawValue)_queue")
-    }
-    if queue.kind == .quorum, channel.sharedPrefetchCount > 0 {
+    if queue.kind == .stream { try checkStreamConsumer(request, of: queue, on: channel) }
+    if queue.kind != .classic, channel.sharedPrefetchCount > 0 {
       throw .amqp(.notImplemented, "\(queue.description) does not support global qos")
     }
     if channel.sharedPrefetchCount > 0 { try checkSharedPrefetch(on: channel, adding: queue) }
     if let cluster, queue.remote != nil {
       return try subscribe(remote: queue, request, isBrief: isBrief, on: channel, cluster)
     }
+    // RabbitMQ ignores the flag for quorum queues and streams.
+    let isExclusive = request.has(.exclusive) && queue.kind != .stream && !usesFifoRules(queue)
     let isTaken =
       queue.hasSingleActiveConsumer
       ? isExclusive
@@ -43,8 +40,13 @@ extension Broker {
       tag: tag.isEmpty ? makeName("amq.ctag") : tag, channel: channel, queue: queue,
       isAutomatic: request.has(.noAck), isExclusive: isExclusive,
       prefetchCount: channel.prefetchCount, arguments: request.arguments, isBrief: isBrief)
+    if let log = queue.stream {
+      consumer.streamOffset = try startOffset(request.arguments, in: log)
+      trace.note(queue, .attached(offset: consumer.streamOffset))
+    }
     add(consumer)
     try dispatch(queue)
+    guard queue.stream == nil else { return consumer.tag }
     trace.note(
       queue,
       .subscribed(
@@ -92,7 +94,10 @@ extension Broker {
     queue.consumers.remove(consumer)
     queue.subscribers.removeAll { $0 === consumer }
     if queue.exclusiveConsumer === consumer { queue.exclusiveConsumer = nil }
-    if queue.activeConsumer === consumer { queue.activeConsumer = queue.consumers.first }
+    if queue.activeConsumer === consumer {
+      // A quorum queue ignores consumer priorities here.
+      queue.activeConsumer = usesFifoRules(queue) ? queue.subscribers.first : queue.consumers.first
+    }
     // Settling what it held gives it no turn any more.
     consumer.credit = 0
     consumer.blockNumber = 0
@@ -124,6 +129,7 @@ extension Broker {
   func takeDelivery(from queue: Queue, isAutomatic: Bool, on channel: Channel) throws(EngineError)
     -> QueuedMessage?
   {
+    if queue.kind == .stream { throw .unsupportedByStream("basic.get", queue) }
     if queue.kind == .quorum, queue.hasSingleActiveConsumer {
       throw .amqp(
         .resourceLocked,
@@ -160,6 +166,9 @@ extension Broker {
 
   /// The first messages that are ready, which stay where they are.
   func ready(in queue: Queue, _ countMax: Int) throws(EngineError) -> [QueuedMessage] {
+    if let log = queue.stream {
+      return try onDisk { () throws(StorageError) in try log.prefix(countMax, wal.pages) }
+    }
     var found = Array(queue.returned.elements.prefix(countMax))
     for level in queue.levels.indices.reversed() where found.count < countMax {
       found += try onDisk { () throws(StorageError) in
@@ -172,7 +181,8 @@ extension Broker {
   func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
     let holder = try reachableHolder(of: queue)
     return try holder.broker.ready(in: holder.queue, countMax).map { entry in
-      let fields = deliveryFields(entry.message, tag: 0, isRedelivered: entry.isRedelivered)
+      let message = queue.kind == .stream ? Self.shown(entry, of: queue) : entry.message
+      let fields = deliveryFields(message, tag: 0, isRedelivered: entry.isRedelivered)
       return Record(Self.brief(Array(fields.dropFirst())))
     }
   }

@@ -4,6 +4,7 @@ import EngineAPI
 extension Broker {
   /// Hands out messages as long as there is one that is ready and a consumer that may have it.
   func dispatch(_ queue: Queue) throws(EngineError) {
+    if let log = queue.stream { return try dispatch(log, of: queue) }
     while !queue.isGone, queue.readyCount > 0, let consumer = nextConsumer(of: queue) {
       guard let entry = try takeFirst(of: queue) else { return }
       if consumer.isAutomatic {
@@ -14,6 +15,10 @@ extension Broker {
       send(entry, from: queue, to: consumer)
       try dropExpired(in: queue)
     }
+    // A quorum queue applies its length limit to requeued messages only after it has redelivered.
+    guard usesFifoRules(queue), queue.settings.hasBound else { return }
+    if try dropExcess(of: queue) { try dropExpired(in: queue) }
+    queue.updateOverflow()
   }
 
   /// The consumer whose turn it is; nil if all have as much as they may. Whoever has steps aside
@@ -32,7 +37,12 @@ extension Broker {
     while let consumer = queue.consumers.popFirst() {
       if canTake(consumer) {
         consumer.takeCredit()
-        queue.consumers.append(consumer)
+        // In a classic queue, a full consumer keeps its turn until that comes.
+        if usesFifoRules(queue), !consumer.hasCredit {
+          block(consumer)
+        } else {
+          queue.consumers.append(consumer)
+        }
         return consumer
       }
       block(consumer)
@@ -40,7 +50,7 @@ extension Broker {
     return nil
   }
 
-  private func canTake(_ consumer: Consumer) -> Bool {
+  func canTake(_ consumer: Consumer) -> Bool {
     guard consumer.hasCredit else { return false }
     guard consumer.channel.isFull else { return true }
     if !consumer.channel.waitingQueues.contains(where: { $0 === consumer.queue }) {
@@ -78,8 +88,9 @@ extension Broker {
 
   /// A message that no queue had to keep: it came when a consumer was free.
   func hand(_ message: Message, from queue: Queue, to consumer: Consumer) {
-    let entry = QueuedMessage(
-      message: message, sequence: queue.takeSequence(), expiry: QueuedMessage.never)
+    let deadline =
+      machineVersion == .classicRules ? QueuedMessage.never : expiry(of: message, in: queue)
+    let entry = QueuedMessage(message: message, sequence: queue.takeSequence(), expiry: deadline)
     if !consumer.isAutomatic {
       if queue.stores(message) {
         var kept = entry
@@ -92,14 +103,16 @@ extension Broker {
     send(entry, from: queue, to: consumer)
   }
 
-  private func send(_ entry: QueuedMessage, from queue: Queue, to consumer: Consumer) {
+  func send(_ entry: QueuedMessage, from queue: Queue, to consumer: Consumer) {
     let channel = consumer.channel
     let tag = channel.takeTag()
     channel.sentCount += 1
     changeCount += 1
     queue.traffic.note(.delivered, at: now)
     if entry.isRedelivered { queue.traffic.note(.redelivered, at: now) }
-    trace.note(queue, .handed(consumer: consumer.tag, session: channel.session))
+    trace.note(
+      queue,
+      .handed(consumer: consumer.tag, session: channel.session, isAutomatic: consumer.isAutomatic))
     let message = Self.shown(entry, of: queue)
     if let node = channel.connection.origin {
       let sent = QueuedMessage(
@@ -129,8 +142,7 @@ extension Broker {
     _ entry: QueuedMessage, of queue: Queue, for channel: Channel, tag: UInt64,
     _ consumer: Consumer?
   ) {
-    queue.unackedCount += 1
-    queue.unackedSizeBytes += entry.sizeBytes
+    queue.noteHeld(entry)
     channel.unacked.append(
       Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: now))
     guard !channel.hasTimer else { return }
@@ -142,13 +154,20 @@ extension Broker {
   /// How long a message may be held; RabbitMQ's `consumer_timeout`.
   static let acknowledgementMilliseconds: Int64 = 1_800_000
 
-  /// A quorum queue tells in a header how often a message came back.
-  /// - Parameter isFetched: by `basic.get`, which is told of 0, too.
+  /// A message as a consumer receives it. A stream adds its offset as a header, and a quorum queue
+  /// the number of earlier deliveries.
+  /// - Parameter isFetched: by `basic.get`, which also gets a count of 0.
   static func shown(_ entry: QueuedMessage, of queue: Queue, isFetched: Bool = false) -> Message {
-    guard queue.kind == .quorum, entry.deliveryCount > 0 || isFetched else { return entry.message }
+    let header: (name: String, value: Int64)
+    switch queue.kind {
+    case .stream: header = ("x-stream-offset", Int64(clamping: entry.sequence))
+    case .quorum where entry.deliveryCount > 0 || isFetched:
+      header = ("x-delivery-count", Int64(entry.deliveryCount))
+    default: return entry.message
+    }
     let message = entry.message
     var properties = message.properties
-    properties.headers.setAndSort("x-delivery-count", .integer(Int64(entry.deliveryCount), .int64))
+    properties.headers.setAndSort(header.name, .integer(header.value, .int64))
     return Message(
       exchange: message.exchange, routingKey: message.routingKey, properties: properties,
       body: message.body)

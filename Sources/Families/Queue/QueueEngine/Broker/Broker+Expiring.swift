@@ -39,6 +39,7 @@ extension Broker {
       guard let entry = try takeFirst(of: queue) else { return }
       changeCount += 1
       queue.traffic.note(.expired, at: now)
+      trace.note(queue, .expiredAtHead)
       forget(entry, of: queue)
       bury(entry.message, .expired, from: queue)
       guard isInterruptible else { continue }
@@ -55,22 +56,23 @@ extension Broker {
   /// - Parameter isInterruptible: false where the caller is in the middle of moving other messages.
   /// - Returns: whether there were.
   func dropExcess(of queue: Queue, isInterruptible: Bool = false) throws(EngineError) -> Bool {
-    guard queue.settings.hasBound, queue.settings.overflow == .dropHead else { return false }
+    guard queue.settings.hasBound, queue.settings.overflow == .dropHead, queue.kind != .stream
+    else { return false }
+    var dropped: [Message] = []
+    defer {
+      // A quorum queue in RabbitMQ 3.10 dead-letters the messages of one overflow newest first.
+      if queue.kind == .quorum { dropped.reverse() }
+      for message in dropped { bury(message, .maxLength, from: queue) }
+    }
     var hasDropped = false
-    while isOverBound(queue), let entry = try takeFirst(of: queue) {
+    while queue.isOverBound, let entry = try takeFirst(of: queue) {
       hasDropped = true
       forget(entry, of: queue)
-      bury(entry.message, .maxLength, from: queue)
       trace.note(queue, .droppedHead)
+      if queue.settings.deadLetterExchange != nil { dropped.append(entry.message) }
       if isInterruptible { try pollBudget() }
     }
     return hasDropped
-  }
-
-  private func isOverBound(_ queue: Queue) -> Bool {
-    if let countMax = queue.settings.countMax, queue.readyCount > countMax { return true }
-    guard let sizeMax = queue.settings.sizeBytesMax else { return false }
-    return queue.readySizeBytes > sizeMax
   }
 
   /// A queue was used: with `x-expires` its time begins anew.

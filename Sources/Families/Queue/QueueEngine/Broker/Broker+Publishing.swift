@@ -5,9 +5,9 @@ import Storage
 extension Broker {
   /// Gives a message to all queues of its route.
   /// - Returns: false if one of them refused it.
-  func deliver(_ message: Message, by route: Route, in host: VirtualHost) throws(EngineError)
-    -> Bool
-  {
+  func deliver(
+    _ message: Message, by route: Route, in host: VirtualHost, from publisher: Channel? = nil
+  ) throws(EngineError) -> Bool {
     if !isRunningErrands, let first = route.queues.first,
       !route.queues.contains(where: { $0.number == lastUsedQueueNumber })
     {
@@ -15,7 +15,7 @@ extension Broker {
     }
     var isAccepted = true
     for queue in route.queues where !queue.isGone {
-      if try !accept(message, in: queue) { isAccepted = false }
+      if try !accept(message, in: queue, from: publisher) { isAccepted = false }
     }
     for exchange in route.delays { hold(message, in: exchange, of: host) }
     for address in route.replies { sendReply(message, to: address) }
@@ -24,19 +24,28 @@ extension Broker {
 
   /// A queue takes a message: straight to a consumer if one is free and nothing else waits.
   /// - Returns: false if the queue is full and says so.
-  private func accept(_ message: Message, in queue: Queue) throws(EngineError) -> Bool {
+  private func accept(_ message: Message, in queue: Queue, from publisher: Channel?)
+    throws(EngineError) -> Bool
+  {
     changeCount += 1
     if let cluster, queue.remote != nil {
       forward(message, to: queue, cluster)
       return true
     }
     let settings = queue.settings
-    if settings.hasBound, settings.overflow != .dropHead, isFull(queue, for: message) {
+    if settings.hasBound, settings.overflow != .dropHead,
+      isFull(queue, for: message, from: publisher)
+    {
       if settings.overflow == .rejectPublishDeadLetter { bury(message, .maxLength, from: queue) }
       trace.note(queue, .refused)
       return false
     }
     queue.traffic.note(.published, at: now)
+    if let log = queue.stream {
+      try append(message, to: log, of: queue)
+      return true
+    }
+    defer { queue.updateOverflow() }
     if queue.readyCount == 0, let consumer = nextConsumer(of: queue) {
       hand(message, from: queue, to: consumer)
       return true
@@ -59,12 +68,13 @@ extension Broker {
   }
 
   /// Whether one message more is too much.
-  private func isFull(_ queue: Queue, for message: Message) -> Bool {
-    // A quorum queue notices when it is over its bound already.
-    let (count, size) = queue.kind == .quorum ? (0, 0) : (1, message.body.count)
-    if let countMax = queue.settings.countMax, queue.readyCount + count > countMax { return true }
+  private func isFull(_ queue: Queue, for message: Message, from publisher: Channel?) -> Bool {
+    // A quorum queue blocks channels, and a dead letter does not come through one.
+    if usesFifoRules(queue) { return queue.blocks(publisher) && !isRunningErrands }
+    if queue.kind == .quorum { return queue.isOverBound }
+    if let countMax = queue.settings.countMax, queue.readyCount >= countMax { return true }
     guard let sizeMax = queue.settings.sizeBytesMax else { return false }
-    return queue.readySizeBytes + size > sizeMax
+    return queue.readySizeBytes + message.body.count > sizeMax
   }
 
   /// Puts a new message behind the others, and into the journal if it is to be kept.
@@ -94,7 +104,7 @@ extension Broker {
   }
 
   /// When a message is dead: the shorter of its own time and the queue's counts.
-  private func expiry(of message: Message, in queue: Queue) -> Int64 {
+  func expiry(of message: Message, in queue: Queue) -> Int64 {
     let own = message.properties.fields.isEmpty ? nil : message.properties.expiration
     guard let lifetime = queue.settings.messageLifetime else {
       return own.flatMap { Int64($0) }.map(now.later(by:)) ?? QueuedMessage.never
@@ -124,7 +134,7 @@ extension Broker {
 
   /// A message leaves a queue for good.
   func forget(_ entry: QueuedMessage, of queue: Queue) {
-    if queue.isGone { return }
+    if queue.isGone || queue.kind == .stream { return }
     if queue.kind == .quorum { needsMajority = true }
     if queue.stores(entry.message) {
       wal.write { $0.remove(entry, level: queue.level(of: entry.message), from: queue) }

@@ -8,8 +8,10 @@ extension Broker {
     var plan = plan
     let resource = host.resource("queue", plan.name)
     if plan.name.isEmpty {
-      if plan.arguments[field: "x-queue-type"] == .text("quorum") {
-        throw .precondition("Cannot declare a server-named queue for type rabbit_quorum_queue")
+      if let type = plan.arguments[field: "x-queue-type"]?.string,
+        ["quorum", "stream"].contains(type)
+      {
+        throw .precondition("Cannot declare a server-named queue for type rabbit_\(type)_queue")
       }
       plan.name = makeName("amq.gen")
     } else {
@@ -33,7 +35,7 @@ extension Broker {
     }
     plan.kind = try QueueArguments.kind(plan.arguments, resource)
     try QueueArguments.check(plan.arguments, plan.kind, resource)
-    if plan.kind == .quorum { try Self.checkQuorum(plan, resource) }
+    if plan.kind != .classic { try QueueArguments.checkReplicated(plan, resource) }
     try cluster?.check(plan, resource)
     // A queue of one connection can't outlive the broker.
     plan.isDurable = plan.isDurable && !plan.isExclusive
@@ -60,16 +62,6 @@ extension Broker {
       QueueArguments.names(for: queue.kind), resource, was: queue.arguments, plan.arguments)
   }
 
-  private static func checkQuorum(_ plan: QueuePlan, _ resource: String) throws(EngineError) {
-    let refused: [(Bool, String)] = [
-      (plan.isAutoDelete, "auto-delete"), (plan.isExclusive, "exclusive-owner"),
-      (!plan.isDurable, "non-durable"),
-    ]
-    for (isSet, property) in refused where isSet {
-      throw .precondition("invalid property '\(property)' for \(resource)")
-    }
-  }
-
   private static func locked(_ queue: Queue) -> EngineError {
     .amqp(
       .resourceLocked,
@@ -87,7 +79,7 @@ extension Broker {
   func makeQueue(_ plan: QueuePlan, number: UInt64? = nil, in host: VirtualHost) -> Queue {
     lastQueueNumber = max(lastQueueNumber + (number == nil ? 1 : 0), number ?? 0)
     let settings = QueueSettings(
-      arguments: plan.arguments, policy: PolicyValues(), isQuorum: plan.kind == .quorum)
+      arguments: plan.arguments, policy: PolicyValues(), kind: plan.kind)
     let queue = Queue(
       plan, number: number ?? lastQueueNumber, host: host, settings: settings, now: now)
     host.add(queue)
@@ -118,6 +110,7 @@ extension Broker {
   /// Removes the messages that are ready.
   /// - Returns: how many there were.
   func purge(_ queue: Queue) throws(EngineError) -> Int {
+    if queue.kind == .stream { throw .unsupportedByStream("queue.purge", queue) }
     if let cluster, queue.remote != nil {
       return try cluster.result(of: .purge, at: queue).readyCount
     }
@@ -156,15 +149,17 @@ extension Broker {
     return found.sorted { $0.entry.sequence < $1.entry.sequence }
   }
 
-  /// A quorum queue counts as a consumer whoever holds a message, be it fetched by hand.
+  /// The consumer count in `queue.declare-ok`. A stream reports none. A quorum queue omits standby
+  /// consumers, but counts each unacknowledged `basic.get` and each canceled consumer with messages.
   func reportedConsumerCount(of queue: Queue) -> Int {
-    guard queue.kind == .quorum else { return queue.consumerCount }
+    guard queue.kind == .quorum else { return queue.kind == .stream ? 0 : queue.consumerCount }
+    let activeCount = min(queue.consumerCount, queue.hasSingleActiveConsumer ? 1 : .max)
     let held = deliveries(of: queue)
     let cancelled = Set(
       held.compactMap(\.consumer).filter { consumer in
         !queue.subscribers.contains { $0 === consumer }
       }.map(ObjectIdentifier.init))
-    return queue.consumerCount + held.count { $0.consumer == nil } + cancelled.count
+    return activeCount + held.count { $0.consumer == nil } + cancelled.count
   }
 
   /// - Returns: how many messages were ready.
@@ -175,6 +170,17 @@ extension Broker {
     try check(channel.connection, .configure, "queue", name)
     guard let queue = channel.connection.host.queues[name] else { return 0 }
     try checkOwner(of: queue, channel.connection)
+    if queue.kind == .quorum, ifUnused || ifEmpty {
+      throw .amqp(
+        .notImplemented,
+        "cannot delete \(queue.description). queue.delete operations with "
+          + "\(ifUnused ? "if-unused" : "if-empty") flag set are not supported by quorum queues")
+    }
+    guard queue.kind != .stream else {
+      // RabbitMQ ignores both conditions for a stream, and reports no messages.
+      delete(queue)
+      return 0
+    }
     let (count, consumerCount) = try counts(of: queue, isForDeletion: true)
     if ifEmpty, count > 0 { throw .precondition("\(queue.description) not empty") }
     if ifUnused, consumerCount > 0 { throw .precondition("\(queue.description) in use") }
@@ -193,6 +199,7 @@ extension Broker {
     if queue.isDurable { wal.drop(.queue(queue)) }
     for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     queue.returned.removeAll()
+    queue.stream?.reset(wal.pages)
     noteTransientOnly([], in: queue)
     for consumer in queue.subscribers {
       consumer.channel.consumers[consumer.tag] = nil

@@ -9,8 +9,7 @@ extension Broker {
     changeCount += 1
     for group in Self.byQueue(deliveries) {
       let queue = group[0].queue
-      queue.unackedCount -= group.count
-      queue.unackedSizeBytes -= group.reduce(0) { $0 + $1.entry.sizeBytes }
+      queue.noteReleased(group)
       guard !queue.isGone else { continue }
       lastUsedQueueNumber = queue.number
       guard queue.remote == nil else {
@@ -20,28 +19,58 @@ extension Broker {
       switch verdict {
       case .acknowledge:
         queue.traffic.note(.acknowledged, at: now, count: group.count)
-        trace.note(queue, .acknowledged(count: group.count))
-        for delivery in group { forget(delivery.entry, of: queue) }
-      case .discard:
-        trace.note(queue, .discarded(count: group.count))
-        for delivery in group {
-          forget(delivery.entry, of: queue)
-          bury(delivery.entry.message, .rejected, from: queue)
-        }
-      case .requeue: try takeBack(group.map(\.entry), to: queue, isClosing: false)
+        trace.note(
+          queue,
+          queue.stream == nil ? .acknowledged(count: group.count) : .credited(count: group.count))
+        try settle(batch: group, as: verdict, on: channel)
+      case .discard, .requeue:
+        trace.note(
+          queue, verdict == .discard ? .discarded(count: group.count) : .back(count: group.count))
+        for batch in batches(group) { try settle(batch: batch, as: verdict, on: channel) }
       }
-      var isUnblocked = verdict == .requeue
-      for delivery in group {
-        guard let consumer = delivery.consumer else { continue }
-        consumer.unackedCount -= 1
-        consumer.giveCredit(1)
-        if unblock(consumer) { isUnblocked = true }
-      }
-      channel.sharedCount -= group.count { $0.consumer != nil }
-      if isUnblocked { try dispatch(queue) }
     }
     channel.sharedCount = max(0, channel.sharedCount)
     try resume(channel)
+  }
+
+  /// Settles deliveries of one local queue, which then delivers what it can.
+  private func settle(batch: [Delivery], as verdict: Transaction.Verdict, on channel: Channel)
+    throws(EngineError)
+  {
+    let queue = batch[0].queue
+    if verdict == .requeue {
+      try takeBack(batch.map(\.entry), to: queue, isClosing: false)
+    } else {
+      for delivery in batch {
+        forget(delivery.entry, of: queue)
+        if verdict == .discard { bury(delivery.entry.message, .rejected, from: queue) }
+      }
+    }
+    var isUnblocked = verdict == .requeue || queue.kind == .stream
+    for delivery in batch {
+      guard let consumer = delivery.consumer else { continue }
+      consumer.unackedCount -= 1
+      channel.sharedCount -= 1
+      consumer.giveCredit(1)
+      if unblock(consumer) { isUnblocked = true }
+    }
+    if isUnblocked { try dispatch(queue) }
+  }
+
+  /// Splits rejected deliveries of one queue as RabbitMQ's channel does: first each message from
+  /// `basic.get`, then the messages of each consumer.
+  private func batches(_ deliveries: [Delivery]) -> [[Delivery]] {
+    guard machineVersion != .classicRules else { return [deliveries] }
+    let byConsumer = Dictionary(grouping: deliveries.filter { $0.consumer != nil }) {
+      $0.consumer?.tag ?? ""
+    }
+    let batches =
+      deliveries.filter { $0.consumer == nil }.map { [$0] }
+      + byConsumer.sorted { $0.key < $1.key }.map(\.value)
+    let queue = deliveries[0].queue
+    // Without a delivery limit, a quorum queue enqueues each message again by itself.
+    guard queue.kind == .quorum, queue.settings.deliveryLimit == nil else { return batches }
+    return batches.joined().map { [$0] }
   }
 
   /// Deliveries of one queue each, in the order in which queues come up.
@@ -75,6 +104,10 @@ extension Broker {
   private func takeBack(_ entries: [QueuedMessage], to queue: Queue, isClosing: Bool)
     throws(EngineError)
   {
+    // A stream has kept its messages, and does not redeliver them.
+    guard queue.kind != .stream else { return }
+    if isClosing { trace.note(queue, .back(count: entries.count)) }
+    queue.updateOverflow()
     for entry in entries {
       var entry = entry
       entry.deliveryCount += 1
@@ -84,8 +117,7 @@ extension Broker {
         takeBack(entry, toQuorum: queue, isClosing: isClosing)
       }
     }
-    trace.note(queue, .back(count: entries.count))
-    _ = try dropExcess(of: queue)
+    if !usesFifoRules(queue) { _ = try dropExcess(of: queue) }
     try dropExpired(in: queue)
   }
 
@@ -95,6 +127,7 @@ extension Broker {
   /// **Source:** RabbitMQ 3.10, rabbit_fifo, return_one and requeue.
   private func takeBack(_ entry: QueuedMessage, toQuorum queue: Queue, isClosing: Bool) {
     if let limit = queue.settings.deliveryLimit, entry.deliveryCount > limit {
+      trace.note(queue, .overDeliveryLimit)
       forget(entry, of: queue)
       bury(entry.message, .deliveryLimit, from: queue)
     } else if isClosing || queue.settings.deliveryLimit != nil {
@@ -110,8 +143,7 @@ extension Broker {
   /// Requeues the messages of a channel whose consumers stay subscribed.
   func requeueAll(of channel: Channel, to queue: Queue) throws(EngineError) {
     let held = channel.unacked.takeAll()
-    queue.unackedCount -= held.count
-    queue.unackedSizeBytes -= held.reduce(0) { $0 + $1.entry.sizeBytes }
+    queue.noteReleased(held)
     channel.sharedCount = 0
     try takeBack(Self.returning(held, to: queue), to: queue, isClosing: true)
     for consumer in held.compactMap(\.consumer) {
@@ -141,8 +173,7 @@ extension Broker {
     }
     for group in Self.byQueue(held) {
       let queue = group[0].queue
-      queue.unackedCount -= group.count
-      queue.unackedSizeBytes -= group.reduce(0) { $0 + $1.entry.sizeBytes }
+      queue.noteReleased(group)
       guard !queue.isGone, queue.remote == nil else { continue }
       try takeBack(Self.returning(group, to: queue), to: queue, isClosing: true)
       if !queues.contains(where: { $0 === queue }) { queues.append(queue) }

@@ -55,6 +55,8 @@ final class Broker {
   var outgoing: [(node: Int, queue: Queue, event: QueueEvent)] = []
   /// Set in a ``QuorumReplica``, whose dead letters are published by its leader's node.
   var deadLetters: [(message: Message, reason: DeadLetter.Reason)]?
+  /// The version of the Raft log entry that a ``QuorumReplica`` is applying.
+  var machineVersion = MachineVersion.current
 
   init(_ environment: Environment, wal: BrokerWAL) {
     self.environment = environment

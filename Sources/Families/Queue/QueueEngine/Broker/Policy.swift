@@ -55,6 +55,27 @@ struct Policy {
     }
   }
 
+  /// Validates the settings that allow only certain strings. Stored policies are not checked.
+  static func checkWords(_ definition: FieldTable) throws(EngineError) {
+    let choices = [
+      "overflow": ["drop-head", "reject-publish", "reject-publish-dlx"],
+      "queue-mode": ["default", "lazy"],
+    ]
+    for field in definition {
+      guard let text = field.value.string else { continue }
+      let prefix = "Validation failed: \(ErlangText.term(field.value)) is not a valid"
+      if field.name == "max-age", StreamOffset.milliseconds(ofAge: text) == nil {
+        throw .usage(
+          "\(prefix) maximum age",
+          hint: "Use a number and one of the units Y, M, D, h, m and s, such as 7D.")
+      }
+      if let allowed = choices[field.name], !allowed.contains(text) {
+        throw .usage(
+          "\(prefix) \(field.name) value", hint: "Use one of: \(allowed.joined(separator: ", ")).")
+      }
+    }
+  }
+
   func matches(_ name: String, isQueue: Bool) -> Bool {
     // Policies are also applied during recovery, so a pattern that reaches a limit must not fail.
     target != (isQueue ? .exchanges : .queues) && (try? pattern.matches(name)) == true
@@ -74,6 +95,13 @@ struct Policy {
           "queue-mode", "ha-mode", "ha-params", "ha-sync-mode", "ha-promote-on-shutdown",
           "ha-promote-on-failure", "queue-master-locator", "max-age",
           "stream-max-segment-size-bytes", "initial-cluster-size",
+        ]
+      case .stream:
+        [
+          "expires", "message-ttl", "dead-letter-exchange", "dead-letter-routing-key",
+          "dead-letter-strategy", "max-length", "max-in-memory-length", "max-in-memory-bytes",
+          "overflow", "queue-mode", "delivery-limit", "ha-mode", "ha-params", "ha-sync-mode",
+          "ha-promote-on-shutdown", "ha-promote-on-failure", "queue-master-locator",
         ]
       }
     return !definition.contains { unknown.contains($0.name) }
@@ -125,7 +153,7 @@ extension Broker {
     (queue.policy, queue.operatorPolicy) = (policy?.name, bounds?.name)
     queue.settings = QueueSettings(
       arguments: queue.arguments, policy: PolicyValues(policy, bounds),
-      isQuorum: queue.kind == .quorum)
+      kind: queue.kind)
   }
 
   /// After a policy has come or gone: what is too much or too old goes at once.
@@ -141,9 +169,14 @@ extension Broker {
       touch(queue)
       changed.append(queue)
     }
-    for queue in changed {
-      _ = try dropExcess(of: queue, isInterruptible: true)
-      try dropExpired(in: queue, isInterruptible: true)
-    }
+    for queue in changed { try enforceSettings(of: queue, isInterruptible: true) }
+  }
+
+  /// Removes the messages that a queue's new settings do not allow.
+  func enforceSettings(of queue: Queue, isInterruptible: Bool) throws(EngineError) {
+    applyRetention(to: queue)
+    _ = try dropExcess(of: queue, isInterruptible: isInterruptible)
+    try dropExpired(in: queue, isInterruptible: isInterruptible)
+    queue.updateOverflow()
   }
 }

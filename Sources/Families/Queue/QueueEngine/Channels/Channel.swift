@@ -19,6 +19,8 @@ final class Channel {
   var waitingQueues: [Queue] = []
   /// Messages sent since its session last said something.
   var sentCount = 0
+  /// By queue number; see ``OverflowState/mark``.
+  var overflowMarks: [UInt64: Int] = [:]
   var isConfirming = false
   var transaction: Transaction?
   /// Declared last: what an empty name of a queue means.

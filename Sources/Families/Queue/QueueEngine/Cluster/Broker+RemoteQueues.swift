@@ -69,8 +69,8 @@ extension Broker {
   func checkSharedPrefetch(on channel: Channel, adding queue: Queue? = nil) throws(EngineError) {
     guard cluster != nil else { return }
     let queues = channel.sortedConsumers.map(\.queue) + (queue.map { [$0] } ?? [])
-    if let quorum = queues.first(where: { $0.kind == .quorum }) {
-      throw .amqp(.notImplemented, "\(quorum.description) does not support global qos")
+    if let replicated = queues.first(where: { $0.kind != .classic }) {
+      throw .amqp(.notImplemented, "\(replicated.description) does not support global qos")
     }
     guard Set(queues.map { $0.placement?.home }).count > 1 else { return }
     throw .amqp(

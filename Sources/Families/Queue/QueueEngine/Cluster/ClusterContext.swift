@@ -72,12 +72,12 @@ final class ClusterContext {
 
   /// Registers a new queue, on the nodes that the catalog names or else on this one.
   func place(_ queue: Queue, at now: Int64) {
-    let isQuorum = queue.kind == .quorum
+    let isQuorum = queue.kind != .classic
     let placement =
       applied?.placement
       ?? QueuePlacement(
         id: "\(node + 1)x\(boot)x\(takeSerial())", isQuorum: isQuorum,
-        nodes: isQuorum ? members(for: queue.arguments) : [node])
+        nodes: isQuorum ? members(for: queue.arguments, queue.kind) : [node])
     attach(queue, placement)
     noteAdded(.queue(queue), isDurable: queue.isDurable, queue: queue, at: now)
   }
@@ -100,26 +100,36 @@ final class ClusterContext {
     if placement.isQuorum { output.quorumQueues.append((placement, true)) }
   }
 
-  /// This node, then running ones, then stopped ones. The default size is that of RabbitMQ 3.10.
-  private func members(for arguments: FieldTable) -> [Int] {
-    let size = arguments[field: "x-quorum-initial-group-size"]?.integer ?? 3
+  /// How many nodes store a queue. The defaults are those of RabbitMQ 3.10.
+  static func memberCount(for arguments: FieldTable, _ kind: Queue.Kind) -> Int {
+    let size: Int64 =
+      switch kind {
+      case .classic: 1
+      case .quorum: arguments[field: "x-quorum-initial-group-size"]?.integer ?? 3
+      case .stream: arguments[field: "x-initial-cluster-size"]?.integer ?? .max
+      }
+    return max(1, Int(clamping: size))
+  }
+
+  /// This node, then running ones, then stopped ones.
+  private func members(for arguments: FieldTable, _ kind: Queue.Kind) -> [Int] {
     let (all, running) = (allNodes, runningNodes)
     let others = all.filter { $0 > node } + all.filter { $0 < node }
     let stopped = others.filter { !running.contains($0) }
     let ordered: [Int] = [node] + others.filter { running.contains($0) } + stopped
-    return Array(ordered.prefix(max(1, Int(clamping: size))))
+    return Array(ordered.prefix(Self.memberCount(for: arguments, kind)))
   }
 
   /// Refuses a queue that this cluster cannot create.
   func check(_ plan: QueuePlan, _ resource: String) throws(EngineError) {
     guard recording == .all else { return }
     try Self.check(plan.arguments, prefix: "x-")
-    guard plan.kind == .quorum else { return }
+    guard plan.kind != .classic else { return }
     if let size = plan.arguments[field: "x-quorum-initial-group-size"], size.integer ?? 0 < 1 {
       throw .precondition(
         "invalid arg 'x-quorum-initial-group-size' for \(resource): expected a positive integer")
     }
-    let (members, running) = (members(for: plan.arguments), runningNodes)
+    let (members, running) = (members(for: plan.arguments, plan.kind), runningNodes)
     guard members.count(where: running.contains) <= members.count / 2 else { return }
     throw .internalFailure(
       "Cannot declare a queue '\(resource)' on node '\(rabbitName(of: node))': cluster_not_formed",

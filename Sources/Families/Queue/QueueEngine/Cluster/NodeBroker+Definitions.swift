@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// Keeps the broker's definitions equal to its ``Catalog``.
 extension NodeBroker {
@@ -24,25 +25,22 @@ extension NodeBroker {
       if definition.kind == .policy { try ClusterContext.check(try definition.table("definition")) }
       if let queue = broker.queue(definedBy: definition) {
         try ClusterContext.check(queue.arguments, prefix: "x-")
-        let isQuorum = queue.kind == .quorum
-        let size =
-          isQuorum ? queue.arguments[field: "x-quorum-initial-group-size"]?.integer ?? 3 : 1
+        let count = ClusterContext.memberCount(for: queue.arguments, queue.kind)
         let placement = QueuePlacement(
-          id: "1x0x\(queue.number)", isQuorum: isQuorum,
-          nodes: Array(nodes.prefix(max(1, Int(clamping: size)))))
+          id: "1x0x\(queue.number)", isQuorum: queue.kind != .classic,
+          nodes: Array(nodes.prefix(count)))
         entry.placement = placement
-        if isQuorum, queue.readyCount > 0 {
-          var bytes: [UInt8] = []
-          bytes.append(list: try broker.ready(in: queue, queue.readyCount)) {
-            TransientStateWriter.append($1, to: &$0)
-          }
-          quorumQueues.append((placement, bytes))
-          _ = try broker.purge(queue)
+        if placement.isQuorum, queue.readyCount > 0 {
+          quorumQueues.append((placement, try broker.takeMessages(of: queue)))
         }
       }
       entries.append(entry)
     }
     try engine.commit()
+    // The journal has no entry for emptying a stream.
+    if broker.queuesByNumber.values.contains(where: { $0.kind == .stream }) {
+      _ = try engine.perform(.checkpoint)
+    }
     try engine.close()
     return Conversion(catalogRecord: Catalog.record(of: entries), quorumQueues: quorumQueues)
   }
@@ -150,6 +148,23 @@ extension NodeBroker {
 }
 
 extension Broker {
+  /// Empties a queue.
+  /// - Returns: its messages, in the format with which a ``QuorumReplica`` starts.
+  fileprivate func takeMessages(of queue: Queue) throws(EngineError) -> [UInt8] {
+    var bytes: [UInt8] = []
+    if let log = queue.stream {
+      try onDisk { () throws(StorageError) in try log.loadPages(wal.pages) }
+      log.encode(to: &bytes)
+      log.reset(wal.pages)
+    } else {
+      bytes.append(list: try ready(in: queue, queue.readyCount)) {
+        TransientStateWriter.append($1, to: &$0)
+      }
+      _ = try purge(queue)
+    }
+    return bytes
+  }
+
   fileprivate var durableDefinitions: [Definition] {
     [.setting("sync", wal.syncPolicy.rawValue)] + definitions(ofDurableOnly: true)
   }

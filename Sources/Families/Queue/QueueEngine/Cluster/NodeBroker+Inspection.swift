@@ -4,6 +4,8 @@ import EngineAPI
 package struct QueueOverview {
   /// With the virtual host in front, unless that is `/`.
   package let name: String
+  /// `classic`, `quorum` or `stream`.
+  package let type: String
   package let placement: QueuePlacement
   package let isDurable: Bool
   /// Nil unless the queue is a classic queue on this node.
@@ -28,7 +30,8 @@ extension NodeBroker {
       guard let placement = queue.placement else { return nil }
       let prefix = queue.host.name == VirtualHost.defaultName ? "" : queue.host.name + "/"
       return QueueOverview(
-        name: prefix + queue.name, placement: placement, isDurable: queue.isDurable,
+        name: prefix + queue.name, type: queue.kind.rawValue, placement: placement,
+        isDurable: queue.isDurable,
         counts: queue.remote == nil ? QueueCounts(queue) : nil)
     }
   }

@@ -4,6 +4,7 @@ import EngineAPI
 package struct QueuePlacement: Equatable, Sendable {
   /// Distinguishes the queue from all others, including earlier ones with the same name.
   package let id: String
+  /// Whether a Raft group stores the queue. This is also true for a stream.
   package let isQuorum: Bool
   /// A classic queue's home node, or a quorum queue's members with its first leader in front.
   /// Never empty.

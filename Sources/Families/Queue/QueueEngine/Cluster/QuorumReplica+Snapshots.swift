@@ -18,13 +18,7 @@ extension QuorumReplica {
     bytes.append(number: broker.now)
     bytes.append(flag: queue.isGone)
     bytes.append(table: policy)
-    // A replica writes no pages.
-    let ready = queue.levels[0].inMemory
-    let entries =
-      queue.returned.elements + ready.front + ready.back + broker.deliveries(of: queue).map(\.entry)
-    bytes.append(list: entries.sorted { $0.sequence < $1.sequence }) {
-      TransientStateWriter.append($1, to: &$0)
-    }
+    writeMessages(to: &bytes)
     var writer = TransientStateWriter(broker)
     writer.write()
     bytes.append(sized: writer.bytes)
@@ -38,6 +32,17 @@ extension QuorumReplica {
       bytes.append(flag: client.isSuspended)
     }
     return bytes
+  }
+
+  private func writeMessages(to bytes: inout [UInt8]) {
+    if let log = queue.stream { return log.encode(to: &bytes) }
+    // A replica writes no pages.
+    let ready = queue.levels[0].inMemory
+    let entries =
+      queue.returned.elements + ready.front + ready.back + broker.deliveries(of: queue).map(\.entry)
+    bytes.append(list: entries.sorted { $0.sequence < $1.sequence }) {
+      TransientStateWriter.append($1, to: &$0)
+    }
   }
 
   private static func write(_ bytes: inout [UInt8], _ channel: Channel) {
@@ -60,7 +65,7 @@ extension QuorumReplica {
       broker.now = try reader.number()
       isGone = try reader.flag()
       configure(try reader.table())
-      append(try reader.list(TransientStateReader.entry))
+      try readMessages(&reader)
       state = try reader.array()
       proxies = try reader.list(Self.readProxy)
       for _ in 0..<(try reader.count()) {

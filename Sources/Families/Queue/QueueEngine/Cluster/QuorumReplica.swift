@@ -1,14 +1,16 @@
 import EngineAPI
 import Storage
 
-/// The state machine of a quorum queue on one member: a broker in memory with that one queue.
+/// The state machine of a quorum queue or stream on one member: a broker in memory with that one
+/// queue.
 ///
 /// Publishes, subscriptions, fetches and acknowledgments are all entries of the Raft log, so each
 /// member knows which consumer holds which message, and a new leader continues where the old one
 /// stopped.
 ///
 /// A log entry is the leader's time and a byte for its kind: 0 and a ``QueueCommand``, 1 for timers
-/// only, 2 and a policy's values, or 3 and a node that the leader cannot reach.
+/// only, 2 and a policy's values, or 3 and a node that the leader cannot reach. The upper four bits
+/// of that byte are the ``MachineVersion``.
 ///
 /// Invariants:
 /// 1. The state depends only on the initial messages and the log.
@@ -55,9 +57,7 @@ package final class QuorumReplica {
     environment = Environment(time: StatementClock(), disk: MemoryDisk(), budget: budget, seed: 0)
     (broker, queue) = try Self.makeQueue(definition, environment)
     guard !messages.isEmpty else { return }
-    try read(messages) { (reader) throws(RecordFault) in
-      append(try reader.list(TransientStateReader.entry))
-    }
+    try read(messages) { (reader) throws(RecordFault) in try readMessages(&reader) }
     try broker.dropExpired(in: queue)
   }
 
@@ -69,9 +69,11 @@ package final class QuorumReplica {
     broker.hosts[host.name] = host
     broker.users[User.guestName] = User(name: User.guestName, passwordHash: [])
     broker.deadLetters = []
+    let arguments = try definition.table("arguments")
     let plan = QueuePlan(
-      name: try definition.text("name"), kind: .quorum, isDurable: true,
-      arguments: try definition.table("arguments"))
+      name: try definition.text("name"),
+      kind: arguments[field: "x-queue-type"] == .text("stream") ? .stream : .quorum,
+      isDurable: true, arguments: arguments)
     let queue = broker.makeQueue(plan, in: host)
     // The time of `x-expires` starts with the first entry.
     (broker.timers, queue.hasIdleTimer) = (TimerQueue(), false)
@@ -84,8 +86,9 @@ package final class QuorumReplica {
     clients = [:]
   }
 
-  func append(_ entries: [QueuedMessage]) {
-    for entry in entries {
+  func readMessages(_ reader: inout RecordReader) throws(RecordFault) {
+    if let log = queue.stream { return try log.decode(&reader, broker.wal.pages) }
+    for entry in try reader.list(TransientStateReader.entry) {
       queue.levels[0].append(entry)
       queue.skipSequences(to: entry.sequence)
     }
@@ -112,7 +115,7 @@ package final class QuorumReplica {
   private static func start(kind: UInt8, at now: Int64) -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(number: now)
-    bytes.append(kind)
+    bytes.append(MachineVersion.current.rawValue << 4 | kind)
     return bytes
   }
 
@@ -143,7 +146,12 @@ package final class QuorumReplica {
   package func apply(_ bytes: [UInt8]) throws(EngineError) -> Effects {
     let (time, entry) = try read(bytes) { (reader) throws(RecordFault) -> (Int64, Entry) in
       let time: Int64 = try reader.number()
-      switch try reader.byte() {
+      let header = try reader.byte()
+      guard let version = MachineVersion(rawValue: header >> 4) else {
+        throw reader.fault("an entry was written by a newer version of Loupe")
+      }
+      broker.machineVersion = version
+      switch header & 0xF {
       case 0: return (time, .command(try QueueCommand.read(&reader)))
       case 1: return (time, .timers)
       case 2: return (time, .policy(try reader.table()))
@@ -156,6 +164,8 @@ package final class QuorumReplica {
     try broker.advance(to: time)
     if isFirst { broker.touch(queue) }
     if !queue.isGone { try apply(entry) }
+    // Snapshots of that version do not store it, and all members must agree.
+    if broker.machineVersion == .classicRules { queue.overflow = OverflowState() }
     return takeEffects()
   }
 
@@ -166,8 +176,7 @@ package final class QuorumReplica {
     case .policy(let values):
       configure(values)
       broker.touch(queue)
-      _ = try broker.dropExcess(of: queue)
-      try broker.dropExpired(in: queue)
+      try broker.enforceSettings(of: queue, isInterruptible: false)
     case .suspension(let node):
       guard clients[node]?.isSuspended == false else { return }
       clients[node]?.isSuspended = true
@@ -178,7 +187,7 @@ package final class QuorumReplica {
   func configure(_ values: FieldTable) {
     policy = values
     queue.settings = QueueSettings(
-      arguments: queue.arguments, policy: PolicyValues(values), isQuorum: true)
+      arguments: queue.arguments, policy: PolicyValues(values), kind: queue.kind)
   }
 
   private func apply(_ command: QueueCommand) throws(EngineError) {

@@ -17,7 +17,9 @@ extension BrokerSnapshot {
       [
         .init("route", meaning: "an exchange, and the key or headers of each of its bindings"),
         .init("queue"),
-        .init("ready", alignsRight: true, meaning: "messages that wait for a consumer"),
+        .init(
+          "ready", alignsRight: true,
+          meaning: "messages that wait for a consumer; in a stream, all messages"),
         .init(
           "unacked", alignsRight: true, isOptional: true,
           meaning: "messages that are delivered but not acknowledged"),
@@ -66,14 +68,13 @@ extension BrokerSnapshot {
         ? FigureText("no binding", .bad) : "\("exchange", .dim) \(link.destination)"
       return [name, "", "", ""]
     }
-    let isStuck = queue.readyCount > 0 && queue.consumerCount == 0
     return [
       FigureText(link.destination, link.destination == followedQueue ? .accent : .plain),
       FigureText("\(queue.readyCount)", queue.readyCount > 0 ? .warning : .dim),
       FigureText("\(queue.unackedCount)", queue.unackedCount > 0 ? .plain : .dim),
       queue.consumerCount > 0
         ? FigureText("\(queue.consumerCount)", .good)
-        : FigureText("none", isStuck ? .warning : .dim),
+        : FigureText("none", queue.isStuck ? .warning : .dim),
     ]
   }
 

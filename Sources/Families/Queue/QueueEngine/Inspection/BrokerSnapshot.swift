@@ -21,6 +21,7 @@ struct BrokerSnapshot: Snapshot {
     var unackedCount: Int
     var consumerCount: Int
     var isExclusive: Bool
+    var isStream: Bool
   }
 
   private static let linksShownMax = 12
@@ -110,7 +111,7 @@ struct BrokerSnapshot: Snapshot {
         ])
     }
     if let link = links.first(where: { link in
-      link.queue.map { $0.readyCount > 0 && $0.consumerCount == 0 && !$0.isExclusive } ?? false
+      link.queue.map { $0.isStuck && !$0.isExclusive } ?? false
     }), let state = link.queue {
       let words =
         "'\(link.destination)' has \(counted(state.readyCount, "ready message")) but no consumers"
@@ -137,5 +138,9 @@ extension BrokerSnapshot.QueueState {
     unackedCount = queue.unackedCount
     consumerCount = queue.consumerCount
     isExclusive = queue.isExclusive
+    isStream = queue.kind == .stream
   }
+
+  /// Messages are waiting, and there is no consumer. A stream's messages do not wait for one.
+  var isStuck: Bool { readyCount > 0 && consumerCount == 0 && !isStream }
 }

@@ -144,6 +144,13 @@ enum EntryWords {
       _ = (try reader.number(UInt64.self), try reader.number(Int64.self), try reader.text())
       return "delay in \(try reader.text()): \(body)"
     case .release: return "release delayed message \(try reader.number(UInt64.self))"
+    case .append:
+      let name = name(try reader.number(), broker)
+      _ = try reader.number(Int64.self)
+      return "\(name) ← \(body)"
+    case .startSegment: return "\(name(try reader.number(), broker)): new segment"
+    case .removeSegment: return "\(name(try reader.number(), broker)): oldest segment deleted"
+    case .stream: throw reader.fault("only a checkpoint has a whole stream")
     case .place, .remove, .handOut, .page, .counter:
       let name = name(try reader.number(), broker)
       _ = try reader.byte()

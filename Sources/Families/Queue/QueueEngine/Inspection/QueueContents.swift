@@ -16,7 +16,7 @@ struct QueueContents: Equatable, Sendable {
       }
     }
     let stored = inMemory.count { queue.stores($0.message) }
-    durableCount += stored
+    durableCount += stored + (queue.stream?.count ?? 0)
     transientCount += inMemory.count - stored
   }
 }

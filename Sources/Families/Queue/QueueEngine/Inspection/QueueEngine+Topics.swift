@@ -50,8 +50,9 @@ extension QueueEngine {
     }
   }
 
-  private func contents(of queue: Queue, now: Int64) throws(EngineError) -> QueueSnapshot {
+  private func contents(of queue: Queue, now: Int64) throws(EngineError) -> any Snapshot {
     let holder = try broker.reachableHolder(of: queue)
+    if let log = holder.queue.stream { return StreamSnapshot(log, of: holder.queue) }
     return try QueueSnapshot(holder.queue, holder.broker, now: now)
   }
 

@@ -6,8 +6,8 @@ struct Trace: Snapshot {
   /// What happened in a queue.
   enum Event: Equatable, Sendable {
     case queued(position: Int)
-    case handed(consumer: String, session: String)
-    case fetched, fetchedWithoutAck, refused, expired, droppedHead
+    case handed(consumer: String, session: String, isAutomatic: Bool)
+    case fetched, fetchedWithoutAck, refused, expired, expiredAtHead, droppedHead, overDeliveryLimit
     case acknowledged(count: Int)
     case discarded(count: Int)
     /// `basic.get` found no ready message.
@@ -18,14 +18,25 @@ struct Trace: Snapshot {
     case deadLettered(exchange: String, reason: String)
     /// Sent to a classic queue's home node, or with nil to a quorum queue's leader.
     case forwarded(home: Int?)
+    /// The events of a stream.
+    case appended(offset: UInt64)
+    case attached(offset: UInt64)
+    case credited(count: Int)
+    case truncated(count: Int)
 
     var words: String {
       switch self {
       case .queued(let position):
         position == 1
           ? "enqueued at the head" : "enqueued at position \(position)"
-      case .handed(let consumer, let session):
+      case .handed(let consumer, let session, let isAutomatic):
         "delivered to consumer \(consumer) of session \(session)"
+          + (isAutomatic ? " and deleted, because of no_ack" : "")
+      case .appended(let offset): "appended at offset \(offset)"
+      case .attached(let offset): "has a new consumer, which starts at offset \(offset)"
+      case .credited(let count):
+        "keeps \(counted(count, "acknowledged message")); the consumer can receive more"
+      case .truncated(let count): "retention deleted its \(counted(count, "oldest message"))"
       case .forwarded(let home):
         home.map { "forwarded to its home node n\($0 + 1)" } ?? "forwarded to its Raft leader"
       case .fetched: "fetched from the head"
@@ -39,6 +50,8 @@ struct Trace: Snapshot {
           + (obstacle.map { "; \($0)" } ?? "")
       case .refused: "rejected: the queue is full"
       case .expired: "dropped: its time to live is 0, and no consumer was free"
+      case .expiredAtHead: "removed an expired message from its head"
+      case .overDeliveryLimit: "removed a requeued message that had exceeded the delivery limit"
       case .droppedHead: "dropped its oldest message, to stay within its length limit"
       case .back(let count): "requeued \(counted(count, "message"))"
       case .deadLettered(let exchange, let reason):
@@ -71,13 +84,23 @@ struct Trace: Snapshot {
   private(set) var stepCount = 0
   private(set) var queueCount = 0
   private(set) var isPublication = false
-  private(set) var hasHandedOut = false
+  private var hasHandedOut = false
+  private var hasAppended = false
+  private var isRefused = false
+  private var isOnlyQueued = true
+  /// A TTL, or a length limit that drops messages, can remove the message before its delivery.
+  private var canExpire = false
+  private var canOverflow = false
   private var events: [(queue: String, event: Event)] = []
   private var matches: [(exchange: String, kind: String, key: String, destination: String)] = []
   private var alternates: [(name: String, exchange: String)] = []
   private var origin: (exchange: String, kind: String, key: String)?
   var isConfirmed: Bool?
-  var isUnroutable = false
+  private(set) var isUnroutable = false
+  private var isMandatory = false
+  private var isReply = false
+  /// Exchanges that hold the message back.
+  private var delays: [String] = []
   /// Messages and acknowledgments take effect only at `tx.commit`.
   var isDeferred = false
   /// Why the first queue that kept a published message did not deliver it.
@@ -87,6 +110,7 @@ struct Trace: Snapshot {
 
   mutating func begin(_ message: Message, _ exchange: Exchange) {
     isPublication = true
+    canExpire = message.properties.expiration != nil
     origin = (exchange.name, exchange.typeName, message.routingKey)
   }
 
@@ -94,12 +118,25 @@ struct Trace: Snapshot {
     stepCount += 1
     if events.count < Self.stepCountMax { events.append((queue.name, event)) }
     switch event {
-    case .queued, .expired, .forwarded: queueCount += 1
-    case .handed:
-      queueCount += 1
-      hasHandedOut = true
-    default: break
+    case .queued: noteQueued(in: queue)
+    case .handed where queue.kind != .stream: hasHandedOut = true
+    case .appended: hasAppended = true
+    case .refused: isRefused = true
+    default: isOnlyQueued = false
     }
+  }
+
+  private mutating func noteQueued(in queue: Queue) {
+    queueCount += 1
+    let settings = queue.settings
+    if settings.hasBound && settings.overflow == .dropHead { canOverflow = true }
+    if settings.messageLifetime != nil || settings.idleLifetime != nil { canExpire = true }
+  }
+
+  mutating func note(_ route: Route, isMandatory: Bool) {
+    (isReply, delays) = (!route.replies.isEmpty, route.delays.map(\.name))
+    isUnroutable = route.isEmpty && !isReply
+    self.isMandatory = isMandatory
   }
 
   mutating func note(_ binding: Binding) {
@@ -150,6 +187,16 @@ struct Trace: Snapshot {
           place: "  unroutable",
           words: isDefault ? "no queue has this name" : "no binding leads to a queue"))
     }
+    if isUnroutable, isMandatory, !isDeferred {
+      trace.steps.append(Step(place: "channel", words: "gets the message back: 312 NO_ROUTE"))
+    }
+    if isReply {
+      trace.steps.append(
+        Step(place: "  direct reply-to", words: "sent to the requester's channel, without a queue"))
+    }
+    trace.steps += delays.map {
+      Step(place: "  delayed", words: "held by \($0) until its x-delay has passed")
+    }
     if isDeferred { trace.steps.append(Step(place: "channel", words: "held until tx.commit")) }
     trace.steps += events.map { Step(place: "queue \($0.queue)", words: $0.event.words) }
     if let obstacle { trace.steps.append(Step(place: "  not delivered", words: obstacle)) }
@@ -189,11 +236,16 @@ struct Trace: Snapshot {
   }
 
   private var publicationClaim: Claim? {
-    if events.contains(where: { $0.event == .refused }) {
+    if isRefused {
       return Claim(
         "a full queue rejects the message; the publisher gets a nack only if it uses "
           + "publisher confirms",
         .rule(source: "RabbitMQ, Queue Length Limit: overflow"))
+    }
+    if hasAppended, queueCount == 0, !hasHandedOut {
+      return Claim(
+        "a stream keeps the message for all of its consumers, until retention deletes its segment",
+        .rule(source: "RabbitMQ, Streams"))
     }
     if hasHandedOut {
       return Claim(
@@ -201,12 +253,14 @@ struct Trace: Snapshot {
         .rule(source: "RabbitMQ, Consumer Acknowledgements"))
     }
     // The steps already say what happened to a message that expired or displaced another.
-    let isQueued = events.allSatisfy { if case .queued = $0.event { true } else { false } }
-    guard isQueued else { return nil }
+    guard isOnlyQueued, !hasAppended else { return nil }
     if queueCount > 0 {
+      let ends =
+        ["a consumer receives it"] + (canExpire ? ["it expires"] : [])
+        + (canOverflow ? ["newer messages displace it"] : [])
       return Claim(
         queueCount == 1
-          ? "the message will stay in one queue until a consumer receives it"
+          ? "the message will stay in one queue until \(ends.joined(separator: " or "))"
           : "\(queueCount) queues each hold an independent copy of the message",
         .rule(source: "AMQP 0-9-1, 3.1: queues and exchanges"))
     }

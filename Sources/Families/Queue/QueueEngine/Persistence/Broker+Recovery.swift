@@ -96,6 +96,11 @@ extension Broker {
     _ queue: Queue, _ writer: inout EntryWriter, _ file: inout CheckpointRecordWriter,
     _ pages: inout [Page]
   ) throws(StorageError) {
+    if let log = queue.stream {
+      writer.stream(log, of: queue)
+      pages += log.pages
+      return try Self.drain(&writer, into: &file)
+    }
     writer.counter(queue, lastSequence: queue.nextSequence - 1)
     var held = deliveries(of: queue).map { delivery in
       var entry = delivery.entry

@@ -37,6 +37,7 @@ struct EntryReader {
         number: number)
     case .release: broker.delayed[try reader.number()] = nil
     case .place, .remove, .handOut, .page, .counter: try changeQueue(kind, &reader)
+    case .append, .startSegment, .removeSegment, .stream: try changeStream(kind, &reader)
     }
   }
 
@@ -47,7 +48,7 @@ struct EntryReader {
     let pages = broker.wal.pages
     let found = broker.queuesByNumber[number]
     if kind == .page {
-      let page = try page(file: sequence, &reader)
+      let page = try reader.page(in: sequence)
       pages.adopt(page)
       guard let found, found.levels.indices.contains(level) else { return }
       return try found.levels[level].append(page, found.limits, pages)
@@ -72,14 +73,21 @@ struct EntryReader {
     }
   }
 
-  private func page(file: UInt64, _ reader: inout RecordReader) throws(RecordFault) -> Page {
-    let offset: Int = try reader.number()
-    let size: Int = try reader.number()
-    let count: Int = try reader.number()
-    let bodySize: Int = try reader.number()
-    return Page(
-      file: file, offset: offset, sizeBytes: size, count: count, bodySizeBytes: bodySize,
-      persistentCount: count, persistentSizeBytes: bodySize, isFiltered: try reader.flag())
+  private func changeStream(_ kind: EntryWriter.Kind, _ reader: inout RecordReader)
+    throws(RecordFault)
+  {
+    guard let log = broker.queuesByNumber[try reader.number()]?.stream else {
+      throw reader.fault("an entry refers to a stream that does not exist")
+    }
+    let pages = broker.wal.pages
+    switch kind {
+    case .append:
+      guard let message = lastMessage else { throw reader.fault("no message stands before this") }
+      log.append(message, at: try reader.number(), pages)
+    case .startSegment: log.startSegment()
+    case .removeSegment: log.removeFirstSegment(pages)
+    default: try log.decode(&reader, pages)
+    }
   }
 
   private func purge(_ reader: inout RecordReader) throws {

@@ -16,11 +16,15 @@ import EngineAPI
 /// | 9 | … was let go | number |
 /// | 10 | a page of a queue (in checkpoints) | queue, level, see ``PageStore`` |
 /// | 11 | how far numbers are used (in checkpoints) | queue, last sequence |
+/// | 12 | … was appended to a stream | queue, time |
+/// | 13, 14 | a stream started a segment, or deleted its oldest one | queue |
+/// | 15 | a whole stream (in checkpoints) | queue, see ``StreamLog/encode(to:)`` |
 struct EntryWriter {
   /// Kinds of entries.
   enum Kind: UInt8 {
     case message = 1
     case place, remove, handOut, purge, define, drop, delay, release, page, counter
+    case append, startSegment, removeSegment, stream
   }
 
   private(set) var bytes: [UInt8] = []
@@ -105,17 +109,38 @@ struct EntryWriter {
     begin(.counter, queue, 0, lastSequence)
   }
 
-  /// Only what survives a restart counts.
   mutating func page(_ page: Page, level: Int, of queue: Queue) {
     begin(.page, queue, level, page.file)
-    for number in [
-      page.offset, page.sizeBytes, page.persistentCount, page.persistentSizeBytes,
-    ] { bytes.append(number: number) }
-    bytes.append(flag: page.isFiltered || page.persistentCount < page.count)
+    bytes.append(extentOf: page)
+  }
+
+  /// Starts an entry about a stream.
+  mutating func change(_ kind: Kind, of queue: Queue) {
+    bytes.append(kind.rawValue)
+    bytes.append(number: queue.number)
+  }
+
+  mutating func append(_ message: Message, at now: Int64, to queue: Queue) {
+    introduce(message)
+    change(.append, of: queue)
+    bytes.append(number: now)
+  }
+
+  mutating func stream(_ log: StreamLog, of queue: Queue) {
+    change(.stream, of: queue)
+    log.encode(to: &bytes)
   }
 }
 
 extension [UInt8] {
+  /// A page without its file. Only the messages that survive a restart are counted.
+  mutating func append(extentOf page: Page) {
+    for number in [page.offset, page.sizeBytes, page.persistentCount, page.persistentSizeBytes] {
+      append(number: number)
+    }
+    append(flag: page.isFiltered || page.persistentCount < page.count)
+  }
+
   mutating func append(message: Message) {
     append(text: message.exchange)
     append(text: message.routingKey)
@@ -131,6 +156,16 @@ extension [UInt8] {
 }
 
 extension RecordReader {
+  mutating func page(in file: UInt64) throws(RecordFault) -> Page {
+    let offset: Int = try number()
+    let size: Int = try number()
+    let count: Int = try number()
+    let bodySize: Int = try number()
+    return Page(
+      file: file, offset: offset, sizeBytes: size, count: count, bodySizeBytes: bodySize,
+      persistentCount: count, persistentSizeBytes: bodySize, isFiltered: try flag())
+  }
+
   mutating func message() throws(RecordFault) -> Message {
     Message(
       exchange: try text(), routingKey: try text(),

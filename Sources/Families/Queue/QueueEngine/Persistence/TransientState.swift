@@ -90,6 +90,23 @@ struct TransientStateWriter {
       Self.append(timer.duty, to: &bytes)
     }
     bytes.append(number: broker.lastUsedQueueNumber)
+    writeOverflow(of: queues, channels)
+  }
+
+  /// This comes last, because older Raft snapshots do not have it.
+  private mutating func writeOverflow(of queues: [Queue], _ channels: [Channel]) {
+    bytes.append(list: queues.filter { $0.overflow != OverflowState() }) { bytes, queue in
+      bytes.append(number: queue.number)
+      bytes.append(flag: queue.overflow.isBlocking)
+      bytes.append(number: queue.overflow.mark)
+    }
+    bytes.append(list: channels.filter { !$0.overflowMarks.isEmpty }) { bytes, channel in
+      bytes.append(text: channel.session)
+      bytes.append(list: channel.overflowMarks.sorted { $0.key < $1.key }) { bytes, item in
+        bytes.append(number: item.key)
+        bytes.append(number: item.value)
+      }
+    }
   }
 
   /// Whether the journal does not know of it.
@@ -156,6 +173,7 @@ struct TransientStateWriter {
     }
     bytes.append(number: consumer.blockNumber)
     bytes.append(table: consumer.arguments)
+    if consumer.queue.kind == .stream { bytes.append(number: consumer.streamOffset) }
   }
 
   private static func append(nameOf consumer: Consumer, to bytes: inout [UInt8]) {

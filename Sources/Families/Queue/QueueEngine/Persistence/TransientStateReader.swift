@@ -20,7 +20,7 @@ struct TransientStateReader {
     self.broker = broker
     lostQueue = Queue(
       QueuePlan(name: ""), number: 0, host: broker.nowhere,
-      settings: QueueSettings(arguments: [], policy: PolicyValues(), isQuorum: false),
+      settings: QueueSettings(arguments: [], policy: PolicyValues(), kind: .classic),
       now: broker.now)
     lostQueue.isGone = true
   }
@@ -73,6 +73,21 @@ struct TransientStateReader {
     broker.lastDelayNumber = max(broker.lastDelayNumber, numbers[1])
     broker.lastBlockNumber = numbers[2]
     broker.lastUsedQueueNumber = try reader.number()
+    if !reader.isAtEnd { try readOverflow(&reader) }
+  }
+
+  private func readOverflow(_ reader: inout RecordReader) throws(RecordFault) {
+    for _ in 0..<(try reader.count()) {
+      let queue = try queue(try reader.number(), reader)
+      queue.overflow = OverflowState(isBlocking: try reader.flag(), mark: try reader.number())
+    }
+    for _ in 0..<(try reader.count()) {
+      let channel = try channel(try reader.text(), reader)
+      for _ in 0..<(try reader.count()) {
+        let number: UInt64 = try reader.number()
+        channel.overflowMarks[number] = try reader.number(Int.self)
+      }
+    }
   }
 
   private func queue(_ number: UInt64, _ reader: RecordReader) throws(RecordFault) -> Queue {
@@ -175,6 +190,7 @@ struct TransientStateReader {
     consumer.credit = credit
     consumer.unackedCount = unackedCount
     consumer.blockNumber = blockNumber
+    if queue.kind == .stream { consumer.streamOffset = try reader.number() }
   }
 
   static func entry(_ reader: inout RecordReader) throws(RecordFault) -> QueuedMessage {
@@ -224,8 +240,7 @@ struct TransientStateReader {
     let time: Int64 = try reader.number()
     let name = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
     let entry = try Self.entry(&reader)
-    queue.unackedCount += 1
-    queue.unackedSizeBytes += entry.sizeBytes
+    queue.noteHeld(entry)
     if !queue.isGone {
       if queue.stores(entry.message) {
         changes.append(.remove(entry, queue))

@@ -20,6 +20,10 @@ final class Consumer {
   /// It had as much as it may when its turn came; counts who had to stand aside first. 0 if its
   /// turn comes.
   var blockNumber: UInt64 = 0
+  /// In a stream, the offset of its next message.
+  var streamOffset: UInt64 = 0
+  /// Messages that were read from the stream for it, with the next one last.
+  var readAhead: [QueuedMessage] = []
 
   init(
     tag: String, channel: Channel, queue: Queue, isAutomatic: Bool, isExclusive: Bool,

@@ -10,7 +10,7 @@
 final class Queue {
   /// How messages are kept, and in which order they come back.
   enum Kind: String, Sendable {
-    case classic, quorum
+    case classic, quorum, stream
   }
 
   /// Never used twice: what the journal calls the queue.
@@ -33,6 +33,10 @@ final class Queue {
   var levels: [MessageList]
   /// Of a quorum queue: what came back, which goes before all others.
   var returned = Deque<QueuedMessage>()
+  /// The messages of a stream, whose ``levels`` stay empty; nil for the other kinds.
+  let stream: StreamLog?
+  /// Of a quorum queue that rejects publishes.
+  var overflow = OverflowState()
   private(set) var nextSequence: UInt64 = 1
 
   /// Consumers that can be handed a message, as far as is known.
@@ -48,9 +52,9 @@ final class Queue {
 
   /// Bindings that lead here.
   var sources: [Binding] = []
-  /// Handed out and not settled.
-  var unackedCount = 0
-  var unackedSizeBytes = 0
+  /// Delivered and not acknowledged. A stream does not count these, because it keeps them anyway.
+  private(set) var unackedCount = 0
+  private(set) var unackedSizeBytes = 0
   /// Messages that only memory holds, in bytes.
   var transientSizeBytes = 0
   /// When it was last used, in milliseconds since 1970.
@@ -73,6 +77,7 @@ final class Queue {
     self.host = host
     name = plan.name
     kind = plan.kind
+    stream = plan.kind == .stream ? StreamLog() : nil
     isDurable = plan.isDurable
     isAutoDelete = plan.isAutoDelete
     isExclusive = plan.isExclusive
@@ -87,18 +92,31 @@ final class Queue {
   var description: String { host.resource("queue", name) }
 
   var readyCount: Int {
-    levels.count == 1
+    if let stream { return stream.count }
+    return levels.count == 1
       ? levels[0].count + returned.count : levels.reduce(returned.count) { $0 + $1.count }
   }
 
   var readySizeBytes: Int {
-    levels.reduce(returned.elements.reduce(0) { $0 + $1.sizeBytes }) { $0 + $1.sizeBytes }
+    stream?.bodySizeBytes
+      ?? levels.reduce(returned.elements.reduce(0) { $0 + $1.sizeBytes }) { $0 + $1.sizeBytes }
   }
 
-  /// Messages of it are kept in the journal if they are persistent; those of a quorum queue always
-  /// are.
+  /// Whether the journal keeps a message. Only classic queues have transient messages.
   func stores(_ message: Message) -> Bool {
-    isDurable && (message.isPersistent || kind == .quorum)
+    isDurable && (message.isPersistent || kind != .classic)
+  }
+
+  func noteHeld(_ entry: QueuedMessage) {
+    guard stream == nil else { return }
+    unackedCount += 1
+    unackedSizeBytes += entry.sizeBytes
+  }
+
+  func noteReleased(_ deliveries: [Delivery]) {
+    guard stream == nil else { return }
+    unackedCount -= deliveries.count
+    unackedSizeBytes -= deliveries.reduce(0) { $0 + $1.entry.sizeBytes }
   }
 
   func takeSequence() -> UInt64 {

@@ -16,13 +16,21 @@ enum QueueArguments {
     "x-overflow", "x-single-active-consumer", "x-queue-type", "x-quorum-initial-group-size",
     "x-delivery-limit", "x-message-ttl", "x-queue-leader-locator",
   ]
-  private static let stream = [
-    "x-max-age", "x-stream-max-segment-size-bytes", "x-initial-cluster-size",
+  static let stream = [
+    "x-max-length-bytes", "x-queue-type", "x-max-age", "x-stream-max-segment-size-bytes",
+    "x-initial-cluster-size", "x-queue-leader-locator",
   ]
+  private static let segmentSizeBytesMax: Int64 = 3_000_000_000
   /// A duration of more than ten years is taken for a mistake.
   private static let durationMax: Int64 = 315_360_000_000
 
-  static func names(for kind: Queue.Kind) -> [String] { kind == .classic ? classic : quorum }
+  static func names(for kind: Queue.Kind) -> [String] {
+    switch kind {
+    case .classic: classic
+    case .quorum: quorum
+    case .stream: stream
+    }
+  }
 
   /// What kind of queue is asked for.
   /// - Throws: 406 for an unknown one.
@@ -30,11 +38,6 @@ enum QueueArguments {
     guard let type = arguments[field: "x-queue-type"] else { return .classic }
     guard let name = type.string else {
       throw invalid("x-queue-type", resource, "{unacceptable_type,\(type.typeName)}")
-    }
-    if name == "stream" {
-      throw EngineError(
-        "unsupported", .unsupported, "stream queues are not supported",
-        hint: "Use the stream family for logs that can be read repeatedly.")
     }
     guard let kind = Queue.Kind(rawValue: name) else {
       throw invalid("x-queue-type", resource, "\"unsupported queue type '\(name)'\"")
@@ -54,9 +57,60 @@ enum QueueArguments {
     }
     let known = classic + quorum + stream
     for field in arguments where known.contains(field.name) && !names.contains(field.name) {
-      throw .precondition(
-        "invalid arg '\(field.name)' for \(resource) of queue type rabbit_\(kind.rawValue)_queue")
+      throw foreign(field.name, resource, kind)
     }
+  }
+
+  /// The additional rules for a new quorum queue or stream. Stored queues are not checked.
+  static func checkReplicated(_ plan: QueuePlan, _ resource: String) throws(EngineError) {
+    for field in plan.arguments {
+      let fault: String? =
+        switch field.name {
+        case "x-quorum-initial-group-size", "x-initial-cluster-size":
+          numberFault(field.value, isZeroAllowed: false)
+        case "x-queue-leader-locator":
+          textFault(
+            field.value, among: ["client-local", "balanced", "random", "least-leaders"],
+            "invalid_queue_locator_arg")
+        default: nil
+        }
+      if let fault { throw invalid(field.name, resource, fault) }
+    }
+    let refused: [(Bool, String)] = [
+      (plan.isAutoDelete, "auto-delete"), (plan.isExclusive, "exclusive-owner"),
+      (!plan.isDurable, "non-durable"),
+    ]
+    for (isSet, property) in refused where isSet {
+      throw .precondition("invalid property '\(property)' for \(resource)")
+    }
+    if plan.arguments[field: "x-stream-max-segment-size-bytes"]?.integer ?? 0 > segmentSizeBytesMax
+    {
+      throw .precondition("Exceeded max value for x-stream-max-segment-size-bytes")
+    }
+  }
+
+  /// Validates the arguments of `basic.consume`.
+  static func checkConsumer(_ arguments: FieldTable, of queue: Queue) throws(EngineError) {
+    let refused =
+      switch queue.kind {
+      case .classic: ["x-stream-offset"]
+      case .quorum: ["x-stream-offset", "x-cancel-on-ha-failover"]
+      case .stream: ["x-priority", "x-cancel-on-ha-failover"]
+      }
+    if let name = refused.first(where: { arguments[field: $0] != nil }) {
+      throw foreign(name, queue.description, queue.kind)
+    }
+    if let priority = arguments[field: "x-priority"], priority.integer == nil {
+      throw invalid(
+        "x-priority", queue.description, "\"expected integer, got \(priority.typeName)\"")
+    }
+  }
+
+  /// The error for an argument of another queue type.
+  private static func foreign(_ name: String, _ resource: String, _ kind: Queue.Kind) -> EngineError
+  {
+    .precondition(
+      "invalid arg '\(name)' for \(resource) of queue type rabbit_\(kind.rawValue)_queue")
   }
 
   private static func invalid(_ name: String, _ resource: String, _ fault: String) -> EngineError {
@@ -69,8 +123,12 @@ enum QueueArguments {
     switch name {
     case "x-expires": numberFault(value, isZeroAllowed: false, max: durationMax)
     case "x-message-ttl": numberFault(value, max: durationMax)
-    case "x-max-length", "x-max-length-bytes", "x-max-in-memory-length", "x-max-in-memory-bytes":
+    case "x-max-length", "x-max-length-bytes", "x-max-in-memory-length", "x-max-in-memory-bytes",
+      "x-stream-max-segment-size-bytes":
       numberFault(value)
+    case "x-max-age":
+      textFault(value)
+        ?? (value.string.flatMap(StreamOffset.milliseconds) == nil ? "invalid_max_age" : nil)
     case "x-max-priority":
       numberFault(value, max: 255)?.replacing("value_too_large", with: "max_value_exceeded")
     case "x-dead-letter-exchange": textFault(value)

@@ -19,16 +19,21 @@ struct QueueSettings: Equatable, Sendable {
   /// How often a message of a quorum queue may come back.
   var deliveryLimit: Int?
   var isLazy = false
+  /// How long a stream retains a full segment.
+  var ageMillisecondsMax: Int64?
+  var segmentSizeBytesMax = 500_000_000
 
   var hasBound: Bool { countMax != nil || sizeBytesMax != nil }
 
   /// A name in the arguments has `x-` in front. Of two numbers the lower holds; of two words that
-  /// of the arguments, but for quorum queues, where a policy comes first.
-  init(arguments: FieldTable, policy: PolicyValues, isQuorum: Bool) {
+  /// of the arguments, but for quorum queues, where a policy comes first. For a stream, a policy
+  /// always comes first.
+  init(arguments: FieldTable, policy: PolicyValues, kind: Queue.Kind) {
+    let isQuorum = kind == .quorum
     func least(_ name: String) -> Int64? {
       let own = arguments[field: "x-" + name]?.integer
       let given = policy[name]?.integer
-      return if let own, let given { min(own, given) } else { own ?? given }
+      return if let own, let given, kind != .stream { min(own, given) } else { given ?? own }
     }
     func word(_ name: String, policyFirst: Bool = false) -> String? {
       let own = arguments[field: "x-" + name]?.string
@@ -45,5 +50,9 @@ struct QueueSettings: Equatable, Sendable {
     if isQuorum, overflow == .rejectPublishDeadLetter { overflow = .dropHead }
     deliveryLimit = isQuorum ? least("delivery-limit").map { Int(clamping: $0) } : nil
     isLazy = word("queue-mode") == "lazy"
+    ageMillisecondsMax = word("max-age", policyFirst: true).flatMap(StreamOffset.milliseconds)
+    if let size = least("stream-max-segment-size-bytes") {
+      segmentSizeBytesMax = Int(clamping: size)
+    }
   }
 }

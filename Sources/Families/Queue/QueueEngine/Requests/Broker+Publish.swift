@@ -25,7 +25,7 @@ extension Broker {
     let message = try message(request, on: channel)
     trace.begin(message, exchange)
     let route = route(message, from: exchange, in: connection.host)
-    trace.isUnroutable = route.isEmpty && route.replies.isEmpty
+    trace.note(route, isMandatory: request.has(.mandatory))
     if channel.transaction != nil {
       channel.transaction?.publications.append(
         .init(message: message, route: route, isMandatory: request.has(.mandatory)))
@@ -34,7 +34,7 @@ extension Broker {
       return .tag("waits for tx.commit", notices: [])
     }
     cluster?.run?.awaitsConfirms = channel.isConfirming
-    let isAccepted = try deliver(message, by: route, in: connection.host)
+    let isAccepted = try deliver(message, by: route, in: connection.host, from: channel)
     if route.isEmpty, request.has(.mandatory) { giveBack(message, to: channel) }
     guard channel.isConfirming else { return Self.told(route, isAccepted) }
     trace.isConfirmed = isAccepted

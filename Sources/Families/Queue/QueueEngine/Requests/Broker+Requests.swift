@@ -41,6 +41,7 @@ extension Broker {
     case .ack, .nack, .reject: return try settle(request, on: channel)
     case .recover:
       guard request.has(.requeue) else { throw .amqp(.notImplemented, "requeue=false") }
+      try Self.refuseStreams(among: channel.unacked.all, "basic.recover")
       try settle(channel.unacked.takeAll(), as: .requeue, on: channel)
     case .confirmSelect, .txSelect: try select(isConfirming: request.method != .txSelect, channel)
     case .txCommit: try commit(channel)
@@ -158,6 +159,15 @@ extension Broker {
         "unknown delivery tag \(tag)",
         hint: "Delivery tags are per channel, and each can be acknowledged or rejected only once.")
     }
+    do throws(EngineError) {
+      if verdict != .acknowledge {
+        try Self.refuseStreams(among: held, "basic.nack and basic.reject")
+      }
+    } catch {
+      // The error closes the channel, which must then requeue the other messages.
+      channel.unacked.putBack(held)
+      throw error
+    }
     let count = held.count == 1 ? "1 message" : "\(held.count) messages"
     if channel.transaction != nil {
       channel.transaction?.verdicts.append((verdict, held))
@@ -171,6 +181,13 @@ extension Broker {
     case .requeue: .tag("\(count) requeued", notices: [])
     case .discard: .tag("\(count) rejected", notices: [])
     }
+  }
+
+  private static func refuseStreams(among deliveries: [Delivery], _ operation: String)
+    throws(EngineError)
+  {
+    guard let queue = deliveries.first(where: { $0.queue.kind == .stream })?.queue else { return }
+    throw .unsupportedByStream(operation, queue)
   }
 
   private func select(isConfirming: Bool, _ channel: Channel) throws(EngineError) {
@@ -200,7 +217,9 @@ extension Broker {
     var isAccepted = true
     for publication in transaction.publications {
       let host = channel.connection.host
-      if try !deliver(publication.message, by: publication.route, in: host) { isAccepted = false }
+      if try !deliver(publication.message, by: publication.route, in: host, from: channel) {
+        isAccepted = false
+      }
       if publication.isMandatory, publication.route.isEmpty {
         giveBack(publication.message, to: channel)
       }

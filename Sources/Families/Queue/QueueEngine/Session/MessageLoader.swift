@@ -26,6 +26,12 @@ final class MessageLoader: DetailedLoader {
         "conflict", .conflict, "the queue '\(table.name)' already exists and has messages",
         hint: "Use `into NAME` to choose another queue.")
     }
+    if host.queues[table.name]?.kind == .stream {
+      throw EngineError(
+        "unsupported", .unsupported,
+        "cannot import into the stream '\(table.name)': a failed import could not be rolled back",
+        hint: "Use `into NAME` to choose a classic or quorum queue.")
+    }
     isNew = host.queues[table.name] == nil
     columns = table.columns
     queue = table.name

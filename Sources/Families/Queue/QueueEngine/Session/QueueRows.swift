@@ -20,10 +20,13 @@ final class QueueRows: RowSource {
   private var parts = Deque<MessageList.Part>()
   private var rows: [QueuedMessage] = []
   private var next = 0
+  /// A stream's first page can have messages that retention has deleted.
+  private let firstSequence: UInt64
 
   init(_ queue: Queue, _ broker: Broker) {
     store = broker.wal.pages
-    parts.append(.memory(queue.returned.elements))
+    firstSequence = queue.stream?.firstOffset ?? 0
+    parts = Deque(queue.stream?.parts ?? [.memory(queue.returned.elements)])
     for level in queue.levels.reversed() { level.parts.forEach { parts.append($0) } }
   }
 
@@ -35,6 +38,7 @@ final class QueueRows: RowSource {
       case .memory(let entries): rows = entries
       case .page(let page):
         do throws(StorageError) { rows = try store.read(page) } catch { throw error.engineError }
+        rows.removeAll { $0.sequence < firstSequence }
       }
     }
     let end = min(rows.count, next + Self.batchRowCount)

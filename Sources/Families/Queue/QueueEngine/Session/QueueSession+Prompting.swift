@@ -68,7 +68,8 @@ extension QueueSession: Prompting {
         .map { .init($0.name + "=", summary: $0.summary) }
     }
     if command.name == "queue.declare" {
-      options += QueueArguments.classic.map { .init($0 + "=", summary: "argument") }
+      let names = Set(QueueArguments.classic + QueueArguments.quorum + QueueArguments.stream)
+      options += names.sorted().map { .init($0 + "=", summary: "argument") }
     }
     return options
   }
@@ -92,7 +93,8 @@ extension QueueSession: Prompting {
     case "type": Exchange.Kind.allCases.map(\.rawValue) + [Exchange.delayedType]
     case "delivery_mode": ["1", "2"]
     case "x-overflow": ["drop-head", "reject-publish", "reject-publish-dlx"]
-    case "x-queue-type": ["classic", "quorum"]
+    case "x-queue-type": ["classic", "quorum", "stream"]
+    case "x-stream-offset": ["first", "last", "next"]
     case "x-queue-mode": ["default", "lazy"]
     default: command.option(name)?.kind == .flag ? ["true", "false"] : []
     }

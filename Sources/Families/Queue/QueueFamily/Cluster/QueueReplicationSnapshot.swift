@@ -33,7 +33,7 @@ struct QueueReplicationSnapshot: Snapshot {
     queueCount = all.count
     queues = all.prefix(Self.queuesShownMax).map { queue in
       QueueCopies(
-        name: queue.name, type: queue.placement.isQuorum ? "quorum" : "classic",
+        name: queue.name, type: queue.type,
         isAvailable: model.isAvailable(queue), copies: Self.copies(of: queue, in: model))
     }
   }

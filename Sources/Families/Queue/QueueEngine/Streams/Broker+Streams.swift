@@ -1,0 +1,116 @@
+import EngineAPI
+import Storage
+
+/// Stream queues. Each consumer has its own offset, and an acknowledgment only returns prefetch
+/// credit. Only retention deletes messages.
+extension Broker {
+  func append(_ message: Message, to log: StreamLog, of queue: Queue) throws(EngineError) {
+    let stored = Self.storedInStream(message)
+    needsMajority = true
+    trace.note(queue, .appended(offset: log.nextOffset))
+    wal.write { $0.append(stored, at: now, to: queue) }
+    log.append(stored, at: now, deadLetters == nil ? wal.pages : nil)
+    try dispatch(queue)
+    guard log.segments.last?.sizeBytes ?? 0 >= queue.settings.segmentSizeBytesMax else { return }
+    wal.write { $0.change(.startSegment, of: queue) }
+    log.startSegment()
+    applyRetention(to: queue)
+  }
+
+  /// RabbitMQ stores a stream's messages in the AMQP 1.0 format, and 3.10 drops what does not fit
+  /// it: `cluster_id`, and headers that are arrays or tables.
+  private static func storedInStream(_ message: Message) -> Message {
+    var properties = message.properties
+    guard !properties.fields.isEmpty else { return message }
+    properties.fields.remove("cluster_id")
+    let headers = properties.headers.filter { field in
+      if case .array = field.value { false } else { field.value.table == nil }
+    }
+    if headers.count < properties.headers.count { properties.headers = headers }
+    return Message(
+      exchange: message.exchange, routingKey: message.routingKey, properties: properties,
+      body: message.body)
+  }
+
+  /// Deletes the oldest segments while the stream is too large or they are too old. As in RabbitMQ,
+  /// this runs when a segment is full or a policy changes, and not on a timer.
+  func applyRetention(to queue: Queue) {
+    guard let log = queue.stream else { return }
+    let (settings, oldCount) = (queue.settings, log.count)
+    // The newest segment with messages is always kept.
+    while log.segments[1]?.count ?? 0 > 0, let oldest = log.segments.first,
+      log.sizeBytes > settings.sizeBytesMax ?? .max
+        || now - oldest.newestMilliseconds > settings.ageMillisecondsMax ?? .max
+    {
+      wal.write { $0.change(.removeSegment, of: queue) }
+      log.removeFirstSegment(wal.pages)
+    }
+    if log.count < oldCount { trace.note(queue, .truncated(count: oldCount - log.count)) }
+  }
+
+  /// Validates a `basic.consume` on a stream.
+  func checkStreamConsumer(_ request: QueueRequest, of queue: Queue, on channel: Channel)
+    throws(EngineError)
+  {
+    if let value = request.arguments[field: "x-stream-offset"], StreamOffset(value, now: now) == nil
+    {
+      throw .precondition(
+        "invalid arg 'x-stream-offset' for \(queue.description): {invalid_stream_offset_arg,"
+          + "{\(value.typeName),\(ErlangText.term(value))}}",
+        hint: "Use first, last, next, an offset, or an age such as 10m.")
+    }
+    guard channel.prefetchCount > 0 else {
+      throw .precondition(
+        "consumer prefetch count is not set for '\(queue.description)'",
+        hint: "Add prefetch=N to `consume`, or run basic.qos first.")
+    }
+    if request.has(.noAck) { throw .unsupportedByStream("automatic acknowledgement", queue) }
+  }
+
+  /// The offset of a new consumer's first message. It can be beyond the end of the stream.
+  func startOffset(_ arguments: FieldTable, in log: StreamLog) throws(EngineError) -> UInt64 {
+    switch StreamOffset(arguments[field: "x-stream-offset"], now: now) ?? .next {
+    case .first: log.firstOffset
+    case .last: log.nextOffset - UInt64(min(1, log.count))
+    case .next: log.nextOffset
+    case .offset(let offset): max(offset, log.firstOffset)
+    case .time(let time):
+      try onDisk { () throws(StorageError) in try log.offset(at: time, wal.pages) }
+    }
+  }
+
+  /// Sends each consumer its next messages, as far as its prefetch limit allows.
+  func dispatch(_ log: StreamLog, of queue: Queue) throws(EngineError) {
+    for consumer in queue.subscribers {
+      while max(consumer.streamOffset, log.firstOffset) < log.nextOffset, canTake(consumer),
+        let entry = try takeNext(in: log, for: consumer)
+      {
+        consumer.takeCredit()
+        send(entry, from: queue, to: consumer)
+      }
+    }
+  }
+
+  private func takeNext(in log: StreamLog, for consumer: Consumer) throws(EngineError)
+    -> QueuedMessage?
+  {
+    // A consumer that retention has overtaken continues at the oldest message.
+    let offset = max(consumer.streamOffset, log.firstOffset)
+    if consumer.readAhead.last?.sequence != offset {
+      let entries = try onDisk { () throws(StorageError) in try log.read(from: offset, wal.pages) }
+      consumer.readAhead = entries.reversed()
+    }
+    guard let entry = consumer.readAhead.popLast() else { return nil }
+    consumer.streamOffset = offset + 1
+    return entry
+  }
+}
+
+extension EngineError {
+  static func unsupportedByStream(_ operation: String, _ queue: Queue) -> EngineError {
+    .amqp(
+      .notImplemented, "\(operation) not supported by stream queues \(queue.description)",
+      hint: "Read a stream with `consume NAME prefetch=10 x-stream-offset=first`, and ack each "
+        + "message. Only retention deletes messages.")
+  }
+}
