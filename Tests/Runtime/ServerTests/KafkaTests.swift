@@ -201,6 +201,10 @@ import Testing
     #expect(
       try partitions("OffsetFetch", 7, ["group": "g"], from: socket).map { $0.integer("offset") }
         == [1, 1, 1, 1])
+    let groups = try ask("OffsetFetch", 9, ["groups": [["group": "g"]]], from: socket).list(
+      "groups")
+    let committed = groups.flatMap { $0.list("topics") }.flatMap { $0.list("partitions") }
+    #expect(committed.map { $0.integer("offset") } == [1, 1, 1, 1])
     #expect(try run("poll t group=g").hasPrefix("partition 2, offset 1, key null, value typed"))
     let transactional: Value = ["transactional_id": "x", "timeout": 1000]
     #expect(try ask("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
@@ -235,6 +239,13 @@ import Testing
     #expect(versions.integer("error") == 35)
     let own = versions.list("keys").first { $0.integer("key") == 18 }
     #expect(own?.integer("max") == 3)
+  }
+
+  @Test func `an unknown version is refused, and the connection stays open`() throws {
+    let socket = harness.connect()
+    let answer = harness.send(Self.frame(1, 99, []), from: socket)
+    #expect(try Self.read(answer, "Fetch", 16).integer("error") == 35)
+    #expect(try ask("Metadata", 0, from: socket).list("brokers").count == 1)
   }
 
   @Test func `a consumer waits for records, and nobody for the consumer`() throws {

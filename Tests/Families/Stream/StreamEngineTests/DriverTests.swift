@@ -127,6 +127,55 @@ import Testing
     #expect(produced.map { $0?.integer("error") } == [76, 0])
   }
 
+  private func fetch(_ version: Int, from topic: Value.Field) throws -> MessageFields {
+    let partition: Value = ["partition": 0, "max_bytes": 1000]
+    let topics: Value = [.document([topic, .init("partitions", [partition])])]
+    let answer = try ask("Fetch", version, ["topics": topics])
+    return try #require(answer?.list("topics").first?.list("partitions").first)
+  }
+
+  @Test(arguments: [(fetch: 0, magic: 0), (fetch: 3, magic: 1)])
+  func `old clients read and write message sets`(_ row: (fetch: Int, magic: Int)) throws {
+    for line in ["produce t key=k a", "produce t compression.type=lz4 b", "topic create u"] {
+      try client.run(line)
+    }
+    let set = try fetch(row.fetch, from: .init("name", "t")).bytes("records")
+    // Each message has 26 bytes around its key and value, and magic 1 adds a timestamp.
+    try #require(set.count == 2 * (26 + 8 * row.magic) + 3)
+    #expect(Int(set[16]) == row.magic)
+    #expect(try produce(set.dropLast() + [0], to: "u", version: 2)?.integer("error") == 2)
+    #expect(try produce(set, to: "u", version: 2)?.integer("error") == 0)
+    #expect(try client.values(of: "u") == [["a", "b"]])
+    try client.run("topic alter t message.downconversion.enable=false")
+    #expect(try fetch(row.fetch, from: .init("name", "t")).integer("error") == 35)
+  }
+
+  @Test func `a topic's ID survives a restart, but not a deletion`() throws {
+    func id() throws -> Value {
+      let topic = try ask("Metadata", 12, ["topics": [["name": "t"]]])?.list("topics").first
+      return try #require(topic?.topicID).value
+    }
+    try client.run("produce t a")
+    let first = try id()
+    #expect(try fetch(16, from: .init("id", first)).integer("end") == 1)
+    _ = try ask("DeleteTopics", 6, ["topics": [["id": first]]])
+    try client.run("topic create t")
+    let second = try id()
+    #expect(try second != first && fetch(16, from: .init("id", first)).integer("error") == 100)
+    var random = SeededRandom(seed: 1)
+    try client.crash(&random)
+    #expect(try client.engine.broker.topic("t").id.value == second)
+  }
+
+  @Test func `every version of every request has a response`() throws {
+    for message in DriverMessages.all {
+      for version in message.versions where message.name != "ApiVersions" {
+        let answer = try ask(message.name, version, ["acks": 1])
+        #expect(answer != nil, "\(message.name) \(version)")
+      }
+    }
+  }
+
   @Test func `what a consumer is told of transactions leaves out what was aborted`() throws {
     try client.run("topic create t")
     let id: Value = ["transactional_id": "T", "timeout": 1000]

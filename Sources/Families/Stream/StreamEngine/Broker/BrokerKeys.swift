@@ -2,7 +2,7 @@
 ///
 /// **Source:** Kafka 3.7's `KafkaConfig`, `DynamicBrokerConfig` and `ServerTopicConfigSynonyms`.
 enum BrokerKeys {
-  // Kafka needs a restart to change these three.
+  // Kafka needs a restart to change these three, but Loupe's AlterConfigs accepts them.
   static let partitionCount = ConfigurationKey.number(
     "num.partitions", 1, "the default number of partitions per topic", atLeast: 1,
     atMost: Int64(StreamTopic.partitionCountMax))

@@ -3,7 +3,7 @@ import EngineAPI
 /// Topics: made, looked at, changed, deleted.
 enum TopicCommands {
   private static let replicationFactor = "replication.factor"
-  private static let replicaAssignment = "replica.assignment"
+  static let replicaAssignment = "replica.assignment"
 
   static let all: [Command] = [
     Command(

@@ -3,14 +3,13 @@ import EngineAPI
 /// The tools that describe and administer a cluster. An option that names a JSON file takes the
 /// JSON itself, because an engine reads no files.
 extension KafkaCLI {
-  private func gateway(for tool: KafkaCLILine.Tool) throws(EngineError) -> ClusterGateway {
-    guard let gateway = broker.gateway else { throw .needsCluster("\(tool.rawValue).sh") }
-    return gateway
+  /// The metadata that the session's broker knows, which can lag behind the controller's.
+  var visibleMetadata: ClusterMetadata {
+    broker.gateway?.metadata(for: session) ?? session.metadata
   }
 
   /// The lines of `kafka-topics.sh --describe` for one topic.
-  func description(of topic: StreamTopic, in gateway: ClusterGateway) -> [String] {
-    let metadata = gateway.metadata(for: session)
+  func description(of topic: StreamTopic, _ metadata: ClusterMetadata) -> [String] {
     guard let states = metadata.topics[topic.number]?.partitions, let first = states.first else {
       return []
     }
@@ -21,7 +20,10 @@ extension KafkaCLI {
     if options.has("--topics-with-overrides") { return configuration.isEmpty ? [] : [summary] }
     var (lines, isFiltered) = ([String](), false)
     for (log, state) in zip(topic.partitions, states) {
-      let (count, needed) = (state.isr.count, gateway.minInSyncCount(of: log, state))
+      let count = state.isr.count
+      let needed =
+        broker.gateway?.minInSyncCount(of: log, state)
+        ?? Int(log.settings.effective.number(TopicKeys.minInSyncReplicas))
       let filters: KeyValuePairs<String, Bool> = [
         "--unavailable-partitions": state.leader == nil,
         "--under-replicated-partitions": count < state.replicationFactor,
@@ -44,12 +46,12 @@ extension KafkaCLI {
   }
 
   /// The lines of `kcat -L`.
-  func listing(of topics: [StreamTopic], in gateway: ClusterGateway) -> [String] {
-    let metadata = gateway.metadata(for: session)
+  func listing(of topics: [StreamTopic]) -> [String] {
+    let (metadata, live) = (visibleMetadata, session.liveNodes)
     func address(_ node: Int) -> String {
-      "\(gateway.address(node).host):\(gateway.address(node).port)"
+      let address = broker.gateway?.address(node) ?? (host: "localhost", port: 9092)
+      return "\(address.host):\(address.port)"
     }
-    let live = metadata.liveBrokers
     let source = session.node ?? live.first ?? 0
     var lines = [
       "Metadata for all topics (from broker \(source + 1): \(address(source))/\(source + 1)):",
@@ -71,7 +73,7 @@ extension KafkaCLI {
   }
 
   /// The list under a key of the JSON that an option holds.
-  private func list(_ key: String, in option: String) throws(EngineError) -> [JSON] {
+  func list(_ key: String, in option: String) throws(EngineError) -> [JSON] {
     guard let json = try? JSON(parsing: Array(try options.required(option).utf8)),
       case .array(let items)? = json[key]
     else {
@@ -82,19 +84,22 @@ extension KafkaCLI {
     return items
   }
 
-  private func place(of item: JSON, _ metadata: ClusterMetadata) throws(EngineError) -> LogPlace {
+  static func partition(in item: JSON) throws(EngineError) -> TopicPartition {
     guard let topic = item["topic"]?.stringValue, let number = item["partition"]?.smallInteger
     else {
       throw .usage(#"each partition needs a "topic" and a "partition""#)
     }
-    return try metadata.place(of: TopicPartition(topic, number))
+    return TopicPartition(topic, number)
+  }
+
+  private func place(of item: JSON, _ metadata: ClusterMetadata) throws(EngineError) -> LogPlace {
+    try metadata.place(of: try Self.partition(in: item))
   }
 
   // MARK: - kafka-leader-election
 
   func electLeaders() throws(EngineError) -> Outcome {
-    let gateway = try gateway(for: .leaderElection)
-    let metadata = gateway.metadata
+    let metadata = session.metadata
     let type = try options.required("--election-type").uppercased()
     guard type == "PREFERRED" || type == "UNCLEAN" else {
       throw .usage("Option --election-type requires preferred or unclean")
@@ -118,7 +123,8 @@ extension KafkaCLI {
     }
     var result: [String] = []
     if !elected.isEmpty {
-      gateway.propose(.elect(elected.map { PartitionRequest($0) }, isUnclean: type == "UNCLEAN"))
+      broker.gateway?.propose(
+        .elect(elected.map { PartitionRequest($0) }, isUnclean: type == "UNCLEAN"))
       result.append(
         "Successfully completed leader election (\(type)) for partitions \(names(elected))")
     }
@@ -150,8 +156,7 @@ extension KafkaCLI {
   // MARK: - kafka-reassign-partitions
 
   func reassignPartitions() throws(EngineError) -> Outcome {
-    let gateway = try gateway(for: .reassignPartitions)
-    let metadata = gateway.metadata
+    let metadata = session.metadata
     if options.action == "--list" { return lines(reassignments(metadata)) }
     if options.action == "--generate" { return lines(try proposal(metadata)) }
     let plan = try plan(metadata)
@@ -169,7 +174,7 @@ extension KafkaCLI {
         return lines(["None of the specified partition reassignments are active."])
       }
       if let error = active.compactMap(metadata.reassignmentError).first { throw error }
-      gateway.propose(.reassign(active))
+      broker.gateway?.propose(.reassign(active))
       return lines(["Successfully cancelled partition \(names(active, after: ": "))"])
     }
     if !options.has("--additional"),
@@ -179,8 +184,8 @@ extension KafkaCLI {
         "Cannot execute because there is an existing partition assignment. Use --additional to "
           + "override this and create a new partition assignment in addition to the existing one.")
     }
-    if let error = plan.compactMap(metadata.reassignmentError).first { throw error }
-    gateway.propose(.reassign(plan))
+    for request in plan { try session.check(request, metadata) }
+    broker.gateway?.propose(.reassign(plan))
     return lines([
       "Current partition replica assignment", "", assignment(of: plan.map(\.place), metadata), "",
       "Save this to use as the --reassignment-json-file option during rollback",
@@ -276,7 +281,7 @@ extension KafkaCLI {
   // MARK: - kafka-metadata-quorum
 
   func describeQuorum() throws(EngineError) -> Outcome {
-    let gateway = try gateway(for: .metadataQuorum)
+    guard let gateway = broker.gateway else { throw .needsCluster("kafka-metadata-quorum.sh") }
     guard options.has("--status") || options.has("--replication") else {
       throw .usage("One of --status or --replication must be specified with describe sub-command")
     }

@@ -53,12 +53,13 @@ extension KafkaCLI {
   // MARK: - kafka-console-consumer
 
   func consume() throws(EngineError) -> Outcome {
-    let topic = try broker.topic(try options.required("--topic"))
-    var properties = try options.pairs("--property", "--formatter-property")
-    for part in ["key", "value"] {
-      if let type = options["--\(part)-deserializer"] { properties["\(part).deserializer"] = type }
-    }
-    let format = try ConsoleFormat(properties)
+    let topics =
+      if let pattern = options["--include"] ?? options["--whitelist"] {
+        try topics(matching: pattern, broker.topics[pattern] != nil, mustExist: true)
+      } else {
+        [try broker.topic(try options.required("--topic"))]
+      }
+    let format = try consoleFormat()
     let limit = try options.number("--max-messages", atLeast: -1) ?? -1
     let countMax = limit < 0 ? Int.max : limit
     let settings = try consumerSettings()
@@ -66,11 +67,11 @@ extension KafkaCLI {
       if let name = ["--partition", "--offset"].first(where: options.has) {
         throw .usage("Option \(name) can't be used with a group")
       }
-      let feed = try poll([topic.name], as: group, countMax, settings)
+      let feed = try poll(topics.map(\.name), as: group, countMax, settings)
       return .rows(LineRows(feed, notices: fileNotices, format.line))
     }
-    var logs = topic.partitions
-    if let number = try options.number("--partition") {
+    var logs = topics.flatMap(\.partitions)
+    if let number = try options.number("--partition"), let topic = topics.first {
       logs = [try broker.partition(TopicPartition(topic.name, number))]
     }
     let from = options["--offset"] ?? settings["auto.offset.reset"] ?? "latest"
@@ -95,6 +96,17 @@ extension KafkaCLI {
       LineRows(
         RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: countMax),
         notices: notices, format.line))
+  }
+
+  private func consoleFormat() throws(EngineError) -> ConsoleFormat {
+    if let name = options["--formatter"], !name.hasSuffix(".DefaultMessageFormatter") {
+      throw Self.unsupported("Only kafka.tools.DefaultMessageFormatter is supported")
+    }
+    var properties = try options.pairs("--property", "--formatter-property")
+    for part in ["key", "value"] {
+      if let type = options["--\(part)-deserializer"] { properties["\(part).deserializer"] = type }
+    }
+    return try ConsoleFormat(properties)
   }
 
   /// `--consumer-property`, together with the options that stand for a setting.
@@ -158,15 +170,43 @@ extension KafkaCLI {
       return try run(
         "group.delete-offsets", on: try options.required("--group"), renamed("--topic", to: "topic")
       )
-    default:
-      let group = try options.required("--group")
-      guard options.has("--topic") || options.has("--all-topics") else {
-        throw .usage("One of the reset scopes should be defined: --all-topics, --topic.")
-      }
-      let target = ToolSyntax.resetTargets.flatMap { renamed($0, to: String($0.dropFirst(2))) }
-      return try run(
-        "group.reset-offsets", on: group,
-        renamed("--topic", to: "topic") + target + (options.has("--execute") ? [] : ["dry-run"]))
+    default: return try resetOffsets()
+    }
+  }
+
+  private func resetOffsets() throws(EngineError) -> Outcome {
+    if !options.has("--all-groups") { _ = try options.required("--group") }
+    let names =
+      options.has("--all-groups")
+      ? broker.groups.sorted.map(\.name) : Set(options.all("--group")).sorted()
+    guard options.has("--topic") || options.has("--all-topics") else {
+      throw .usage("One of the reset scopes should be defined: --all-topics, --topic.")
+    }
+    let arguments =
+      renamed("--topic", to: "topic")
+      + ToolSyntax.resetTargets.flatMap { renamed($0, to: String($0.dropFirst(2))) }
+    let isOneGroup = Set(options.all("--group")).count == 1
+    // The dry run finds a group that cannot be reset before another one has changed.
+    var plan: [Record] = []
+    for name in names {
+      let outcome = try run("group.reset-offsets", on: name, arguments + ["dry-run"])
+      guard case .records(let records) = outcome else { continue }
+      plan += records.map { isOneGroup ? $0 : Record([.init("group", .text(name))] + $0.fields) }
+    }
+    for name in names where options.has("--execute") {
+      _ = try run("group.reset-offsets", on: name, arguments)
+    }
+    guard options.has("--export") else { return .records(plan) }
+    return lines(plan.map { $0.fields.map { Self.csvField($0.value) }.joined(separator: ",") })
+  }
+
+  private static func csvField(_ value: Value) -> String {
+    switch value {
+    case .text(let text) where text.contains(where: ",\"\n".contains):
+      QuotedText.quoted(text, with: UInt8(ascii: "\""))
+    case .text(let text): text
+    case .int64(let number): "\(number)"
+    default: ""
     }
   }
 

@@ -1,55 +1,81 @@
 import EngineAPI
 import RegularExpressions
 
-/// `kafka-topics`, `kafka-configs` and `kafka-get-offsets`.
+/// `kafka-topics`, `kafka-get-offsets` and `kafka-delete-records`.
+///
+/// **Source:** Kafka 3.7's `TopicCommand`, `GetOffsetShell` and `DeleteRecordsCommand`.
 extension KafkaCLI {
   func topics() throws(EngineError) -> Outcome {
     let showsInternal = !options.has("--exclude-internal")
-    if options.action == "--list" {
-      return lines(try matchingTopics(showsInternal: showsInternal).map(\.name))
-    }
-    if options.action == "--describe" {
-      let topics = try matchingTopics(
-        showsInternal: showsInternal, mustExist: !options.has("--if-exists"))
-      return lines(topics.flatMap(description))
-    }
-    let topic = try options.required("--topic")
-    let settings =
-      try topicSettings(options.all("--config")) + renamed("--partitions", to: "partitions")
     switch options.action {
+    case "--list":
+      return lines(try topics(matching: options["--topic"], showsInternal).map(\.name))
+    case "--describe":
+      let metadata = visibleMetadata
+      return lines(try describedTopics(showsInternal).flatMap { description(of: $0, metadata) })
     case "--create":
-      return try run(
-        "topic.create", on: topic,
-        settings + renamed("--replication-factor", to: "replication.factor")
-          + renamed("--if-not-exists", to: "if-not-exists"))
-    case "--alter":
-      if options.has("--if-exists"), broker.topics[topic] == nil {
-        return .tag("", notices: ["there is no topic '\(topic)'"])
+      if options.has("--replica-assignment"),
+        let other = ["--partitions", "--replication-factor"].first(where: options.has)
+      {
+        throw .usage("Option --replica-assignment can't be used with \(other)")
       }
-      return try run("topic.alter", on: topic, settings)
-    default: return try run("topic.delete", on: topic, renamed("--if-exists", to: "if-exists"))
+      return try run(
+        "topic.create", on: try options.required("--topic"),
+        try topicArguments() + renamed("--if-not-exists", to: "if-not-exists"))
+    default: return try changeTopics()
     }
   }
 
+  private func topicArguments() throws(EngineError) -> [String] {
+    let names: KeyValuePairs<String, String> = [
+      "--partitions": "partitions", "--replication-factor": "replication.factor",
+      "--replica-assignment": "replica.assignment",
+    ]
+    return try topicSettings(options.all("--config")) + names.flatMap { renamed($0, to: $1) }
+  }
+
+  /// Alters or deletes the topics that `--topic` selects. A pattern skips the internal topics.
+  private func changeTopics() throws(EngineError) -> Outcome {
+    let pattern = try options.required("--topic")
+    let arguments = try topicArguments()
+    let topics = try topics(
+      matching: pattern, broker.topics[pattern] != nil, mustExist: !options.has("--if-exists"))
+    guard !topics.isEmpty else { return .tag("", notices: ["there is no topic '\(pattern)'"]) }
+    let isDeleting = options.action == "--delete"
+    // A topic that cannot change must fail the line before another one has changed.
+    for topic in topics {
+      if isDeleting { try session.engine.checkDeletion(of: topic) }
+      if let count = try options.number("--partitions") { try topic.checkGrowth(to: count) }
+    }
+    var (tags, notices) = ([String](), [String]())
+    for topic in topics {
+      let outcome = try run(isDeleting ? "topic.delete" : "topic.alter", on: topic.name, arguments)
+      guard case .tag(let tag, let own) = outcome else { continue }
+      tags.append(tag)
+      notices = own
+    }
+    return .tag(tags.joined(separator: " "), notices: notices)
+  }
+
   /// Refuses a setting that the command would read as one of its own options.
-  private func topicSettings(_ settings: [String]) throws(EngineError) -> [String] {
+  func topicSettings(_ settings: [String]) throws(EngineError) -> [String] {
     for name in try KafkaCLIOptions.pairs(in: settings).keys.sorted()
     where TopicKeys.key(named: name) == nil {
-      throw .kafka(
-        "InvalidConfigurationException", .constraint, "Unknown topic config name: \(name)",
+      throw .invalidConfiguration(
+        "Unknown topic config name: \(name)",
         hint: NearestName.hint(name, among: TopicKeys.all.map(\.name)))
     }
     return settings
   }
 
-  /// The topics that `--topic` selects, by name or as a regular expression; all without it.
-  private func matchingTopics(showsInternal: Bool, mustExist: Bool = false) throws(EngineError)
-    -> [StreamTopic]
+  /// The topic of a name, or else those that match it as a regular expression; all for nil.
+  func topics(matching pattern: String?, _ includesInternal: Bool, mustExist: Bool = false)
+    throws(EngineError) -> [StreamTopic]
   {
-    let all = broker.sortedTopics.filter { showsInternal || !$0.isInternal }
-    guard let pattern = options["--topic"] else { return all }
+    let all = broker.sortedTopics.filter { includesInternal || !$0.isInternal }
+    guard let pattern else { return all }
     if let topic = broker.topics[pattern] {
-      return showsInternal || !topic.isInternal ? [topic] : []
+      return includesInternal || !topic.isInternal ? [topic] : []
     }
     let alternatives = String(pattern.map { $0 == "," ? "|" : $0 })
     var found: [StreamTopic] = []
@@ -67,103 +93,99 @@ extension KafkaCLI {
     return found
   }
 
-  private func description(of topic: StreamTopic) -> [String] {
-    if let gateway = broker.gateway { return description(of: topic, in: gateway) }
-    let places = session.replicaPlaces
-    let configuration = topic.settings.configuration
-    func list(_ nodes: [Int]) -> String { nodes.map { "\($0)" }.joined(separator: ",") }
-    let summary =
-      "Topic: \(topic.name)\tTopicId: \(topic.id)\tPartitionCount: \(topic.partitions.count)\t"
-      + "ReplicationFactor: \(places.all.count)\tConfigs: \(configuration.description)"
-    if options.has("--topics-with-overrides") { return configuration.isEmpty ? [] : [summary] }
-    let partitions = topic.partitions.indices.map { number in
-      "\tTopic: \(topic.name)\tPartition: \(number)\tLeader: \(places.leader)\t"
-        + "Replicas: \(list(places.all))\tIsr: \(list(places.inSync))"
+  /// `--topic-id` takes precedence over `--topic`, unless it is the zero UUID.
+  private func describedTopics(_ showsInternal: Bool) throws(EngineError) -> [StreamTopic] {
+    let mustExist = !options.has("--if-exists")
+    guard let id = options["--topic-id"], id != String(repeating: "A", count: 22) else {
+      return try topics(matching: options["--topic"], showsInternal, mustExist: mustExist)
     }
-    let (inSync, needed) = (
-      places.inSync.count, topic.settings.effective.number(TopicKeys.minInSyncReplicas)
-    )
-    // The node that runs the statement leads every partition, so none is unavailable.
-    let filters: KeyValuePairs<String, Bool> = [
-      "--unavailable-partitions": false, "--under-replicated-partitions": inSync < places.all.count,
-      "--under-min-isr-partitions": inSync < needed, "--at-min-isr-partitions": inSync == needed,
-    ]
-    let given = filters.filter { options.has($0.key) }
-    if given.isEmpty { return [summary] + partitions }
-    return given.contains(where: \.value) ? partitions : []
-  }
-
-  // MARK: - kafka-configs
-
-  func configs() throws(EngineError) -> Outcome {
-    let type = options["--entity-type"] ?? (options.has("--topic") ? "topics" : "brokers")
-    guard type == "topics" || type == "brokers" && !options.has("--topic") else {
-      throw Self.unsupported("there are no settings of \(type) here")
-    }
-    let changes = changedSettings()
-    let isAlter = options.action == "--alter"
-    if isAlter, changes.isEmpty {
-      throw .usage("At least one of --add-config or --delete-config must be specified with --alter")
-    }
-    guard type == "topics" else { return try run("broker", changes) }
-    let name = try options.required(options.has("--topic") ? "--topic" : "--entity-name")
-    if isAlter {
-      _ = try run("topic.alter", on: name, try topicSettings(changes))
-      return lines(["Completed updating config for topic \(name)."])
-    }
-    let configuration = try broker.topic(name).settings.configuration
-    let showsAll = options.has("--all")
-    let settings =
-      showsAll
-      ? TopicKeys.all.map { (name: $0.name, value: configuration.text($0)) } : configuration.sorted
-    return lines(
-      ["\(showsAll ? "All" : "Dynamic") configs for topic \(name) are:"]
-        + settings.map { "  \($0.name)=\($0.value) sensitive=false" })
-  }
-
-  /// `--add-config a=b,c=[d,e] --delete-config f`
-  private func changedSettings() -> [String] {
-    var settings: [String] = []
-    for text in options.all("--add-config") {
-      var depth = 0
-      for part in text.split(
-        omittingEmptySubsequences: true,
-        whereSeparator: { letter in
-          if letter == "[" { depth += 1 }
-          if letter == "]" { depth -= 1 }
-          return letter == "," && depth == 0
-        })
-      {
-        settings.append(String(part.filter { $0 != "[" && $0 != "]" }))
-      }
-    }
-    let deleted = options.all("--delete-config").flatMap { $0.split(separator: ",") }
-    return settings + deleted.map { "\($0)=" }
+    let found = try topics(matching: nil, showsInternal).filter { $0.id.description == id }
+    if found.isEmpty, mustExist { throw .unknownTopicID(id) }
+    return found
   }
 
   // MARK: - kafka-get-offsets
 
   func getOffsets() throws(EngineError) -> Outcome {
-    let topics = try matchingTopics(
-      showsInternal: !options.has("--exclude-internal-topics"), mustExist: true)
     let text = options["--time"] ?? "latest"
-    guard let time = Int64(["latest": "-1", "earliest": "-2"][text] ?? text), time >= -2 else {
-      throw .usage("Option --time requires latest, -1, earliest, -2 or a timestamp, not '\(text)'")
-    }
-    let numbers = options["--partitions"]?.split(separator: ",").map { Int($0) }
-    if numbers?.contains(nil) == true {
-      throw .usage("Option --partitions requires partition numbers separated by commas")
+    let names = [
+      "latest": OffsetTimestamp.latest, "earliest": OffsetTimestamp.earliest,
+      "max-timestamp": OffsetTimestamp.maxTimestamp,
+    ]
+    guard let time = names[text] ?? Int64(text), time >= OffsetTimestamp.maxTimestamp else {
+      throw .usage(
+        "Option --time requires latest, -1, earliest, -2, max-timestamp, -3 or a timestamp, "
+          + "not '\(text)'")
     }
     var result: [String] = []
-    for log in topics.flatMap(\.partitions) where numbers?.contains(log.place.partition) != false {
-      let end = try log.readableEnd()
-      let offset: Int64 =
-        switch time {
-        case -1: end
-        case -2: log.startOffset
-        default: try log.find(timestamp: time)?.offset ?? end
-        }
-      result.append("\(log.name.topic):\(log.place.partition):\(offset)")
+    for log in try selectedPartitions() {
+      guard let found = try log.offset(at: time) else { continue }
+      result.append("\(log.name.topic):\(log.place.partition):\(found.offset)")
+    }
+    return lines(result)
+  }
+
+  private func selectedPartitions() throws(EngineError) -> [PartitionLog] {
+    let includesInternal = !options.has("--exclude-internal-topics")
+    guard let rules = options["--topic-partitions"] else {
+      let numbers = options["--partitions"]?.split(separator: ",").map { Int($0) }
+      if numbers?.contains(nil) == true {
+        throw .usage("Option --partitions requires partition numbers separated by commas")
+      }
+      return try topics(matching: options["--topic"], includesInternal, mustExist: true)
+        .flatMap(\.partitions).filter { numbers?.contains($0.place.partition) != false }
+    }
+    var selected: Set<TopicPartition> = []
+    for rule in rules.split(separator: ",") {
+      let sides = rule.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+      let numbers = try Self.partitionRange(sides.count > 1 ? sides[1] : "")
+      let pattern = sides[0].isEmpty ? nil : String(sides[0])
+      for log in try topics(matching: pattern, includesInternal).flatMap(\.partitions)
+      where numbers.contains(log.place.partition) {
+        selected.insert(log.name)
+      }
+    }
+    if selected.isEmpty {
+      throw .usage("Could not match any topic-partitions with the specified filters")
+    }
+    return selected.sorted().compactMap(broker.existingPartition)
+  }
+
+  /// `2`, `1-3`, `1-` or `-3`, where the upper bound is excluded. An empty text selects all.
+  private static func partitionRange(_ text: Substring) throws(EngineError) -> Range<Int> {
+    let sides = text.split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false)
+    let numbers = sides.map { UInt32($0).map { Int($0) } }
+    guard zip(sides, numbers).allSatisfy({ $0.isEmpty || $1 != nil }) else {
+      throw .usage("Invalid partition or range of partitions: '\(text.prefix(60))'")
+    }
+    let first = numbers[0] ?? 0
+    let end = sides.count > 1 ? numbers[1] : numbers[0].map { $0 + 1 }
+    return first..<max(first, end ?? .max)
+  }
+
+  // MARK: - kafka-delete-records
+
+  /// Unlike Kafka's tool, it deletes nothing unless every entry is valid.
+  func deleteRecords() throws(EngineError) -> Outcome {
+    var plan: [(log: PartitionLog, offset: Int64)] = []
+    var seen: Set<TopicPartition> = []
+    for item in try list("partitions", in: "--offset-json-file") {
+      let log = try broker.partition(try Self.partition(in: item))
+      guard case .number(let digits)? = item["offset"], let offset = Int64(digits) else {
+        throw .usage(#"each partition needs an "offset"; -1 stands for the high watermark"#)
+      }
+      guard seen.insert(log.name).inserted else {
+        throw .usage("Offset json file contains duplicate topic partitions: \(log.name)")
+      }
+      guard offset >= -1, offset <= (try log.readableEnd()) else {
+        throw .offsetOutOfRange(offset, in: log)
+      }
+      plan.append((log, offset))
+    }
+    var result = ["Executing records delete operation", "Records delete operation completed:"]
+    for (log, offset) in plan {
+      try broker.deleteRecords(before: offset, in: log)
+      result.append("partition: \(log.name)\tlow_watermark: \(log.startOffset)")
     }
     return lines(result)
   }

@@ -4,6 +4,8 @@ import EngineAPI
 extension KafkaCLILine {
   func run(in session: StreamSession) throws(EngineError) -> Outcome {
     let shell = KafkaCLI(session: session, options: options, input: input)
+    if options.action == "--help" { return shell.lines(tool.syntax.usage) }
+    if options.action == "--version" { return shell.lines(["3.7.0 (emulated by Loupe)"]) }
     switch tool {
     case .topics: return try shell.topics()
     case .consoleProducer: return try shell.produce()
@@ -17,9 +19,7 @@ extension KafkaCLILine {
     case .metadataQuorum: return try shell.describeQuorum()
     case .dumpLog: return try shell.dumpLog()
     case .producerTest, .consumerTest: return try shell.measure(isProducer: tool == .producerTest)
-    case .deleteRecords:
-      throw KafkaCLI.unsupported(
-        "offset files are not supported", hint: "log delete-records TOPIC/0 before=OFFSET")
+    case .deleteRecords: return try shell.deleteRecords()
     case .kcat, .kafkacat: return try KcatLine(shell: shell).run()
     }
   }

@@ -155,7 +155,7 @@ struct KafkaCLILine {
     guard mayBePasted(text) else { return false }
     let line = text[..<endOfCommand(text)]
     let words = line.split { ASCII.isSpace($0) }.map { String(decoding: $0, as: UTF8.self) }
-    guard !words.contains("|"), !words.contains("<"),
+    guard !words.contains(where: (["|", "<"] + ToolSyntax.inquiries).contains),
       let tool = words.lazy.compactMap({ Tool($0) }).first
     else { return false }
     switch tool {

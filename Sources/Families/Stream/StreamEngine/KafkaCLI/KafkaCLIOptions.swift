@@ -17,6 +17,10 @@ struct KafkaCLIOptions {
   init(_ all: [String], for tool: KafkaCLILine.Tool, default usual: String? = nil)
     throws(EngineError)
   {
+    if let request = all.first(where: ToolSyntax.inquiries.contains) {
+      action = request
+      return
+    }
     let syntax = tool.syntax
     var rest = all[...]
     while let word = rest.popFirst() {

@@ -190,16 +190,7 @@ struct KcatLine {
     let topics =
       try value("t").map { (name) throws(EngineError) in [try broker.topic(name)] }
       ?? broker.sortedTopics
-    if let gateway = broker.gateway { return shell.lines(shell.listing(of: topics, in: gateway)) }
-    return shell.lines(
-      ["Metadata for all topics (from broker 1: localhost:9092/1):", " 1 brokers:"]
-        + ["  broker 1 at localhost:9092 (controller)", " \(topics.count) topics:"]
-        + topics.flatMap { topic in
-          ["  topic \"\(topic.name)\" with \(topic.partitions.count) partitions:"]
-            + topic.partitions.indices.map {
-              "    partition \($0), leader 1, replicas: 1, isrs: 1"
-            }
-        })
+    return shell.lines(shell.listing(of: topics))
   }
 
   /// `-Q -t topic:partition:time`
@@ -209,13 +200,7 @@ struct KcatLine {
       throw .usage("-Q takes -t TOPIC:PARTITION:TIMESTAMP")
     }
     let log = try session.engine.broker.partition(TopicPartition(parts[0], partition))
-    let end = try log.readableEnd()
-    let offset: Int64 =
-      switch time {
-      case -1: end
-      case -2: log.startOffset
-      default: try log.find(timestamp: time)?.offset ?? -1
-      }
+    let offset = try log.offset(at: time)?.offset ?? -1
     return shell.lines(["\(parts[0]) [\(partition)] offset \(offset)"])
   }
 }

@@ -38,14 +38,17 @@ extension ToolSyntax {
     actions: [
       "--list": "--topic= --exclude-internal",
       "--describe": """
-      --topic= --exclude-internal --if-exists --topics-with-overrides --unavailable-partitions
-      --under-replicated-partitions --under-min-isr-partitions --at-min-isr-partitions
+      --topic= --topic-id= --exclude-internal --if-exists --topics-with-overrides
+      --unavailable-partitions --under-replicated-partitions --under-min-isr-partitions
+      --at-min-isr-partitions
       """,
-      "--create": "--topic= --partitions= --replication-factor= --config=* --if-not-exists",
-      "--alter": "--topic= --partitions= --config=* --if-exists",
+      "--create": """
+      --topic= --partitions= --replication-factor= --replica-assignment= --config=* --if-not-exists
+      """,
+      "--alter": "--topic= --partitions= --replica-assignment= --config=* --if-exists",
       "--delete": "--topic= --if-exists",
     ], common: connection,
-    unsupported: "--replica-assignment --topic-id --delete-config --help --version")
+    unsupported: "--delete-config")
 
   fileprivate static let consoleProducer = ToolSyntax(
     // Records are sent at once and in one step, so timeouts, retries and buffers have no effect.
@@ -54,18 +57,20 @@ extension ToolSyntax {
       --batch-size= --max-partition-memory-bytes= --producer.config= --sync --timeout=
       --request-timeout-ms= --max-block-ms= --message-send-max-retries= --retry-backoff-ms=
       --metadata-expiry-ms= --max-memory-bytes= --socket-buffer-size=
-      """, unsupported: "--line-reader --reader-config --help --version")
+      """, unsupported: "--line-reader --reader-config")
 
   fileprivate static let consoleConsumer = ToolSyntax(
     // The consumer never waits, and formatting never fails.
     common: connection + """
       --topic= --group= --partition= --offset= --from-beginning --max-messages= --isolation-level=
       --property=* --formatter-property=* --consumer-property=* --key-deserializer=
-      --value-deserializer= --consumer.config= --timeout-ms= --skip-message-on-error
-      """,
-    unsupported: """
-      --include --whitelist --formatter --formatter-config --enable-systest-events --help --version
-      """, exclusive: ["--group --partition", "--group --offset", "--from-beginning --offset"])
+      --value-deserializer= --consumer.config= --timeout-ms= --skip-message-on-error --include=
+      --whitelist= --formatter=
+      """, unsupported: "--formatter-config --enable-systest-events",
+    exclusive: [
+      "--group --partition", "--group --offset", "--from-beginning --offset",
+      "--topic --include --whitelist", "--partition --include --whitelist",
+    ])
 
   fileprivate static let consumerGroups = ToolSyntax(
     actions: [
@@ -73,11 +78,11 @@ extension ToolSyntax {
       "--describe": "--group=* --all-groups --members --state --offsets --verbose",
       "--delete": "--group=* --all-groups",
       "--reset-offsets": """
-      --group= --topic=* --all-topics --dry-run --execute --to-earliest --to-latest --to-current
-      --to-offset= --to-datetime= --by-duration= --shift-by=
+      --group=* --all-groups --topic=* --all-topics --dry-run --execute --export --to-earliest
+      --to-latest --to-current --to-offset= --to-datetime= --by-duration= --shift-by=
       """,
       "--delete-offsets": "--group= --topic=*",
-    ], common: connection + "--timeout=", unsupported: "--export --from-file --help --version",
+    ], common: connection + "--timeout=", unsupported: "--from-file",
     exclusive: [
       "--dry-run --execute", "--group --all-groups", "--topic --all-topics",
       "--members --state --offsets", resetTargets.joined(separator: " "),
@@ -89,7 +94,7 @@ extension ToolSyntax {
       + "--entity-type= --entity-name= --entity-default --topic= --broker= --broker-defaults",
     unsupported: """
       --add-config-file --client --client-defaults --user --user-defaults --ip --ip-defaults
-      --broker-logger --help --version
+      --broker-logger
       """,
     exclusive: [
       "--entity-name --entity-default --topic --broker --broker-defaults",
@@ -97,8 +102,10 @@ extension ToolSyntax {
     ])
 
   fileprivate static let getOffsets = ToolSyntax(
-    common: connection + "--topic= --time= --partitions= --exclude-internal-topics --max-wait-ms=",
-    unsupported: "--topic-partitions --offsets --help --version")
+    common: connection + """
+      --topic= --partitions= --topic-partitions= --time= --exclude-internal-topics --max-wait-ms=
+      """, unsupported: "--offsets",
+    exclusive: ["--topic-partitions --topic", "--topic-partitions --partitions"])
 
   fileprivate static let deleteRecords = ToolSyntax(common: connection + "--offset-json-file=")
 
@@ -106,7 +113,7 @@ extension ToolSyntax {
     common: connection + """
       --admin.config= --election-type= --topic= --partition= --all-topic-partitions
       --path-to-json-file=
-      """, unsupported: "--help --version",
+      """,
     exclusive: [
       "--topic --all-topic-partitions --path-to-json-file",
       "--partition --all-topic-partitions --path-to-json-file",
@@ -120,25 +127,25 @@ extension ToolSyntax {
       "--verify": "--reassignment-json-file= --preserve-throttles",
       "--cancel": "--reassignment-json-file= --preserve-throttles", "--list": "",
     ], common: "--bootstrap-server=* --command-config=",
-    unsupported: "--throttle --replica-alter-log-dirs-throttle --timeout --help --version")
+    unsupported: "--throttle --replica-alter-log-dirs-throttle --timeout")
 
   fileprivate static let metadataQuorum = ToolSyntax(
     actions: ["describe": "--status --replication"], common: connection,
-    unsupported: "--human-readable --help", exclusive: ["--status --replication"])
+    unsupported: "--human-readable", exclusive: ["--status --replication"])
 
   fileprivate static let dumpLog = ToolSyntax(
     common: "--files= --print-data-log --deep-iteration",
     unsupported: """
       --verify-index-only --index-sanity-check --max-bytes --max-message-size --offsets-decoder
       --transaction-log-decoder --cluster-metadata-decoder --key-decoder-class
-      --value-decoder-class --skip-record-metadata --help --version
+      --value-decoder-class --skip-record-metadata
       """)
 
   fileprivate static let transactions = ToolSyntax(
     actions: [
       "list": "", "describe": "--transactional-id=",
       "describe-producers": "--topic= --partition= --broker-id=",
-    ], common: connection, unsupported: "abort find-hanging --help --version")
+    ], common: connection, unsupported: "abort find-hanging")
 
   fileprivate static let producerTest = ToolSyntax(
     common: connection + """
@@ -146,7 +153,7 @@ extension ToolSyntax {
       """,
     unsupported: """
       --payload-file --payload-delimiter --print-metrics --transactional-id
-      --transaction-duration-ms --help
+      --transaction-duration-ms
       """)
 
   fileprivate static let consumerTest = ToolSyntax(
@@ -157,7 +164,7 @@ extension ToolSyntax {
       """,
     unsupported: """
       --group --from-latest --fetch-size --print-metrics --show-detailed-stats --hide-header
-      --reporting-interval --date-format --help --version
+      --reporting-interval --date-format
       """, exclusive: ["--messages --num-records"])
 
   fileprivate static let kcat = ToolSyntax(

@@ -32,6 +32,9 @@ struct ToolSyntax: Sendable {
     }
   }
 
+  /// The options of every tool that print something about it and run nothing else.
+  static let inquiries = ["--help", "--version"]
+
   private let actions: [(action: Option, options: [Option])]
   private let common: [Option]
   /// Options of the real tool that are not implemented.
@@ -56,6 +59,19 @@ struct ToolSyntax: Sendable {
 
   /// Every option that some action accepts, and the actions themselves.
   var supported: [Option] { actions.map(\.action) + actions.flatMap(\.options) + common }
+
+  /// The lines of `--help`.
+  var usage: [String] {
+    func text(_ options: [Option]) -> String {
+      let suffixes: [Option.Value: String] = [
+        .single: " VALUE", .repeated: " VALUE", .optional: " [VALUE]",
+      ]
+      return options.map { $0.name + (suffixes[$0.value] ?? "") }.joined(separator: " ")
+    }
+    return actions.map { text([$0.action] + $0.options) }
+      + ["\(actions.isEmpty ? "Options" : "With any action"): \(text(common))"]
+      + (unsupported.isEmpty ? [] : ["Not supported in Loupe: \(text(unsupported))"])
+  }
 
   /// - Throws: for an option that the tool does not have, or that is not implemented.
   func option(named name: String) throws(EngineError) -> Option {

@@ -29,8 +29,15 @@ extension StreamManual {
       summary: "Lists, describes and deletes consumer groups, and resets their offsets."),
     ManualPage(
       "kafka-configs.sh", group: "pasted lines",
-      syntax: "--entity-type topics --entity-name NAME --describe|--alter [--add-config a=b]",
-      summary: "Shows or changes a topic's settings."),
+      syntax: "--topic NAME|--broker ID --describe [--all]|--alter [--add-config a=b]",
+      summary: "Shows or changes the settings of a topic or a broker."),
+    ManualPage(
+      "kafka-get-offsets.sh", group: "pasted lines",
+      syntax: "[--topic NAME|--topic-partitions NAME:0-2] [--time earliest|latest|MILLISECONDS]",
+      summary: "Prints each partition's first offset, end offset, or offset at a timestamp."),
+    ManualPage(
+      "kafka-delete-records.sh", group: "pasted lines", syntax: "--offset-json-file 'JSON'",
+      summary: "Deletes the records before an offset. Give the JSON itself, not a file."),
     ManualPage(
       "kafka-leader-election.sh", group: "pasted lines",
       syntax:

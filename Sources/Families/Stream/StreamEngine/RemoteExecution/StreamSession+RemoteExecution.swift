@@ -39,6 +39,9 @@ extension StreamSession: RemoteExecution {
     guard let handler = Self.handlers.first(where: { $0.key == call.command.name })?.value else {
       throw Self.notRelayed("'\(call.command.spokenName)'")
     }
+    if call.arguments.option(TopicCommands.replicaAssignment) != nil {
+      throw .onlyHere("\(TopicCommands.replicaAssignment)=")
+    }
     if ["produce", "consume"].contains(call.command.name) {
       let honored = [ClientKeys.offsetReset.name, ClientKeys.isolation.name]
       for key in call.command.settings where !honored.contains(key.name) {
