@@ -98,7 +98,7 @@ final class Collection {
 
   // MARK: - Changing documents
 
-  /// Checks a document that a client writes against the text and geospatial indexes.
+  /// Checks a document that a client writes against the rules that replay does not apply.
   @inline(__always)
   func checkKeys(of document: UnsafeRawPointer) throws(EngineError) {
     for position in indexes.indices { try indexes[position].keys.check(document) }

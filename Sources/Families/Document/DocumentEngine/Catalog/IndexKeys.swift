@@ -14,6 +14,7 @@ final class IndexKeys {
   private let partial: DocumentTest?
   private var encoder: KeyEncoder
   private let special: (any SpecialKeys)?
+  private let parallelArrays: ParallelArrayCheck?
   /// Every document has a key, and it is made of one value in ascending order.
   private let isPlain: Bool
   /// For a key of up to ``shortSizeBytesMax``.
@@ -29,6 +30,7 @@ final class IndexKeys {
     self.partial = partial
     self.special = special
     fields = definition.fields
+    parallelArrays = special == nil ? ParallelArrayCheck(fields) : nil
     encoder = KeyEncoder(collation: definition.collation)
     isPlain =
       partial == nil && special == nil && fields.count == 1 && fields[0].kind == .ascending
@@ -94,10 +96,12 @@ final class IndexKeys {
     }
   }
 
-  /// Refuses a new document with an invalid geometry or language.
+  /// Refuses a new document with an invalid geometry or language, or with parallel arrays.
   @inline(__always)
   func check(_ document: UnsafeRawPointer) throws(EngineError) {
-    if let special, try partial?(document) ?? true { try special.check(document) }
+    guard special != nil || parallelArrays != nil, try partial?(document) ?? true else { return }
+    try special?.check(document)
+    try parallelArrays?.check(document)
   }
 
   /// Puts a document's keys into a list; none if the index leaves the document out.
@@ -232,9 +236,14 @@ final class IndexKeys {
           "hashed indexes do not currently support array values. Found array at path: "
             + fields[index].path)
       }
-      if let shared, shared.start != array.start { throw parallelArrays(places) }
-      shared = array
+      // A path with a position can lead to an array inside another field's array.
+      if shared.map({ array.start < $0.start }) ?? true { shared = array }
       list.noteArray(inField: index, depth: depth)
+    }
+    if let shared {
+      for case .array(let array, _) in places where array.start >= shared.start + shared.sizeBytes {
+        throw parallelArrayError(places)
+      }
     }
     guard let shared else {
       if definition.isSparse, places.allSatisfy({ if case .missing = $0 { true } else { false } }) {
@@ -254,7 +263,7 @@ final class IndexKeys {
     while let element = elements.next() {
       isEmpty = false
       let inner = try places.enumerated().map { (index, place) throws(EngineError) in
-        try inside(place, element.view, fields[index])
+        try inside(place, element.view, of: shared, fields[index])
       }
       try expand(inner, into: &list)
     }
@@ -269,22 +278,22 @@ final class IndexKeys {
   }
 
   private func inside(
-    _ place: Place, _ element: BSONView, _ field: IndexDefinition.Field
+    _ place: Place, _ element: BSONView, of shared: BSONView, _ field: IndexDefinition.Field
   ) throws(EngineError) -> Place {
-    guard case .array(_, let count) = place else { return place }
+    guard case .array(let array, let count) = place, array.start == shared.start else {
+      return place
+    }
     // An array in an array has a key as a whole.
     if count == field.names.count { return .found(element) }
     return element.type == .document ? try find(field, from: element, count) : .missing
   }
 
-  private func parallelArrays(_ places: [Place]) -> EngineError {
+  private func parallelArrayError(_ places: [Place]) -> EngineError {
     let names = places.enumerated().compactMap { index, place -> String? in
       guard case .array(_, let count) = place else { return nil }
       return fields[index].names.prefix(count).map(\.text).joined(separator: ".")
     }
-    return .server(
-      .cannotIndexParallelArrays,
-      "cannot index parallel arrays [\(names.last ?? "")] [\(names.first ?? "")]")
+    return ParallelArrayCheck.error(names.last ?? "", names.first ?? "")
   }
 }
 

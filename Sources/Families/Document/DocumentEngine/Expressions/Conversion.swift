@@ -17,8 +17,11 @@ enum Conversion {
   /// - Parameters:
   ///   - subtype: of bytes.
   ///   - format: how bytes are written as text.
+  ///   - isStored: part of a view or validator. Earlier releases converted a UUID to a string
+  ///     without a format, which MongoDB 7.0 refuses.
   static func convert(
-    _ value: BSONValue, to type: BSONType, subtype: UInt8 = 0, format: BSONValue? = nil
+    _ value: BSONValue, to type: BSONType, subtype: UInt8 = 0, format: BSONValue? = nil,
+    isStored: Bool = false
   ) throws(EngineError) -> BSONValue {
     if type == .binary {
       if case .binary(let bytes, _) = value { return .binary(bytes, subtype: subtype) }
@@ -27,6 +30,7 @@ enum Conversion {
         try BinaryFormat(format, subtype: subtype).bytes(of: text), subtype: subtype)
     }
     if type == .string, case .binary(let bytes, let subtype) = value {
+      guard format?.isNull == false || isStored else { throw unsupported(value, type) }
       return .string(try BinaryFormat(format, subtype: subtype).text(of: bytes))
     }
     switch type {
@@ -184,10 +188,11 @@ extension ExpressionLibrary {
     "$toObjectId": to(.objectID), "$toUUID": to(.binary),
   ]
 
-  private static func to(_ type: BSONType) -> ExpressionOperator {
+  static func to(_ type: BSONType, isStored: Bool = false) -> ExpressionOperator {
     .one { (value) throws(EngineError) in
       guard let value, !value.isNull else { return .null }
-      return try Conversion.convert(value, to: type, subtype: type == .binary ? 4 : 0)
+      return try Conversion.convert(
+        value, to: type, subtype: type == .binary ? 4 : 0, isStored: isStored)
     }
   }
 }

@@ -229,6 +229,7 @@ extension SpecialExpressions {
     if target.isConstant, let type = target.constantValue, !type.isNull, type.document == nil {
       _ = try Conversion.type(type)
     }
+    let isStored = parser.context.parsesStoredDefinition
     return Expression { (scope) throws(EngineError) in
       let value = try input.evaluate(scope)
       var to = try target.evaluate(scope)
@@ -247,7 +248,8 @@ extension SpecialExpressions {
       let type = try Conversion.type(to)
       do throws(EngineError) {
         return try Conversion.convert(
-          value, to: type, subtype: UInt8(clamping: subtype), format: try format?.evaluate(scope))
+          value, to: type, subtype: UInt8(clamping: subtype), format: try format?.evaluate(scope),
+          isStored: isStored)
       } catch {
         guard let onError, error.code == ErrorCode.conversionFailure.name else { throw error }
         return try onError.evaluate(scope)

@@ -173,6 +173,9 @@ struct ExpressionParser {
           + ExtendedJSONWriter.text(of: document))
     }
     if let special = SpecialExpressions.table[first.name] { return try special(self, first.value) }
+    if first.name == "$toString", context.parsesStoredDefinition {
+      return try parse(ExpressionLibrary.to(.string, isStored: true), first.name, first.value)
+    }
     let collated = context.collation.flatMap { ExpressionLibrary.collated(first.name, $0) }
     guard let found = collated ?? ExpressionLibrary.table[first.name] else {
       throw .server(.invalidPipelineOperator, "Unrecognized expression '\(first.name)'")
@@ -193,7 +196,8 @@ struct ExpressionParser {
   {
     // What takes no arguments is written with an empty document: `{$rand: {}}`.
     let isBare = found.arity == 0...0 && value.document?.isEmpty == true
-    let parts = isBare ? [] : try operands(value)
+    // For `$toHashedIndexKey`, an array is the operand and not a list of operands.
+    let parts = isBare ? [] : try operands(name == "$toHashedIndexKey" ? [value] : value)
     if !found.arity.contains(parts.count) {
       if found.arity.count == 1 {
         throw .server(

@@ -36,6 +36,21 @@ indirect enum Filter {
     }
   }
 
+  /// Refuses the operators that cannot apply to array elements, for `$pull`, `arrayFilters` and the
+  /// query of a positional projection.
+  func checkAppliesToElements() throws(EngineError) {
+    try checkIsPlain(allowsText: false)
+    for leaf in leaves {
+      switch leaf {
+      case .expression:
+        throw .server(.queryFeatureNotAllowed, "$expr is not allowed in this context")
+      case .schema:
+        throw .server(.queryFeatureNotAllowed, "$jsonSchema is not allowed in this context")
+      default: break
+      }
+    }
+  }
+
   /// The conditions below all logical operators.
   var leaves: [Filter] {
     switch self {

@@ -33,6 +33,11 @@ struct FilterParser {
     case "$and": return .and(try list(name, value))
     case "$or": return Self.merged(try list(name, value))
     case "$nor": return .nor(try list(name, value))
+    case "$not":
+      throw .server(
+        .badValue,
+        "unknown top level operator: $not. If you are trying to negate an entire expression, use"
+          + " $nor.")
     case "$comment": return nil
     case "$expr": return .expression(try expressions.parse(value), ExpressionBound.all(in: value))
     case "$where":

@@ -51,10 +51,10 @@ final class FindProjection {
       finders.append((finder, test))
     }
     self.finders = finders
-    position =
-      hasPosition
-      ? FilterCompiler(context, details: details, scope: scope.scope).compile(
-        try FilterParser(context, scope.parser).parse(filter)) : nil
+    let query = hasPosition ? try FilterParser(context, scope.parser).parse(filter) : nil
+    try query?.checkAppliesToElements()
+    let compiler = FilterCompiler(context, details: details, scope: scope.scope)
+    position = query.map { compiler.compile($0) }
   }
 
   func project(_ document: UnsafeRawPointer, _ metadata: DocumentMetadata, _ next: any Stage)

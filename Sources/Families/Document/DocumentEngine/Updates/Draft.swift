@@ -112,10 +112,7 @@ struct DraftWalker {
       draft = .elements(elements)
     case .value(let value):
       guard let name = name(of: part) else { throw notAnArray(found) }
-      guard isCreating || requiresViablePath else {
-        if rest.contains(where: \.isArrayUpdate) { throw notAnArray(nil) }
-        return
-      }
+      guard isCreating || requiresViablePath else { return try skip(rest) }
       throw .server(
         .pathNotViable,
         "Cannot create field '\(name)' in element {\(path.split(separator: ".").first ?? ""):"
@@ -169,7 +166,7 @@ struct DraftWalker {
       places = [matchedElement]
     case .name(let name):
       guard let place = Int(name), place >= 0 else {
-        guard isCreating || requiresViablePath else { return }
+        guard isCreating || requiresViablePath else { return try skip(rest) }
         throw .server(
           .pathNotViable,
           "Cannot create field '\(name)' in element"
@@ -188,7 +185,7 @@ struct DraftWalker {
     _ original: BSONValue?, _ body: Body
   ) throws(EngineError) {
     var inner: Draft? = place < elements.count ? elements[place] : nil
-    if inner == nil, !isCreating { return }
+    if inner == nil, !isCreating { return try skip(rest) }
     guard place - elements.count <= Self.paddingMax else {
       throw .server(.badValue, "can't backfill more than \(Self.paddingMax) elements")
     }
@@ -197,6 +194,11 @@ struct DraftWalker {
     while elements.count <= place, inner != nil { elements.append(.value(.null)) }
     // An element that is taken away leaves its place.
     if place < elements.count { elements[place] = inner ?? .value(.null) }
+  }
+
+  /// Ends the walk at a missing value, which is an error if the path continues with `$[…]`.
+  private func skip(_ rest: ArraySlice<UpdatePart>) throws(EngineError) {
+    if rest.contains(where: \.isArrayUpdate) { throw notAnArray(nil) }
   }
 
   private func notAnArray(_ draft: Draft?) -> EngineError {

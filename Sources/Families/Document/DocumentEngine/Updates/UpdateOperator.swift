@@ -4,6 +4,8 @@ import EngineAPI
 enum UpdateOperator {
   case set(BSONValue)
   case unset
+  /// `$setOnInsert` in an existing document: only its path is checked.
+  case keep
   case increment(BSONNumber)
   case multiply(BSONNumber)
   case least(BSONValue)
@@ -26,7 +28,15 @@ enum UpdateOperator {
   /// What is missing on the way to it is made.
   var isCreating: Bool {
     switch self {
-    case .unset, .pop, .pull: false
+    case .unset, .keep, .pop, .pull: false
+    default: true
+    }
+  }
+
+  /// Whether a path through a scalar is an error.
+  var requiresViablePath: Bool {
+    switch self {
+    case .unset, .keep: false
     default: true
     }
   }
@@ -56,6 +66,7 @@ enum UpdateOperator {
     switch self {
     case .set(let value): draft = .value(value)
     case .unset: draft = nil
+    case .keep: break
     case .increment(let amount):
       draft = .value(try sum(draft?.value, amount, "$inc", id, missing: amount, Arithmetic.add))
     case .multiply(let factor):

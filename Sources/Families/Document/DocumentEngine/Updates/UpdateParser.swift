@@ -188,6 +188,13 @@ struct UpdateParser {
     }
   }
 
+  /// An operand of `$pull` that starts with one of these is a query on documents, not a condition
+  /// on values. MongoDB also reads `$not` that way, and therefore refuses it.
+  private static let queryOperators: Set<String> = [
+    "$and", "$or", "$nor", "$not", "$expr", "$where", "$text", "$jsonSchema", "$comment",
+    "$alwaysTrue", "$alwaysFalse",
+  ]
+
   /// What `$pull` takes away: equal elements, or those that match a query.
   private func pulled(_ value: BSONValue) throws(EngineError) -> (BSONValue) throws(EngineError) ->
     Bool
@@ -200,16 +207,21 @@ struct UpdateParser {
     }
     let parser = FilterParser(context)
     let compiler = FilterCompiler(context)
-    let isLogic = ["$and", "$or", "$nor", "$expr"].contains(value.document?.names.first)
-    guard let document = value.document, isLogic || !FilterParser.hasOperators(document) else {
-      // Elements are looked at as values, so one that is an array is not gone through.
-      let test = compiler.compile(try parser.parse(["x": value]))
+    func compile(_ query: BSONDocument) throws(EngineError) -> DocumentTest {
+      let filter = try parser.parse(query)
+      try filter.checkAppliesToElements()
+      return compiler.compile(filter)
+    }
+    guard let document = value.document,
+      Self.queryOperators.contains(document.firstName ?? "") || !FilterParser.hasOperators(document)
+    else {
+      let test = try compile(["x": value])
       return { (element) throws(EngineError) in
         let wrapped: BSONDocument = ["x": element]
         return try wrapped.withView { (view) throws(EngineError) in try test(view.start) }
       }
     }
-    let test = compiler.compile(try parser.parse(document))
+    let test = try compile(document)
     return { (element) throws(EngineError) in
       guard let inner = element.document else { return false }
       return try inner.withView { (view) throws(EngineError) in try test(view.start) }
@@ -259,9 +271,7 @@ struct UpdateParser {
             + " arrayFilters")
       }
       let parsed = try FilterParser(context).parse(document)
-      for case .expression in parsed.leaves {
-        throw .server(.queryFeatureNotAllowed, "$expr is not allowed in this context")
-      }
+      try parsed.checkAppliesToElements()
       let names = Set(Self.identifiers(document))
       guard names.count == 1, let name = names.first else {
         throw .server(

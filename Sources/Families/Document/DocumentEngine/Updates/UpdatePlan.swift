@@ -23,6 +23,8 @@ final class UpdatePlan {
   let needsMatch: Bool
   /// Every step changes a field of the document itself.
   private var isPlain = false
+  /// The paths that start with `$`.
+  private var dollarPaths: [String] = []
   /// Nothing in it belongs to the command that it was read for.
   private(set) var isReusable = false
 
@@ -78,6 +80,8 @@ final class UpdatePlan {
       kind = .steps(steps, renames: renames)
       needsMatch = steps.contains { $0.parts.contains(.matched) }
       isPlain = renames.isEmpty && steps.allSatisfy { $0.parts.count == 1 && $0.parts[0].isName }
+      for step in steps where step.path.utf8.first == 0x24 { dollarPaths.append(step.path) }
+      for (_, target) in renames where target.hasPrefix("$") { dollarPaths.append(target) }
       isReusable =
         arrayFilters.isEmpty
         && steps.allSatisfy { if case .pull = $0.action { false } else { true } }
@@ -129,13 +133,15 @@ final class UpdatePlan {
   }
 
   private static func check(replacement document: BSONDocument) throws(EngineError) {
-    for name in document.names where name.hasPrefix("$") {
-      throw .server(
-        .dollarPrefixedFieldName,
-        "The dollar ($) prefixed field '\(name)' in '\(name)' is not"
-          + " allowed in the context of an update's replacement document. Consider using an"
-          + " aggregation pipeline with $replaceWith.")
-    }
+    for name in document.names where name.hasPrefix("$") { throw dollarField(name) }
+  }
+
+  private static func dollarField(_ name: String) -> EngineError {
+    .server(
+      .dollarPrefixedFieldName,
+      "The dollar ($) prefixed field '\(name)' in '\(name)' is not"
+        + " allowed in the context of an update's replacement document. Consider using an"
+        + " aggregation pipeline with $replaceWith.")
   }
 
   // MARK: - Applying
@@ -160,16 +166,17 @@ final class UpdatePlan {
       let id = { old["_id"].map { ExtendedJSONWriter.text(of: $0) } ?? "null" }
       if isPlain {
         new = try change(old, steps, isInsert: isInsert, context, id)
-        if !steps.contains(where: { $0.path == "_id" }) { return new }
+        if !steps.contains(where: { $0.path == "_id" }), dollarPaths.isEmpty { return new }
         break
       }
-      if needsMatch, matched == nil,
-        steps.contains(where: { (isInsert || !$0.isForInsert) && $0.parts.contains(.matched) })
-      {
+      if needsMatch, matched == nil {
         throw .server(
           .badValue, "The positional operator did not find the match needed from the query.")
       }
-      let active = steps.filter { isInsert || !$0.isForInsert }
+      let active = steps.map { step in
+        isInsert || !step.isForInsert
+          ? step : Step(path: step.path, parts: step.parts, action: .keep)
+      }
       new = try change(old, paths: try adding(renames, to: active, old), matched, context, id)
     }
     if let before = old["_id"], new["_id"].map({ BSONOrder.compare($0, before) != 0 }) ?? true {
@@ -178,7 +185,20 @@ final class UpdatePlan {
         "Performing an update on the path '_id' would modify the immutable field"
           + " '_id'")
     }
+    if !isInsert { try checkDollarFields(from: old, to: new) }
     return new
+  }
+
+  /// Operators may change what is inside a top-level field that starts with `$`, or remove the
+  /// field, but they may not create or replace it.
+  private func checkDollarFields(from old: BSONDocument, to new: BSONDocument) throws(EngineError) {
+    for path in dollarPaths {
+      let name = String(path.prefix { $0 != "." })
+      guard let value = new[name], old[name] == nil || name == path && old[name] != value else {
+        continue
+      }
+      throw Self.dollarField(name)
+    }
   }
 
   /// Changes fields of the document itself: only they are decoded, the others copied as they lie.
@@ -230,10 +250,9 @@ final class UpdatePlan {
     // Through `$[]` one value is added once for each element.
     var addedSizeBytes = 0
     for step in steps {
-      let isUnset = if case .unset = step.action { true } else { false }
       let walker = DraftWalker(
         isCreating: step.action.isCreating, matchedElement: matched, filters: filters,
-        path: step.path, context: context, requiresViablePath: !isUnset)
+        path: step.path, context: context, requiresViablePath: step.action.requiresViablePath)
       try walker.change(&draft, step.parts[...], original: filters.isEmpty ? nil : .document(old)) {
         (draft) throws(EngineError) in
         for value in step.action.addedValues {

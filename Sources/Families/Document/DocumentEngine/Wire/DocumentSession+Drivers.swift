@@ -53,6 +53,11 @@ extension DocumentSession {
     }
     let (command, name, client) = (request.command, request.name, shell.connection.client)
     if ["endSessions", "killSessions"].contains(name) {
+      // MongoDB accepts unknown fields in `killSessions`.
+      if name == "endSessions" {
+        let context = engine.context(for: database, engine.catalog)
+        try Command(engine, client, name: name, command, context).readNoOptions()
+      }
       for id in try Self.sessionIDs(in: request) { engine.endLogicalSession(id) }
       return ["ok": 1.0]
     }

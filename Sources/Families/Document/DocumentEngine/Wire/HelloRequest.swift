@@ -18,7 +18,7 @@ package struct HelloRequest {
       // The reply names no compressor, so the driver uses none.
       _ = try options.strings("compression")
       let limit = try options.integer("maxAwaitTimeMS", atLeast: 0)
-      switch (try options.document("topologyVersion"), limit) {
+      switch (try options.nested("topologyVersion", Self.version), limit) {
       case (let version?, let limit?): wait = (version, limit)
       case (nil, nil): break
       default:
@@ -27,6 +27,15 @@ package struct HelloRequest {
       // MongoDB accepts any other field, so that newer drivers can add some.
       _ = options.remainder()
     }
+  }
+
+  private static func version(_ options: Options) throws(EngineError) -> BSONDocument {
+    var version = BSONDocument()
+    for (name, type) in [("processId", BSONType.objectID), ("counter", .int64)] {
+      let value = try options.typed(name, expected: type.name) { $0.type == type ? $0 : nil }
+      version.append(name, value ?? options.missing(name, nil, placeholder: .null))
+    }
+    return version
   }
 
   private static func program(in client: BSONDocument) -> String? {
