@@ -62,8 +62,9 @@ struct Program {
     return hasLostOutput() ? ExitStatus.cannotOpen.rawValue : ExitStatus.ok.rawValue
   }
 
-  private func refuse(_ message: String, hint: String?) -> Int32 {
+  private func refuse(_ message: String, detail: String? = nil, hint: String?) -> Int32 {
     errors.write("loupe: \(message)\n")
+    if let detail { errors.write("DETAIL:  \(detail)\n") }
     if let hint { errors.write("HINT:  \(hint)\n") }
     errors.flush()
     return ExitStatus.usage.rawValue
@@ -102,7 +103,8 @@ struct Program {
       if let address = options.serverAddress { try workbench.connect(to: address) }
       if options.command == .serve { gateway = try openGateway(workbench, options) }
     } catch {
-      _ = refuse(error.message, hint: error.hint)
+      for notice in error.notices { errors.write(notice + "\n") }
+      _ = refuse(error.message, detail: error.detail, hint: error.hint)
       end(workbench, .cannotOpen)
     }
     if options.command == .pipe { servePipe(workbench) }

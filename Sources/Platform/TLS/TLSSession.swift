@@ -135,9 +135,12 @@ public final class TLSSession {
       }
       return error
     }
+    let reason = String(cString: refusal)
     return EngineError(
-      "connection", .device, "cannot verify the server's certificate: \(String(cString: refusal))",
-      hint: "Add `?ca=FILE` to the address to trust its certificate authority.")
+      "connection", .device, "cannot verify the server's certificate: \(reason)",
+      hint: reason.hasSuffix("mismatch")
+        ? "Connect with a host name that the certificate lists."
+        : "Add `?ca=FILE` to the address to trust its certificate authority.")
   }
 }
 

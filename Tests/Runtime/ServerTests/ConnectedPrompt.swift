@@ -24,6 +24,7 @@ final class ConnectedPrompt {
   let console: Console
   let files = Files()
   private let output = TextBuffer()
+  private var reportedMilliseconds: Int64 = 0
 
   /// Files by name.
   final class Files: FileStore {
@@ -63,6 +64,25 @@ final class ConnectedPrompt {
     switch line.prefix(while: { $0 != ")" }) {
     case "(the server goes away": network.server = nil
     case "(a new server is there": network.server = Harness(Self.families)
+    case "(at the server": runAtServer(rest)
+    case "(during the next pause":
+      network.whileSleeping = { [unowned self] in
+        network.whileSleeping = {}
+        runAtServer(rest)
+      }
+    case "(lose the response to": network.lostResponseMarker = rest
+    case "(paused":
+      defer { reportedMilliseconds = network.nowMilliseconds }
+      return "paused for \(network.nowMilliseconds - reportedMilliseconds) ms"
+    case "(variable":
+      let parts = rest.split(separator: "=", maxSplits: 1).map(String.init)
+      network.variables[parts[0]] = parts.dropFirst().first
+    case "(client file":
+      // The path, the permissions in octal, and the lines.
+      let words = rest.split(separator: " ")
+      network.files[String(words[0])] = ClientFile(
+        contents: Array(words.dropFirst(2).joined(separator: "\n").utf8),
+        permissions: Int(words[1], radix: 8) ?? 0)
     case "(prompt": return String(console.prompt.dropLast())
     case "(write":
       let name = String(rest.prefix { $0 != " " })
@@ -75,5 +95,14 @@ final class ConnectedPrompt {
     default: _ = console.runText(line)
     }
     return String(output.take().dropLast())
+  }
+
+  /// Runs a line at the server's own prompt, and shows only its errors.
+  private func runAtServer(_ line: String) {
+    guard let server = network.server else { return }
+    _ = Console(
+      workbench: server.workbench, presentation: Presentation(), output: TextBuffer(),
+      errors: output, files: files
+    ).runText(line)
   }
 }

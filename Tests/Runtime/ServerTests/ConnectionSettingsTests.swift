@@ -23,7 +23,7 @@ struct ConnectionSettingsTests {
     krbsrvname=x
     """,
     "/tls/.postgresql/root.crt": "", "/tls/.postgresql/postgresql.crt": "",
-    "/tls/.postgresql/postgresql.key": "", "c": "",
+    "/tls/.postgresql/postgresql.key": "", "c": "", "/keyless/.postgresql/postgresql.crt": "",
   ]
 
   /// - Parameter line: `NAME=VALUE` for each variable, then the address.
@@ -117,6 +117,7 @@ struct ConnectionSettingsTests {
   @Test(arguments: [
     ("postgresql://h?sslcert=c&sslkey=k&sslpassword=p&sslrootcert=r", "r c k p"),
     ("PGSSLCERT=c PGSSLKEY=k PGSSLROOTCERT=r postgresql://h", "r c k -"),
+    ("HOME=/keyless postgresql://h", "- - - -"),
     ("PGSSLCERT=missing PGSSLKEY=k postgresql://h", "- - - -"),
     ("PGSSLCERT=c PGSSLCERTMODE=disable postgresql://h", "- - - -"),
     (

@@ -10,6 +10,8 @@ final class LoopbackNetwork: Network, @unchecked Sendable {
   private(set) var sent: [[[UInt8]]] = []
   /// Changes what the server answers.
   var alter: ([UInt8]) -> [UInt8] = { $0 }
+  /// The server runs the next request that contains this text, and then the connection breaks.
+  var lostResponseMarker: String?
   /// Answers at other ports than the usual ones.
   var others: [Int: ([UInt8]) -> [UInt8]] = [:]
   var variables = ["USER": "postgres"]
@@ -33,6 +35,10 @@ final class LoopbackNetwork: Network, @unchecked Sendable {
         if !bytes.isEmpty { sent[place].append(bytes) }
         if let answer = server.handleEarly(at: bytes) { return answer }
         let answer = bytes.isEmpty ? server.take(id) : server.send(bytes, from: id)
+        if let marker = lostResponseMarker, bytes.text.contains(marker) {
+          lostResponseMarker = nil
+          return nil
+        }
         return answer.isEmpty && server.ended.contains(id) ? nil : alter(answer)
       }, end: { server.leave(id) })
   }

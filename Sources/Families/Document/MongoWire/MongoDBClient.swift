@@ -134,7 +134,8 @@ final class MongoDBClient: ProtocolClient {
       hasLostPrimary = MongoDBSettings.suggestsFailover(code)
       // Waiting does not make a secondary writable, nor initiate a replica set.
       let isHopeless = !member.isWritable && (settings.isDirect || member.hello["setName"] == nil)
-      if !isHopeless, settings.isRetriable(command, code: code),
+      if !isHopeless,
+        settings.isRetriable(command, code: code, message: reply["errmsg"]?.text ?? ""),
         try dialer.pause(afterRetries: retryCount)
       {
         retryCount += 1

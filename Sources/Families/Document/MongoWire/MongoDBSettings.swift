@@ -127,9 +127,11 @@ struct MongoDBSettings: Sendable {
       && !writesOutput(command)
   }
 
-  /// Whether a command that has failed with an error code can be sent again.
-  func isRetriable(_ command: BSONDocument, code: Int) -> Bool {
+  /// Whether a command that has failed with an error can be sent again.
+  func isRetriable(_ command: BSONDocument, code: Int, message: String) -> Bool {
     if Self.isPlainRead(command) { return retriesReads && Self.suggestsFailover(code) }
+    // A command that has already started reports a rejection's code as "Not primary while …".
+    guard !message.split(separator: " ").contains("while") else { return false }
     // A transaction lives on one member, and a cursor too.
     let isBound = command["autocommit"] != nil && command["startTransaction"] == nil
     return retriesWrites && Self.rejections.contains(code) && !isBound

@@ -15,7 +15,8 @@ final class BoltClient: ProtocolClient {
   private static let unreachableLeader = "ServiceUnavailable"
   /// Errors that mean that the routing table is out of date.
   private static let staleRoute: Set = [
-    "NotALeader", "ForbiddenOnReadOnlyDatabase", "DatabaseUnavailable", unreachableLeader,
+    "NotALeader", "ForbiddenOnReadOnlyDatabase", "DatabaseUnavailable", "LeaseExpired",
+    unreachableLeader,
   ]
   /// Temporary errors after which the server has rolled the query back.
   private static let transient: Set = [
@@ -44,7 +45,7 @@ final class BoltClient: ProtocolClient {
   /// Moves to the leader. During an election there is none, and the current server gets the query.
   private func routeIfNeeded() throws(EngineError) {
     guard dialer.settings.isRouted, !isAtLeader, !isInTransaction else { return }
-    let request = [dialer.settings.routingContext, .array([]), database]
+    let request = [dialer.settings.routingContext(at: wire.place), .array([]), database]
     var reader = PackStreamReader(
       try Self.exchange(.route, request.map { PackStreamWriter.encoded($0) }, over: wire)[0])
     guard case .array(let servers)? = (try? reader.metadata())?["rt"]?["servers"] else {
@@ -101,7 +102,9 @@ final class BoltClient: ProtocolClient {
     var hello: [Value.Field] = [
       .init("user_agent", "loupe/1"), .init("bolt_agent", ["product": "loupe/1"]),
     ]
-    if dialer.settings.isRouted { hello.append(.init("routing", dialer.settings.routingContext)) }
+    if dialer.settings.isRouted {
+      hello.append(.init("routing", dialer.settings.routingContext(at: wire.place)))
+    }
     let fields = PackStreamWriter.encoded(.document(version.hasLogon ? hello : hello + login))
     var greeting = PackStreamReader(try exchange(.hello, [fields], over: wire)[0])
     if version.hasLogon {
@@ -121,7 +124,7 @@ final class BoltClient: ProtocolClient {
     }
     let wasInTransaction = isInTransaction
     func isRetriable(_ error: EngineError, _: Int) -> Bool {
-      if error.code == Self.unreachableLeader { return true }
+      if error.code == Self.unreachableLeader { return error.category == .device }
       let isTemporary =
         Self.transient.contains(error.code)
         || dialer.settings.isRouted && Self.staleRoute.contains(error.code)

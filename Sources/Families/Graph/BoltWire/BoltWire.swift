@@ -46,9 +46,11 @@ extension ConnectionSettings {
   /// Whether the scheme is `neo4j`, which asks for a routing table.
   var isRouted: Bool { address.scheme.hasPrefix("neo4j") }
 
-  /// What HELLO and ROUTE tell the server about the address that the user has named.
-  var routingContext: Value {
-    var fields: [Value.Field] = [.init("address", .text("\(address.places[0])"))]
+  /// The `routing` field of HELLO and ROUTE. A single server returns its `address` as the leader,
+  /// so of the hosts that the user has named, it must be the one that responds.
+  func routingContext(at place: ServerAddress.Place) -> Value {
+    let named = address.places.contains(place) ? place : address.places[0]
+    var fields: [Value.Field] = [.init("address", .text("\(named)"))]
     if let policy = protocolSettings as? String { fields.append(.init("policy", .text(policy))) }
     return .document(fields)
   }

@@ -118,10 +118,12 @@ enum LibpqFiles {
       (files.certificatePath, files.keyPath, files.keyPassword) = (nil, nil, nil)
       return
     }
-    files.certificatePath =
-      files.certificatePath ?? existing(variable("PGSSLCERT"), or: "postgresql.crt")
-    guard files.certificatePath != nil else { return }
-    files.keyPath = files.keyPath ?? variable("PGSSLKEY") ?? existing(nil, or: "postgresql.key")
+    let key = files.keyPath ?? variable("PGSSLKEY") ?? existing(nil, or: "postgresql.key")
+    // A default certificate without its key must not block connections that need neither.
+    if files.certificatePath == nil, key != nil || variable("PGSSLCERT") != nil {
+      files.certificatePath = existing(variable("PGSSLCERT"), or: "postgresql.crt")
+    }
+    if files.certificatePath != nil { files.keyPath = key }
   }
 
   /// - Throws: if other users can access the private key.
@@ -131,6 +133,7 @@ enum LibpqFiles {
     else { return }
     throw .address(
       "private key file \"\(path)\" has group or world access",
-      hint: "Its permissions must be u=rw (0600) or less, or u=rw,g=r (0640) if root owns it.")
+      hint: "Its permissions must be u=rw (0600) or less, or u=rw,g=r (0640) if root owns it. "
+        + "To connect without a client certificate, add `sslcertmode=disable`.")
   }
 }

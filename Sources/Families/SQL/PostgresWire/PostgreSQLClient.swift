@@ -239,7 +239,10 @@ final class PostgreSQLClient: ProtocolClient {
     let other: PostgreSQLClient
     do throws(EngineError) { other = try PostgreSQLClient(dialer) } catch {
       dialer.address = before
-      throw EngineError("08001", error.category, error.message, hint: "Previous connection kept")
+      var failure = EngineError(
+        "08001", error.category, error.message, hint: "Previous connection kept")
+      failure.detail = error.detail
+      throw failure
     }
     close()
     (wire, login, state, isListening) = (other.wire, other.login, other.state, false)
