@@ -71,15 +71,15 @@ final class QueueEngine: Engine {
       broker.sessions.markRemote(session.name)
       return .tag("", notices: [])
     }
+    if name == ManagementRequest.command {
+      return try ManagementAPI.run(try ManagementRequest(words: words), self)
+    }
     guard let (tool, arguments) = ToolLine.find(words) else { throw QueueManual.unknown(name) }
     switch tool {
     case AdminTool.name: return try AdminTool.run(arguments, session)
     case ControlTool.queuesToolName:
       return try ControlTool.run(arguments, attachment, session, as: tool)
-    case "rabbitmq-plugins":
-      throw EngineError(
-        "unsupported", .unsupported, "Loupe's broker does not support plugins",
-        hint: "Delayed messages and rabbitmqadmin commands work without a plugin.")
+    case "rabbitmq-plugins": return try ControlTool.runPluginsTool(arguments)
     default: return try ControlTool.run(arguments, attachment, session)
     }
   }

@@ -2,6 +2,7 @@ import AMQPWire
 import EngineAPI
 import QueueEngine
 import Samples
+import Server
 import Topologies
 import Workbench
 
@@ -9,6 +10,7 @@ import Workbench
 public var queueFamily: Family {
   queueEngineFamily
     .adding { amqpWire }
+    .adding { managementService }
     .adding { ReplicationSupport.rabbitMQ }
     .adding { ClusterSupport.rabbitMQ }
     .adding { QueueSample() as any SampleWriter }

@@ -3,6 +3,11 @@ import EngineAPI
 /// Lines for `rabbitmqadmin`: each does what its command does, on a connection of its own.
 enum AdminTool {
   static let name = "rabbitmqadmin"
+  /// What each `ackmode` does with the fetched messages.
+  static let verdicts: [String: Transaction.Verdict] = [
+    "ack_requeue_true": .requeue, "ack_requeue_false": .acknowledge,
+    "reject_requeue_true": .requeue, "reject_requeue_false": .discard,
+  ]
 
   static func run(_ parts: ArraySlice<[UInt8]>, _ session: QueueSession) throws(EngineError)
     -> Outcome
@@ -11,31 +16,20 @@ enum AdminTool {
     let broker = session.engine.broker
     let host = line.named("vhost") ?? VirtualHost.defaultName
     let user = line.arguments.option("--username") ?? User.guestName
-    func disconnect() throws(EngineError) {
-      let count = broker.changeCount
-      let holdsNothing =
-        broker.connections[name].map {
-          $0.exclusiveQueues.isEmpty && $0.sortedChannels.allSatisfy(\.unacked.isEmpty)
-        } ?? true
-      try broker.endSession(name)
-      // A connection that came and went with nothing is no change.
-      if holdsNothing { broker.changeCount = count }
-    }
     do throws(EngineError) {
       if let password = line.loginPassword,
         !Password.isRight(password, for: broker.users[user]?.passwordHash ?? [])
       {
         throw Broker.loginRefused
       }
-      try broker.connect(name, user: user, host: host)
-      let outcome = try run(line, QueueSession(name: name, engine: session.engine))
-      try disconnect()
+      let outcome = try session.engine.withConnection(named: name, user: user, host: host) {
+        (session) throws(EngineError) in try run(line, session)
+      }
       if line.arguments.isSet("--quiet"), case .tag(_, let notices) = outcome {
         return .tag("", notices: notices)
       }
       return outcome
     } catch {
-      try disconnect()
       // What an error closes is the tool's own connection.
       var error = error
       error.scope = nil
@@ -170,42 +164,12 @@ enum AdminTool {
     -> Outcome
   {
     let queue = try needed("queue", line)
-    let mode = line.named("ackmode") ?? "ack_requeue_true"
+    let verdict = verdicts[line.named("ackmode") ?? ""] ?? .requeue
     guard let count = Int(line.named("count") ?? "1"), count >= 0 else {
       throw .usage("count must be a number of messages")
     }
-    let broker = session.engine.broker
-    let channel = try broker.channel(of: session.name)
-    if let cluster = broker.cluster, let remote = channel.connection.host.queues[queue],
-      remote.remote != nil
-    {
-      try broker.check(channel.connection, .read, "queue", queue)
-      try broker.checkOwner(of: remote, channel.connection)
-      let verdict: Transaction.Verdict =
-        mode == "ack_requeue_false"
-        ? .acknowledge : mode == "reject_requeue_false" ? .discard : .requeue
-      let result = try cluster.result(of: .take(count: count, verdict), at: remote)
-      let records = result.entries.reversed().enumerated().reversed().map { later, entry in
-        Record(
-          broker.fetchedFields(entry, tag: entry.sequence, readyCount: result.readyCount + later))
-      }
-      return records.isEmpty ? .tag("No items", notices: []) : .records(records)
-    }
-    try session.perform(QueueRequest(.queueDeclare, [.queue: queue], flags: [.passive]))
-    var records: [Record] = []
-    while records.count < count {
-      try session.engine.broker.pollBudget()
-      guard case .records(let found) = try session.perform(QueueRequest(.get, [.queue: queue])),
-        let record = found.first, record.fields.first?.name != "empty"
-      else { break }
-      records.append(record)
-    }
-    guard !records.isEmpty else { return .tag("No items", notices: []) }
-    var settling = QueueRequest(mode == "ack_requeue_false" ? .ack : .nack, flags: [.multiple])
-    if mode != "reject_requeue_false" { settling.flags.append(.requeue) }
-    settling.deliveryTag = 0
-    try session.perform(settling)
-    return .records(records)
+    let records = try session.take(count, from: queue, settlingAs: verdict)
+    return records.isEmpty ? .tag("No items", notices: []) : .records(records)
   }
 }
 

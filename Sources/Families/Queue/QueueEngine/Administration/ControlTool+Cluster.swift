@@ -9,12 +9,11 @@ extension ControlTool {
       name: "cluster_status", wordCount: 0, syntax: "",
       summary: "Lists a cluster's nodes, those that are running, and network partitions."
     ) { (call) throws(EngineError) in
-      let cluster = try requireCluster(call, for: "cluster_status")
-      let name = rabbitName(of: cluster.node)
-      let separate = (cluster.directory?.partitionedNodes ?? []).map(rabbitName)
+      let (name, nodes) = (call.broker.nodeName, call.broker.nodeNames)
+      let separate = (call.broker.cluster?.directory?.partitionedNodes ?? []).map(rabbitName)
       let sections: [[String]] = [
-        ["Cluster status of node \(name) ..."], ["Disk Nodes"], cluster.allNodes.map(rabbitName),
-        ["Running Nodes"], cluster.runningNodes.map(rabbitName), ["Network Partitions"],
+        ["Cluster status of node \(name) ..."], ["Disk Nodes"], nodes.all, ["Running Nodes"],
+        nodes.running, ["Network Partitions"],
         [
           separate.isEmpty
             ? "(none)" : "Node \(name) cannot communicate with \(separate.joined(separator: ", "))"
@@ -74,15 +73,12 @@ extension ControlTool {
       "[\(nodes.sorted().map(rabbitName).joined(separator: ", "))]"
     }
     let holder = broker.holder(of: queue)
-    var (node, state): (Int?, String) = (placement.home, holder == nil ? "down" : "running")
+    let (node, state, online) = broker.status(of: queue, placement)
     var row: ListRows.Cells = []
     if placement.isQuorum {
-      let members = broker.cluster?.directory?.members(of: placement) ?? []
-      node = members.leader?.node
-      if holder != nil, members.count <= placement.nodes.count / 2 { state = "minority" }
       row = [
         ("leader", node.map(rabbitName) ?? ""), ("members", list(placement.nodes)),
-        ("online", list(members.map(\.node))),
+        ("online", list(online)),
       ]
     }
     row += [("node", node.map(rabbitName) ?? ""), ("state", state)]
@@ -92,5 +88,18 @@ extension ControlTool {
     ]
     row += cells(of: queue, broker).filter { defining.contains($0.name) }
     return row + (holder.map { cells(of: $0.queue, $0.broker) } ?? [])
+  }
+}
+
+extension Broker {
+  /// A queue's home node or leader, its state, and the reachable members of a quorum queue.
+  func status(of queue: Queue, _ placement: QueuePlacement)
+    -> (node: Int?, state: String, online: [Int])
+  {
+    let state = holder(of: queue) == nil ? "down" : "running"
+    guard placement.isQuorum else { return (placement.home, state, []) }
+    let members = cluster?.directory?.members(of: placement) ?? []
+    let isMinority = state == "running" && members.count <= placement.nodes.count / 2
+    return (members.leader?.node, isMinority ? "minority" : state, members.map(\.node))
   }
 }

@@ -19,7 +19,7 @@ enum ControlTool {
   }
 
   static let tasks: [Order] =
-    listTasks + userTasks + hostTasks + policyTasks + queueTasks + clusterTasks
+    listTasks + userTasks + hostTasks + policyTasks + queueTasks + clusterTasks + nodeTasks
   private static let knownOptions = ToolOption.control + tasks.flatMap(\.options)
 
   static func run(
@@ -223,6 +223,16 @@ extension ControlTool {
       return .tag("Changing password for user \"\(user.name)\" ...", notices: [])
     },
     Order(
+      name: "clear_password", wordCount: 1, syntax: "USER",
+      summary: "Removes a user's password, so that the user cannot log in."
+    ) { (call) throws(EngineError) in
+      let user = try call.user(call.words[0])
+      user.passwordHash = []
+      call.broker.wal.define(.user(user))
+      call.broker.changeCount += 1
+      return .tag("Clearing password for user \"\(user.name)\" ...", notices: [])
+    },
+    Order(
       name: "authenticate_user", wordCount: 2, syntax: "USER PASSWORD",
       summary: "Checks a user's password."
     ) { (call) throws(EngineError) in
@@ -334,6 +344,20 @@ extension ControlTool {
         ])
       }
       return .rows(rows.list(["user", "configure", "write", "read"]))
+    },
+    Order(
+      name: "list_user_permissions", wordCount: 1, syntax: "USER",
+      summary: "Lists a user's permissions in all virtual hosts."
+    ) { (call) throws(EngineError) in
+      var rows = ListRows()
+      let user = try call.user(call.words[0])
+      for (host, permissions) in user.permissions.sorted(by: { $0.key < $1.key }) {
+        rows.add([
+          ("vhost", host), ("configure", permissions.configure.text),
+          ("write", permissions.write.text), ("read", permissions.read.text),
+        ])
+      }
+      return .rows(rows.list(["vhost", "configure", "write", "read"]))
     },
   ]
 }

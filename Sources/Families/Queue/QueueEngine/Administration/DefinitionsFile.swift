@@ -2,7 +2,7 @@ import EngineAPI
 
 /// `definitions.json`: what `rabbitmqctl export_definitions` and the management page write.
 enum DefinitionsFile {
-  private static let version = "3.10.8"
+  static let version = "3.10.8"
 
   /// The file as one line of text.
   static func rows(_ broker: Broker) -> RowList {
@@ -27,11 +27,13 @@ enum DefinitionsFile {
     return .object(members.sorted { $0.name < $1.name })
   }
 
-  /// Queues of one connection are nobody else's business.
+  /// Exclusive queues and their bindings are not exported.
   private static func isPrivate(_ definition: Definition, _ broker: Broker) -> Bool {
     let host = broker.hosts[definition.json["vhost"]?.stringValue ?? ""]
-    return definition.kind == .queue
-      && host?.queues[definition.json["name"]?.stringValue ?? ""]?.isExclusive == true
+    let isToQueue = definition.json["destination_type"] == "queue"
+    guard definition.kind == .queue || isToQueue else { return false }
+    let name = definition.json[isToQueue ? "destination" : "name"]?.stringValue ?? ""
+    return host?.queues[name]?.isExclusive == true
   }
 
   private static func exported(_ json: JSON) -> JSON {
@@ -63,6 +65,16 @@ enum DefinitionsFile {
     guard members.contains(where: { known.contains($0.name) }) else {
       throw .usage("the file contains no queues, exchanges or other known definitions")
     }
+    let (said, notices) = try add(file, to: broker)
+    return .tag(
+      said.isEmpty ? "the file defines nothing" : "imported: " + said.joined(separator: ", "),
+      notices: notices)
+  }
+
+  /// - Returns: how many definitions of each kind were added, in words, and which were skipped.
+  static func add(_ file: JSON, to broker: Broker) throws(EngineError)
+    -> (counts: [String], notices: [String])
+  {
     var said: [String] = []
     var notices: [String] = []
     let order: [Definition.Kind] = [
@@ -77,9 +89,7 @@ enum DefinitionsFile {
     if case .array(let permissions)? = file["topic_permissions"], !permissions.isEmpty {
       notices.append("skipped: permissions for routing keys, which this broker does not check")
     }
-    return .tag(
-      said.isEmpty ? "the file defines nothing" : "imported: " + said.joined(separator: ", "),
-      notices: notices)
+    return (said, notices)
   }
 
   /// - Returns: how many were taken up.

@@ -23,6 +23,8 @@ package final class QueueRun {
   package var hasTimedOut = false
   /// Whether the statement sent a command that changes a queue.
   package internal(set) var hasChanged = false
+  /// Whether an earlier run of a management request created the queue that it declares.
+  var hasCreatedQueue = false
   /// Runs when ``openCount`` has fallen to 0.
   package var onResults: (() -> Void)?
 

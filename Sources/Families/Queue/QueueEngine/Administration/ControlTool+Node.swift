@@ -1,0 +1,68 @@
+import EngineAPI
+
+/// The health checks of `rabbitmq-diagnostics`, and other commands about the node itself.
+extension ControlTool {
+  static let nodeTasks: [Order] = [
+    report("version", "Shows the RabbitMQ version that Loupe emulates.") { _ in
+      DefinitionsFile.version
+    },
+    report("check_running", "Checks that the node is running.") {
+      "RabbitMQ on node \($0) is fully booted and running"
+    },
+    report("check_local_alarms", "Checks for resource alarms, which Loupe never raises.") {
+      "Node \($0) reported no local alarms"
+    },
+    report("check_alarms", "Checks for resource alarms on any node, which Loupe never raises.") {
+      "Node \($0) reported no alarms, local or clusterwide"
+    },
+    report("check_virtual_hosts", "Checks that all virtual hosts are running.") {
+      "Node \($0) reported all vhosts as running"
+    },
+    Order(
+      name: "close_all_connections", wordCount: 1, syntax: "[-p VHOST] [--global] REASON",
+      summary: "Closes this node's connections to a virtual host, or to all of them.",
+      options: [ToolOption("--global", nil, .flag)]
+    ) { (call) throws(EngineError) in
+      let host = call.arguments.isSet("--global") ? nil : try call.host()
+      let connections = call.broker.clientConnections.filter { host == nil || $0.host === host }
+      for connection in connections {
+        try call.broker.forceClose(connection, reason: call.words[0])
+      }
+      return .tag("Closed \(connections.count) connections", notices: [])
+    },
+  ]
+
+  /// - Parameter text: the output, given the node's name.
+  private static func report(
+    _ name: String, _ summary: String, text: @escaping @Sendable (String) -> String
+  ) -> Order {
+    Order(name: name, wordCount: 0, syntax: "", summary: summary) { (call) throws(EngineError) in
+      .tag(text(call.broker.nodeName), notices: [])
+    }
+  }
+
+  /// `rabbitmq-plugins`. It accepts only the enabling of what is built in.
+  static func runPluginsTool(_ parts: ArraySlice<[UInt8]>) throws(EngineError) -> Outcome {
+    let builtIn = ["rabbitmq_management", "rabbitmq_delayed_message_exchange"]
+    let words = parts.map { String(decoding: $0, as: UTF8.self) }
+    guard words.first == "enable", words.count > 1, words.dropFirst().allSatisfy(builtIn.contains)
+    else {
+      throw EngineError(
+        "unsupported", .unsupported, "Loupe's broker does not support plugins",
+        hint: "Delayed messages and rabbitmqadmin commands work without a plugin.")
+    }
+    return .tag("Plugin configuration unchanged.", notices: [])
+  }
+}
+
+/// The names of nodes, whether or not the broker is part of a cluster.
+extension Broker {
+  static let clusterName = "rabbit@localhost"
+
+  var nodeName: String { cluster.map { rabbitName(of: $0.node) } ?? Self.clusterName }
+
+  var nodeNames: (all: [String], running: [String]) {
+    guard let cluster else { return ([nodeName], [nodeName]) }
+    return (cluster.allNodes.map(rabbitName), cluster.runningNodes.map(rabbitName))
+  }
+}
