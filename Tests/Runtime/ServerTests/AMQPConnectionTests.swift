@@ -2,6 +2,7 @@ import EngineAPI
 import EngineHost
 import Server
 import Testing
+import Topologies
 
 @testable import Workbench
 
@@ -146,6 +147,14 @@ struct AMQPConnectionTests {
     let old = greet()
     #expect(send(login("ann", "wrong", capability: "other") + open(1), from: old) == [])
     #expect(harness.ended.contains(old))
+  }
+
+  @Test(arguments: ["raft", "replicas", "cluster"])
+  func `a cluster rejects a wrong password before it tunes`(topology: String) throws {
+    let family = try harness.workbench.familyIndex(named: "queue")
+    try harness.workbench.replicate(family, on: Topology(parsing: [topology]))
+    #expect(send(login("ann", "wrong"), from: greet()) == ["connection 403"])
+    #expect(send(login("ann", "secret"), from: greet()).first == "10.30")
   }
 
   @Test(arguments: [true, false])

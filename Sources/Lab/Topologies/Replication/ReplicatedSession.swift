@@ -33,6 +33,11 @@ final class ReplicatedSession: Session {
     try run(ClientStatement(request: request))
   }
 
+  /// Answers a wire protocol's lookups, such as a password check, from the session's last node.
+  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
+    try last.session.peek(words: words)
+  }
+
   private func run(_ statement: ClientStatement) throws(EngineError) -> Outcome {
     try engine.execute(statement, at: node, as: name) { last = $0 }
   }

@@ -30,11 +30,11 @@ import Testing
     #expect(harness.run("rabbitmqctl list_queues name arguments").contains("x-max-length"))
   }
 
-  /// As files of real brokers are: with queues, bindings and permissions that are not for us.
+  /// Like the files of real brokers, this one has a parameter of a plugin that Loupe lacks.
   private static let definitions = """
     {"vhosts": [{"name": "sda"}],
      "queues": [
-       {"name": "events", "vhost": "sda", "durable": false, "arguments": {"x-queue-type": "stream"}},
+       {"name": "events", "vhost": "sda", "durable": true, "arguments": {"x-queue-type": "stream"}},
        {"name": "jobs", "vhost": "sda", "durable": true, "arguments": {}}],
      "exchanges": [{"name": "x", "vhost": "sda", "type": "topic", "durable": true}],
      "bindings": [
@@ -48,9 +48,7 @@ import Testing
   @Test func `what a file defines is taken up, and what can't be is told`() throws {
     let harness = try FamilyHarness(queueEngineFamily)
     let answer = harness.run("rabbitmqctl import_definitions\n" + Self.definitions)
-    #expect(answer.contains("imported: 1 vhost, 1 exchange, 1 queue, 1 binding"))
-    for part in ["queue events", "binding events", "shovel mover"] {
-      #expect(answer.contains("skipped: \(part): "), "\(answer)")
-    }
+    #expect(answer.contains("imported: 1 vhost, 1 exchange, 2 queues, 2 bindings"))
+    #expect(answer.contains("skipped: shovel mover: "), "\(answer)")
   }
 }
