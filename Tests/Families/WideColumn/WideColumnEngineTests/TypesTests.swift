@@ -19,7 +19,7 @@ func context(_ parameters: Parameters = .none) -> EvaluationContext {
   EvaluationContext(
     keyspace: "ks", markers: .parameters(parameters), nowMilliseconds: 1_577_934_245_678,
     sources: ValueSources(random: SeededRandom(seed: 1)), userType: { _, _ in nil },
-    partitionKeyTypes: [.int])
+    tokenColumns: [ColumnSchema(name: "k", type: .int, kind: .partition, id: 1)])
 }
 
 /// The value of a term for a column `v`.
@@ -77,7 +77,7 @@ private func json(of text: String, as name: String) throws -> String {
   ("date", "'2020-02-30'", "Unable to coerce '2020-02-30' to a formatted date (long)"),
   ("date", "'-0001-01-01'", "\"-0001-01-01\""),
   ("time", "'13:14:15.12'", "\"13:14:15.120000000\""),
-  ("time", "'24:00:00'", "Unable to coerce '24:00:00' to a formatted time (long)"),
+  ("time", "'24:00:00'", "(TimeType) Unable to coerce '24:00:00' to a formatted time (long)"),
   ("duration", "1y2mo3w4d5h6m7s8ms9us10ns", "\"1y2mo25d5h6m7s8ms9us10ns\""),
   ("duration", "-P1Y2M3DT4H5M6S", "\"-1y2mo3d4h5m6s\""), ("duration", "P2W", "\"14d\""),
   ("duration", "P0001-02-03T04:05:06", "\"1y2mo3d4h5m6s\""), ("duration", "-1d", "\"-1d\""),

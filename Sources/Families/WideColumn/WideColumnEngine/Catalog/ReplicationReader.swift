@@ -7,73 +7,82 @@ import EngineAPI
 enum ReplicationReader {
   /// The data center of a standalone engine.
   static let dataCenter = "datacenter1"
+  private static let factorName = "replication_factor"
 
-  static func apply(
-    _ properties: [Property], to schema: inout KeyspaceSchema, isNew: Bool, dataCenters: [String]
-  ) throws(EngineError) {
+  /// The checks that come before IF EXISTS and IF NOT EXISTS are applied.
+  static func checkForm(_ properties: [Property], isNew: Bool) throws(EngineError) {
     for property in properties
     where !["durable_writes", "replication"].contains(property.name.text) {
       throw .syntax("Unknown property '\(property.name.text)'", at: property.name.span)
     }
+    let entries = try PropertyValues(properties: properties).map("replication")
+    if let entries, isNew || !entries.isEmpty, !entries.contains(where: { $0.key == "class" }) {
+      throw .configuration("Missing replication strategy class")
+    }
+    if isNew, entries == nil { throw .invalidRequest("Missing mandatory option 'replication'") }
+  }
+
+  static func apply(
+    _ properties: [Property], to schema: inout KeyspaceSchema, dataCenters: [String]
+  ) throws(EngineError) {
     let values = PropertyValues(properties: properties)
-    if let entries = try values.map("replication") {
-      schema.replication = try replication(entries, keyspace: schema.name, dataCenters)
-    } else if isNew {
-      throw .invalidRequest("Missing mandatory option 'replication'")
+    if let entries = try values.map("replication"),
+      let name = entries.first(where: { $0.key == "class" })?.value
+    {
+      schema.replication = try replication(name, entries, of: schema, dataCenters)
     }
     if let isDurable = try values.boolean("durable_writes") { schema.hasDurableWrites = isDurable }
   }
 
   private static func replication(
-    _ entries: [Property.Entry], keyspace: String, _ dataCenters: [String]
+    _ name: String, _ entries: [Property.Entry], of schema: KeyspaceSchema, _ dataCenters: [String]
   ) throws(EngineError) -> Replication {
-    guard let name = entries.first(where: { $0.key == "class" })?.value else {
-      throw .configuration("Missing replication strategy class")
-    }
-    let strategy = String(name.split(separator: ".").last ?? "")
+    let className = name.contains(".") ? name : Replication.package + name
+    let strategy = String(className.trimmingPrefix(Replication.package))
     var options = entries.filter { $0.key != "class" }
-      .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
     switch strategy {
-    case "SimpleStrategy": try checkSimple(options, keyspace)
-    case "NetworkTopologyStrategy": try checkTopology(&options, keyspace, dataCenters)
-    case "LocalStrategy", "EverywhereStrategy":
-      if strategy == "LocalStrategy" {
-        throw .configuration(
-          "Unable to use given strategy class: LocalStrategy is reserved for internal use.")
+    case "SimpleStrategy":
+      guard let index = options.firstIndex(where: { $0.key == factorName }) else {
+        throw .configuration("SimpleStrategy requires a replication_factor strategy option.")
       }
-    default:
+      options[index].value = try factor(options[index].value)
+      try checkNames(options, [factorName], strategy, schema.name)
+    case "NetworkTopologyStrategy":
+      options = try topology(options, previous: schema.replication.options, dataCenters)
+      try checkNames(options, dataCenters, strategy, schema.name)
+    case "LocalStrategy":
+      throw .invalidRequest(
+        "Unable to use given strategy class: LocalStrategy is reserved for internal use.")
+    case "OldNetworkTopologyStrategy":
       throw .configuration(
-        "Unable to find replication strategy class"
-          + " '\(name.contains(".") ? name : Replication.package + name)'")
+        "The support for the OldNetworkTopologyStrategy has been removed in C* version 4.0. The"
+          + " keyspace strategy should be switch to NetworkTopologyStrategy")
+    default: throw .configuration("Unable to find replication strategy class '\(className)'")
     }
+    options.sort { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
     return Replication(strategy: strategy, options: options)
   }
 
-  private static func checkSimple(
-    _ options: [Property.Entry], _ keyspace: String
-  ) throws(EngineError) {
-    try checkNames(options, ["replication_factor"], "SimpleStrategy", keyspace)
-    guard let factor = options.first else {
-      throw .configuration("SimpleStrategy requires a replication_factor strategy option.")
+  /// The factor of each data center that has replicas. `replication_factor` applies only to data
+  /// centers without a factor, so it never changes one in an ALTER KEYSPACE.
+  private static func topology(
+    _ given: [Property.Entry], previous: [Property.Entry], _ dataCenters: [String]
+  ) throws(EngineError) -> [Property.Entry] {
+    var candidates = given
+    if let common = (given.isEmpty ? previous : given).first(where: { $0.key == factorName }) {
+      let value = try factor(common.value)
+      candidates += previous + dataCenters.map { .init(key: $0, value: value) }
     }
-    try checkFactor(factor.value)
-  }
-
-  private static func checkTopology(
-    _ options: inout [Property.Entry], _ keyspace: String, _ dataCenters: [String]
-  ) throws(EngineError) {
-    if let index = options.firstIndex(where: { $0.key == "replication_factor" }) {
-      let factor = options.remove(at: index).value
-      for name in dataCenters where !options.contains(where: { $0.key == name }) {
-        options.append(.init(key: name, value: factor))
-      }
-      options.sort { $0.key < $1.key }
+    var seen: Set = [factorName]
+    var options: [Property.Entry] = []
+    for option in candidates where seen.insert(option.key).inserted {
+      let value = try factor(option.value)
+      if value != "0" { options.append(.init(key: option.key, value: value)) }
     }
     guard !options.isEmpty else {
       throw .configuration("Configuration for at least one datacenter must be present")
     }
-    try checkNames(options, dataCenters, "NetworkTopologyStrategy", keyspace)
-    for option in options { try checkFactor(option.value) }
+    return options
   }
 
   private static func checkNames(
@@ -86,12 +95,26 @@ enum ReplicationReader {
     }
   }
 
-  private static func checkFactor(_ text: String) throws(EngineError) {
-    guard let factor = Int(text) else {
-      throw .configuration("Replication factor must be numeric, not '\(text)'")
+  /// Reads `replicas` or `replicas/transient` and returns the number of replicas.
+  private static func factor(_ text: String) throws(EngineError) -> String {
+    let parts = text.split(separator: "/", omittingEmptySubsequences: false)
+    guard parts.count <= 2 else {
+      throw .configuration("Replication factor format is <replicas> or <replicas>/<transient>")
     }
-    guard factor >= 0 else {
-      throw .configuration("Replication factor must be non-negative; found \(factor)")
+    var counts: [Int32] = []
+    for part in parts {
+      guard let count = Int32(part) else {
+        throw .configuration(
+          "For input string: \"\(part)\"", hint: "A replication factor is a whole number.")
+      }
+      counts.append(count)
     }
+    guard counts.count == 1 || counts[1] == 0 else {
+      throw .configuration("Transient replication is not enabled on this node")
+    }
+    guard counts[0] >= 0 else {
+      throw .configuration("Replication factor must be non-negative, found \(counts[0])")
+    }
+    return "\(counts[0])"
   }
 }

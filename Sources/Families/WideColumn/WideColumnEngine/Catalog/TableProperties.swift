@@ -33,9 +33,6 @@ struct TableProperties: Equatable, Sendable {
   /// Options of Cassandra 4.1 and 5.0. A table has them only if they were given.
   static let newer = ["allow_auto_snapshot", "incremental_backups", "memtable"]
 
-  /// Those of Cassandra 3 that are read and have no meaning any more.
-  static let obsolete = ["read_repair_chance", "dclocal_read_repair_chance"]
-
   private static let compactStorage = "compact storage"
 
   /// The table was made `WITH COMPACT STORAGE`: it is shown so, and its columns are fixed. It is

@@ -47,12 +47,13 @@ enum TablePropertyReader {
       TableProperties.defaults.map(\.key) + TableProperties.newer + [
         "comment", "default_time_to_live", "gc_grace_seconds",
       ]
-    for property in properties {
+    for property in properties where !known.contains(property.name.text) {
       let name = property.name.text
-      if known.contains(name) || TableProperties.obsolete.contains(name) { continue }
       throw .syntax(
         "Unknown property '\(name)'", at: property.name.span,
-        hint: NearestName.hint(name, among: known))
+        hint: name.hasSuffix("read_repair_chance")
+          ? "Cassandra 4.0 removed this option. Leave it out."
+          : NearestName.hint(name, among: known))
     }
   }
 

@@ -70,26 +70,26 @@ extension WideColumnEngine {
   private func createKeyspace(_ definition: KeyspaceDefinition) throws(EngineError) {
     let name = definition.name.text
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
+    try ReplicationReader.checkForm(definition.properties, isNew: true)
     guard catalog.keyspaces[name] == nil else {
       if definition.isTolerant { return }
       throw .alreadyExists("Cannot add existing keyspace \"\(name)\"")
     }
     try Self.checkName(name, "keyspace", at: definition.name.span)
     var schema = KeyspaceSchema(name: name, replication: Replication(strategy: "", options: []))
-    try ReplicationReader.apply(
-      definition.properties, to: &schema, isNew: true, dataCenters: dataCenters)
+    try ReplicationReader.apply(definition.properties, to: &schema, dataCenters: dataCenters)
     try replace(schema)
   }
 
   private func alterKeyspace(_ definition: KeyspaceDefinition) throws(EngineError) {
     let name = definition.name.text
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
+    try ReplicationReader.checkForm(definition.properties, isNew: false)
     guard var schema = catalog.keyspaces[name] else {
       if definition.isTolerant { return }
       throw .invalidRequest("Keyspace '\(name)' doesn't exist", at: definition.name.span)
     }
-    try ReplicationReader.apply(
-      definition.properties, to: &schema, isNew: false, dataCenters: dataCenters)
+    try ReplicationReader.apply(definition.properties, to: &schema, dataCenters: dataCenters)
     try replace(schema)
   }
 

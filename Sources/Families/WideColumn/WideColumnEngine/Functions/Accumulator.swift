@@ -6,6 +6,8 @@ enum Accumulator {
   case extreme([UInt8]?, CQLType, isMaximum: Bool)
   case sum(Sum, CQLType)
   case average(Sum, count: Int64, CQLType)
+  /// Cassandra rounds the average of decimals after each value.
+  case runningAverage(BigDecimal, count: Int64)
 
   init(_ aggregate: Aggregate) {
     switch aggregate {
@@ -14,6 +16,7 @@ enum Accumulator {
     case .minimum(let type): self = .extreme(nil, type, isMaximum: false)
     case .maximum(let type): self = .extreme(nil, type, isMaximum: true)
     case .sum(let type): self = .sum(Sum(type), type)
+    case .average(.decimal): self = .runningAverage(.zero, count: 0)
     case .average(let type): self = .average(Sum(type), count: 0, type)
     }
   }
@@ -40,6 +43,14 @@ enum Accumulator {
       guard let number = Numeric(value, of: type) else { return }
       try sum.add(number)
       self = .average(sum, count: count + 1, type)
+    case .runningAverage(let average, let count):
+      guard let number = BigDecimal(bytes: value) else { return }
+      guard let gap = number.subtracting(average),
+        let step = gap.divided(
+          by: BigDecimal(count + 1), scale: gap.displayScale, rounding: .halfEven),
+        let next = average.adding(step)
+      else { throw .functionFailed("the average of a decimal column has too many digits") }
+      self = .runningAverage(next, count: count + 1)
     }
   }
 
@@ -49,6 +60,7 @@ enum Accumulator {
     case .extreme(let best, _, _): best
     case .sum(let sum, let type): sum.total(as: type)
     case .average(let sum, let count, let type): sum.average(over: count, as: type)
+    case .runningAverage(let average, _): average.bytes
     }
   }
 
@@ -57,12 +69,12 @@ enum Accumulator {
     case integer(Int64)
     /// Where a word is too small.
     case varint(BigDecimal)
-    case floatingPoint(sum: Double, correction: Double, simple: Double)
+    case floatingPoint(KahanSum)
     case decimal(BigDecimal)
 
     init(_ type: CQLType) {
       switch type {
-      case .float, .double: self = .floatingPoint(sum: 0, correction: 0, simple: 0)
+      case .float, .double: self = .floatingPoint(KahanSum())
       case .decimal: self = .decimal(.zero)
       default: self = .integer(0)
       }
@@ -80,12 +92,9 @@ enum Accumulator {
         }
         self = .varint(BigDecimal(total) + (number.integer ?? .zero))
       case .varint(let total): self = .varint(total + (number.integer ?? .zero))
-      case .floatingPoint(let sum, let correction, let simple):
-        let value = number.double
-        let corrected = value - correction
-        let next = sum + corrected
-        self = .floatingPoint(
-          sum: next, correction: (next - sum) - corrected, simple: simple + value)
+      case .floatingPoint(var sum):
+        sum.add(number.double)
+        self = .floatingPoint(sum)
       case .decimal(let total):
         guard let next = number.decimal.flatMap({ total.adding($0) }) else {
           throw .functionFailed("the sum of a decimal column has too many digits")
@@ -94,21 +103,16 @@ enum Accumulator {
       }
     }
 
-    /// What was summed up, also if the correction met an infinity.
-    private static func settled(_ sum: Double, _ simple: Double) -> Double {
-      sum.isNaN && simple.isInfinite ? simple : sum
-    }
-
     func total(as type: CQLType) -> [UInt8]? {
       switch self {
       case .integer(let total): Numeric.integer(total).bytes(as: type)
       case .varint(let total): Numeric.varint(total).bytes(as: type)
-      case .floatingPoint(let sum, _, let simple):
-        Numeric.double(Self.settled(sum, simple)).bytes(as: type)
+      case .floatingPoint(let sum): Numeric.double(sum.total).bytes(as: type)
       case .decimal(let total): total.bytes
       }
     }
 
+    /// Decimals have ``Accumulator/runningAverage(_:count:)`` instead.
     func average(over count: Int64, as type: CQLType) -> [UInt8]? {
       if count == 0 { return Numeric.integer(0).bytes(as: type) }
       switch self {
@@ -116,12 +120,37 @@ enum Accumulator {
       case .varint(let total):
         let quotient = BigDecimal.divide(total, BigDecimal(count), scale: 0, .towardsZero)
         return Numeric.varint(quotient).bytes(as: type)
-      case .floatingPoint(let sum, _, let simple):
-        return Numeric.double(Self.settled(sum, simple) / Double(count)).bytes(as: type)
-      case .decimal(let total):
-        return total.divided(
-          by: BigDecimal(count), scale: total.displayScale, rounding: .halfEven)?.bytes
+      case .floatingPoint(let sum): return Numeric.double(sum.average(over: count)).bytes(as: type)
+      case .decimal: return nil
       }
+    }
+  }
+
+  /// **Source:** Cassandra 4.0, `AggregateFcts.FloatSumAggregate` and `FloatAvgAggregate`.
+  struct KahanSum {
+    private static let scale = 0x1p64
+    private var sum = 0.0
+    private var correction = 0.0
+    /// Stays infinite where the correction would turn an infinity into NaN.
+    private var simple = 0.0
+    /// Stays finite where the sum of finite values overflows.
+    private var scaled = 0.0
+
+    mutating func add(_ value: Double) {
+      let corrected = value - correction
+      let next = sum + corrected
+      (sum, correction) = (next, (next - sum) - corrected)
+      simple += value
+      scaled += value / Self.scale
+    }
+
+    var total: Double {
+      let total = sum + correction
+      return total.isNaN && simple.isInfinite ? simple : total
+    }
+
+    func average(over count: Int64) -> Double {
+      total.isFinite ? total / Double(count) : scaled / Double(count) * Self.scale
     }
   }
 }

@@ -46,13 +46,22 @@ struct EvaluationContext {
   var nowMilliseconds: Int64
   var sources: ValueSources
   var userType: CQLType.UserTypeLookup
-  /// The types that `token()` takes: of the table's partition key.
-  var partitionKeyTypes: [CQLType] = []
+  /// The partition key whose values `token()` takes.
+  var tokenColumns: ArraySlice<ColumnSchema> = []
   var budget: StatementBudget?
 
   /// Asks for the memory to turn values of this size into text, which takes several copies.
   func reserve(_ sizeBytes: Int) throws(EngineError) {
     if sizeBytes > 1 << 16 { try budget?.checkLimits(taking: 8 * sizeBytes) }
+  }
+}
+
+extension StatementContext {
+  /// The context of terms that are compared with, or written to, the columns of a table.
+  func on(_ table: TableSchema) -> StatementContext {
+    var context = self
+    context.evaluation.tokenColumns = table.columns.prefix(table.partitionCount)
+    return context
   }
 }
 

@@ -65,7 +65,7 @@ extension ExpressionCompiler {
   private mutating func compile(
     tokenOf arguments: [Selector], at span: SourceSpan
   ) throws(EngineError) -> Expression.Typed {
-    var types = context.partitionKeyTypes
+    var types = context.tokenColumns.map(\.type)
     if let scope {
       types = scope.partitionKey.compactMap { name in
         scope.columns.first { $0.name == name }?.type

@@ -52,6 +52,12 @@ extension CQLLexer {
         return false
       }
       scanner.skip { ASCII.isDigit($0) || Self.isISODurationByte($0) }
+      // `P1` and `PTS` are names.
+      let text = String(decoding: scanner.bytes[start.offset..<scanner.offset], as: UTF8.self)
+      guard DurationValue.isWellFormed(text) else {
+        scanner = start
+        return false
+      }
     } else {
       while ASCII.isDigit(scanner.peek()) {
         scanner.skip(while: ASCII.isDigit)

@@ -87,13 +87,26 @@ extension CQLParser {
 
   private mutating func propertyEntries() throws(EngineError) -> [Property.Entry] {
     if accept(sign: "}") { return [] }
+    var keys: Set<String> = []
     let entries = try list { (parser) throws(EngineError) in
-      let key = try parser.propertyText()
+      let start = parser.token.start
+      let key = try parser.propertyConstant()
+      guard keys.insert(key).inserted else {
+        throw .syntax("Multiple definition for property \(key)", at: parser.span(from: start))
+      }
       try parser.expect(sign: ":")
-      return Property.Entry(key: key, value: try parser.propertyText())
+      return Property.Entry(key: key, value: try parser.propertyConstant())
     }
     try expect(sign: "}")
     return entries
+  }
+
+  private mutating func propertyConstant() throws(EngineError) -> String {
+    let term = try term()
+    guard case .constant(let constant) = term.kind else {
+      throw .syntax("Invalid property name or value: \(term.text)", at: term.span)
+    }
+    return constant.text
   }
 
   /// A constant or a word that is not reserved.

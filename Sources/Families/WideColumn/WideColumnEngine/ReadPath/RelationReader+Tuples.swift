@@ -103,17 +103,18 @@ extension RelationReader {
     guard case .token(let names) = relation.left else {
       preconditionFailure("only relations on the token are read so")
     }
-    if !kind.allowsPartitionRanges {
-      throw .invalidRequest(
-        "The token function cannot be used in WHERE clauses for \(kind.rawValue) statements")
-    }
     var slots: [Int] = []
     for name in names { slots.append(try slot(of: name)) }
     let partition = table.partitionColumns.map(\.name).joined(separator: ", ")
-    guard slots.allSatisfy({ $0 < table.partitionCount }), slots.count == table.partitionCount
-    else {
+    guard (0..<table.partitionCount).allSatisfy(slots.contains) else {
       throw .invalidRequest(
         "The token() function must be applied to all partition key components or none of them")
+    }
+    guard slots.count == table.partitionCount else {
+      throw .invalidRequest(
+        Set(slots).count < slots.count
+          ? "The token() function contains duplicate partition key components"
+          : "The token() function must contains only partition key components")
     }
     guard slots == Array(0..<table.partitionCount) else {
       throw .invalidRequest(
@@ -124,29 +125,10 @@ extension RelationReader {
         "\(relation.comparison.rawValue) cannot be used with the token function")
     }
     let bound = try tokenValue(try term(relation))
-    return (relation.comparison, bound, names.map(\.text).joined(separator: ","))
+    return (relation.comparison, bound, partition)
   }
 
-  /// A token as a number, or as `token(…)` of a key.
   private func tokenValue(_ term: Term) throws(EngineError) -> Int64 {
-    if case .call(let name, let arguments) = term.kind, name.name == "token",
-      name.keyspace ?? "system" == "system"
-    {
-      guard arguments.count == table.partitionCount else {
-        throw .invalidRequest(
-          "Invalid number of arguments in call to function system.token: \(table.partitionCount)"
-            + " required but \(arguments.count) provided", at: term.span)
-      }
-      var values: [[UInt8]] = []
-      for (argument, column) in zip(arguments, table.partitionColumns) {
-        guard let bytes = try value(argument, column.receiver) else {
-          throw .invalidRequest(
-            "Invalid null value in condition for column \(column.name)", at: argument.span)
-        }
-        values.append(bytes)
-      }
-      return PartitionKey(values: values).token
-    }
     let receiver = Receiver(name: "partition key token", type: .bigint)
     guard let bytes = try value(term, receiver), bytes.count == 8 else {
       throw .invalidRequest("Invalid null token value", at: term.span)

@@ -70,7 +70,7 @@ struct Restrictions {
   private mutating func add(
     _ relation: Relation, _ context: StatementContext
   ) throws(EngineError) {
-    let reader = RelationReader(table: table, kind: kind, context: context)
+    let reader = RelationReader(table: table, kind: kind, context: context.on(table))
     if case .token = relation.left {
       let (comparison, bound, names) = try reader.token(relation)
       var slice = token ?? TokenSlice()
@@ -155,8 +155,10 @@ struct Restrictions {
   }
 
   private mutating func checkPartition(hasIndex: Bool) throws(EngineError) {
+    // Beside a list of partitions, a token range only filters that list.
+    let isOnToken = token != nil && (partition.isEmpty || partitionNeedsFiltering)
     if !kind.allowsPartitionRanges {
-      guard token == nil else {
+      guard !isOnToken else {
         throw .invalidRequest(
           "The token function cannot be used in WHERE clauses for \(kind.rawValue) statements")
       }
@@ -171,7 +173,6 @@ struct Restrictions {
       }
       return
     }
-    if token != nil { isKeyRange = true }
     if partition.isEmpty {
       isKeyRange = true
       usesIndex = hasIndex

@@ -8,7 +8,8 @@ struct TokenSlice {
   var endIsInclusive = true
   var isEqual = false
 
-  /// The keys of a table whose partitions are in the slice.
+  /// The keys that a scan reads. The smallest token is also where the ring ends, so as an upper
+  /// bound it excludes nothing.
   var range: KeyRange {
     var lower = [StorageKey.dataSection]
     if let start {
@@ -16,28 +17,35 @@ struct TokenSlice {
       if !startIsInclusive { lower = StorageKey.successor(of: lower) }
     }
     var upper = [StorageKey.dataSection + 1]
-    if let end {
+    if let end, end != .min {
       upper = StorageKey.lowerBound(ofToken: end)
       if endIsInclusive { upper = StorageKey.successor(of: upper) }
     }
     return KeyRange(lower, upper)
   }
 
+  /// Whether a listed partition is read. Unlike a scan, this test wraps around the ring.
   func contains(_ token: Int64) -> Bool {
-    if let start, startIsInclusive ? token < start : token <= start { return false }
-    if let end, endIsInclusive ? token > end : token >= end { return false }
-    return true
+    let isAfterStart = start.map { startIsInclusive ? token >= $0 : token > $0 } ?? true
+    let isBeforeEnd = end.map { endIsInclusive ? token <= $0 : token < $0 } ?? true
+    if let start, let end, start > end { return isAfterStart || isBeforeEnd }
+    return isAfterStart && isBeforeEnd
   }
 
   mutating func add(
     _ comparison: RelationOperator, _ token: Int64, names: String
   ) throws(EngineError) {
-    if isEqual || comparison == .equal && (start != nil || end != nil) {
+    if isEqual {
       throw .invalidRequest(
         "\(names) cannot be restricted by more than one relation if it includes an Equal")
     }
     switch comparison {
     case .equal:
+      guard start == nil, end == nil else {
+        throw .invalidRequest(
+          "Columns \"\(names)\" cannot be restricted by both an equality and an inequality relation"
+        )
+      }
       start = token
       end = token
       isEqual = true

@@ -26,7 +26,7 @@ enum WideColumnManual {
   private static let reading = [
     ManualPage(
       "SELECT", group: "reading",
-      syntax: "selectors FROM table [WHERE …] [GROUP BY …] [ORDER BY …]"
+      syntax: "selectors FROM table [WHERE …] [GROUP BY …] [ORDER BY … | ORDER BY c ANN OF vector]"
         + " [PER PARTITION LIMIT n] [LIMIT n] [ALLOW FILTERING]",
       summary: "Returns rows, by partition key, through an index, or with a full scan.",
       complexity: "with a partition key, the rows requested; otherwise all rows",
@@ -78,7 +78,7 @@ enum WideColumnManual {
     ManualPage(
       "BEGIN BATCH", group: "writing",
       syntax: "[USING TIMESTAMP n] statement; … APPLY BATCH",
-      summary: "Applies several writes atomically.",
+      summary: "Applies several writes atomically. Over several partitions, the limit is 50 KiB.",
       complexity: "one record of the commit log",
       examples: [
         .init(
@@ -116,11 +116,13 @@ enum WideColumnManual {
             + "\"shop\""),
       ]),
     ManualPage(
-      "CREATE INDEX", group: "schema", syntax: "[name] ON table (column)",
-      summary: "Creates a secondary index, which finds rows by a column across all partitions.",
+      "CREATE INDEX", group: "schema",
+      syntax: "[name] ON table (column) [USING 'sai' [WITH OPTIONS = {…}]]",
+      summary: "Creates a secondary index, which finds rows by a column across all partitions. "
+        + "A storage-attached index (SAI) also supports ranges and vector search.",
       examples: [
-        .init("CREATE INDEX ON orders (price)", ""),
-        .init("SELECT item FROM orders WHERE price = 7", " item \n------\n cup  \n(1 row)"),
+        .init("CREATE INDEX ON orders (price) USING 'sai'", ""),
+        .init("SELECT item FROM orders WHERE price > 10", " item \n------\n pot  \n(1 row)"),
       ]),
     ManualPage(
       "CREATE TYPE", group: "schema", syntax: "name (field type, …)",
@@ -139,13 +141,16 @@ enum WideColumnManual {
         .init("SELECT item FROM byprice WHERE price = 20", " item \n------\n pot  \n(1 row)"),
       ]),
     ManualPage(
-      "ALTER TABLE", group: "schema", syntax: "table ADD column type | DROP column | WITH …",
+      "ALTER TABLE", group: "schema",
+      syntax: "[IF EXISTS] table ADD [IF NOT EXISTS] column type | DROP [IF EXISTS] column"
+        + " | WITH …",
       summary: "Changes the columns or the options of a table."),
     ManualPage(
-      "ALTER TYPE", group: "schema", syntax: "type ADD field type | RENAME a TO b",
+      "ALTER TYPE", group: "schema",
+      syntax: "[IF EXISTS] type ADD [IF NOT EXISTS] field type | RENAME [IF EXISTS] a TO b",
       summary: "Adds or renames fields of a user-defined type."),
     ManualPage(
-      "ALTER KEYSPACE", group: "schema", syntax: "name WITH replication = {…}",
+      "ALTER KEYSPACE", group: "schema", syntax: "[IF EXISTS] name WITH replication = {…}",
       summary: "Changes a keyspace's replication."),
     ManualPage(
       "DROP TABLE", group: "schema", syntax: "[IF EXISTS] table",

@@ -12,7 +12,8 @@ extension CQLType {
       }
     case .integer:
       switch self {
-      case .bigint, .counter, .date, .decimal, .double, .float, .int, .smallint, .time, .timestamp,
+      case .bigint, .counter, .date, .decimal, .double, .duration, .float, .int, .smallint, .time,
+        .timestamp,
         .tinyint, .varint:
         true
       default: false
@@ -113,12 +114,16 @@ extension CQLType {
   }
 
   private static func time(parsing text: String) -> Int64? {
-    guard let value = Int64(text) ?? TimeText.nanoseconds(of: text) else { return nil }
+    guard
+      let value = Int64(text)
+        ?? TimeText.nanoseconds(of: text.split(separator: " ").joined(separator: " "))
+    else { return nil }
     return 0..<TimeText.nanosecondsPerDay ~= value ? value : nil
   }
 
   private func complaint(about text: String) -> String {
-    switch self {
+    let isInteger = BigDecimal(integer: text) != nil
+    return switch self {
     case .tinyint: "Unable to make byte from '\(text)'"
     case .smallint: "Unable to make short from '\(text)'"
     case .int: "Unable to make int from '\(text)'"
@@ -128,16 +133,20 @@ extension CQLType {
     case .float: "Unable to make float from '\(text)'"
     case .double: "Unable to make double from '\(text)'"
     case .boolean: "Unable to make boolean from '\(text)'"
-    case .timestamp: "Unable to coerce '\(text)' to a formatted date (long)"
+    case .timestamp where isInteger: "Unable to make long (for date) from: '\(text)'"
+    case .timestamp: "Unable to parse a date/time from '\(text)'"
+    case .date where isInteger: "Unable to make unsigned int (for date) from: '\(text)'"
     case .date: "Unable to coerce '\(text)' to a formatted date (long)"
-    case .time: "Unable to coerce '\(text)' to a formatted time (long)"
+    case .time where isInteger: "Unable to make long (for time) from: '\(text)'"
+    case .time: "(TimeType) Unable to coerce '\(text)' to a formatted time (long)"
     case .uuid: "Unable to make UUID from '\(text)'"
     case .timeuuid:
       UUIDText.bytes(of: text) == nil
         ? "Unknown timeuuid representation: \(text)" : "TimeUUID supports only version 1 UUIDs"
     case .inet: "Unable to make inet address from '\(text)'"
     case .duration:
-      DurationValue.disorder(in: text) ?? "Unable to convert '\(text)' to a duration"
+      DurationValue.disorder(in: text) ?? DurationValue.overflow(in: text)
+        ?? "Unable to convert '\(text)' to a duration"
     default: "Invalid value '\(text)' for type \(name)"
     }
   }

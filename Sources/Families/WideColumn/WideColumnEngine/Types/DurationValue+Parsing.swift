@@ -5,16 +5,19 @@ extension DurationValue {
   /// `1y2mo3w4d5h6m7s8ms9us10ns`, `P1Y2M3DT4H5M6S`, `P3W`, `P0001-02-03T04:05:06`, each with a
   /// minus or not; nil for anything else.
   init?(_ text: String) {
-    var bytes = Array(text.utf8)
-    let isNegative = bytes.first == UInt8(ascii: "-")
-    if isNegative { bytes.removeFirst() }
-    guard let first = bytes.first else { return nil }
-    var builder = Builder(isNegative: isNegative)
-    let isRead =
-      first | 0x20 == UInt8(ascii: "p") ? builder.readISO(bytes) : builder.readUnits(bytes)
-    guard isRead, let value = builder.value else { return nil }
+    guard let value = Builder(text)?.value else { return nil }
     self = value
   }
+
+  /// The error for a duration that is well formed but too long; nil for any other text.
+  static func overflow(in text: String) -> String? {
+    Builder(text)?.overflowingPart.map {
+      "Invalid duration. The total number of \($0) must be less or equal to \(Int32.max)"
+    }
+  }
+
+  /// Whether a text is a duration, even if it is too long.
+  static func isWellFormed(_ text: String) -> Bool { Builder(text) != nil }
 
   private static let units = [
     ("y", "years"), ("mo", "months"), ("w", "weeks"), ("d", "days"), ("h", "hours"),
@@ -49,13 +52,20 @@ extension DurationValue {
     private var months: Int64 = 0
     private var days: Int64 = 0
     private var nanoseconds: Int64 = 0
-    private var isOverflowing = false
+    private(set) var overflowingPart: String?
 
-    init(isNegative: Bool) { self.isNegative = isNegative }
+    init?(_ text: String) {
+      var bytes = Array(text.utf8)
+      isNegative = bytes.first == UInt8(ascii: "-")
+      if isNegative { bytes.removeFirst() }
+      guard let first = bytes.first,
+        first | 0x20 == UInt8(ascii: "p") ? readISO(bytes) : readUnits(bytes)
+      else { return nil }
+    }
 
     var value: DurationValue? {
       let sign: Int64 = isNegative ? -1 : 1
-      guard !isOverflowing, let months = Int32(exactly: months * sign),
+      guard overflowingPart == nil, let months = Int32(exactly: months * sign),
         let days = Int32(exactly: days * sign)
       else { return nil }
       return DurationValue(months: months, days: days, nanoseconds: nanoseconds * sign)
@@ -67,7 +77,8 @@ extension DurationValue {
       let (sum, isSumOver) = self[keyPath: part].addingReportingOverflow(product)
       self[keyPath: part] = sum
       if isProductOver || isSumOver || sum > Int64(Int32.max) && part != \.nanoseconds {
-        isOverflowing = true
+        overflowingPart =
+          overflowingPart ?? (part == \.months ? "months" : part == \.days ? "days" : "nanoseconds")
       }
     }
 
@@ -113,7 +124,10 @@ extension DurationValue {
     mutating func readISO(_ bytes: [UInt8]) -> Bool {
       let duration = ISODuration(bytes.map(ASCII.uppercased)[...])
       let positionalCount = duration.components.count { !$0.hasDesignator }
-      guard duration.failure == nil, positionalCount == 0 || positionalCount == 6 else {
+      let mixesWeeks =
+        duration.components.count > 1 && duration.components.contains { $0.unit == .week }
+      guard duration.failure == nil, !mixesWeeks, positionalCount == 0 || positionalCount == 6
+      else {
         return false
       }
       for component in duration.components {

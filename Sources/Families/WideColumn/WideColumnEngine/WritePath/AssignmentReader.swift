@@ -7,6 +7,10 @@ struct AssignmentReader {
   let table: TableSchema
   let context: StatementContext
 
+  init(table: TableSchema, context: StatementContext) {
+    (self.table, self.context) = (table, context.on(table))
+  }
+
   func slot(of name: Identifier) throws(EngineError) -> Int {
     guard let slot = table.slot(of: name.text) else { throw .undefinedColumn(name, in: table) }
     return slot
@@ -91,7 +95,9 @@ struct AssignmentReader {
     _ term: Term, _ column: ColumnSchema, _ text: String
   ) throws(EngineError) -> Int64 {
     guard column.type == .counter else { throw refusal(text, "non counter", column) }
-    guard let bytes = try value(term, column.name, .bigint), bytes.count == 8 else {
+    // A function's or a driver's bigint is accepted too.
+    let type: CQLType = if case .constant = term.kind { .counter } else { .bigint }
+    guard let bytes = try value(term, column.name, type), bytes.count == 8 else {
       throw .invalidRequest("Invalid null value for counter increment/decrement")
     }
     return Int64(bitPattern: bytes.reduce(UInt64(0)) { $0 << 8 | UInt64($1) })

@@ -19,7 +19,7 @@ enum ConditionPlan {
     case .ifAll(let conditions):
       var all: [ColumnCondition] = []
       for condition in conditions {
-        all.append(try ColumnCondition(condition, table: table, context: context))
+        all.append(try ColumnCondition(condition, table: table, context: context.on(table)))
       }
       self = .ifAll(all)
     }
@@ -53,6 +53,13 @@ enum ConditionPlan {
       }
     }
     return slots
+  }
+
+  /// The comparisons of static columns, or those of regular columns.
+  func part(isStatic: Bool, in table: TableSchema) -> ConditionPlan {
+    guard case .ifAll(let conditions) = self else { return .none }
+    let part = conditions.filter { table.columns[$0.slot].isStatic == isStatic }
+    return part.isEmpty ? .none : .ifAll(part)
   }
 
   /// No condition is on a column of single rows.
@@ -183,17 +190,24 @@ struct ColumnCondition {
   private static func values(
     _ condition: Condition, _ receiver: Receiver, _ context: StatementContext
   ) throws(EngineError) -> [[UInt8]?] {
+    func checkSet(_ term: Term, _ receiver: Receiver) throws(EngineError) {
+      guard term.isUnset(for: receiver, in: context.evaluation) else { return }
+      throw .invalidRequest("Invalid 'unset' value in condition", at: term.span)
+    }
     switch condition.value {
-    case .term(let term): return [try term.value(for: receiver, in: context.evaluation)]
+    case .term(let term):
+      try checkSet(term, receiver)
+      return [try term.value(for: receiver, in: context.evaluation)]
     case .list(let terms):
       var values: [[UInt8]?] = []
-      for term in terms {
+      for term in terms where !term.isUnset(for: receiver, in: context.evaluation) {
         values.append(try term.value(for: receiver, in: context.evaluation))
       }
       return values
     case .marker(let term):
       let list = Receiver(
         name: "in(\(receiver.name))", type: .list(receiver.type, isFrozen: true))
+      try checkSet(term, list)
       guard let bytes = try term.value(for: list, in: context.evaluation) else {
         throw .invalidRequest("Invalid null list in IN condition")
       }
@@ -251,7 +265,8 @@ struct ColumnCondition {
       let elements = Composite.elements(of: whole) ?? []
       return index < elements.count ? elements[index] : nil
     case .element(let key):
-      return Composite.entries(of: whole)?.first { $0.key == key }?.value
+      guard case .map(let keyType, _, _) = view.table.columns[slot].type else { return nil }
+      return Composite.entries(of: whole)?.first { keyType.compare($0.key, key) == 0 }?.value
     case .field(let index):
       let fields = Composite.fields(of: whole, count: index + 1)
       guard case .user(let user) = view.table.columns[slot].type else { return nil }

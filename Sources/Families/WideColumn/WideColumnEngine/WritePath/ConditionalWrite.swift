@@ -48,35 +48,59 @@ struct ConditionalWrite {
     return found
   }
 
-  /// One row that conditions look at.
-  private struct Target {
+  /// A condition on one row.
+  private struct Check {
     /// Nil for the partition's static columns.
     var clustering: [[UInt8]]?
-    var view: RowView
     var condition: ConditionPlan
-
-    var exists: Bool { clustering == nil ? view.staticRow != nil : view.row != nil }
   }
 
-  /// The answer of a write that is not made; nil if all conditions hold.
-  func refusal(in partition: PartitionKey) throws(EngineError) -> TypedRows? {
-    let prefix = partition.prefix
-    let staticRow = try engine.staticRow(of: table, in: prefix, now: now)
-    var targets: [Target] = []
-    var holds = true
+  /// A comparison of a static column is about the partition, whichever row its statement changes.
+  private func checks() throws(EngineError) -> [Check] {
+    var checks: [Check] = []
     for plan in plans where plan.condition.isPresent {
-      let target = try target(of: plan, partition, staticRow)
-      let other = targets.first { $0.clustering == target.clustering }
-      if let other { try plan.condition.checkMixing(with: other.condition) }
-      if try !plan.condition.holds(for: target.view, exists: target.exists) { holds = false }
-      if other == nil { targets.append(target) }
+      let isOnRow = table.clusteringCount == 0 || !plan.restrictions.clustering.isEmpty
+      let clustering = isOnRow ? try plan.restrictions.clusteringKeys().first : nil
+      var own = [Check(clustering: clustering, condition: plan.condition)]
+      if case .ifAll = plan.condition {
+        own = [
+          Check(clustering: clustering, condition: plan.condition.part(isStatic: false, in: table)),
+          Check(clustering: nil, condition: plan.condition.part(isStatic: true, in: table)),
+        ]
+      }
+      for check in own where check.condition.isPresent {
+        if let other = checks.first(where: { $0.clustering == check.clustering }) {
+          try check.condition.checkMixing(with: other.condition)
+        }
+        checks.append(check)
+      }
     }
-    return holds ? nil : refusal(targets)
+    return checks
   }
 
-  /// No condition is on a single row.
-  private var looksOnlyAtStatic: Bool {
-    plans.allSatisfy { !$0.condition.isPresent || $0.restrictions.clustering.isEmpty }
+  /// The result of a write that is not applied; nil if all conditions hold.
+  func refusal(in partition: PartitionKey) throws(EngineError) -> TypedRows? {
+    let (checks, prefix) = (try checks(), partition.prefix)
+    let staticRow = try engine.staticRow(of: table, in: prefix, now: now)
+    var rows: [[UInt8]: Row] = [:]
+    var holds = true
+    for check in checks {
+      var row: Row?
+      if let clustering = check.clustering {
+        row = try engine.row(of: table, in: prefix, clustering: clustering, now: now)
+        rows[table.rowPrefix(in: [], clustering: clustering)] = row
+      }
+      let view = RowView(table: table, partition: partition, staticRow: staticRow, row: row)
+      let exists = (check.clustering == nil ? staticRow : row) != nil
+      if try !check.condition.holds(for: view, exists: exists) { holds = false }
+    }
+    if holds { return nil }
+    var found = rows.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map(\.value)
+    // A row, if there is any, tells a partition without static values from none at all.
+    if checks.allSatisfy({ $0.clustering == nil }), let first = try firstRow(of: partition) {
+      found = [first]
+    }
+    return refusal(partition, staticRow, found)
   }
 
   private func firstRow(of partition: PartitionKey) throws(EngineError) -> Row? {
@@ -87,71 +111,39 @@ struct ConditionalWrite {
     return try reader.next()
   }
 
-  private func target(
-    of plan: ModificationPlan, _ partition: PartitionKey, _ staticRow: Row?
-  ) throws(EngineError) -> Target {
-    let clustering = try plan.restrictions.clusteringKeys().first
-    guard let clustering, clustering.count == table.clusteringCount,
-      !(table.clusteringCount > 0 && clustering.isEmpty)
-    else {
-      // A row, if there is any, tells a partition without static values from none at all.
-      let row = looksOnlyAtStatic ? try firstRow(of: partition) : nil
-      return Target(
-        clustering: nil,
-        view: RowView(table: table, partition: partition, staticRow: staticRow, row: row),
-        condition: plan.condition)
-    }
-    let row = try engine.row(
-      of: table, in: partition.prefix, clustering: clustering, now: now)
-    return Target(
-      clustering: clustering,
-      view: RowView(table: table, partition: partition, staticRow: staticRow, row: row),
-      condition: plan.condition)
-  }
-
   /// `[applied]` false, and what was found instead.
-  private func refusal(_ targets: [Target]) -> TypedRows {
-    var slots: [Int] = isBatch ? Array(0..<table.firstValueSlot) : []
-    var lookedAt: [Int] = []
-    for plan in plans where plan.condition.isPresent {
-      lookedAt += plan.condition.slots(in: table) ?? []
-    }
-    if plans.contains(where: { $0.condition.isPresent && $0.condition.slots(in: table) == nil }) {
-      slots = Array(table.columns.indices)
-    } else {
+  private func refusal(_ partition: PartitionKey, _ staticRow: Row?, _ found: [Row]) -> TypedRows {
+    let compared = plans.filter(\.condition.isPresent).map { $0.condition.slots(in: table) }
+    let lookedAt = compared.flatMap { $0 ?? [] }
+    var slots = Array(table.columns.indices)
+    if !compared.contains(nil) {
+      slots = isBatch ? Array(0..<table.firstValueSlot) : []
       for slot in lookedAt where !slots.contains(slot) { slots.append(slot) }
     }
-    let found = targets.filter { $0.view.row != nil }.sorted { precedes($0, $1) }
-    var views = found.map(\.view)
-    if views.isEmpty, let lonely = targets.first(where: { $0.view.staticRow != nil }) {
-      views = [lonely.view]
+    // Cassandra reads only the columns that are compared and the kinds of column that are changed.
+    let readsStatic = plans.contains(where: \.changesStatic)
+    let readsRegular =
+      table.clusteringCount == 0 || plans.contains { !$0.restrictions.clustering.isEmpty }
+    func value(_ slot: Int, _ row: Row?) -> [UInt8]? {
+      let column = table.columns[slot]
+      let isRead =
+        column.isPrimaryKey || lookedAt.contains(slot)
+        || (column.isStatic ? readsStatic : readsRegular)
+      let view = RowView(table: table, partition: partition, staticRow: staticRow, row: row)
+      return isRead ? view.value(ofSlot: slot) : nil
     }
-    guard !views.isEmpty else {
+    let hasStatic = table.columns.indices.contains {
+      table.columns[$0].isStatic && value($0, nil) != nil
+    }
+    guard hasStatic || !found.isEmpty else {
       return TypedRows(columns: [Self.appliedColumn], rows: [[[0]]])
     }
     let columns = slots.map {
       SelectionPlan.Output(name: table.columns[$0].name, type: table.columns[$0].type)
     }
-    // Columns that neither a condition nor a change is about were not read.
-    let readsStatic = plans.contains(where: \.changesStatic)
-    let readsRegular =
-      table.clusteringCount == 0 || plans.contains { !$0.restrictions.clustering.isEmpty }
-    let rows = views.map { view in
-      [[0]]
-        + slots.map { slot -> [UInt8]? in
-          let column = table.columns[slot]
-          let isRead =
-            column.isPrimaryKey || lookedAt.contains(slot)
-            || (column.isStatic ? readsStatic : readsRegular)
-          return isRead ? view.value(ofSlot: slot) : nil
-        }
-    }
-    return TypedRows(columns: [Self.appliedColumn] + columns, rows: rows)
-  }
-
-  private func precedes(_ a: Target, _ b: Target) -> Bool {
-    let prefix: [UInt8] = []
-    return table.rowPrefix(in: prefix, clustering: a.clustering ?? [])
-      .lexicographicallyPrecedes(table.rowPrefix(in: prefix, clustering: b.clustering ?? []))
+    let rows: [Row?] = found.isEmpty ? [nil] : found
+    return TypedRows(
+      columns: [Self.appliedColumn] + columns,
+      rows: rows.map { row in [[0]] + slots.map { value($0, row) } })
   }
 }

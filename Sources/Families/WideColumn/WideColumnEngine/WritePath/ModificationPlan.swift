@@ -166,20 +166,20 @@ struct ModificationPlan {
     if table.isView {
       throw .invalidRequest("Cannot directly modify a materialized view")
     }
-    if table.isCounter {
+    if condition.isPresent {
+      if table.isCounter {
+        throw .invalidRequest("Conditional updates are not supported on counter tables")
+      }
       guard attributes.timestamp == nil else {
-        throw .invalidRequest("Cannot provide custom timestamp for counter updates")
-      }
-      guard attributes.timeToLive == nil else {
-        throw .invalidRequest("Cannot provide custom TTL for counter updates")
+        throw .invalidRequest("Cannot provide custom timestamp for conditional updates")
       }
     }
-    guard condition.isPresent else { return }
-    if table.isCounter {
-      throw .invalidRequest("Conditional updates are not supported on counter tables")
-    }
+    guard table.isCounter else { return }
     guard attributes.timestamp == nil else {
-      throw .invalidRequest("Cannot provide custom timestamp for conditional updates")
+      throw .invalidRequest("Cannot provide custom timestamp for counter updates")
+    }
+    guard attributes.timeToLive == nil else {
+      throw .invalidRequest("Cannot provide custom TTL for counter updates")
     }
   }
 }

@@ -110,17 +110,20 @@ extension WideColumnEngine {
           "Timestamp must be set either on BATCH or individual statements")
       }
     }
-    for plan in plans {
-      if plan.table.isCounter, batch.kind == .logged {
-        throw .invalidRequest("Cannot include a counter statement in a logged batch")
-      }
-      if !plan.table.isCounter, batch.kind == .counter {
-        throw .invalidRequest("Cannot include non-counter statement in a counter batch")
-      }
+    let counterCount = plans.count(where: \.table.isCounter)
+    if counterCount > 0, batch.attributes.timestamp != nil {
+      throw .invalidRequest("Cannot provide custom timestamp for a BATCH containing counters")
     }
-    if plans.contains(where: \.table.isCounter), !plans.allSatisfy(\.table.isCounter) {
+    if batch.kind == .counter, counterCount < plans.count {
+      throw .invalidRequest("Cannot include non-counter statement in a counter batch")
+    }
+    guard counterCount > 0 else { return }
+    if counterCount < plans.count {
+      throw .invalidRequest("Counter and non-counter mutations cannot exist in the same batch")
+    }
+    if batch.kind == .logged {
       throw .invalidRequest(
-        "Counter and non-counter mutations cannot exist in the same batch")
+        "Cannot include a counter statement in a logged batch", hint: "Write BEGIN COUNTER BATCH.")
     }
   }
 
