@@ -108,6 +108,10 @@ import Workbench
     ([0x60, 0x60, 0xB0, 0x17] + [UInt8](repeating: 9, count: 16), "\0\0\0\0"),
     (greeting + request(0x10, ["RETURN 1", [:], [:]]), "the first message must be HELLO"),
     (greeting + request(0x01, [[:]]) + request(0x55, []), "unknown message type 85"),
+    (greeting + request(0x01, [[:]]) + request(0x3F, [[:]]), "must be -1 or at least 1"),
+    (greeting + request(0x01, [[:]]) + request(0x2F, [["n": 0]]), "must be -1 or at least 1"),
+    (greeting + request(0x01, [[:]]) + request(0x3F, [["n": 1, "qid": "x"]]), "qid"),
+    (greeting + request(0x01, [[:]]) + request(0x6A, [["scheme": 1]]), "scheme"),
     (greeting + [0, 3, 0xB1, 0x01, 0xDF, 0, 0], "unknown marker"),
     (greeting + [0, 3, 0xB1, 0x01, 0xD6, 0, 0], "truncated"),
     (
@@ -150,6 +154,17 @@ import Workbench
     #expect(answers.first?.contains("Neo.ClientError.Request.Invalid") == true)
     _ = harness.send(Self.request(0x0F, []), from: socket)
     #expect(try run("RETURN 1", from: socket)[1] == "record [1]")
+  }
+
+  @Test func `ROUTE checks the fields that it knows and accepts others`() throws {
+    func route(_ context: Value, _ extra: Value) throws -> String {
+      let request = Self.request(0x66, [context, [], extra])
+      return try Self.answers(in: harness.send(request, from: connect())).joined()
+    }
+    #expect(try route(["address": "a:1", "region": "x"], ["new": 1]).contains("['a:1']"))
+    #expect(try route(["address": 1], [:]).hasPrefix("failure"))
+    #expect(try route([:], ["db": 1]).hasPrefix("failure"))
+    #expect(try route([:], ["imp_user": "ann"]).hasPrefix("failure"))
   }
 
   @Test func `a request is stored in the form that earlier releases wrote`() throws {

@@ -107,6 +107,29 @@ import Testing
     #expect(run(["ping": 1, "$db": "t"], from: socket) == "{}")
   }
 
+  @Test func `handshake and session fields are checked`() {
+    let socket = harness.connect()
+    let process = BSONValue.objectID(ObjectID(high: 1, low: 1))
+    let id = BSONValue.binary([UInt8](repeating: 0, count: 16), subtype: 4)
+    func hello(_ version: BSONValue) -> BSONDocument {
+      ["hello": 1, "maxAwaitTimeMS": 5, "topologyVersion": version]
+    }
+    // The codes are those of MongoDB 7.0.
+    let refused: [(command: BSONDocument, code: Int)] = [
+      (["hello": 1, "helloOk": "x"], 14), (["hello": 1, "maxAwaitTimeMS": 5], 31368),
+      (hello(["processId": process]), 40414), (hello(["processId": 1, "counter": .int64(0)]), 14),
+      (hello(["processId": process, "counter": .int64(0), "x": 1]), 40415),
+      (["endSessions": [], "x": 1], 40415), (["endSessions": [["id": id, "x": 1]]], 40415),
+      (["find": "c", "lsid": [:]], 40414), (["find": "c", "lsid": ["id": "x"]], 14),
+      (["find": "c", "$readPreference": ["mode": "x"]], 2),
+      (["find": "c", "$readPreference": ["mode": "nearest", "maxStalenessSeconds": 1]], 160),
+    ]
+    for (command, code) in refused {
+      #expect(run(command.setting("$db", "admin"), from: socket).contains(#""code":\#(code),"#))
+    }
+    #expect(run(["endSessions": [["id": id]], "comment": 1, "$db": "admin"], from: socket) == "{}")
+  }
+
   @Test func `a fault matches the command or its collection, not the documents`() {
     let socket = harness.connect()
     harness.workbench.clientFaults = ["delete", "shop.inks"].map {

@@ -55,6 +55,15 @@ import Testing
   }
 
   @Test(arguments: [false, true])
+  func `parallel arrays under a positional index path stay readable`(checkpoints: Bool) throws {
+    let run = try stored(
+      options: [:], index: ["key": ["t": 1, "l.0": 1], "name": "i"],
+      [["_id": 1, "t": [1, 2], "l": [3]]], checkpoints: checkpoints)
+    #expect(try run(["count": "c", "query": ["t": 2], "hint": "i"])["n"] == 1)
+    #expect(try run(["insert": "c", "documents": [["t": [1], "l": [3]]]])["n"] == 0)
+  }
+
+  @Test(arguments: [false, true])
   func `keys that are equal only under the new rules stay in a unique index`(checkpoints: Bool)
     throws
   {
