@@ -49,7 +49,7 @@ extension ControlTool {
     else {
       throw EngineError(
         "unsupported", .unsupported, "Loupe's broker does not support plugins",
-        hint: "Delayed messages and rabbitmqadmin commands work without a plugin.")
+        hint: "The management API and delayed messages are built in.")
     }
     return .tag("Plugin configuration unchanged.", notices: [])
   }

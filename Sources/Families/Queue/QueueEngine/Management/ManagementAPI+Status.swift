@@ -5,6 +5,7 @@ extension ManagementAPI {
   static let statusRoutes: [Route] =
     [
       .get("overview", .member, overview), .get("whoami", .member, whoAmI),
+      .get("cluster-name", .member, clusterName),
       .get("nodes", .monitor, listNodes), .get("aliveness-test/:vhost", .member, testAliveness),
       .get("connections", .member, listConnections), .get("channels", .member, listChannels),
       .on("DELETE", "connections/:name", .member, closeConnection),
@@ -41,6 +42,10 @@ extension ManagementAPI {
 
   private static func whoAmI(_ call: ManagementCall) throws(EngineError) -> JSON {
     ["name": .string(call.user.name), "tags": .array(call.user.tags.map { .string($0) })]
+  }
+
+  private static func clusterName(_ call: ManagementCall) throws(EngineError) -> JSON {
+    ["name": .string(Broker.clusterName)]
   }
 
   /// The broker has no resource alarms, and a virtual host runs whenever its node does.
