@@ -125,10 +125,6 @@ final class ClusterContext {
     guard recording == .all else { return }
     try Self.check(plan.arguments, prefix: "x-")
     guard plan.kind != .classic else { return }
-    if let size = plan.arguments[field: "x-quorum-initial-group-size"], size.integer ?? 0 < 1 {
-      throw .precondition(
-        "invalid arg 'x-quorum-initial-group-size' for \(resource): expected a positive integer")
-    }
     let (members, running) = (members(for: plan.arguments, plan.kind), runningNodes)
     guard members.count(where: running.contains) <= members.count / 2 else { return }
     throw .internalFailure(
