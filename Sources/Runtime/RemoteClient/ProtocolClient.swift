@@ -2,8 +2,8 @@ import EngineAPI
 
 /// The client side of a wire protocol, for one session. Its counterpart is ``ProtocolHandler``.
 ///
-/// A client retries a request only if that cannot apply a write twice. When the
-/// connection is lost it throws `connection`, and the session creates a new client.
+/// A client retries a request only if that cannot apply a write twice. When the connection is
+/// lost it throws `connection`, and the session creates a new client.
 package protocol ProtocolClient: RemoteServer {
   /// Connects and logs in.
   init(_ dialer: Dialer) throws(EngineError)

@@ -37,7 +37,11 @@ extension ConnectionSettings {
       options.fill("database", from: "NEO4J_DATABASE")
     }
     settings.address.path = try options.text("database", "db") ?? settings.address.path
-    if settings.isRouted { settings.protocolSettings = try options.text("policy") }
+    if settings.isRouted {
+      settings.protocolSettings = try options.text("policy")
+      // As in Neo4j's drivers. A cluster takes about 20 seconds to notice that its leader is gone.
+      settings.retryMilliseconds = 30_000
+    }
     guard settings.address.user == nil else { return }
     options.fill("user", from: "NEO4J_USERNAME")
     settings.address.user = try options.text("user")

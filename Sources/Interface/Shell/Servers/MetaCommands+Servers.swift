@@ -15,23 +15,30 @@ extension MetaCommand {
           + "kafka or amqp. `here` switches to the family's built-in engine, and `there` switches "
           + "back to the server.",
         "You can also set the password with LOUPE_PASSWORD, PGPASSWORD, REDISCLI_AUTH or "
-          + "NEO4J_PASSWORD. A password in an address is never written to the history file or "
-          + "to a recording.",
+          + "NEO4J_PASSWORD, or for PostgreSQL in ~/.pgpass. A password in an address is never "
+          + "written to the history file or to a recording.",
         "To use TLS, specify rediss, amqps, https, bolt+s, `tls=true`, or PostgreSQL's `sslmode`. "
           + "`ca=FILE` sets the certificate authority, and `insecure=true` disables certificate "
-          + "verification. `connect_timeout` defaults to 10 seconds.",
+          + "verification. `cert=FILE`, `key=FILE` and `key_password` set a client certificate.",
+        "`connect_timeout` defaults to 10 seconds. After a temporary error, such as a leader "
+          + "election, Loupe pauses and retries for up to `retry_timeout` seconds (15, or 30 for "
+          + "neo4j://), but only if a retry cannot apply a write twice. neo4j:// sends queries to "
+          + "the cluster's leader; bolt:// stays with the server in the address.",
         "Options for PostgreSQL: host, port, dbname, options, search_path, application_name, "
-          + "target_session_attrs, and libpq's environment variables (PGHOST, PGSSLMODE and so "
-          + "on). MongoDB: authSource, authMechanism, replicaSet, directConnection, w, journal, "
-          + "wtimeoutMS, readConcernLevel. Redis: db. Cassandra: keyspace. Neo4j: database. "
-          + "Elasticsearch: apikey. Kafka: security.protocol, sasl.mechanism.",
+          + "target_session_attrs, passfile, service, channel_binding, require_auth, and libpq's "
+          + "environment variables (PGHOST, PGSSLMODE and so on). MongoDB: authSource, "
+          + "authMechanism, replicaSet, directConnection, w, journal, wtimeoutMS, "
+          + "readConcernLevel, retryReads, retryWrites, appName. Redis: db, protocol, client_name. "
+          + "Cassandra: keyspace. Neo4j: database, policy. Elasticsearch: apikey. Kafka: "
+          + "security.protocol, sasl.mechanism, client.id. RabbitMQ: auth_mechanism, frame_max, "
+          + "channel_max, blocked_connection_timeout.",
         "Loupe ignores tuning options, such as pool sizes, and prints a notice. Unknown options, "
           + "invalid values and conflicting options are rejected before Loupe connects.",
         "Each session has its own connection. If the connection drops, Loupe reconnects on "
-          + "the next statement and restores the session's settings. Loupe never resends a "
-          + "statement. If a transaction or WATCH was active when the connection dropped, "
-          + "statements fail until you roll back. If the session had temporary tables, "
-          + "advisory locks or exclusive queues, statements "
+          + "the next statement and restores the session's settings. A statement that was running "
+          + "fails, except in Kafka, whose brokers discard duplicate batches. If a transaction or "
+          + "WATCH was active when the connection dropped, statements fail until you roll back. If "
+          + "the session had temporary tables, advisory locks or exclusive queues, statements "
           + "fail until you run \\connect again.",
         "Views, \\undo, faults and lessons work only with the built-in engines.",
       ],
