@@ -87,4 +87,20 @@ struct IndexSettings {
     }
     values["index.number_of_replicas"] = .string("\(least)")
   }
+
+  /// Refuses a wait for more copies of a shard than the index has.
+  /// - Parameter activeShards: a request's `wait_for_active_shards`.
+  func check(activeShards: String?) throws(SearchFault) {
+    let (setting, replicas) = (
+      "index.write.wait_for_active_shards", int("index.number_of_replicas", 1)
+    )
+    for (name, text) in [
+      (setting, values[setting]?.text), ("wait_for_active_shards", activeShards),
+    ] {
+      guard let count = text.flatMap({ Int($0) }), count > 1, count - 1 > replicas else { continue }
+      throw .illegalArgument(
+        "invalid \(name)[\(count)]: cannot be greater than number of shard copies [\(replicas + 1)]"
+      )
+    }
+  }
 }

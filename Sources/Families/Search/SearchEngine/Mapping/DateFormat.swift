@@ -12,7 +12,7 @@ struct DateFormat: Equatable, Sendable {
     patterns: [.iso(isStrict: true), .epoch(perSecond: 1000)])
 
   enum Pattern: Equatable, Sendable {
-    /// ISO 8601, of which all behind the year may be missing. A strict year has four digits.
+    /// ISO 8601, where everything after the year is optional. The strict form has fixed widths.
     case iso(isStrict: Bool)
     case epoch(perSecond: Int64)
     case letters(DatePattern)
@@ -77,13 +77,14 @@ struct DateFormat: Equatable, Sendable {
   ///   - zone: of a text that names none.
   ///   - end: a missing time of day takes its last value: `2024-02` is the end of February 1.
   func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
-    // Stored documents may have longer years in a strict format.
-    moment(text, in: zone, end: end, checksYear: true)
-      ?? moment(text, in: zone, end: end, checksYear: false)
+    // Stored documents may have other widths in a strict format.
+    moment(text, in: zone, end: end, checksWidths: true)
+      ?? moment(text, in: zone, end: end, checksWidths: false)
   }
 
-  private func moment(_ text: String, in zone: TimeZone, end: Bool, checksYear: Bool) -> Instant? {
-    let skipsStrict = checksYear && text.utf8.prefix(5).count(where: ASCII.isDigit) == 5
+  private func moment(_ text: String, in zone: TimeZone, end: Bool, checksWidths: Bool) -> Instant?
+  {
+    let skipsStrict = checksWidths && !Self.hasFixedWidths(text)
     for pattern in patterns {
       let moment: Instant? =
         switch pattern {
@@ -146,7 +147,23 @@ struct DateFormat: Equatable, Sendable {
 extension DateFormat {
   /// Whether a new document may have a date in this form.
   func accepts(_ text: String) -> Bool {
-    moment(text, in: .utc, end: false, checksYear: true) != nil
+    moment(text, in: .utc, end: false, checksWidths: true) != nil
+  }
+
+  /// Whether the year has at most four digits, and no part of the date or time has only one.
+  static func hasFixedWidths(_ text: String) -> Bool {
+    guard text.utf8.prefix(5).count(where: ASCII.isDigit) < 5 else { return false }
+    var width = 0
+    for byte in text.utf8 {
+      if ASCII.isDigit(byte) {
+        width += 1
+      } else if width != 1, "-/:T ".utf8.contains(byte) {
+        width = 0
+      } else {
+        break
+      }
+    }
+    return width != 1
   }
 
   /// Whether a locale has the only names of months and weekdays that formats know.

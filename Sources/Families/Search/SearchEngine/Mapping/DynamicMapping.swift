@@ -178,10 +178,12 @@ struct DynamicMapping {
       }
       guard mapping.description["date_detection"]?.bool ?? true else { return ("string", nil) }
       if let formats = mapping.description["dynamic_date_formats"]?.list.compactMap(\.text) {
-        let format = formats.first { (try? DateFormat($0))?.moment(text) != nil }
+        let format = formats.first { (try? DateFormat($0))?.accepts(text) == true }
         return (format == nil ? "string" : "date", format)
       }
-      guard text.utf8.count >= 7, text.utf8.prefix(4).allSatisfy(ASCII.isDigit) else {
+      guard text.utf8.count >= 7, text.utf8.prefix(4).allSatisfy(ASCII.isDigit),
+        DateFormat.hasFixedWidths(text)
+      else {
         return ("string", nil)
       }
       if DateFormat.standard.accepts(text) { return ("date", nil) }

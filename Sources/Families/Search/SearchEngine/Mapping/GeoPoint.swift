@@ -6,6 +6,13 @@ extension GeoPoint {
   /// `{"lat": 41, "lon": -71}`, `"41,-71"`, `[-71, 41]`, `"POINT (-71 41)"`, a geohash
   /// - Parameter normalizes: wraps coordinates that are out of range, which are otherwise invalid.
   init?(_ json: JSON, normalizes: Bool = false) {
+    guard let given = GeoPoint(unchecked: json), normalizes || given.isValid,
+      let point = given.normalized
+    else { return nil }
+    self = point
+  }
+
+  fileprivate init?(unchecked json: JSON) {
     switch json {
     case .object:
       guard let latitude = json["lat"]?.double, let longitude = json["lon"]?.double else {
@@ -31,12 +38,18 @@ extension GeoPoint {
       }
     default: return nil
     }
-    if latitude.magnitude <= 90, longitude.magnitude <= 180 { return }
-    guard normalizes, latitude.isFinite, longitude.isFinite else { return nil }
+  }
+
+  fileprivate var isValid: Bool { latitude.magnitude <= 90 && longitude.magnitude <= 180 }
+
+  /// The same point with coordinates in range.
+  fileprivate var normalized: GeoPoint? {
+    if isValid { return self }
+    guard latitude.isFinite, longitude.isFinite else { return nil }
     // A path over a pole comes down on the other side of the globe.
     let angle = Self.wrapped(latitude)
     let crossesPole = angle.magnitude > 90
-    self.init(
+    return GeoPoint(
       longitude: Self.wrapped(crossesPole ? longitude + 180 : longitude),
       latitude: crossesPole ? (angle < 0 ? -180 : 180) - angle : angle)
   }
@@ -105,7 +118,8 @@ struct GeoBox {
   private let east: Double
 
   /// By two corners, or by its sides.
-  init(_ json: JSON) throws(SearchFault) {
+  /// - Parameter normalizes: wraps coordinates that are out of range, which are otherwise invalid.
+  init(_ json: JSON, normalizes: Bool = false) throws(SearchFault) {
     var sides: [String: Double] = [:]
     try Options.read(json, of: .query("geo_bounding_box")) { (options) throws(SearchFault) in
       try options.unsupported("wkt")
@@ -115,7 +129,7 @@ struct GeoBox {
       ] {
         let name = "\(vertical)_\(horizontal)"
         guard let corner = options.json(name) else { continue }
-        guard let point = GeoPoint(corner) else {
+        guard let point = GeoPoint(unchecked: corner) else {
           try Options.reject(.parsing("failed to parse bounding box: [\(name)] is not a point"))
           continue
         }
@@ -128,7 +142,22 @@ struct GeoBox {
     if north < south {
       try Options.reject(.illegalArgument("top is below bottom corner: \(north) vs. \(south)"))
     }
-    (self.north, self.west, self.south, self.east) = (north, west, south, east)
+    var corners = [
+      GeoPoint(longitude: west, latitude: north), GeoPoint(longitude: east, latitude: south),
+    ]
+    if !corners.allSatisfy(\.isValid) {
+      let wrapped = corners.compactMap(\.normalized)
+      if normalizes, wrapped.count == 2 {
+        corners = wrapped
+      } else {
+        try Options.reject(
+          .parsing("failed to parse bounding box: a latitude or longitude is out of range"))
+      }
+    }
+    let circlesGlobe = east > west && (east - west).truncatingRemainder(dividingBy: 360) == 0
+    (self.north, self.south) = (corners[0].latitude, corners[1].latitude)
+    (self.west, self.east) =
+      circlesGlobe ? (-180, 180) : (corners[0].longitude, corners[1].longitude)
   }
 
   func contains(_ point: GeoPoint) -> Bool {
@@ -137,6 +166,13 @@ struct GeoBox {
       ? point.longitude >= west && point.longitude <= east
       : point.longitude >= west || point.longitude <= east
     return isBetween && point.latitude <= north && point.latitude >= south
+  }
+}
+
+extension Options {
+  /// Whether `validation_method` wraps coordinates that are out of range. Otherwise they are refused.
+  func coercesCoordinates() throws(SearchFault) -> Bool {
+    try choice("validation_method", ["strict", "coerce", "ignore_malformed"]) == "coerce"
   }
 }
 

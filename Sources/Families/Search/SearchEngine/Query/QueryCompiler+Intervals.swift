@@ -19,8 +19,8 @@ extension QueryCompiler {
     let scope = IntervalScope(field: try mapped.orMake(Field(name, .text, .object([]))))
     let source = try rule(options, scope)
     guard mapped != nil else { return .nothing }
-    // Like Elasticsearch, highlight the literal terms wherever they occur, also outside the matches.
-    for group in source.groups(includesExcluded: false) where group.pattern == nil {
+    // Like Elasticsearch, highlight the terms wherever they occur, also outside the matches.
+    for group in source.groups(includesExcluded: false) {
       want(.span(.terms(group)), in: group.field, boost: boost)
     }
     let (groups, widthMin) = (source.groups(includesExcluded: true), source.widthMin)

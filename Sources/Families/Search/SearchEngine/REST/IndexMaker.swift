@@ -47,6 +47,8 @@ struct IndexMaker {
     var aliases: [JSON.Member] = []
     /// It was accepted earlier, perhaps with options that are now refused.
     var isStored = false
+    /// The request's `wait_for_active_shards`.
+    var activeShards: String?
 
     init(settings: IndexSettings = IndexSettings(), mappings: JSON? = nil, isStored: Bool = false) {
       (self.settings, self.mappings, self.isStored) = (settings, mappings, isStored)
@@ -131,6 +133,7 @@ struct IndexMaker {
     var settings = outline.settings
     try Options.readingStored { () throws(SearchFault) in try Setting.checkIndex(settings) }
     try settings.expandReplicas()
+    try settings.check(activeShards: own.activeShards)
     let uuid = makeUUID()
     settings["index.uuid"] = .string(uuid)
     settings["index.creation_date"] = .string("\(call.now)")

@@ -27,6 +27,7 @@ extension Router {
         status: 500)
     }
     var definition = own
+    definition.activeShards = copies
     definition.settings = source.settings
     for name in ["index.number_of_replicas", "index.auto_expand_replicas"] {
       definition.settings[name] = nil
@@ -107,10 +108,12 @@ extension Router {
     try acceptTypeless(call)
     let (alias, copies) = (call.arguments["index"] ?? "", try call.url.activeShards())
     let isDry = try call.url.flag("dry_run") ?? false
-    let (wanted, definition) = try Options.read(try call.body(), of: .object("rollover")) {
+    let (wanted, given) = try Options.read(try call.body(), of: .object("rollover")) {
       (body) throws(SearchFault) in
       (try RolloverConditions(body.json("conditions")), try IndexMaker.Definition(body))
     }
+    var definition = given
+    definition.activeShards = copies
     let stream = call.catalog.dataStream(alias)
     let old = try writeIndex(of: alias, call)
     let conditions = wanted.met(by: old, now: call.now)

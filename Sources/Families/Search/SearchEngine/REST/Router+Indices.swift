@@ -47,9 +47,10 @@ extension Router {
     let owner = Options.Owner.custom("create index", type: "parse_exception") {
       "unknown key [\($0.name)] for create index"
     }
-    let definition = try Options.read(try call.body(), of: owner) { (body) throws(SearchFault) in
+    var definition = try Options.read(try call.body(), of: owner) { (body) throws(SearchFault) in
       try IndexMaker.Definition(body)
     }
+    definition.activeShards = copies
     let name = try IndexMaker(call).make(call.arguments["index"] ?? "", definition)
     return Response(
       status: 200,
@@ -132,6 +133,7 @@ extension Router {
         "closing indices is disabled - set [cluster.indices.close.enable: true] to enable it",
         status: 500)
     }
+    _ = try call.url.activeShards()
     let closed = try switchIndices(call, isClosed: true).map {
       JSON.Member($0.name, ["closed": true])
     }
@@ -145,8 +147,11 @@ extension Router {
   }
 
   private static func open(_ call: Call) throws(SearchFault) -> Response {
-    _ = try switchIndices(call, isClosed: false)
-    return Response(status: 200, ["acknowledged": true, "shards_acknowledged": true])
+    let copies = try call.url.activeShards()
+    let areActive = try switchIndices(call, isClosed: false).allSatisfy {
+      hasCopies(copies, of: $0.name, call) == true
+    }
+    return Response(status: 200, ["acknowledged": true, "shards_acknowledged": .bool(areActive)])
   }
 
   /// - Returns: the indices whose state changed.
@@ -154,7 +159,6 @@ extension Router {
     -> [SearchIndex]
   {
     try requireNames(call)
-    _ = try call.url.activeShards()
     let indices = try changed(call, or: .init(closed: true)).filter { $0.isClosed != isClosed }
     for index in indices { try index.checkBlocks(for: .writeMetadata) }
     for index in indices {
@@ -287,6 +291,9 @@ extension Router {
     }
     if merged["index.number_of_replicas"] == nil { merged["index.number_of_replicas"] = "1" }
     if given["index.auto_expand_replicas"] != nil { try merged.expandReplicas() }
+    if names.contains(where: { $0.hasSuffix("_replicas") || $0.hasSuffix("_active_shards") }) {
+      try merged.check(activeShards: nil)
+    }
     if names.contains(where: { $0.hasPrefix("index.analysis.") }) {
       try AnalysisRegistry.check(given, among: merged)
     }
@@ -349,11 +356,12 @@ extension Router {
         }
         fields.append((field.name, json))
       }
+      fields += DocumentParser.metadataNames.map { ($0, index.mapping.description[$0] ?? .null) }
       let mappings = fields.filter { name, _ in globs.contains { $0.matches(name) } }
         .sorted { $0.0 < $1.0 }.map { name, json in
           let own = String(name.split(separator: ".").last ?? "")
-          return JSON.Member(
-            name, ["full_name": .string(name), "mapping": .object([.init(own, json)])])
+          let mapping = JSON.object(json == .null ? [] : [.init(own, json)])
+          return JSON.Member(name, ["full_name": .string(name), "mapping": mapping])
         }
       return JSON.Member(index.name, ["mappings": .object(mappings)])
     }

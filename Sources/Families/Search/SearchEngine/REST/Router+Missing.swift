@@ -12,7 +12,7 @@ extension Router {
     "_search_shards", "_profiling", "_dangling", "_text_structure", "_features", "hot_threads",
     "painless", "thread_pool", "fielddata", "nodeattrs", "plugins", "repositories", "snapshots",
     "pending_tasks", "transforms", "_shard_stores", "_upgrade", "synced",
-    "_reload_search_analyzers",
+    "_reload_search_analyzers", "_tasks",
   ]
 
   /// - Returns: nil for what Elasticsearch does not know either.

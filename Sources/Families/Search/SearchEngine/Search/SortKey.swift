@@ -135,11 +135,11 @@ struct SortKey {
     }
     let isPlane = try options.choice("distance_type", ["arc", "plane"]) == "plane"
     if try options.flag("ignore_unmapped") == true { unmappedType = .geoPoint }
-    _ = try options.choice("validation_method", ["strict", "coerce", "ignore_malformed"])
+    let coerces = try options.coercesCoordinates()
     let (name, json) = try QueryCompiler.field(in: options, "_geo_distance")
-    let points = try (GeoPoint(json) == nil ? json.list : [json]).map {
+    let points = try (GeoPoint(json, normalizes: true) == nil ? json.list : [json]).map {
       (json) throws(SearchFault) in
-      guard let point = GeoPoint(json) else {
+      guard let point = GeoPoint(json, normalizes: coerces) else {
         throw SearchFault("parse_exception", "[\(json.serialized())] is not a valid point")
       }
       return point

@@ -70,8 +70,8 @@ extension QueryCompiler {
     guard let radius = Distance.metres(Double(text) == nil ? text : text + unit), radius > 0 else {
       throw .illegalArgument("distance must be a length greater than zero, but was [\(text)]")
     }
-    return try points("geo_distance", options, boost) { (json) throws(SearchFault) in
-      guard let center = GeoPoint(json) else {
+    return try points("geo_distance", options, boost) { (json, coerces) throws(SearchFault) in
+      guard let center = GeoPoint(json, normalizes: coerces) else {
         throw .parsing(
           "failed to parse [geo_distance] query: [\(json.serialized())] is not a point")
       }
@@ -81,20 +81,19 @@ extension QueryCompiler {
 
   func geoBox(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
     _ = try options.choice("type", ["memory", "indexed"])
-    return try points("geo_bounding_box", options, boost) { (json) throws(SearchFault) in
-      try GeoBox(json).contains
+    return try points("geo_bounding_box", options, boost) { (json, coerces) throws(SearchFault) in
+      try GeoBox(json, normalizes: coerces).contains
     }
   }
 
   private func points(
     _ kind: String, _ options: Options, _ boost: Float,
-    _ region: (JSON) throws(SearchFault) -> (GeoPoint) -> Bool
+    _ region: (JSON, _ coerces: Bool) throws(SearchFault) -> (GeoPoint) -> Bool
   ) throws(SearchFault) -> Plan {
-    // This only matters for invalid coordinates, which are always refused.
-    _ = try options.choice("validation_method", ["strict", "coerce", "ignore_malformed"])
+    let coerces = try options.coercesCoordinates()
     let ignoresUnmapped = try options.flag("ignore_unmapped") ?? false
     let (name, json) = try Self.field(in: options, kind)
-    let isInside = try region(json)
+    let isInside = try region(json, coerces)
     guard let field = mapping.field(name) else {
       if ignoresUnmapped { return .nothing }
       throw shardFault("failed to find geo field [\(name)]")
