@@ -145,9 +145,23 @@ import Testing
     #expect(Int(set[16]) == row.magic)
     #expect(try produce(set.dropLast() + [0], to: "u", version: 2)?.integer("error") == 2)
     #expect(try produce(set, to: "u", version: 2)?.integer("error") == 0)
+    try client.pass(600_000)
     #expect(try client.values(of: "u") == [["a", "b"]])
     try client.run("topic alter t message.downconversion.enable=false")
     #expect(try fetch(row.fetch, from: .init("name", "t")).integer("error") == 35)
+  }
+
+  @Test func `records without a timestamp expire with the next segment`() throws {
+    try client.run("topic create t retention.ms=1000")
+    var builder = BatchBuilder()
+    builder.append(Message(timestamp: -1, value: [65]))
+    builder.finish(.init(baseOffset: 0))
+    #expect(try produce(Array(builder.bytes))?.integer("error") == 0)
+    try client.pass(600_000)
+    #expect(try client.values(of: "t") == [["A"]])
+    try client.run("produce t b")
+    try client.pass(600_000)
+    #expect(try client.values(of: "t") == [[]])
   }
 
   @Test func `a topic's ID survives a restart, but not a deletion`() throws {

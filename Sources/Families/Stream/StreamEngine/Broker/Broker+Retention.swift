@@ -42,8 +42,11 @@ extension Broker {
     let age = settings.retentionMilliseconds
     var oldCount = 0
     if isForAge, age >= 0 {
-      oldCount =
-        summaries.prefix { $0.sizeBytes > 0 && now.subtractingClamped($0.maxTimestamp) > age }.count
+      // A segment without timestamps expires together with the next one that has them.
+      let old = summaries.prefix {
+        $0.maxTimestamp < 0 || now.subtractingClamped($0.maxTimestamp) > age
+      }
+      oldCount = old.lastIndex { $0.maxTimestamp >= 0 }.map { $0 + 1 } ?? 0
     }
     let closed = summaries.dropLast()
     func countBeyond(_ limit: Int64, _ measure: (SegmentSummary) -> Int) -> Int {
@@ -225,7 +228,8 @@ extension PartitionLog {
   /// When the first segment is too old; nil if it never is.
   var expiry: Int64? {
     let age = settings.retentionMilliseconds
-    guard settings.isDeleted, age >= 0, let first = segments.first?.summary, first.sizeBytes > 0
+    guard settings.isDeleted, age >= 0,
+      let first = segments.first(where: { $0.summary.maxTimestamp >= 0 })?.summary
     else { return nil }
     let (end, isBeyond) = first.maxTimestamp.addingReportingOverflow(age)
     return isBeyond ? nil : end

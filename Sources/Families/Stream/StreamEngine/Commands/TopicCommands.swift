@@ -67,8 +67,10 @@ enum TopicCommands {
     if session.engine.broker.gateway == nil {
       idle += [TopicKeys.uncleanElection, BrokerKeys.leaderRebalance, BrokerKeys.replicaLag]
     }
-    return changes.filter { change in idle.contains { $0.name == change.name } }
-      .map { "\($0.name) is stored but has no effect in Loupe" }
+    return changes.filter { change in
+      change.value != nil && idle.contains { $0.name == change.name }
+    }
+    .map { "\($0.name) is stored but has no effect in Loupe" }
   }
 
   private static func create(_ call: Call) throws(EngineError) -> Outcome {

@@ -9,7 +9,8 @@ import EngineAPI
 /// Magic 0 has no timestamp. A compressed message set is the value of one wrapper message.
 ///
 /// **Source:** Kafka 3.7's documentation, "Old Message Format"; `RecordsUtil.downConvert`.
-/// **Differs:** messages for consumers are never compressed.
+/// **Differs:** messages for consumers are never compressed. A message without a timestamp gets the
+/// broker's time, because retention has no file modification time to fall back on.
 enum MessageSet {
   private static let entry = WireSchema("offset:i8 message:d")
   private static let message = WireSchema(
@@ -21,7 +22,9 @@ enum MessageSet {
   }
 
   /// One batch with all messages of a set. It keeps the producer's codec.
-  static func batch(from bytes: [UInt8], budget: StatementBudget) throws(EngineError) -> [UInt8] {
+  static func batch(from bytes: [UInt8], now: Int64, budget: StatementBudget) throws(EngineError)
+    -> [UInt8]
+  {
     var builder = BatchBuilder(capacity: bytes.count)
     var codec = CompressionType.none
     for outer in try messages(in: bytes) {
@@ -34,9 +37,10 @@ enum MessageSet {
         func nullable(_ name: String) -> [UInt8]? {
           fields.value[name] == .null ? nil : fields.bytes(name)
         }
+        let time = fields.integer("timestamp")
         builder.append(
           Message(
-            timestamp: fields.integer("timestamp"), key: nullable("key"), value: nullable("value")))
+            timestamp: time == -1 ? now : time, key: nullable("key"), value: nullable("value")))
       }
       guard builder.sizeBytes <= CompressionType.decompressedSizeBytesMax else {
         throw .kafka("RecordTooLargeException", .limit, "The message set is too large")

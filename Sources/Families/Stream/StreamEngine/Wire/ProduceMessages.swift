@@ -39,7 +39,8 @@ enum ProduceMessages {
         of: [.init(log: log, messages: [])], .init(acks: acks == -1 ? "all" : "\(acks)"))
       var records = fields.bytes("records")
       if call.form.version < 3, MessageSet.isMessageSet(records) {
-        records = try MessageSet.batch(from: records, budget: broker.environment.budget)
+        records = try MessageSet.batch(
+          from: records, now: call.now, budget: broker.environment.budget)
       }
       try call.checkCompression(of: records, zstdVersion: 7)
       let sent = try SentBatch(records, for: log, now: call.now)
