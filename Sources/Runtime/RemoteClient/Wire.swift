@@ -13,6 +13,8 @@ package final class Wire {
   private let link: any Link
   private let budget: StatementBudget
   private var tls: TLSSession?
+  /// In TLS 1.3, a server rejects the client's certificate only after the handshake.
+  private var awaitsTLSAcceptance = false
   private var input: [UInt8] = []
   private var start = 0
   /// How long the server may say nothing; nil for ever.
@@ -41,14 +43,23 @@ package final class Wire {
       if isOver { break }
       try fill()
     }
-    tls = session
+    (tls, awaitsTLSAcceptance) = (session, true)
     input += try session.unsealed([])
   }
 
   package func send(_ bytes: [UInt8]) throws(EngineError) {
     guard let tls else { return try link.send(bytes) }
     try tls.seal(bytes)
-    try link.send(tls.takeOutput())
+    do throws(EngineError) { try link.send(tls.takeOutput()) } catch { throw explained(error) }
+  }
+
+  /// Adds the likely cause if the connection has ended right after the TLS handshake.
+  private func explained(_ error: EngineError) -> EngineError {
+    var error = error
+    if awaitsTLSAcceptance, error.category == .device, error.hint == nil {
+      error.hint = "The server may require a client certificate: add `?cert=FILE&key=FILE`."
+    }
+    return error
   }
 
   /// Whether something is there to be read, now or within some time.
@@ -120,9 +131,13 @@ package final class Wire {
   }
 
   private func receive(waitingMilliseconds: Int) throws(EngineError) -> Bool {
-    var bytes = try link.receive(waitingMilliseconds: waitingMilliseconds)
+    var bytes: [UInt8]
+    do throws(EngineError) {
+      bytes = try link.receive(waitingMilliseconds: waitingMilliseconds)
+    } catch { throw explained(error) }
     if let tls, !bytes.isEmpty { bytes = try tls.unsealed(bytes) }
     guard !bytes.isEmpty else { return false }
+    awaitsTLSAcceptance = false
     // What is made of the bytes takes about as much again.
     if case .memory? = budget.poll(taking: 2 * bytes.count) {
       throw .connection("out of memory for the result", hint: "Request less data per query.")
