@@ -42,7 +42,8 @@ struct WorkbookCellTests {
     try writer.begin([])
     writer.end()
     let archive = try ZipArchive(output.bytes, StatementBudget(interrupt: InterruptFlag()))
-    let xml = XMLReader(try #require(try archive.open("xl/styles.xml")))
+    let styles = try #require(archive.entries.first { $0.name == "xl/styles.xml" })
+    let xml = XMLReader(try archive.open(styles))
     var counts = (fills: 0, patterns: 0)
     while let event = try xml.next() {
       if event == .open, xml.isNamed("fill") { counts.fills += 1 }
