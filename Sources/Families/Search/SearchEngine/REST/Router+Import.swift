@@ -15,9 +15,9 @@ extension Router {
     try options.readDestination(call.url)
     // The session has read the file, and an import always refreshes.
     try call.url.hint(.text, "file", "refresh")
-    let writer = try DocumentWriter(call)
     // The client deletes a new index if the import fails.
     let isNewIndex = try call.url.flag("new_index") ?? false
+    let writer = try DocumentWriter(call)
     var outcomes: [WriteOutcome] = []
     var failure: (error: SearchFault, number: Int)?
     // A cluster sends all writes to its shards at once, and cannot roll them back.
