@@ -118,6 +118,9 @@ import Testing
     ("text", "ff", "String didn't validate."), ("varint", "ff7f", "-129"),
     ("duration", "020406", "1mo2d3ns"), ("inet", "7f000001", "'127.0.0.1'"),
     ("inet", "7f", "unable to make inet address from bytes"),
+    ("vector<float, 2>", "3f800000 c0000000", "[1.0, -2.0]"),
+    ("vector<float, 2>", "3f800000", "Not enough bytes to read a vector<float, 2>"),
+    ("vector<text, 2>", "01 61 00", "['a', '']"),
   ])
   func `values are checked, and their sets put in order`(
     name: String, digits: String, due: String
@@ -158,6 +161,9 @@ import Testing
     #expect(throws: EngineError.invalidRequest("Invalid unset value for column a")) {
       try run("INSERT INTO t (a, b) VALUES (?, ?)", [nil, one])
     }
+    #expect(throws: EngineError.self) { try run("UPDATE t SET b = 1 WHERE a = 1 IF b = ?", [nil]) }
+    try run("UPDATE t SET b = 1 WHERE a = 1 IF b IN (?, 2)", [nil])
+    #expect(harness.run("SELECT JSON b FROM t").contains("{\"b\": 1}"))
     #expect(throws: EngineError.missingValue()) {
       try run("INSERT INTO t (a, b) VALUES (?, ?)", [one])
     }

@@ -38,6 +38,8 @@ import Testing
       "InvalidRequestException: Rejected an oversized mutation"
     ), ("INSERT INTO viewed (a, v) VALUES (1, '$65536')", tooLong(65_536)),
     ("INSERT INTO viewed (a, v) VALUES (1, 'v')", "ok"),
+    (batch(to: "a", and: "a"), "ok"),
+    (batch(to: "a", and: "b"), "InvalidRequestException: Batch too large"),
     (
       "CREATE TABLE w (a int PRIMARY KEY) WITH compaction = {'class':"
         + " 'TimeWindowCompactionStrategy', 'compaction_window_size': '9223372036854775807'}", "ok"
@@ -45,6 +47,11 @@ import Testing
     ("INSERT INTO w (a) VALUES (1) USING TIMESTAMP -9223372036854775807", "ok"),
     ("flush", "FLUSH"), ("compact", "COMPACT"), ("SELECT a FROM w", " a"),
   ]
+
+  private static func batch(to first: String, and second: String) -> String {
+    "BEGIN BATCH UPDATE one SET t = '$30000' WHERE a = '\(first)';"
+      + " UPDATE one SET t = '$30000' WHERE a = '\(second)'; APPLY BATCH"
+  }
 
   private static func tooLong(_ size: Int) -> String {
     "InvalidRequestException: Key length of \(size) is longer than maximum of 65535"
