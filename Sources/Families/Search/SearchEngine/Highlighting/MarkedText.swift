@@ -43,17 +43,18 @@ struct MarkedText {
       }
     }
     for (number, term) in terms.enumerated() {
-      func add(_ index: Int, isPattern: Bool, phrase: Range<Int>? = nil) {
+      func add(_ index: Int, pattern: TermPattern? = nil, phrase: Range<Int>? = nil) {
         // No term starts with the byte 0xFF.
-        let key = isPattern ? [0xFF] + Array("\(number)".utf8) : tokens[index].bytes
+        let key = pattern == nil ? tokens[index].bytes : [0xFF] + Array("\(number)".utf8)
+        let boost = term.boost * (pattern?.share(tokens[index].bytes) ?? 1)
         marks.append(
           Mark(
-            range: tokens[index].range, token: index, key: key, boost: term.boost, number: number,
+            range: tokens[index].range, token: index, key: key, boost: boost, number: number,
             phrase: phrase))
       }
       switch term.target {
-      case .term(let bytes): for index in byTerm[bytes] ?? [] { add(index, isPattern: false) }
-      case .pattern(let pattern): for index in try found(pattern) { add(index, isPattern: true) }
+      case .term(let bytes): for index in byTerm[bytes] ?? [] { add(index) }
+      case .pattern(let pattern): for index in try found(pattern) { add(index, pattern: pattern) }
       case .span(let query):
         var members: [ObjectIdentifier: [Int: [Int]]] = [:]
         for group in query.groups(includesExcluded: true) {
@@ -65,7 +66,7 @@ struct MarkedText {
         for span in spans {
           for (position, group) in span.leaves {
             for index in members[ObjectIdentifier(group)]?[position] ?? [] {
-              add(index, isPattern: false, phrase: span.start..<span.end)
+              add(index, phrase: span.start..<span.end)
             }
           }
         }

@@ -12,7 +12,8 @@ extension GeoPoint {
     self = point
   }
 
-  fileprivate init?(unchecked json: JSON) {
+  /// - Parameter corner: the corner of its cell that a geohash stands for.
+  fileprivate init?(unchecked json: JSON, corner: (isTop: Bool, isRight: Bool) = (false, false)) {
     switch json {
     case .object:
       guard let latitude = json["lat"]?.double, let longitude = json["lon"]?.double else {
@@ -31,8 +32,14 @@ extension GeoPoint {
         self.init(longitude: x, latitude: y)
       } else if numbers.count == 2, let y = Double(numbers[0]), let x = Double(numbers[1]) {
         self.init(longitude: x, latitude: y)
-      } else if let point = GeoHash.center(of: text) {
-        self = point
+      } else if let center = GeoHash.center(of: text) {
+        // Longitude takes the first bit and every second one after it.
+        let bitCount = 5 * text.utf8.count
+        let x = 180 / Double(1 << ((bitCount + 1) / 2))
+        let y = 90 / Double(1 << (bitCount / 2))
+        self.init(
+          longitude: center.longitude + (corner.isRight ? x : -x),
+          latitude: center.latitude + (corner.isTop ? y : -y))
       } else {
         return nil
       }
@@ -129,7 +136,8 @@ struct GeoBox {
       ] {
         let name = "\(vertical)_\(horizontal)"
         guard let corner = options.json(name) else { continue }
-        guard let point = GeoPoint(unchecked: corner) else {
+        let side = (vertical == "top", horizontal == "right")
+        guard let point = GeoPoint(unchecked: corner, corner: side) else {
           try Options.reject(.parsing("failed to parse bounding box: [\(name)] is not a point"))
           continue
         }

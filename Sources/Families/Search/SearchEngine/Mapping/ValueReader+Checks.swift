@@ -24,6 +24,8 @@ extension ValueReader {
         _ = (try options.texts("input"), try options.int("weight", from: 0))
         _ = try options.object("contexts")
       }
+    case .long where json.stringValue?.contains(where: \.isWhitespace) == true:
+      throw .illegalArgument("For input string: \"\(json.javaText)\"")
     case .tokenCount: return
     default:
       guard !coerces else { return }

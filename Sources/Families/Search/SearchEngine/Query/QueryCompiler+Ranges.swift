@@ -174,6 +174,15 @@ extension QueryCompiler {
   private func rangeField(_ field: Field, _ bounds: RangeBounds, _ boost: Float)
     throws(SearchFault) -> Plan
   {
+    if let low = bounds.low, let high = bounds.high, field.type.rangeElement != .date,
+      let from = low.double, let to = high.double, from > to
+    {
+      try Options.reject(
+        queryFault(
+          .illegalArgument(
+            "Range query `from` value (\(low.javaText)) is greater than `to` value "
+              + "(\(high.javaText))")))
+    }
     let wanted: FieldValue
     if let element = field.type.rangeElement, element != .ip {
       guard let range = try numberRange(bounds, try Field(field.name, element, field.parameters))

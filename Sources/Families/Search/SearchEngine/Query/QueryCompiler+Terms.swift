@@ -124,8 +124,9 @@ extension QueryCompiler {
     }
     let bytes = Array((field.type.isKeyword ? try normalized(text, field) : text).utf8)
     if ignoresCase {
-      let wanted = Folding.lowercased(bytes)
-      return try multiple(TermPattern { Folding.lowercased($0) == wanted }, in: field, boost: boost)
+      let wanted = TermPattern.lowercased(bytes)
+      return try multiple(
+        TermPattern { TermPattern.lowercased($0) == wanted }, in: field, boost: boost)
     }
     want(.term(bytes), in: field.name, boost: boost)
     return scored(bytes, in: field, boost: boost)

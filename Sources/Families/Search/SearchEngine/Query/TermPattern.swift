@@ -9,6 +9,8 @@ struct TermPattern {
   /// Every matching term starts with these bytes, so only a range of the dictionary is read.
   private let prefix: [UInt8]
   private let test: Test?
+  /// The part of the query's boost that a matching term gets, which ranks highlighted fragments.
+  var share: ([UInt8]) -> Float = { _ in 1 }
 
   init(startingWith prefix: [UInt8] = [], _ test: Test?) {
     (self.prefix, self.test) = (prefix, test)
@@ -16,16 +18,20 @@ struct TermPattern {
 
   static func prefix(_ text: String, ignoresCase: Bool = false) -> TermPattern {
     guard ignoresCase else { return TermPattern(startingWith: Array(text.utf8), nil) }
-    let wanted = Folding.lowercased(Array(text.utf8))
-    return TermPattern { Folding.lowercased($0).starts(with: wanted) }
+    let wanted = lowercased(text.utf8)
+    return TermPattern { lowercased($0).starts(with: wanted) }
   }
 
   static func wildcard(_ text: String, ignoresCase: Bool = false) -> TermPattern {
-    let glob = Glob(ignoresCase ? text.lowercased() : text, .lucene)
-    guard !ignoresCase else { return TermPattern { glob.matches(Folding.lowercased($0)) } }
+    let glob = Glob(
+      ignoresCase ? String(decoding: lowercased(text.utf8), as: UTF8.self) : text, .lucene)
+    guard !ignoresCase else { return TermPattern { glob.matches(lowercased($0)) } }
     let literal = text.utf8.prefix { !"*?\\".utf8.contains($0) }
     return TermPattern(startingWith: Array(literal)) { glob.matches($0) }
   }
+
+  /// `case_insensitive` applies to ASCII letters only.
+  static func lowercased(_ bytes: some Sequence<UInt8>) -> [UInt8] { bytes.map(ASCII.lowercased) }
 
   static func regexp(_ pattern: Pattern, _ budget: StatementBudget) -> TermPattern {
     TermPattern { (term) throws(SearchFault) in try pattern.hasMatch(in: term, budget) }
@@ -123,6 +129,8 @@ struct Fuzziness {
 
   func pattern(for word: [UInt8]) -> TermPattern {
     let automaton = automaton(for: word)
-    return TermPattern { automaton.distance(to: $0) != nil }
+    var pattern = TermPattern { automaton.distance(to: $0) != nil }
+    pattern.share = { max(0, automaton.similarity(to: $0, at: automaton.distance(to: $0) ?? 0)) }
+    return pattern
   }
 }
