@@ -121,7 +121,8 @@ extension ValidationReport {
         "failingProperty": .string(first.name), "details": violations(of: operand, first.value),
       ]
     case "required":
-      return ["specifiedAs": .document(rule), "missingProperties": .array(missing(operand))]
+      let names = missing(operand).sorted { BSONOrder.compare($0, $1) < 0 }
+      return ["specifiedAs": .document(rule), "missingProperties": .array(names)]
     case "minProperties", "maxProperties":
       return [
         "specifiedAs": .document(rule),
@@ -150,8 +151,10 @@ extension ValidationReport {
     else { return nil }
     if let schemas = operand.array {
       let failed = zip(schemas, items).enumerated().filter { !accepts($1.0, $1.1) }
-      let details = failed.map { report(["itemIndex": .integer($0)], $1.0, $1.1) }
-      return ["details": .array(details.map { .document($0) })]
+      let details = failed.map { index, item -> BSONValue in
+        ["itemIndex": .integer(index), "details": violations(of: item.0, item.1)]
+      }
+      return ["details": .array(details)]
     }
     let rest = items.dropFirst(keyword == "items" ? 0 : schema["items"]?.array?.count ?? 0)
     guard operand.type == .document, let index = rest.firstIndex(where: { !accepts(operand, $0) })

@@ -264,16 +264,15 @@ struct UpdateParser {
   {
     var filters: [String: ElementTest] = [:]
     for value in values {
-      guard let document = value.document, !document.isEmpty else {
-        throw .server(
-          .failedToParse,
-          "Cannot use an expression without a top-level field name in"
-            + " arrayFilters")
-      }
+      let document = value.document ?? [:]
       let parsed = try FilterParser(context).parse(document)
       try parsed.checkAppliesToElements()
       let names = Set(Self.identifiers(document))
-      guard names.count == 1, let name = names.first else {
+      guard let name = names.first else {
+        throw .server(
+          .failedToParse, "Cannot use an expression without a top-level field name in arrayFilters")
+      }
+      guard names.count == 1 else {
         throw .server(
           .failedToParse,
           "Error parsing array filter :: caused by :: Expected a single top-level field"
@@ -308,7 +307,9 @@ struct UpdateParser {
       if name.hasPrefix("$") {
         return (value.array ?? []).flatMap { $0.document.map(identifiers) ?? [] }
       }
-      return [String(name.prefix { $0 != "." })]
+      // MongoDB reads an empty `$all` as a constant, which has no path.
+      let condition = value.document?["$not"] ?? value
+      return condition == ["$all": []] ? [] : [String(name.prefix { $0 != "." })]
     }
   }
 
