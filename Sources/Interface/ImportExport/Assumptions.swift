@@ -223,15 +223,13 @@ struct Assumptions {
         add("\(shown.name) is text, like its cells", ImportOptions.option(shown.name, as: type))
         continue
       }
-      guard let nearly = column.nearlyReadings, let odd = column.odd,
-        !oddLines.contains(odd.line)
-      else { continue }
-      let type = ColumnReading(nearly, file.preference).type
-      guard type != .text else { continue }
+      guard let odd = column.odd, !oddLines.contains(odd.line) else { continue }
+      let isNearlyTyped = ColumnReading(column.nearlyReadings, file.preference).type != .text
+      guard isNearlyTyped || column.hasOnlyOddAmounts else { continue }
       count += 1
       add(
         "\(shown.name) is text because of `\(odd.text)` in line \(odd.line)",
-        "null '\(odd.text)'")
+        isNearlyTyped ? "null '\(odd.text)'" : "")
     }
   }
 }

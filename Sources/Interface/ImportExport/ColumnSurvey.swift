@@ -4,6 +4,7 @@ import EngineAPI
 struct ColumnSurvey {
   /// Fewer cells than one in so many that are unlike all others are worth a word.
   private static let oddShare = 10
+  private static let amountSampleCount = 100
 
   private(set) var valueCount = 0
   /// Of the cells that agree with each other; nil before the first.
@@ -17,6 +18,8 @@ struct ColumnSurvey {
   private(set) var odd: (line: Int, text: String)?
   /// All such cells have the same text, so it probably stands for a missing value.
   private var hasOneOddText = true
+  /// All such cells are amounts, such as `$5`. The first ``amountSampleCount`` are checked.
+  private(set) var hasOnlyOddAmounts = true
   /// The first ``Placeholder``, and whether it was written without quotes.
   private(set) var placeholder: (text: String, isBare: Bool)?
   /// Placeholders are values, which makes the column text.
@@ -67,6 +70,9 @@ struct ColumnSurvey {
     if common.subtracting([.tight, .narrow]).isEmpty {
       oddCount += 1
       if odd == nil { odd = (record.line, String(record.text(index).prefix(30))) }
+      if hasOnlyOddAmounts, oddCount <= Self.amountSampleCount {
+        hasOnlyOddAmounts = NumberText.isAmount(record[index])
+      }
       hasOneOddText = hasOneOddText && odd?.text.utf8.elementsEqual(record[index]) == true
     } else {
       readings = common

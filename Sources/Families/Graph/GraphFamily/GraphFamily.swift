@@ -18,6 +18,7 @@ public var graphFamily: Family {
 
 private let shellSupport: ShellSupport = {
   var shell = ShellSupport()
+  shell.plainRows = { (rows) throws(EngineError) in try PlainRows(rows) }
   shell.example = "CREATE (:Person {name: 'Ann'});"
   shell.clientPrograms = ["cypher-shell**"]
   shell.typicalStatements = ["match (**", "create (**", "merge (**"]

@@ -45,6 +45,26 @@ struct NumberText {
     (isWhole, hasExponent) = (false, true)
   }
 
+  /// Whether a text is a number, apart from a currency symbol, a unit or an accountant's sign:
+  /// `$1,200`, `15%`, `3 kg`, `(17.75)`, `17.75-`.
+  static func isAmount(_ cell: ArraySlice<UInt8>) -> Bool {
+    guard cell.count <= 40 else { return false }
+    func isMark(_ character: Character) -> Bool {
+      character.isCurrencySymbol || character.isWhitespace || "%()-−".contains(character)
+    }
+    var text = String(decoding: cell, as: UTF8.self).drop(while: isMark)
+    if let space = text.lastIndex(where: \.isWhitespace), text[space...].count <= 4,
+      text[space...].dropFirst().allSatisfy(\.isLetter)
+    {
+      text = text[..<space]
+    }
+    while text.last.map(isMark) == true { text.removeLast() }
+    var scratch: [UInt8] = []
+    return [false, true].contains {
+      NumberText(ArraySlice(text.utf8), hasComma: $0, into: &scratch) != nil
+    }
+  }
+
   /// Reads digits up to the decimal mark, with marks between groups of three.
   /// - Returns: how many digits; nil if they are no number's.
   private mutating func readWhole(

@@ -150,7 +150,7 @@ private struct ExportRequest {
     case .statement(let statement):
       let text = Array(statement.utf8)
       switch try workbench.execute(text.span, in: conversation) {
-      case .rows(let rows): return rows
+      case .rows(let rows): return try conversation.host.family.shellSupport.plainRows(rows)
       case .blocked:
         workbench.cancelWait(of: conversation)
         throw .usage("'\(source)' is blocked by another session")

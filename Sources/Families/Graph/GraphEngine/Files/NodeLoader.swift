@@ -9,8 +9,7 @@ final class NodeLoader: BulkLoader {
   private let label: String
 
   init(_ table: TableShape) {
-    // Cypher has no exact decimals.
-    columns = table.columns.map { $0.type == .decimal ? TableShape.Column($0.name, .real) : $0 }
+    columns = table.columns
     let name = table.name.prefix(1).uppercased() + table.name.dropFirst()
     label = ValueText.name(name)
     target = "nodes :\(label)"
@@ -39,7 +38,11 @@ final class NodeLoader: BulkLoader {
     switch column.type {
     case .boolean: return ["t", "true"].contains(text.lowercased()) ? "true" : "false"
     case .integer: return Int64(text) == nil ? quoted : text
-    case .decimal, .real: return Self.float(text)
+    case .decimal, .real:
+      if column.type == .decimal, !DecimalDigits.fitsDouble(cell[...]) {
+        note("long numbers in \(column.name) are rounded to floats")
+      }
+      return Self.float(text)
     case .date: return "date(\(quoted))"
     case .time: return "localtime(\(quoted))"
     case .timestamp: return "localdatetime(\(Self.instant(text)))"
@@ -47,10 +50,13 @@ final class NodeLoader: BulkLoader {
     case .text: return quoted
     case .json:
       if let property = (try? JSON(parsing: cell)).flatMap(Self.property) { return property }
-      let note = Assumption("objects and mixed lists in \(column.name) are stored as JSON strings")
-      if !assumptions.contains(note) { assumptions.append(note) }
+      note("objects and mixed lists in \(column.name) are stored as JSON strings")
       return quoted
     }
+  }
+
+  private func note(_ text: String) {
+    if !assumptions.contains(Assumption(text)) { assumptions.append(Assumption(text)) }
   }
 
   private static func float(_ text: String) -> String {
