@@ -78,7 +78,7 @@ final class SearchEngine {
     if let filter = request.parameters["filter_path"], response.contentType == Response.json,
       let body = try? JSON(parsing: response.body)
     {
-      response = Response(status: response.status, ResponseFilter(filter).apply(to: body))
+      response = ResponseFilter(filter).response(status: response.status, body)
     }
     return request.method == "HEAD" ? Response(status: response.status, body: []) : response
   }

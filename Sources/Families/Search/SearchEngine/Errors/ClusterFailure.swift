@@ -13,7 +13,8 @@ package struct ClusterFailure {
   package func response(to request: RESTRequest) -> Response {
     guard request.method != "HEAD" else { return Response(status: fault.status, body: []) }
     let filter = request.parameters["filter_path"].map { ResponseFilter($0) }
-    return Response(status: fault.status, filter?.apply(to: fault.body) ?? fault.body)
+    return filter?.response(status: fault.status, fault.body)
+      ?? Response(status: fault.status, fault.body)
   }
 
   package static var noMaster: Self {

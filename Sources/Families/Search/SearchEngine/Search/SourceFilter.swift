@@ -92,6 +92,13 @@ struct ResponseFilter {
     return excludes.isEmpty ? kept : Self.removing(kept, excludes)
   }
 
+  /// Elasticsearch never filters an error. Here, a filter may select parts of it, but not hide it.
+  func response(status: Int, _ body: JSON) -> Response {
+    let kept = apply(to: body)
+    let hidesError = status >= 400 && body["error"] != nil && kept.members.isEmpty
+    return Response(status: status, hidesError ? body : kept)
+  }
+
   /// Patterns for what is inside a member; an empty one means all of it.
   private static func inner(_ patterns: [[String]], _ name: String) -> [[String]] {
     var seen: Set<[String]> = []
