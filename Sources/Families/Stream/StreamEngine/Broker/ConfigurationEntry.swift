@@ -45,7 +45,9 @@ extension Broker {
   func entries(of topic: StreamTopic) -> [ConfigurationEntry] {
     TopicKeys.all.map { key in
       let keys = BrokerKeys.topicDefaults.filter { $0.topicName == key.name }.map(\.key)
-      var synonyms = ConfigurationEntry.synonyms(keys, in: configuration)
+      // Kafka lists minutes and hours only after the setting in milliseconds.
+      var synonyms = Array(
+        ConfigurationEntry.synonyms(keys, in: configuration).drop { $0.name != keys.first?.name })
       if let own = topic.settings.configuration[key.name] {
         synonyms.insert((key.name, own, .topic), at: 0)
       }
