@@ -18,7 +18,7 @@ extension Processor {
     }
     let overrides = try options.flag("override") ?? true
     let ignoresEmpty = try options.flag("ignore_empty_value") ?? false
-    _ = try options.choice("media_type", ["application/json", "text/plain"])
+    try checkMediaType(options)
     return { (document, _) throws(SearchFault) in
       let path = try document.filled(field)
       if !overrides, let old = try? document.value(at: path), old != .null { return }
@@ -33,13 +33,18 @@ extension Processor {
     }
   }
 
+  /// Templates insert values without escaping them.
+  private static func checkMediaType(_ options: Options) throws(SearchFault) {
+    if try options.text("media_type") != "text/plain" { try options.unsupported("media_type") }
+  }
+
   private static func append(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
     -> Action
   {
     let field = try options.requiredText("field")
     let value = try options.required("value")
     let allowsDuplicates = try options.flag("allow_duplicates") ?? true
-    _ = try options.choice("media_type", ["application/json", "text/plain"])
+    try checkMediaType(options)
     return { (document, _) throws(SearchFault) in
       let added = try document.filled(value).list
       try document.change(document.filled(field)) { old in
