@@ -14,12 +14,33 @@ extension Broker {
       lastUsedQueueNumber = first.number
     }
     var isAccepted = true
-    for queue in route.queues where !queue.isGone {
+    let late = publisher.map { Self.lateQueues(in: route, for: $0) } ?? []
+    for queue in route.queues where !queue.isGone && !late.contains(queue.number) {
       if try !accept(message, in: queue, from: publisher) { isAccepted = false }
+    }
+    if !late.isEmpty {
+      try finishErrands()
+      for queue in route.queues where !queue.isGone && late.contains(queue.number) {
+        if try !accept(message, in: queue, from: publisher) { isAccepted = false }
+      }
     }
     for exchange in route.delays { hold(message, in: exchange, of: host) }
     for address in route.replies { sendReply(message, to: address) }
     return isAccepted
+  }
+
+  /// The numbers of the quorum queues that get a message only after the dead letters that it causes
+  /// in classic queues. A channel's first publish to a quorum queue waits for a Raft round trip.
+  ///
+  /// **Source:** RabbitMQ 3.10, rabbit_fifo_client, `register_enqueuer`.
+  private static func lateQueues(in route: Route, for publisher: Channel) -> Set<UInt64> {
+    guard route.queues.count > 1,
+      route.queues.contains(where: { $0.kind == .classic && $0.settings.deadLetterExchange != nil })
+    else { return [] }
+    let unregistered = route.queues.filter {
+      $0.kind == .quorum && $0.remote == nil && publisher.overflowMarks[$0.number] == nil
+    }
+    return Set(unregistered.map(\.number))
   }
 
   /// A queue takes a message: straight to a consumer if one is free and nothing else waits.
@@ -32,6 +53,7 @@ extension Broker {
       forward(message, to: queue, cluster)
       return true
     }
+    if queue.kind == .quorum, let publisher { queue.register(publisher) }
     let settings = queue.settings
     if settings.hasBound, settings.overflow != .dropHead,
       isFull(queue, for: message, from: publisher)

@@ -19,7 +19,7 @@ final class Channel {
   var waitingQueues: [Queue] = []
   /// Messages sent since its session last said something.
   var sentCount = 0
-  /// By queue number; see ``OverflowState/mark``.
+  /// For each quorum queue that it has published to, by queue number; see ``OverflowState/mark``.
   var overflowMarks: [UInt64: Int] = [:]
   var isConfirming = false
   var transaction: Transaction?

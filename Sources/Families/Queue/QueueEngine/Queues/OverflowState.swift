@@ -30,11 +30,15 @@ extension Queue {
     }
   }
 
+  /// Call this before each publish to a quorum queue.
+  func register(_ publisher: Channel) {
+    if publisher.overflowMarks[number] == nil { publisher.overflowMarks[number] = overflow.mark }
+  }
+
   /// Whether a quorum queue rejects a publish.
   /// - Parameter publisher: nil if the channel is on another node.
   func blocks(_ publisher: Channel?) -> Bool {
-    let seenMark = publisher.map { $0.overflowMarks[number] ?? overflow.mark } ?? 0
-    publisher?.overflowMarks[number] = seenMark
+    let seenMark = publisher?.overflowMarks[number] ?? 0
     updateOverflow()
     return overflow.isBlocking && seenMark < overflow.mark
   }
