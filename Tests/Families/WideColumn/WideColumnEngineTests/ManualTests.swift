@@ -47,7 +47,9 @@ import Testing
       let list = harness.session().completions(in: text, at: text.utf8.count)
       #expect(list.candidates.contains { $0.text == expected }, "\(text)")
     }
-    #expect(harness.session().hint(after: "CREATE INDEX ") == "[name] ON table (column)")
+    #expect(
+      harness.session().hint(after: "CREATE INDEX ")
+        == "[name] ON table (column) [USING 'sai' [WITH OPTIONS = {…}]]")
     #expect(harness.session().preamble == ["USE shop;"])
   }
 }
