@@ -1,8 +1,8 @@
 /// The broker settings that Loupe does not implement, so that clients can describe all of them.
 ///
 /// An entry is `name:type=default`. Without `=`, the default is null. A `!` after the type marks a
-/// dynamic setting. The types are `b` BOOLEAN, `h` SHORT, `i` INT, `l` LONG, `d` DOUBLE, `s` STRING,
-/// `L` LIST, `c` CLASS and `p` PASSWORD.
+/// dynamic setting. The types are `b` BOOLEAN, `h` SHORT, `i` INT, `l` LONG, `d` DOUBLE,
+/// `s` STRING, `L` LIST, `c` CLASS and `p` PASSWORD.
 extension BrokerKeys {
   static let idle = keys(in: idleTable, "only tunes a real broker; has no effect", .idle)
   static let fixed = keys(in: ownTable + " " + fixedTable, "cannot be changed in Loupe", .fixed)
