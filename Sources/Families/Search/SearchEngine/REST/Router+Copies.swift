@@ -108,12 +108,10 @@ extension Router {
     try acceptTypeless(call)
     let (alias, copies) = (call.arguments["index"] ?? "", try call.url.activeShards())
     let isDry = try call.url.flag("dry_run") ?? false
-    let (wanted, given) = try Options.read(try call.body(), of: .object("rollover")) {
+    let (wanted, definition) = try Options.read(try call.body(), of: .object("rollover")) {
       (body) throws(SearchFault) in
       (try RolloverConditions(body.json("conditions")), try IndexMaker.Definition(body))
     }
-    var definition = given
-    definition.activeShards = copies
     let stream = call.catalog.dataStream(alias)
     let old = try writeIndex(of: alias, call)
     let conditions = wanted.met(by: old, now: call.now)
