@@ -131,6 +131,6 @@ struct DriverDutyTests {
     _ = prompt.reply("\\connect \(scheme)://h:1")
     #expect(prompt.reply("CREATE (:A);").contains("NotALeader") != writes)
     _ = prompt.reply("\\connect bolt://localhost")
-    #expect(prompt.reply("MATCH (a:A) RETURN count(a);").hasSuffix(writes ? "\n1" : "\n0"))
+    #expect(prompt.reply("MATCH (a) RETURN count(a);").hasSuffix(writes ? "\n1" : "\n0"))
   }
 }

@@ -3,12 +3,14 @@ import EngineAPI
 /// Writes records to a real Kafka.
 ///
 /// Each statement is an idempotent producer with `acks=all`: it numbers its batches, so the broker
-/// discards one that a retry sends again. If the broker grants no producer ID, a batch is retried
-/// only when it was certainly not written.
+/// discards one that a retry sends again. If the broker grants no producer ID, or may already have
+/// expired it, a batch is retried only when it was certainly not written.
 extension RelayedCluster {
   private static let countPerBatch = 1000
   /// Half of the brokers' default `message.max.bytes`.
   private static let batchSizeBytes = 1 << 19
+  /// A broker expires a producer ID by the timestamps of its records, after a day by default.
+  private static let recordAgeMillisecondsMax: Int64 = 3_600_000
 
   func produce(_ call: Call) throws(EngineError) -> Outcome {
     let topic = try topic(try call.word(0, "a topic").text, creates: true)
@@ -20,6 +22,8 @@ extension RelayedCluster {
     let given = try call.arguments.number("count", as: Int.self, atLeast: 1)
     let count = given ?? 1
     var frame = try producerFrame()
+    let isRecent = message.timestamp >= call.now &- Self.recordAgeMillisecondsMax
+    let repetition: Repetition = frame.producerID >= 0 && isRecent ? .idempotent : .unsafe
     var (sentCount, countMax) = (0, Self.countPerBatch)
     var offsets: (first: Int64?, last: Int64) = (nil, 0)
     while sentCount < count {
@@ -38,7 +42,7 @@ extension RelayedCluster {
       if frame.producerID >= 0 { frame.baseSequence = Int32(sentCount & Int(Int32.max)) }
       builder.finish(frame)
       do throws(EngineError) {
-        let offset = try send(Array(builder.bytes), frame, to: topic, partition)
+        let offset = try send(Array(builder.bytes), repetition, to: topic, partition)
         offsets = (offsets.first ?? offset, offset &+ Int64(recordCount - 1))
         sentCount += recordCount
       } catch {
@@ -79,13 +83,13 @@ extension RelayedCluster {
 
   /// - Returns: the offset of the batch's first record.
   private func send(
-    _ batch: [UInt8], _ frame: BatchBuilder.Frame, to topic: Topic, _ partition: Int
+    _ batch: [UInt8], _ repetition: Repetition, to topic: Topic, _ partition: Int
   ) throws(EngineError) -> Int64 {
     var isUncertain = false
     do throws(EngineError) {
       return try ask(
         "Produce", [.init("acks", -1), .init("timeout", Self.timeout)], of: topic, partition,
-        [.init("records", .bytes(batch))], frame.producerID >= 0 ? .idempotent : .unsafe,
+        [.init("records", .bytes(batch))], repetition,
         noteFailure: { isUncertain = isUncertain || Self.isUncertain($0) }
       ).integer("offset")
     } catch {
