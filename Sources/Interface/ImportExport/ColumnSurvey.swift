@@ -20,7 +20,7 @@ struct ColumnSurvey {
   private var hasOneOddText = true
   /// All such cells are amounts, such as `$5`. The first ``amountSampleCount`` are checked.
   private(set) var hasOnlyOddAmounts = true
-  /// The first ``Placeholder``, and whether it was written without quotes.
+  /// The first ``MissingValueWord``, and whether it was written without quotes.
   private(set) var placeholder: (text: String, isBare: Bool)?
   /// Placeholders are values, which makes the column text.
   var keepsPlaceholders = false
@@ -42,7 +42,7 @@ struct ColumnSurvey {
       hasEmptyText = true
       return
     }
-    if Placeholder.matches(record[index]) {
+    if MissingValueWord.matches(record[index]) {
       placeholder = placeholder ?? (record.text(index), form == .plain)
       return
     }

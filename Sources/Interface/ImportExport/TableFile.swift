@@ -41,7 +41,7 @@ public final class TableFile {
   /// Looks at a whole file.
   /// - Parameters:
   ///   - findsKey: looks for a column whose values tell the rows apart, which takes some memory.
-  ///   - keepsDocuments: reads the objects of a JSON file whole, unless an option refers to columns.
+  ///   - keepsDocuments: reads JSON objects whole, unless an option refers to columns.
   /// - Throws: `import` for what can't be read, with the line; `interrupted`.
   public init(
     _ source: SourceFile, _ options: ImportOptions, findsKey: Bool, keepsDocuments: Bool = false
@@ -149,7 +149,9 @@ public final class TableFile {
       case .json(let names, let member, let encoding):
         .json(JSONReader(try decoded(encoding), names: names, rowsMember: member))
       case .documents(let member, let encoding):
-        .documents(JSONDocumentReader(try decoded(encoding), rowsMember: member))
+        .documents(
+          JSONDocumentReader(
+            try decoded(encoding), rowsMember: member, isChecked: shape.holdsDocuments))
       case .workbook(let workbook, let sheet): .sheet(try SheetReader(workbook, sheet))
       }
     return RowStream(reader, layout, options, source.budget)

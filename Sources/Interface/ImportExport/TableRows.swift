@@ -68,7 +68,7 @@ public final class TableRows: RowSource {
 
   private func isPlaceholder(_ index: Int) -> Bool {
     let (cell, type) = (record[file.places[index]], readings[index].type)
-    guard type != .text, type != .json, Placeholder.matches(cell) else { return false }
+    guard type != .text, type != .json, MissingValueWord.matches(cell) else { return false }
     note(.placeholder(Array(cell)), "is read as NULL", index)
     return true
   }

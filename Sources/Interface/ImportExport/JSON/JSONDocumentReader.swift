@@ -8,8 +8,9 @@ final class JSONDocumentReader {
   /// The line of the first value that is not an object.
   private(set) var wrappedLine: Int?
 
-  init(_ source: any InputSource, rowsMember: String?) {
+  init(_ source: any InputSource, rowsMember: String?, isChecked: Bool) {
     values = JSONValues(source, rowsMember: rowsMember, areDocuments: true)
+    values.isChecked = isChecked
   }
 
   func next(_ record: inout Record) throws(EngineError) -> Bool {
@@ -17,7 +18,7 @@ final class JSONDocumentReader {
     var text: [UInt8] = []
     switch element {
     case .value(let value): value.write(to: &text)
-    case .nonstandard(let bytes), .undecodable(let bytes):
+    case .verbatim(let bytes), .undecodable(let bytes):
       text = bytes.map { $0 == 10 || $0 == 13 ? 0x20 : $0 }
     }
     if text.first != UInt8(ascii: "{") {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Splits a stream into JSON values without parsing them. An outer array is split into its elements.
+/// Splits a stream into JSON values without parsing them. An outer array yields its elements.
 ///
 /// It also accepts what Kibana's Console adds to JSON: comments (`//`, `/* */` and `#`), which it
 /// removes, and strings between `"""`, which it rewrites.

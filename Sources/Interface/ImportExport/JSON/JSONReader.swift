@@ -28,7 +28,7 @@ final class JSONReader {
     record.begin(line: values.line)
     switch element {
     case .value(let value): add(value, to: &record)
-    case .nonstandard(let text), .undecodable(let text): record.add(text, .text)
+    case .verbatim(let text), .undecodable(let text): record.add(text, .text)
     }
     guard names.count <= Self.columnCountMax else {
       throw .file(

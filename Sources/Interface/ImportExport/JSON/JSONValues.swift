@@ -9,8 +9,9 @@ import EngineAPI
 final class JSONValues {
   enum Element {
     case value(JSON)
-    /// A value with NaN or Infinity, which Python writes although JSON has no such numbers.
-    case nonstandard([UInt8])
+    /// A document as it is in the file. It may have NaN or Infinity, which Python writes although
+    /// JSON has no such numbers.
+    case verbatim([UInt8])
     /// Text in another encoding. The caller finds out which, and reads the file again.
     case undecodable([UInt8])
   }
@@ -20,6 +21,8 @@ final class JSONValues {
   private let rowsMember: String?
   private let areDocuments: Bool
   private var isFirst = true
+  /// An earlier pass has checked the syntax of the documents.
+  var isChecked = false
   /// The unread rows of the envelope.
   private var list: ArraySlice<JSON> = []
   /// The member whose elements are read.
@@ -44,9 +47,13 @@ final class JSONValues {
   func next() throws(EngineError) -> Element? {
     if let value = list.popFirst() { return .value(value) }
     guard let text = try elements.next() else { return nil }
-    let element = try parse(text)
     defer { isFirst = false }
-    guard isFirst, rowsMember != "" else { return element }
+    guard isFirst, rowsMember != "" else {
+      guard areDocuments else { return try parse(text) }
+      if !isChecked { _ = try parse(text) }
+      return .verbatim(text)
+    }
+    let element = try parse(text)
     if case .undecodable = element { return element }
     if case .value(.object(let members)) = element, !elements.isInArray, try elements.isAtEnd() {
       openEnvelope(members)
@@ -60,7 +67,7 @@ final class JSONValues {
     do throws(JSON.SyntaxError) { return .value(try JSON(parsing: text)) } catch {
       guard String(validating: text, as: UTF8.self) != nil else { return .undecodable(text) }
       if areDocuments, (try? JSON(parsing: JSONText.withoutNonFinite(text))) != nil {
-        return .nonstandard(text)
+        return .verbatim(text)
       }
       let rest = text[min(error.offset, text.count)...].prefix { $0 != 10 }.prefix(20)
       let position = rest.isEmpty ? "" : " at `\(String(decoding: rest, as: UTF8.self))`"

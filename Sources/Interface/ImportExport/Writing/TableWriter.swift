@@ -33,8 +33,8 @@ enum CellKind {
 /// reader that it is a text. Where it would have them anyhow, its column's name has them, too. An
 /// empty text is `""`, and NULL is an empty field.
 ///
-/// Readers skip blank rows, so a row of only NULLs needs a mark. That is `""` in a column of numbers,
-/// booleans or times, where it cannot be text. Without such a column, it is the word `NULL`.
+/// Readers skip blank rows, so a row of only NULLs needs a mark. That is `""` in a column of
+/// numbers, booleans or times, where it cannot be text. Without such a column, it is `NULL`.
 ///
 /// **Source:** RFC 4180. **Differs:** lines end with a line feed alone.
 public final class DelimitedWriter: TableWriter {

@@ -83,13 +83,15 @@ struct ExtendedJSONReader {
     let text = String(decoding: digits, as: UTF8.self)
     if let whole = Int(text) { return .integer(whole) }
     let double = Double(text) ?? .nan
-    guard keepsDigits, !DecimalDigits.fitsDouble(digits) else { return .double(double) }
     // Many programs print a double with 17 digits, where fewer would identify it.
-    let isPrintedDouble =
-      text.contains(".") && double.isNormal
-      && DecimalDigits.significant(in: digits).count <= 17
-    return isPrintedDouble
-      ? .double(double) : Decimal128(text).map { .decimal128($0) } ?? .double(double)
+    var isPrintedDouble: Bool {
+      digits.contains(UInt8(ascii: ".")) && double.isNormal
+        && (digits.count <= 18 || DecimalDigits.significant(in: digits).count <= 17)
+    }
+    guard keepsDigits, !isPrintedDouble, !DecimalDigits.fitsDouble(digits) else {
+      return .double(double)
+    }
+    return Decimal128(text).map { .decimal128($0) } ?? .double(double)
   }
 
   private mutating func readString() throws(EngineError) -> String {

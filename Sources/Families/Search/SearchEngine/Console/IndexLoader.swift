@@ -103,8 +103,9 @@ final class IndexLoader: DetailedLoader {
     body.append(0x0A)
     guard !awaitsSource else { return awaitsSource = false }
     itemCount += 1
-    // Only a short line is worth parsing again.
-    guard line.count < 1024,
+    // Parsing every document again would be slow.
+    let start = line.drop { !ASCII.isWord($0) }
+    guard ["index", "create", "update", "delete"].contains(where: { start.starts(with: $0.utf8) }),
       let action = (try? JSON(parsing: Array(line))).flatMap(BulkLines.action)
     else { return }
     awaitsSource = action.name != "delete"

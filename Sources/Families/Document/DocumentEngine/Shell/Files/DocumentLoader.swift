@@ -142,10 +142,13 @@ final class DocumentLoader: BulkLoader {
         index > json.startIndex && json[index - 1] == UInt8(ascii: "-") ? index - 1 : index
       let number = json[start...].prefix { ASCII.isDigit($0) || ".eE+-".utf8.contains($0) }
       index = number.endIndex
-      guard !DecimalDigits.fitsDouble(number) else { continue }
+      guard number.count > 18 || number.contains(where: { $0 > UInt8(ascii: "9") }) else {
+        continue
+      }
       switch ExtendedJSONReader.number(number, keepsDigits: true) {
       case .decimal128: noteDecimal(number)
-      case .double(let value) where !value.isNormal: noteRounding(number, to: "\(value)")
+      case .double(let value) where !value.isNormal && !DecimalDigits.fitsDouble(number):
+        noteRounding(number, to: "\(value)")
       default: break
       }
     }

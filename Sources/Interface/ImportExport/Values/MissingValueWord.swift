@@ -2,7 +2,7 @@
 ///
 /// They are NULL in a column of numbers, dates or booleans. In a text column they stay text,
 /// because `NA` is also a country code.
-enum Placeholder {
+enum MissingValueWord {
   private static let words = ["NA", "N/A", "n/a", "#N/A", "<NA>", "None", "null", "nan", "NaT"]
     .map { Array($0.utf8) }
 
