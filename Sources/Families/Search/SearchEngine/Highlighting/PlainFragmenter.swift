@@ -17,7 +17,8 @@ struct PlainFragmenter {
     let short = ends.prefix { $0 < style.noMatchSize }
     let end =
       ends.dropFirst(short.count).first == style.noMatchSize ? style.noMatchSize : short.last
-    return end.map { [String(decoding: first.units[..<$0], as: UTF16.self)] } ?? []
+    guard let end, end > 0 else { return [] }
+    return [String(decoding: first.units[..<end], as: UTF16.self)]
   }
 
   private func scored(_ text: MarkedText) -> [(text: String, score: Float)] {

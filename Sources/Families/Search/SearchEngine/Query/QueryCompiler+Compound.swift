@@ -22,7 +22,8 @@ extension QueryCompiler {
     let allowsOnlyNegative = try options.flag("adjust_pure_negative") ?? true
     if plan.must.isEmpty, plan.filter.isEmpty, plan.should.isEmpty {
       if plan.not.isEmpty { return .all(score: boost) }
-      if !allowsOnlyNegative { return .nothing }
+      // Elasticsearch rebuilds such a query around `match_all`, without `minimum_should_match`.
+      return allowsOnlyNegative ? .bool(plan) : .nothing
     }
     return minimum?.applied(to: .bool(plan)) ?? .bool(plan)
   }
