@@ -36,6 +36,7 @@ import Testing
   func `a type constraint of an earlier release is exported in a form that loads`(
     type: String, exported: String
   ) throws {
+    _ = try session.execute("CREATE (:A);")
     _ = try session.execute("CREATE CONSTRAINT c FOR (a:A) REQUIRE a.v IS :: INTEGER;")
     database.store.constraints[0].kind = .hasType(type)
     let statement = try #require(try session.exportStatement("*", file: "x.cypher"))
