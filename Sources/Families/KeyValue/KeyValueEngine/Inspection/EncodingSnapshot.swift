@@ -92,7 +92,7 @@ extension EncodingSnapshot {
     case .tableHash:
       "a hash table; a field and its value share one allocation if the value is short"
     case .expiringHash:
-      "a hash table, and a heap of the fields that have a TTL (Redis uses listpackex if it is small)"
+      "a hash table, and a heap of the fields that have a TTL (Redis uses listpackex if small)"
     case .packedSortedSet: "one listpack of alternating members and scores, sorted by score"
     case .treeSortedSet:
       "a hash table of members, and a B+tree ordered by score, with counts for ranks"

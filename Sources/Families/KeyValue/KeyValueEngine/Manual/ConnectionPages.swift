@@ -49,7 +49,7 @@ extension KeyValueManual {
           ("CLIENT NO-EVICT ON", "OK")),
         page(
           "CLIENT NO-TOUCH", "<ON | OFF>",
-          "Keeps this session's commands, except TOUCH, from updating the LRU and LFU data of keys.",
+          "Keeps this session's commands, except TOUCH, from updating keys' LRU and LFU data.",
           "O(1)", ("CLIENT NO-TOUCH ON", "OK")),
         page(
           "CLIENT PAUSE", "timeout [WRITE | ALL]",

@@ -68,7 +68,8 @@ extension KeyValueManual {
         page(
           "HEXPIRETIME", "key \(fieldList)",
           "Returns the expiration time of hash fields in Unix seconds.", "O(1) per field",
-          sessionHash, expiring, ("HEXPIRETIME session FIELDS 1 token", "1) (integer) 33177117420")),
+          sessionHash, expiring,
+          ("HEXPIRETIME session FIELDS 1 token", "1) (integer) 33177117420")),
         page(
           "HPEXPIRETIME", "key \(fieldList)",
           "Returns the expiration time of hash fields in Unix milliseconds.", "O(1) per field",

@@ -1,5 +1,5 @@
-/// The value of a hash in which some fields have a TTL: a table of fields, and an ``ExpiryQueue`` of
-/// those that expire.
+/// The value of a hash in which some fields have a TTL: a table of fields, and an ``ExpiryQueue``
+/// of those that expire.
 ///
 ///     [ EntryTable │ ExpiryQueue │ index in the database's ExpiringHashQueue ]
 ///

@@ -150,7 +150,8 @@ extension Broker {
   }
 
   /// The consumer count in `queue.declare-ok`. A stream reports none. A quorum queue omits standby
-  /// consumers, but counts each unacknowledged `basic.get` and each canceled consumer with messages.
+  /// consumers, but counts each unacknowledged `basic.get` and each canceled consumer that still
+  /// has messages.
   func reportedConsumerCount(of queue: Queue) -> Int {
     guard queue.kind == .quorum else { return queue.kind == .stream ? 0 : queue.consumerCount }
     let activeCount = min(queue.consumerCount, queue.hasSingleActiveConsumer ? 1 : .max)

@@ -178,7 +178,8 @@ struct GeoBox {
 }
 
 extension Options {
-  /// Whether `validation_method` wraps coordinates that are out of range. Otherwise they are refused.
+  /// Whether `validation_method` wraps coordinates that are out of range, which are otherwise
+  /// refused.
   func coercesCoordinates() throws(SearchFault) -> Bool {
     try choice("validation_method", ["strict", "coerce", "ignore_malformed"]) == "coerce"
   }

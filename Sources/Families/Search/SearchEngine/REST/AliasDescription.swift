@@ -64,8 +64,9 @@ enum AliasDescription {
     guard hidden.isEmpty || others.isEmpty else {
       throw SearchFault(
         "illegal_state_exception",
-        "alias [\(name)] has is_hidden set to true on indices [\(hidden.joined(separator: ","))] but "
-          + "does not have is_hidden set to true on indices [\(others.joined(separator: ","))]; "
+        "alias [\(name)] has is_hidden set to true on indices [\(hidden.joined(separator: ","))] "
+          + "but does not have is_hidden set to true on indices "
+          + "[\(others.joined(separator: ","))]; "
           + "alias must have the same is_hidden setting on all indices", status: 500)
     }
     let writers = owners.filter { $0.alias?["is_write_index"]?.bool == true }.map(\.index)

@@ -1,4 +1,4 @@
-/// One step of a stemmer: a list of endings, of which the first that matches is removed or replaced.
+/// One step of a stemmer: a list of endings. The first that matches is removed or replaced.
 ///
 ///     4 ovi em 3 čt>ck e?>?
 ///

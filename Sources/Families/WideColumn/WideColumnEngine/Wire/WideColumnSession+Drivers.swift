@@ -106,7 +106,8 @@ extension WideColumnSession {
     if plan.nearest != nil, isPaged, let asked = request.pageSize {
       warnings.append(
         "Top-K queries do not support paging and the page size is set to \(asked), which is less"
-          + " than LIMIT \(plan.limit). The page size has been set to \(plan.limit) to match the LIMIT."
+          + " than LIMIT \(plan.limit). The page size has been set to \(plan.limit)"
+          + " to match the LIMIT."
       )
     }
     guard !isPaged || plan.sorting.isEmpty else {

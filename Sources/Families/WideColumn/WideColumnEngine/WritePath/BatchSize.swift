@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The limit on a batch that writes to several partitions: `batch_size_fail_threshold_in_kb`.
 ///
-/// **Source:** Cassandra 4.0, `BatchStatement.verifyBatchSize` and the `dataSize` of rows and cells.
+/// **Source:** Cassandra 4.0, `BatchStatement.verifyBatchSize` and `dataSize` of rows and cells.
 /// **Differs:** the sizes of deletions and of collection keys are approximate.
 enum BatchSize {
   static let bytesMax = 50 << 10
