@@ -9,7 +9,7 @@ extension MetaCommand {
   /// `\export`: the way back of `\import`.
   static let exportCommand = MetaCommand(
     name: "export", group: .data,
-    syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME] [formulas escape]",
+    syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME]",
     summary: "export a table or query result to a file",
     details: [
       "The file extension selects the format: .csv, .tsv, .xlsx, .json, .jsonl, .md, "
