@@ -27,7 +27,9 @@ struct UnifiedFragmenter {
   }
 
   func fragments(_ texts: [MarkedText]) -> [String] {
-    var passages = texts.indices.flatMap { self.passages(of: texts[$0], $0) }
+    // Lucene joins the values, and ignores a match that starts at the end of the joined text.
+    let searched = texts.indices.dropLast(texts.last?.units.isEmpty == true ? 1 : 0)
+    var passages = searched.flatMap { self.passages(of: texts[$0], $0) }
     if passages.isEmpty, style.noMatchSize > 0,
       let first = texts.firstIndex(where: { !$0.units.isEmpty })
     {
