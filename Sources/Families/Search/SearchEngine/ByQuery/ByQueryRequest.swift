@@ -49,7 +49,7 @@ struct ByQueryRequest {
     refresh = try RefreshPolicy(url)
     waitsForCompletion = try url.flag("wait_for_completion") ?? true
     if kind == .reindex { try readReindex(call) } else { try readQuery(call) }
-    try readLimit(url, "max_docs", "size")
+    try readLimit(url, "size", "max_docs")
     try readConflicts(url)
     try readSlices(url)
     requestsPerSecond = try Self.requestsPerSecond(url) ?? -1
@@ -100,7 +100,7 @@ struct ByQueryRequest {
     }
     let source = try Options.read(try call.body(), of: .object("reindex")) {
       (body) throws(SearchFault) -> JSON? in
-      try readLimit(body, "max_docs", "size")
+      try readLimit(body, "size", "max_docs")
       try readConflicts(body)
       try readScript(body, call)
       _ = try body.nested("dest") { (dest) throws(SearchFault) in try readDestination(dest) }
@@ -112,10 +112,10 @@ struct ByQueryRequest {
     }
     writeOptions.requiresAlias = try call.url.flag("require_alias") ?? false
     try readSearch(source ?? .object([]), SearchTransport(), call.url)
+    guard destination.index != nil else { throw .validation("index must be specified") }
     guard !indexNames.isEmpty else {
       throw .validation("use _all if you really want to copy from all existing indexes")
     }
-    guard destination.index != nil else { throw .validation("index must be specified") }
     if sourceFilter.isOff { throw .validation("_source:false is not supported in this context") }
     if writeOptions.operation == "create" { try writeOptions.validate(id: nil) }
   }
