@@ -240,6 +240,7 @@ let platform: [Target] = [
   .systemLibrary(
     name: "CEdit", path: "Sources/Platform/C/CEdit", pkgConfig: "libedit",
     providers: [.apt(["libedit-dev"]), .brew(["libedit"])]),
+  .target(name: "CFibers", path: "Sources/Platform/C/CFibers"),
   .target(
     name: "CLua", path: "Sources/Platform/C/CLua",
     cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
@@ -262,10 +263,9 @@ let plugins: [Target] = [
 ]
 
 let programModules = [
-  "BundledLessons", "CAllocator", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
+  "BundledLessons", "CAllocator", "CFibers", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
   "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Simulation", "Sockets",
-  "Storage",
-  "TLS", "Topologies", "Workbench",
+  "Storage", "TLS", "Topologies", "Workbench",
 ]
 
 let program: Target = .executableTarget(

@@ -25,11 +25,18 @@ public final class InterruptFlag: Sendable {
   private let state = Atomic<UInt64>(0)
   private let holderCount = Atomic<UInt64>(0)
   private let isDeferred = Atomic<Bool>(false)
+  private let wantsPause = Atomic<Bool>(false)
 
   public init() {}
 
   public var isSet: Bool {
     state.load(ordering: .relaxed) & Self.every != 0 && !isDeferred.load(ordering: .relaxed)
+  }
+
+  /// Whether the running statement should let other clients run; see ``StatementScheduler``.
+  public var isPauseRequested: Bool {
+    get { wantsPause.load(ordering: .relaxed) }
+    set { wantsPause.store(newValue, ordering: .relaxed) }
   }
 
   /// Hides the flag from work that must not stop halfway, such as a replica applying its log.
@@ -90,6 +97,15 @@ public final class InterruptFlag: Sendable {
         (isDone, state) = flag.state.weakCompareExchange(
           expected: state, desired: state & InterruptFlag.final, ordering: .relaxed)
       }
+    }
+
+    /// Gives up the flag for a pause, after which ``begin()`` takes it again.
+    /// - Returns: false, and changes nothing, if the statement has been asked to stop, must not be
+    ///   disturbed, or is not this session's.
+    public func suspend() -> Bool {
+      !flag.isDeferred.load(ordering: .relaxed)
+        && flag.state.compareExchange(expected: number << 8, desired: 0, ordering: .relaxed)
+          .exchanged
     }
 
     /// Asks the session's statement to stop.

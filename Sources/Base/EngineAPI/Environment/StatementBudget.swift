@@ -7,7 +7,7 @@
 ///     machine, container, process ──────────────► MemoryGauge ───┴─► poll ─► nil, or why not
 ///
 /// The gauge is read once for every ``readingIntervalBytes`` that statements say they take, so a
-/// poll costs two comparisons. A poll without a size stands for ``batchSizeBytes``.
+/// poll costs three comparisons. A poll without a size stands for ``batchSizeBytes``.
 public final class StatementBudget {
   /// Why a statement may not go on.
   public enum Stop: Equatable, Sendable {
@@ -26,6 +26,8 @@ public final class StatementBudget {
   /// How often a poll has found too little memory. That depends on the machine, so a statement
   /// during which this grows cannot be replayed.
   public private(set) var memoryStopCount = 0
+  /// Pauses long statements; nil if no other client can be waiting.
+  public var scheduler: (any StatementScheduler)?
   private let memory: (any MemoryGauge)?
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?
@@ -48,6 +50,7 @@ public final class StatementBudget {
   /// Whether the statement may go on, and take so much memory in one piece.
   /// - Returns: nil if it may.
   public func poll(taking sizeBytes: Int = batchSizeBytes) -> Stop? {
+    if interrupt.isPauseRequested { scheduler?.pause() }
     takenBytes &+= sizeBytes
     if takenBytes >= intervalBytes, let stop = readMemory(sizeBytes) { return stop }
     return interrupt.isSet ? interrupt.cause.map { .interrupted($0) } : nil

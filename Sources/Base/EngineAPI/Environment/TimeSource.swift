@@ -75,6 +75,14 @@ public final class StatementClock: TimeSource {
     elapsed.rewind()
   }
 
+  /// Frees the clock for another statement while the current one is paused.
+  /// - Returns: a function that restores the paused statement's readings.
+  public func setAside() -> () -> Void {
+    let saved = (nowMilliseconds, offsetMilliseconds, elapsed)
+    (offsetMilliseconds, elapsed) = (nil, ElapsedTimes())
+    return { [self] in (nowMilliseconds, offsetMilliseconds, elapsed) = saved }
+  }
+
   /// Repeats recorded readings until ``endStatement()``.
   public func beginReplaying(_ recorded: ElapsedTimes) {
     elapsed = recorded
