@@ -16,7 +16,7 @@ public protocol StatementScheduler: AnyObject {
 /// statements, because the undo journal replays it in that order. `advance()` is not called first.
 public protocol InterleavingEngine: Engine {
   /// Asked again every few milliseconds for as long as the result is ``Admission/wait``.
-  /// - Parameter paused: the engine's paused statements, oldest first; never empty.
+  /// - Parameter paused: the engine's other paused statements, oldest first; never empty.
   func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission
   /// Moves aside whatever the engine keeps about the session's running statement.
   /// - Returns: a function that puts it back, which is called before the statement continues.
@@ -50,6 +50,9 @@ public enum PendingWork {
   case request(any Request, any Session)
   /// A call to ``Preparing``, or the next batch of a result that is computed on demand.
   case read(any Session)
+  /// The session's paused statement, while others are paused too. An interrupted statement
+  /// continues without asking.
+  case resume(any Session)
 }
 
 /// An engine's decision about ``PendingWork``.
