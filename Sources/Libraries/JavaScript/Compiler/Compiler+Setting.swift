@@ -82,7 +82,7 @@ extension Compiler {
     -> Evaluation
   {
     if case .name(let name) = target.kind {
-      if let quick = try textAppend(sign, name, value, target.range) { return quick }
+      if let quick = try localAddition(sign, name, value, target.range) { return quick }
       let read = read(name, target.range)
       let assign = try assignment(to: name, target.range, isDeclaration: false)
       let combine = try combination(sign, value)
@@ -127,9 +127,8 @@ extension Compiler {
     }
   }
 
-  /// `text += more` in a variable adds to the text where it is, so that a text made of many pieces
-  /// costs no more than they do.
-  private func textAppend(
+  /// `sum += more` for a local variable, which needs none of the checks of an assignment.
+  private func localAddition(
     _ sign: ScriptSign, _ name: String, _ value: Expression, _ range: Range<Int>
   ) throws(Fault) -> Evaluation? {
     guard sign == .plus, let binding = names?.binding(of: name), binding.isDeclared,
@@ -140,35 +139,17 @@ extension Compiler {
     let place = place(range)
     return { scope throws(ScriptFault) in
       let target = scope.outer(distance)
-      let realm = scope.realm
-      var before = target.values[slot]
+      let before = target.values[slot]
       let more = try evaluate(scope)
-      // What is added may have changed the variable: the old text counts.
-      if case .string(let old) = before, case .string(let now) = target.values[slot], old == now {
+      let sum: ScriptValue
+      if case .number(let x) = before, case .number(let y) = more {
+        sum = .number(x + y)
       } else {
-        target.values[slot] = before
+        scope.realm.place = place
+        sum = try scope.realm.add(before, more)
       }
-      before = .undefined
-      if case .number(let x) = target.values[slot], case .number(let y) = more {
-        let sum = ScriptValue.number(x + y)
-        target.values[slot] = sum
-        return sum
-      }
-      realm.place = place
-      guard case .string(var text) = target.values[slot] else {
-        let sum = try realm.add(target.values[slot], more)
-        target.values[slot] = sum
-        return sum
-      }
-      let piece = try realm.text(of: try realm.primitive(of: more, prefers: .none))
-      if text.utf8.count + piece.utf8.count > Realm.textLengthMax {
-        throw realm.rangeError("Invalid string length")
-      }
-      try realm.take(bytes: piece.utf8.count)
-      target.values[slot] = .undefined
-      text += piece
-      target.values[slot] = .string(text)
-      return target.values[slot]
+      target.values[slot] = sum
+      return sum
     }
   }
 

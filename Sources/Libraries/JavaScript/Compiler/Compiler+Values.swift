@@ -118,18 +118,20 @@ extension Compiler {
     let parts = try self.values(values)
     return { scope throws(ScriptFault) in
       let realm = scope.realm
-      var result = texts[0]
+      // The result is `long + tail`. Short pieces are appended to the tail in place.
+      var (long, tail) = (ScriptString.flat(""), texts[0])
       for (index, part) in parts.enumerated() {
-        let value = try part.value(scope)
-        if case .string(let text) = value {
-          try realm.append(text, to: &result)
+        let piece = try realm.string(of: try part.value(scope))
+        if piece.sizeBytes < SharedString.sizeBytesMin {
+          try realm.append(piece.text, to: &tail)
         } else {
-          try realm.append(try realm.text(of: value), to: &result)
+          long = try realm.concatenate(try realm.concatenate(long, .flat(tail)), piece)
+          tail = ""
         }
-        result += texts[index + 1]
+        tail += texts[index + 1]
       }
-      if result.utf8.count > 15 { try realm.checkTextLength(result.utf8.count) }
-      return .string(result)
+      if tail.utf8.count > 15 { try realm.checkTextLength(tail.utf8.count) }
+      return try realm.concatenate(long, .flat(tail)).value
     }
   }
 

@@ -44,7 +44,7 @@ extension Realm {
   /// The values of an array, of anything that can be looped over, or of an object with a length.
   func elements(of value: ScriptValue) throws(ScriptFault) -> [ScriptValue] {
     guard case .object(let object) = value else {
-      if case .string = value { return try values(of: value) }
+      if ScriptString(value) != nil { return try values(of: value) }
       if value.isNothing { throw typeError("\(Self.nothing(value)) is not iterable") }
       return []
     }
@@ -62,6 +62,12 @@ extension Realm {
       return elements
     }
     return try values(of: value)
+  }
+
+  /// The same without copying an array, whose holes remain.
+  private func list(of value: ScriptValue) throws(ScriptFault) -> ElementList {
+    if case .object(let object) = value, object.isArray { return object.elements }
+    return ElementList(try elements(of: value))
   }
 
   /// The array that a method changes.
@@ -94,12 +100,11 @@ extension Realm {
         (try array(call).elements.popLast() ?? .undefined).present
       },
       "shift": { call throws(ScriptFault) in
-        let array = try array(call)
-        return array.elements.isEmpty ? .undefined : array.elements.removeFirst().present
+        (try array(call).elements.popFirst() ?? .undefined).present
       },
       "unshift": { call throws(ScriptFault) in
         let array = try growing(call)
-        array.elements.insert(contentsOf: call.arguments, at: 0)
+        array.elements.replace(0..<0, with: call.arguments[...])
         return .number(Double(array.elements.count))
       },
       "splice": { call throws(ScriptFault) in
@@ -112,7 +117,7 @@ extension Realm {
       },
       "sort": { call throws(ScriptFault) in
         let array = try array(call)
-        array.elements = try call.realm.sorted(array.elements, by: call[0])
+        array.elements = ElementList(try call.realm.sorted(array.elements.array, by: call[0]))
         return call.this
       },
       "fill": { call throws(ScriptFault) in
@@ -122,7 +127,7 @@ extension Realm {
         let end = try call.realm.place(of: call[2], in: count, default: count)
         // Converting an argument runs a script's `valueOf`, which may have shortened the array.
         for index in (start..<max(start, end)).clamped(to: array.elements.indices) {
-          array.elements[index] = call[0]
+          array.elements[index] = call[shared: 0]
         }
         return call.this
       },
@@ -135,7 +140,7 @@ extension Realm {
         guard target <= array.elements.count else { return call.this }
         let source = (start..<max(start, end)).clamped(to: array.elements.indices)
         let piece = Array(array.elements[source].prefix(array.elements.count - target))
-        array.elements.replaceSubrange(target..<target + piece.count, with: piece)
+        array.elements.replace(target..<target + piece.count, with: piece[...])
         return call.this
       },
     ]
@@ -154,17 +159,17 @@ extension Realm {
     let range = (start..<start + removedCount).clamped(to: array.elements.indices)
     let removed = Array(array.elements[range])
     try call.realm.take(bytes: 24 * call.count)
-    array.elements.replaceSubrange(range, with: call.arguments.dropFirst(2))
+    array.elements.replace(range, with: call.arguments.dropFirst(2))
     return removed
   }
 
   private static var arrayParts: KeyValuePairs<String, NativeFunction> {
     [
       "slice": { call throws(ScriptFault) in
-        let elements = try call.realm.elements(of: call.this)
+        let elements = try call.realm.list(of: call.this)
         let start = try call.realm.place(of: call[0], in: elements.count, default: 0)
         let end = try call.realm.place(of: call[1], in: elements.count, default: elements.count)
-        return .object(try call.realm.array(Array(elements[start..<max(start, end)])))
+        return .object(try call.realm.array(elements[start..<max(start, end)].map(\.present)))
       },
       "concat": { call throws(ScriptFault) in
         var elements = try call.realm.elements(of: call.this)
@@ -195,10 +200,11 @@ extension Realm {
         return .string(try realm.joinedText(of: .object(try realm.array(texts)), ","))
       },
       "at": { call throws(ScriptFault) in
-        let elements = try call.realm.elements(of: call.this)
+        let elements = try call.realm.list(of: call.this)
         let place = try call.realm.integer(of: call[0])
         let index = place < 0 ? place + Double(elements.count) : place
-        return index >= 0 && index < Double(elements.count) ? elements[Int(index)] : .undefined
+        guard index >= 0, index < Double(elements.count) else { return .undefined }
+        return elements[Int(index)].present
       },
       "flat": { call throws(ScriptFault) in
         let depth = call[0].isNothing ? 1 : try call.realm.integer(of: call[0])
@@ -244,7 +250,7 @@ extension Realm {
     for value in values {
       try step()
       if depth >= 1, case .object(let object) = value, object.isArray {
-        try flatten(object.elements, depth - 1, into: &result)
+        try flatten(object.elements.array, depth - 1, into: &result)
       } else if case .absent = value {
       } else {
         try take(bytes: 24)
@@ -264,15 +270,16 @@ extension Realm {
   }
 
   private static func search(_ call: Invocation, backwards: Bool) throws(ScriptFault) -> Int {
-    let elements = try call.realm.elements(of: call.this)
+    let elements = try call.realm.list(of: call.this)
+    let wanted = call[0]
     let count = elements.count
     if backwards {
       let last =
         call.count > 1 ? try call.realm.place(of: call[1], in: count, default: count) : count
-      return elements.prefix(last + 1).lastIndex { $0 === call[0] } ?? -1
+      return elements.prefix(last + 1).lastIndex { $0 === wanted } ?? -1
     }
     let start = try call.realm.place(of: call[1], in: count, default: 0)
-    return elements[start...].firstIndex { $0 === call[0] } ?? -1
+    return elements[start...].firstIndex { $0 === wanted } ?? -1
   }
 
   private static var arraySearches: KeyValuePairs<String, NativeFunction> {
@@ -284,9 +291,10 @@ extension Realm {
         .number(Double(try search(call, backwards: true)))
       },
       "includes": { call throws(ScriptFault) in
-        let elements = try call.realm.elements(of: call.this)
+        let elements = try call.realm.list(of: call.this)
+        let wanted = call[0]
         let start = try call.realm.place(of: call[1], in: elements.count, default: 0)
-        return .boolean(elements[start...].contains { ScriptValue.isSameValue($0, call[0]) })
+        return .boolean(elements[start...].contains { ScriptValue.isSameValue($0, wanted) })
       },
       "find": { call throws(ScriptFault) in try found(call, backwards: false)?.1 ?? .undefined },
       "findLast": { call throws(ScriptFault) in try found(call, backwards: true)?.1 ?? .undefined },
@@ -303,10 +311,11 @@ extension Realm {
   private static func found(_ call: Invocation, backwards: Bool) throws(ScriptFault) -> (
     Int, ScriptValue
   )? {
-    let elements = try call.realm.elements(of: call.this)
+    let elements = try call.realm.list(of: call.this)
     for step in elements.indices {
       let index = backwards ? elements.count - 1 - step : step
-      if try callback(call, elements[index], index).isTrue { return (index, elements[index]) }
+      let element = elements[index].present
+      if try callback(call, element, index).isTrue { return (index, element) }
     }
     return nil
   }
@@ -324,13 +333,7 @@ extension Realm {
     guard case .object(let function) = call[0], function.isCallable else {
       throw call.realm.typeError("\(try call.realm.inspected(call[0])) is not a function")
     }
-    let elements: [ScriptValue]
-    if case .object(let array) = call.this, array.isArray {
-      elements = array.elements
-    } else {
-      elements = try call.realm.elements(of: call.this)
-    }
-    for (index, element) in elements.enumerated() {
+    for (index, element) in try call.realm.list(of: call.this).enumerated() {
       if case .absent = element { continue }
       guard try body(element, try callback(call, element, index)) else { return }
     }

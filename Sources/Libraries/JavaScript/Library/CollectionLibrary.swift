@@ -70,7 +70,7 @@ extension Realm {
         },
         "set": { call throws(ScriptFault) in
           try call.realm.take(bytes: 80)
-          try Self.table(call, "Map").set(call[0], call[1])
+          try Self.table(call, "Map").set(call[0], call[shared: 1])
           return call.this
         },
       ])
@@ -82,8 +82,8 @@ extension Realm {
       if !call[0].isNothing {
         try call.realm.forEach(of: call[0]) { entry throws(ScriptFault) in
           try call.realm.take(bytes: 80)
-          table.set(
-            try call.realm.get(entry, key: .number(0)), try call.realm.get(entry, key: .number(1)))
+          let key = try call.realm.flattened(try call.realm.get(entry, key: .number(0)))
+          table.set(key, try call.realm.get(entry, key: .number(1)))
           return true
         }
       }
@@ -123,7 +123,7 @@ extension Realm {
   /// The values of a set that another one has, or has not.
   private func filtered(_ call: Invocation, keeps: Bool) throws(ScriptFault) -> ScriptValue {
     let others = ScriptTable()
-    for value in try values(of: call[0]) { others.set(value, value) }
+    for value in try values(of: call[0]) { others.set(try flattened(value), value) }
     let own = try values(of: call.this)
     return .object(try newSet(own.filter { others.contains($0) == keeps }))
   }
@@ -131,7 +131,10 @@ extension Realm {
   private func newSet(_ values: [ScriptValue]) throws(ScriptFault) -> ScriptObject {
     try take(bytes: 80 * values.count)
     let table = ScriptTable()
-    for value in values { table.set(value, value) }
+    for value in values {
+      let key = try flattened(value)
+      table.set(key, key)
+    }
     return object(.set(table), .set)
   }
 

@@ -26,7 +26,7 @@ public struct Inspector {
   public mutating func text(of value: ScriptValue, isTop: Bool = false) throws(ScriptFault)
     -> String
   {
-    if isTop, case .string(let text) = value { return text }
+    if isTop, let text = value.string { return text }
     return try piece(value, indentation: 0).text
   }
 
@@ -57,6 +57,7 @@ public struct Inspector {
     try count(bytes: 16 + indentation + (value.string?.utf8.count ?? 0))
     switch value {
     case .string(let text): return Piece(text: Self.quoted(text))
+    case .sharedString(let shared): return Piece(text: Self.quoted(shared.text))
     case .bigInteger(let number): return Piece(text: "\(number.text)n")
     case .symbol(let symbol): return Piece(text: "Symbol(\(symbol.name))")
     case .number(let number) where number == 0 && number.sign == .minus: return Piece(text: "-0")

@@ -232,6 +232,7 @@ private struct JSONText {
     case .boolean(let flag): append(flag ? "true" : "false")
     case .number(let number): append(number.isFinite ? NumberText.text(of: number) : "null")
     case .string(let text): JSON.write(text, to: &output)
+    case .sharedString(let shared): JSON.write(shared.text, to: &output)
     case .bigInteger: throw realm.typeError("Do not know how to serialize a BigInt")
     case .undefined, .absent, .symbol: return false
     case .object(let object): return try write(object)

@@ -69,56 +69,62 @@ extension Realm {
     return try call.realm.text(of: call.this)
   }
 
+  /// The same for a method that reads only a part of it, so that a shared string is not copied.
+  private static func indexed(_ call: Invocation) throws(ScriptFault) -> ScriptString {
+    if let text = ScriptString(call.this) { return text }
+    return .flat(try subject(call))
+  }
+
   private static var stringParts: KeyValuePairs<String, NativeFunction> {
     [
       "charAt": { call throws(ScriptFault) in
         let place = try call.realm.integer(of: call[0])
-        let character = try subject(call).unit(at: Int(max(-1, min(place, 1e15))))
+        let character = try indexed(call).character(at: Int(max(-1, min(place, 1e15))))
         if case .undefined = character { return .string("") }
         return character
       },
       "at": { call throws(ScriptFault) in
-        let text = try subject(call)
+        let text = try indexed(call)
         let place = try call.realm.integer(of: call[0])
         let index = place < 0 ? place + Double(text.unitCount) : place
-        return text.unit(at: Int(max(-1, min(index, 1e15))))
+        return text.character(at: Int(max(-1, min(index, 1e15))))
       },
       "charCodeAt": { call throws(ScriptFault) in
-        let text = try subject(call)
-        let place = try call.realm.integer(of: call[0])
-        guard place >= 0, place < Double(text.unitCount) else { return .number(.nan) }
-        let index = text.utf16.index(text.startIndex, offsetBy: Int(place))
-        return .number(Double(text.utf16[index]))
+        let text = try indexed(call)
+        let offset = Int(max(-1, min(try call.realm.integer(of: call[0]), 1e15)))
+        return .number(text.codeUnit(at: offset).map { Double($0) } ?? .nan)
       },
       "codePointAt": { call throws(ScriptFault) in
-        let text = try subject(call)
-        let place = try call.realm.integer(of: call[0])
-        guard place >= 0, place < Double(text.unitCount) else { return .undefined }
-        let index = text.utf16.index(text.startIndex, offsetBy: Int(place))
-        return .number(Double(text.unicodeScalars[index].value))
+        let text = try indexed(call)
+        let offset = Int(max(-1, min(try call.realm.integer(of: call[0]), 1e15)))
+        guard let unit = text.codeUnit(at: offset) else { return .undefined }
+        guard UTF16.isLeadSurrogate(unit), let trail = text.codeUnit(at: offset + 1) else {
+          return .number(Double(unit))
+        }
+        return .number(Double(0x10000 + Int(unit & 0x3FF) << 10 + Int(trail & 0x3FF)))
       },
       "slice": { call throws(ScriptFault) in
-        let text = try subject(call)
+        let text = try indexed(call)
         let count = text.unitCount
         let start = try call.realm.place(of: call[0], in: count, default: 0)
         let end = try call.realm.place(of: call[1], in: count, default: count)
-        return .string(text.units(start..<max(start, end)))
+        return try text.slice(start..<max(start, end), in: call.realm)
       },
       "substring": { call throws(ScriptFault) in
-        let text = try subject(call)
+        let text = try indexed(call)
         let count = Double(text.unitCount)
         let start = min(max(0, try call.realm.integer(of: call[0])), count)
         var end = count
         if !call[1].isNothing { end = min(max(0, try call.realm.integer(of: call[1])), count) }
-        return .string(text.units(Int(min(start, end))..<Int(max(start, end))))
+        return try text.slice(Int(min(start, end))..<Int(max(start, end)), in: call.realm)
       },
       "substr": { call throws(ScriptFault) in
-        let text = try subject(call)
+        let text = try indexed(call)
         let count = text.unitCount
         let start = try call.realm.place(of: call[0], in: count, default: 0)
         var length = Double(count - start)
         if !call[1].isNothing { length = min(length, try call.realm.integer(of: call[1])) }
-        return .string(text.units(start..<start + Int(max(0, length))))
+        return try text.slice(start..<start + Int(max(0, length)), in: call.realm)
       },
       "split": { call throws(ScriptFault) in try split(call) },
     ]
@@ -142,8 +148,10 @@ extension Realm {
     return .object(try call.realm.array(pieces))
   }
 
-  private static func searched(_ call: Invocation) throws(ScriptFault) -> (String, String, Int) {
-    let text = try subject(call)
+  private static func searched(_ call: Invocation) throws(ScriptFault) -> (
+    ScriptString, String, Int
+  ) {
+    let text = try indexed(call)
     if case .regularExpression? = call[0].object?.content {
       throw call.realm.typeError("First argument must not be a regular expression")
     }
@@ -155,7 +163,7 @@ extension Realm {
     [
       "indexOf": { call throws(ScriptFault) in
         let (text, wanted, start) = try searched(call)
-        return .number(Double(text.firstUnit(of: wanted, from: start) ?? -1))
+        return .number(Double(text.firstIndex(of: wanted, from: start) ?? -1))
       },
       "lastIndexOf": { call throws(ScriptFault) in
         let text = try subject(call)
@@ -165,18 +173,19 @@ extension Realm {
       },
       "includes": { call throws(ScriptFault) in
         let (text, wanted, start) = try searched(call)
-        return .boolean(text.firstUnit(of: wanted, from: start) != nil)
+        return .boolean(text.firstIndex(of: wanted, from: start) != nil)
       },
       "startsWith": { call throws(ScriptFault) in
         let (text, wanted, start) = try searched(call)
-        let rest = start == 0 ? text : text.units(start..<text.unitCount)
-        return .boolean(rest.utf8.starts(with: wanted.utf8))
+        let part = text.text(start..<start + wanted.unitCount)
+        return .boolean(part.utf8.starts(with: wanted.utf8))
       },
       "endsWith": { call throws(ScriptFault) in
-        let text = try subject(call)
+        let text = try indexed(call)
         let end = try call.realm.place(of: call[1], in: text.unitCount, default: text.unitCount)
         let wanted = try call.realm.text(of: call[0])
-        return .boolean(text.units(0..<end).utf8.reversed().starts(with: wanted.utf8.reversed()))
+        let part = text.text(end - wanted.unitCount - 1..<end)
+        return .boolean(part.utf8.reversed().starts(with: wanted.utf8.reversed()))
       },
       "localeCompare": { call throws(ScriptFault) in
         let (a, b) = (try subject(call), try call.realm.text(of: call[0]))
@@ -232,11 +241,11 @@ extension Realm {
         return .string(String(repeating: text, count: Int(count)))
       },
       "concat": { call throws(ScriptFault) in
-        var text = try subject(call)
+        var text = try indexed(call)
         for argument in call.arguments {
-          try call.realm.append(try call.realm.text(of: argument), to: &text)
+          text = try call.realm.concatenate(text, try call.realm.string(of: argument))
         }
-        return .string(text)
+        return text.value
       },
       "normalize": { call throws(ScriptFault) in
         let text = try subject(call)

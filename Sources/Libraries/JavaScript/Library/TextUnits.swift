@@ -8,15 +8,6 @@ extension String {
     utf16.index(startIndex, offsetBy: offset, limitedBy: endIndex) ?? endIndex
   }
 
-  /// The character at a place; `undefined` beyond the end. Half of a pair is U+FFFD.
-  func unit(at offset: Int) -> ScriptValue {
-    guard offset >= 0, offset < unitCount else { return .undefined }
-    let index = index(ofUnit: offset)
-    let unit = utf16[index]
-    return .string(
-      Unicode.Scalar(unit).map { String(Character($0)) } ?? "\u{FFFD}")
-  }
-
   /// The text between two places.
   func units(_ range: Range<Int>) -> String {
     if range.isEmpty { return "" }
@@ -24,14 +15,10 @@ extension String {
     return String(self[index(ofUnit: range.lowerBound)..<index(ofUnit: range.upperBound)])
   }
 
-  /// Where another text begins, at or after a place.
-  func firstUnit(of other: String, from start: Int) -> Int? {
-    let (text, wanted) = (Array(utf8), Array(other.utf8))
-    let isPlain = text.count == unitCount
-    let first = isPlain ? start : utf8.distance(from: startIndex, to: index(ofUnit: start))
-    guard let found = Self.search(wanted, in: text, from: first) else { return nil }
-    return isPlain
-      ? found : utf16.distance(from: startIndex, to: utf8.index(startIndex, offsetBy: found))
+  /// Where another text begins first.
+  func firstUnit(of other: String) -> Int? {
+    Self.search(Array(other.utf8), in: Array(utf8), from: 0)
+      .map { utf16.distance(from: startIndex, to: utf8.index(startIndex, offsetBy: $0)) }
   }
 
   /// Where another text begins last, at or before a place.

@@ -7,7 +7,7 @@ extension Realm {
   public func primitive(of value: ScriptValue, prefers preference: Preference) throws(ScriptFault)
     -> ScriptValue
   {
-    guard case .object(let object) = value else { return value.present }
+    guard case .object(let object) = value else { return try flattened(value.present) }
     if case .host(let host) = object.content, let primitive = host.primitive(in: self) {
       return primitive
     }
@@ -18,7 +18,7 @@ extension Realm {
       guard case .object(let function) = method, function.isCallable else { continue }
       let result = try call(method, this: value, [])
       if case .object = result { continue }
-      return result
+      return try flattened(result)
     }
     throw typeError("Cannot convert object to primitive value")
   }
@@ -31,6 +31,7 @@ extension Realm {
     case .null: return 0
     case .boolean(let flag): return flag ? 1 : 0
     case .string(let text): return NumberText.number(of: text)
+    case .sharedString: return NumberText.number(of: try text(of: value))
     case .bigInteger: throw typeError("Cannot convert a BigInt value to a number")
     case .symbol: throw typeError("Cannot convert a Symbol value to a number")
     case .object: return try number(of: try primitive(of: value, prefers: .number))
@@ -67,6 +68,9 @@ extension Realm {
   public func text(of value: ScriptValue) throws(ScriptFault) -> String {
     switch value {
     case .string(let text): return text
+    case .sharedString(let shared):
+      try take(bytes: shared.sizeBytes)
+      return shared.text
     case .number(let number): return NumberText.text(of: number)
     case .undefined, .absent: return "undefined"
     case .null: return "null"
@@ -86,7 +90,8 @@ extension Realm {
       throw typeError("Cannot convert undefined or null to object")
     default:
       return ScriptObject(
-        keys: noKeys, prototype: try prototype(of: value), .wrapper(WrappedValue(value)))
+        keys: noKeys, prototype: try prototype(of: value),
+        .wrapper(WrappedValue(try flattened(value))))
     }
   }
 }

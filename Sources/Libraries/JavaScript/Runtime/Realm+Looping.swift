@@ -24,8 +24,8 @@ extension Realm {
     of subject: ScriptValue, _ body: (ScriptValue) throws(ScriptFault) -> Bool
   ) throws(ScriptFault) {
     switch subject {
-    case .string(let text):
-      for character in text.unicodeScalars {
+    case .string, .sharedString:
+      for character in try text(of: subject).unicodeScalars {
         guard try body(.string(String(character))) else { return }
       }
       return
@@ -63,7 +63,7 @@ extension Realm {
   func shownForLoop(_ value: ScriptValue) -> String {
     switch value {
     case .object(let object): object.isCallable ? "function" : "object"
-    case .string, .undefined, .null, .absent: Self.nothing(value)
+    case .string, .sharedString, .undefined, .null, .absent: Self.nothing(value)
     default: "\(value.typeName) \((try? text(of: value)) ?? "")"
     }
   }
@@ -153,7 +153,7 @@ extension Realm {
   func copyProperties(of source: ScriptValue, to target: ScriptObject, except: [PropertyKey])
     throws(ScriptFault)
   {
-    if case .string(let text) = source {
+    if let text = source.string {
       for (index, character) in text.enumerated() {
         target.define(String(index), .string(String(character)))
       }

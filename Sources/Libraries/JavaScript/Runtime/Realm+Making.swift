@@ -19,7 +19,7 @@ extension Realm {
   public func array(_ elements: [ScriptValue]) throws(ScriptFault) -> ScriptObject {
     try take(bytes: 96 + elements.count * 24)
     let array = ScriptObject(keys: noKeys, prototype: arrayPrototype, .array)
-    array.elements = elements
+    array.elements = ElementList(elements)
     return array
   }
 

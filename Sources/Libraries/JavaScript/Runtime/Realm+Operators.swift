@@ -3,23 +3,12 @@ import EngineAPI
 /// Operators between two values, where numbers alone don't do.
 extension Realm {
   func add(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> ScriptValue {
-    switch (a, b) {
-    case (.number(let x), .number(let y)): return .number(x + y)
-    case (.string(let x), .string(let y)): return .string(try joined(x, y))
-    case (.string(let x), .number(let y)): return .string(try joined(x, NumberText.text(of: y)))
-    default: break
-    }
-    let left = try primitive(of: a, prefers: .none)
-    let right = try primitive(of: b, prefers: .none)
-    if case .string(let x) = left { return .string(try joined(x, try text(of: right))) }
-    if case .string(let y) = right { return .string(try joined(try text(of: left), y)) }
+    if case .number(let x) = a, case .number(let y) = b { return .number(x + y) }
+    let left = a.object == nil ? a : try primitive(of: a, prefers: .none)
+    let right = b.object == nil ? b : try primitive(of: b, prefers: .none)
+    if let x = ScriptString(left) { return try concatenate(x, try string(of: right)).value }
+    if let y = ScriptString(right) { return try concatenate(try string(of: left), y).value }
     return try arithmetic(.plus, left, right)
-  }
-
-  func joined(_ a: String, _ b: String) throws(ScriptFault) -> String {
-    let count = a.utf8.count + b.utf8.count
-    if count > 15 { try checkTextLength(count) }
-    return a + b
   }
 
   func checkTextLength(_ count: Int) throws(ScriptFault) {
@@ -187,7 +176,8 @@ extension Realm {
   func isEqual(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> Bool {
     switch (a, b) {
     case (.number, .number), (.string, .string), (.boolean, .boolean), (.object, .object),
-      (.symbol, .symbol), (.bigInteger, .bigInteger):
+      (.symbol, .symbol), (.bigInteger, .bigInteger), (.sharedString, .sharedString),
+      (.sharedString, .string), (.string, .sharedString):
       return a === b
     case _ where a.isNothing || b.isNothing: return a.isNothing && b.isNothing
     case (.object, _): return try isEqual(try primitive(of: a, prefers: .none), b)

@@ -4,9 +4,10 @@ extension Realm {
   public func get(_ base: ScriptValue, _ name: String) throws(ScriptFault) -> ScriptValue {
     switch base {
     case .object(let object): return try get(object, name, for: base)
-    case .string(let text):
-      if name == "length" { return .number(Double(text.utf16.count)) }
-      if let index = PropertyKey.index(of: name) { return text.unit(at: index) }
+    case .string, .sharedString:
+      let text = try string(of: base)
+      if name == "length" { return .number(Double(text.unitCount)) }
+      if let index = PropertyKey.index(of: name) { return text.character(at: index) }
       return try get(prototype(.string), name, for: base)
     case .undefined, .null, .absent:
       throw typeError("Cannot read properties of \(Self.nothing(base)) (reading '\(name)')")
@@ -21,7 +22,7 @@ extension Realm {
   func prototype(of value: ScriptValue) throws(ScriptFault) -> ScriptObject {
     switch value {
     case .object(let object): object.prototype ?? objectPrototype
-    case .string: prototype(.string)
+    case .string, .sharedString: prototype(.string)
     case .number: prototype(.number)
     case .boolean: prototype(.boolean)
     case .bigInteger: prototype(.bigInteger)
@@ -89,7 +90,7 @@ extension Realm {
     case .wrapper(let wrapped):
       guard case .string(let text) = wrapped.value else { return nil }
       if name == "length" { return .number(Double(text.utf16.count)) }
-      return PropertyKey.index(of: name).map { text.unit(at: $0) }
+      return PropertyKey.index(of: name).map { ScriptString.flat(text).character(at: $0) }
     case .regularExpression(let expression):
       return name == "lastIndex" ? .number(Double(expression.lastIndex)) : nil
     default: return nil
@@ -103,7 +104,7 @@ extension Realm {
         let element = object.elements[index]
         if case .absent = element {} else { return element }
       }
-      if case .string(let text) = base { return text.unit(at: index) }
+      if let text = ScriptString(base) { return text.character(at: index) }
     }
     if base.isNothing {
       let name = try text(of: key)

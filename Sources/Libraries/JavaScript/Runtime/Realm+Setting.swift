@@ -182,7 +182,7 @@ extension Realm {
       case .host(let host): "[object \(host.className)]"
       default: "#<\(className(of: object))>"
       }
-    case .string(let text): "\"\(text)\""
+    case .string, .sharedString: "\"\(value.string ?? "")\""
     default: (try? text(of: value)) ?? "value"
     }
   }

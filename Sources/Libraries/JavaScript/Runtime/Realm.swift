@@ -55,7 +55,8 @@ public final class Realm {
   var textCount: Int32 = 0
 
   private var stepCount = 0
-  private var takenBytes = 0
+  /// Memory taken since the last poll.
+  var takenBytes = 0
 
   var globals: [String: Variable] = [:]
   /// What was compiled, by its shape.
@@ -155,6 +156,11 @@ public final class Realm {
   /// Counts elements that are about to be appended. A full array moves to twice its memory.
   @inline(__always)
   func makeRoom(for count: Int, in elements: [ScriptValue]) throws(ScriptFault) {
+    try makeRoom(for: count, in: ElementList(elements))
+  }
+
+  @inline(__always)
+  func makeRoom(for count: Int, in elements: ElementList) throws(ScriptFault) {
     let needed = elements.count + count
     try take(bytes: 24 * (needed > elements.capacity ? 2 * needed : count))
   }

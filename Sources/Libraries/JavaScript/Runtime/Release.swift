@@ -31,7 +31,8 @@ struct Release {
   private mutating func take(from object: ScriptObject) {
     guard object.deferred == nil else { return }
     take(&object.values)
-    take(&object.elements)
+    for case .object(let child) in object.elements { objects.append(child) }
+    object.elements = ElementList()
     if let prototype = object.prototype, prototype.prototype?.prototype != nil {
       objects.append(prototype)
       object.prototype = nil

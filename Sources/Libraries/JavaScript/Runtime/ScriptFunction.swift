@@ -18,8 +18,16 @@ public struct Invocation {
     self.newTarget = newTarget
   }
 
-  /// An argument; `undefined` where there is none.
+  /// An argument; `undefined` where there is none. A shared string is copied.
   public subscript(index: Int) -> ScriptValue {
+    guard index < arguments.count else { return .undefined }
+    guard case .sharedString(let text) = arguments[index] else { return arguments[index].present }
+    realm.takenBytes &+= text.sizeBytes
+    return .string(text.text)
+  }
+
+  /// An argument that the function only stores or passes on, so a shared string stays shared.
+  subscript(shared index: Int) -> ScriptValue {
     index < arguments.count ? arguments[index].present : .undefined
   }
 

@@ -31,7 +31,7 @@ public final class ScriptObject {
   public private(set) var deferred: (any DeferredProperties)?
   private var ownKeys: KeyList
   private var ownValues: [ScriptValue]
-  private var ownElements: [ScriptValue] = []
+  private var ownElements = ElementList()
   /// Properties that were removed and still have their place.
   private var gapCount = 0
   public internal(set) var prototype: ScriptObject?
@@ -76,7 +76,7 @@ public final class ScriptObject {
   }
 
   /// Of an array; ``ScriptValue/absent`` is a hole.
-  public internal(set) var elements: [ScriptValue] {
+  public internal(set) var elements: ElementList {
     @inline(__always) get {
       if deferred != nil { makeProperties() }
       return ownElements
@@ -156,7 +156,7 @@ public final class ScriptObject {
   public func define(deferred source: any DeferredProperties) { deferred = source }
 
   /// Gives an array its elements.
-  public func define(elements: [ScriptValue]) { self.elements = elements }
+  public func define(elements: [ScriptValue]) { self.elements = ElementList(elements) }
 
   /// Sets or adds a property that no loop over the object sees.
   public func defineHidden(_ name: String, _ value: ScriptValue) {

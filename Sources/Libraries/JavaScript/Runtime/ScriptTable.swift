@@ -3,6 +3,10 @@ public final class ScriptTable {
   struct Entry {
     var key: ScriptValue
     var value: ScriptValue
+    /// How many entries were added before this one. Loops keep their position as such a number.
+    fileprivate let number: Int
+
+    fileprivate var isRemoved: Bool { if case .absent = key { true } else { false } }
   }
 
   /// What tells keys apart, as `===` does, but for NaN.
@@ -20,6 +24,7 @@ public final class ScriptTable {
       case .number(let number):
         self = .number(number == 0 ? 0 : number.isNaN ? .max : number.bitPattern)
       case .string(let text): self = .name(.name(text))
+      case .sharedString(let shared): self = .name(.name(shared.text))
       case .bigInteger(let number): self = .name(.name("\(number.text) n"))
       case .symbol(let symbol): self = .object(ObjectIdentifier(symbol))
       case .object(let object): self = .object(ObjectIdentifier(object))
@@ -27,9 +32,12 @@ public final class ScriptTable {
     }
   }
 
-  /// A removed entry is `absent`: loops that run keep their place.
+  /// Ordered by number. A removed entry stays as a tombstone until half of all are tombstones.
   private var entries: [Entry] = []
   private var places: [Key: Int] = [:]
+  private var addedCount = 0
+  /// The entries before this position are tombstones.
+  private var firstPlace = 0
 
   var count: Int { places.count }
 
@@ -44,33 +52,45 @@ public final class ScriptTable {
       return
     }
     places[found] = entries.count
-    entries.append(Entry(key: key, value: value))
+    entries.append(Entry(key: key, value: value, number: addedCount))
+    addedCount += 1
   }
 
   func remove(_ key: ScriptValue) -> Bool {
     guard let place = places.removeValue(forKey: Key(key)) else { return false }
-    entries[place] = Entry(key: .absent, value: .absent)
+    entries[place].key = .absent
+    entries[place].value = .absent
+    while firstPlace < entries.count, entries[firstPlace].isRemoved { firstPlace += 1 }
+    if entries.count > 2 * count + 8 { compact() }
     return true
   }
 
-  func removeAll() {
-    for index in entries.indices { entries[index] = Entry(key: .absent, value: .absent) }
-    places = [:]
+  private func compact() {
+    entries.removeAll(where: \.isRemoved)
+    firstPlace = 0
+    places = Dictionary(minimumCapacity: entries.count)
+    for (place, entry) in entries.enumerated() { places[Key(entry.key)] = place }
   }
 
-  /// The next entry from a place on; moves the place behind it.
-  func entry(from index: inout Int) -> Entry? {
-    while index < entries.count {
-      let entry = entries[index]
-      index += 1
-      if case .absent = entry.key { continue }
-      return entry
+  func removeAll() { (entries, places, firstPlace) = ([], [:], 0) }
+
+  /// The first entry with at least the given number, which then moves past that entry.
+  func entry(from number: inout Int) -> Entry? {
+    guard firstPlace < entries.count else { return nil }
+    // Numbers rise by at least one for each position, so without gaps the bounds meet at once.
+    var low = max(firstPlace, entries.count - (addedCount - number))
+    var high = min(entries.count, firstPlace + max(0, number - entries[firstPlace].number))
+    while low < high {
+      let middle = (low + high) / 2
+      if entries[middle].number < number { low = middle + 1 } else { high = middle }
     }
-    return nil
+    guard let entry = entries[low...].first(where: { !$0.isRemoved }) else { return nil }
+    number = entry.number + 1
+    return entry
   }
 
   func takeAll() -> [ScriptValue] {
-    defer { (entries, places) = ([], [:]) }
+    defer { removeAll() }
     return entries.flatMap { [$0.key, $0.value] }
   }
 }

@@ -10,6 +10,9 @@ public enum ScriptValue {
   case boolean(Bool)
   case number(Double)
   case string(String)
+  /// A long string that a script has built. A host reads both kinds with ``string``; the subscript
+  /// of an ``Invocation`` never returns this case.
+  case sharedString(SharedString)
   case bigInteger(BigInteger)
   case symbol(ScriptSymbol)
   case object(ScriptObject)
@@ -32,13 +35,13 @@ public enum ScriptValue {
     case .number(let number): !(number == 0 || number.isNaN)
     case .string(let text): !text.isEmpty
     case .bigInteger(let number): !number.value.isZero
-    case .symbol, .object: true
+    case .sharedString, .symbol, .object: true
     }
   }
 
   public var object: ScriptObject? { if case .object(let object) = self { object } else { nil } }
 
-  public var string: String? { if case .string(let text) = self { text } else { nil } }
+  public var string: String? { ScriptString(self)?.text }
 
   public var number: Double? { if case .number(let number) = self { number } else { nil } }
 
@@ -49,7 +52,7 @@ public enum ScriptValue {
     case .null: "object"
     case .boolean: "boolean"
     case .number: "number"
-    case .string: "string"
+    case .string, .sharedString: "string"
     case .bigInteger: "bigint"
     case .symbol: "symbol"
     case .object(let object): object.isCallable ? "function" : "object"
@@ -71,6 +74,8 @@ public enum ScriptValue {
       true
     case (.bigInteger(let x), .bigInteger(let y)): BigDecimal.compare(x.value, y.value) == 0
     case (.symbol(let x), .symbol(let y)): x === y
+    case (.sharedString(let x), _): x.isSame(as: b)
+    case (_, .sharedString(let y)): y.isSame(as: a)
     default: false
     }
   }

@@ -139,7 +139,7 @@ extension CollectionObject {
       return (writer.finish(), ids.finish(), count)
     }
     writer.begin("documents", .array)
-    for value in given.isArray ? given.elements : [.object(given)] {
+    for value in given.isArray ? given.elements.array : [.object(given)] {
       guard case .object(let object) = value else {
         throw shell.invalid("Argument \"docs\" must be an array of documents")
       }

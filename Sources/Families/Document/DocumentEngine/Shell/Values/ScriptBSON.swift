@@ -22,6 +22,7 @@ extension Shell {
       guard nesting == 0 || text.utf8.count <= Self.stringSizeBytesMax else { throw tooLarge }
       if nesting > 0 { try noteEncoded(bytes: text.utf8.count) }
       return .string(text)
+    case .sharedString(let shared): return try bson(.string(shared.text))
     case .bigInteger(let number):
       guard let whole = number.value.int64 else {
         throw realm.rangeError("a BigInt beyond 64 bits can't be stored")

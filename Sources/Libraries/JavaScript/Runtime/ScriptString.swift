@@ -1,0 +1,135 @@
+/// A string in either representation, indexed by UTF-16 code units without being copied.
+enum ScriptString {
+  case flat(String)
+  case shared(SharedString)
+
+  @inline(__always)
+  init?(_ value: ScriptValue) {
+    switch value {
+    case .string(let text): self = .flat(text)
+    case .sharedString(let text): self = .shared(text)
+    default: return nil
+    }
+  }
+
+  var value: ScriptValue {
+    switch self {
+    case .flat(let text): .string(text)
+    case .shared(let text): .sharedString(text)
+    }
+  }
+
+  /// The whole string. This copies a shared one.
+  var text: String {
+    switch self {
+    case .flat(let text): text
+    case .shared(let text): text.text
+    }
+  }
+
+  var sizeBytes: Int {
+    switch self {
+    case .flat(let text): text.utf8.count
+    case .shared(let text): text.sizeBytes
+    }
+  }
+
+  var unitCount: Int {
+    switch self {
+    case .flat(let text): text.unitCount
+    case .shared(let text): text.unitCount
+    }
+  }
+
+  /// The code unit at an offset; nil outside the string.
+  func codeUnit(at offset: Int) -> UInt16? {
+    guard offset >= 0, offset < unitCount else { return nil }
+    switch self {
+    case .flat(let text): return text.utf16[text.utf16.index(text.startIndex, offsetBy: offset)]
+    case .shared(let text): return text.codeUnit(at: offset)
+    }
+  }
+
+  /// `string[offset]`. Half of a surrogate pair is U+FFFD.
+  func character(at offset: Int) -> ScriptValue {
+    guard let unit = codeUnit(at: offset) else { return .undefined }
+    return .string(String(Unicode.Scalar(unit) ?? "\u{FFFD}"))
+  }
+
+  /// The string between two offsets. A long one is shared, so that slicing it again is cheap.
+  func slice(_ range: Range<Int>, in realm: Realm) throws(ScriptFault) -> ScriptValue {
+    switch self {
+    case .shared(let text): return text.slice(range)
+    case .flat(let text):
+      guard range.count >= SharedString.sizeBytesMin, range.count > text.unitCount / 2 else {
+        return .string(text.units(range))
+      }
+      try realm.take(bytes: 2 * text.utf8.count)
+      return .sharedString(.copy(of: text.units(range)))
+    }
+  }
+
+  /// A copy of the string between two offsets, which may exceed its ends.
+  func text(_ range: Range<Int>) -> String {
+    let range = range.clamped(to: 0..<unitCount)
+    switch self {
+    case .flat(let text): return text.units(range)
+    case .shared(let text): return text.slice(range).string ?? ""
+    }
+  }
+
+  /// The first occurrence of a string at or after an offset. The search looks at ever longer
+  /// parts, so its cost depends on the distance to the match and not on the rest of the string.
+  func firstIndex(of wanted: String, from offset: Int) -> Int? {
+    if wanted.isEmpty { return offset }
+    let start = codeUnit(at: offset).map(UTF16.isTrailSurrogate) == true ? offset + 1 : offset
+    var width = 64 + 2 * wanted.unitCount
+    while true {
+      if let found = text(start..<start + width).firstUnit(of: wanted) { return start + found }
+      if start + width >= unitCount { return nil }
+      width *= 4
+    }
+  }
+}
+
+/// Building strings.
+extension Realm {
+  /// `a + b`, at a cost that is proportional to the shorter string when it is repeated.
+  func concatenate(_ a: ScriptString, _ b: ScriptString) throws(ScriptFault) -> ScriptString {
+    let sizeBytes = a.sizeBytes + b.sizeBytes
+    let atEnd = a.sizeBytes >= b.sizeBytes
+    let (long, short) = atEnd ? (a, b) : (b, a)
+    if short.sizeBytes == 0 { return long }
+    if sizeBytes < SharedString.sizeBytesMin || short.sizeBytes >= sizeBytes / 4 {
+      if sizeBytes > 15 { try checkTextLength(sizeBytes) }
+      return .flat(a.text + b.text)
+    }
+    if sizeBytes > Self.textLengthMax { throw rangeError("Invalid string length") }
+    try take(bytes: 64 + short.sizeBytes)
+    let piece = short.text
+    switch long {
+    case .shared(let text):
+      if let result = text.extendedInPlace(by: piece, atEnd: atEnd) { return .shared(result) }
+      try take(bytes: sizeBytes)
+      return .shared(text.copy(adding: piece, atEnd: atEnd))
+    case .flat(let text):
+      try take(bytes: sizeBytes)
+      let copy = SharedString.copy(of: text)
+      return .shared(
+        copy.extendedInPlace(by: piece, atEnd: atEnd) ?? copy.copy(adding: piece, atEnd: atEnd))
+    }
+  }
+
+  /// `String(value)`, without copying a shared string.
+  func string(of value: ScriptValue) throws(ScriptFault) -> ScriptString {
+    if let string = ScriptString(value) { return string }
+    return .flat(try text(of: value))
+  }
+
+  /// A value in which a shared string is replaced by a copy.
+  @inline(__always)
+  func flattened(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
+    guard case .sharedString = value else { return value }
+    return .string(try text(of: value))
+  }
+}
