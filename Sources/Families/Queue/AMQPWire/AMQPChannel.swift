@@ -32,13 +32,19 @@ final class AMQPChannel {
   // What clients say.
 
   func run(_ request: QueueRequest) {
+    let method = request.method
+    let hasReply =
+      switch method {
+      case .ack, .nack, .reject: false
+      default: !request.has(.noWait)
+      }
     session.run(request) { [unowned self] answer in
       switch answer {
       case .success(let outcome):
-        if request.method == .confirmSelect { isConfirming = true }
-        if !request.has(.noWait) { reply(to: request.method, outcome) }
+        if method == .confirmSelect { isConfirming = true }
+        if hasReply { reply(to: method, outcome) }
       case .failure(let error):
-        let layout = request.method.layout
+        let layout = method.layout
         dialogue.refuse(error, layout.classID, layout.methodID, on: self)
       }
     }
@@ -54,10 +60,10 @@ final class AMQPChannel {
         // What comes back does so before its confirm.
         if isMandatory { session.takePushes() }
         let isTaken = records.first?[field: "confirm"] == .text("ack")
-        var writer = AMQPWriter(60, isTaken ? 80 : 120)
-        writer.number(tag, 8)
-        writer.number(0, 1)
-        dialogue.send(writer, on: number)
+        dialogue.sendBasic(isTaken ? 80 : 120, on: number) { writer in
+          writer.number(tag, 8)
+          writer.number(0, 1)
+        }
       case .success where isConfirming:
         // `\undo` has taken back `confirm.select`; the client would wait forever for its confirm.
         let text = "PRECONDITION_FAILED - the channel is no longer in confirm mode"
@@ -73,7 +79,6 @@ final class AMQPChannel {
     let layout = method.layout
     var writer = AMQPWriter(layout.classID, method == .exchangeUnbind ? 51 : layout.methodID + 1)
     switch method {
-    case .ack, .nack, .reject: return
     case .queueDeclare:
       writer.short(record?.text("queue") ?? "")
       writer.number(record?.number("messages") ?? 0, 4)
@@ -88,7 +93,8 @@ final class AMQPChannel {
       }
       writer.delivery(of: record)
       writer.number(record.number("message_count"), 4)
-      return dialogue.send(writer, with: record, on: number)
+      dialogue.send(writer, on: number)
+      return dialogue.sendContent(of: record, on: number)
     default: break
     }
     dialogue.send(writer, on: number)
@@ -98,19 +104,21 @@ final class AMQPChannel {
 
   func take(_ record: Record) {
     if case .text(let tag)? = record[field: "deliver"] {
-      var writer = AMQPWriter(60, 60)
-      writer.short(tag)
-      writer.delivery(of: record)
-      dialogue.send(writer, with: record, on: number)
+      dialogue.sendBasic(60, on: number) { writer in
+        writer.short(tag)
+        writer.delivery(of: record)
+      }
+      dialogue.sendContent(of: record, on: number)
       sentCount += 1
       if sentCount % Self.sentCountMax == 0 {
         session.run(QueueRequest(.channelOpen)) { _ in }
       }
     } else if record[field: "return"] != nil {
-      var writer = AMQPWriter(60, 50)
-      writer.number(record.number("return"), 2)
-      for name in ["text", "exchange", "routing_key"] { writer.short(record.text(name)) }
-      dialogue.send(writer, with: record, on: number)
+      dialogue.sendBasic(50, on: number) { writer in
+        writer.number(record.number("return"), 2)
+        for name in ["text", "exchange", "routing_key"] { writer.short(record.text(name)) }
+      }
+      dialogue.sendContent(of: record, on: number)
     } else if case .text(let tag)? = record[field: "cancel"] {
       guard dialogue.login?.supports("consumer_cancel_notify") == true else { return }
       var writer = AMQPWriter(60, 30)

@@ -12,6 +12,7 @@ final class AMQPConnection {
   let session: ClientSession
   private let client: Client
   private(set) var channels: [Int: AMQPChannel] = [:]
+  private var channelsBySession: [ObjectIdentifier: AMQPChannel] = [:]
 
   init(of client: Client) throws(EngineError) {
     self.client = client
@@ -28,13 +29,20 @@ final class AMQPConnection {
 
   func openChannel(_ number: Int, of dialogue: AMQPHandler) throws(EngineError) {
     let session = try Self.openSession(named: ".\(number)", of: client)
-    channels[number] = AMQPChannel(number, session, dialogue)
+    let channel = AMQPChannel(number, session, dialogue)
+    channels[number] = channel
+    channelsBySession[ObjectIdentifier(session)] = channel
+  }
+
+  func channel(of session: ClientSession) -> AMQPChannel? {
+    channelsBySession[ObjectIdentifier(session)]
   }
 
   func closeChannel(_ number: Int) {
     // Deliveries that need no acknowledgment have already left their queues.
     channels[number]?.session.takePushes()
     guard let channel = channels.removeValue(forKey: number) else { return }
+    channelsBySession[ObjectIdentifier(channel.session)] = nil
     client.close(channel.session)
   }
 

@@ -87,16 +87,16 @@ struct AMQPFrames {
   }
 
   func send(_ method: AMQPWriter, on channel: Int) throws(EngineError) {
-    var bytes: [UInt8] = []
-    AMQPHandler.write(.method, method.bytes[...], on: channel, to: &bytes)
-    try wire.send(bytes)
+    var writer = AMQPWriter()
+    writer.frame(method, on: channel)
+    try wire.send(writer.bytes)
   }
 
   /// The header and the body of a message.
   func send(properties: MessageProperties, body: [UInt8], on channel: Int) throws(EngineError) {
-    var bytes: [UInt8] = []
-    AMQPHandler.write(properties, body, frameSize: frameSize, on: channel, to: &bytes)
-    try wire.send(bytes)
+    var writer = AMQPWriter()
+    writer.content(properties, body, frameSize: frameSize, on: channel)
+    try wire.send(writer.bytes)
   }
 
   private func frame(_ kind: Kind) throws(EngineError) -> (channel: Int, AMQPReader) {

@@ -24,7 +24,7 @@ extension AMQPHandler {
     writer.number(9, 1)
     writer.table([
       .init("capabilities", .table(Self.capabilities.map { .init($0, .boolean(true)) })),
-      .init("product", .text("RabbitMQ")), .init("version", .text("3.10.25")),
+      .init("product", .text("RabbitMQ")), .init("version", .text(rabbitMQVersion)),
       .init("platform", .text("loupe")),
     ])
     writer.long(Array(AMQPLogin.mechanisms.joined(separator: " ").utf8))
@@ -111,7 +111,7 @@ extension AMQPHandler {
     let elapsed = Int64(client.workbench.clock.stopwatch.monotonicNanoseconds / 1_000_000)
     // RabbitMQ closes the socket without a `connection.close`.
     if heartbeat?.fire(stopwatchMilliseconds: elapsed) == false { return connection.end() }
-    Self.write(.heartbeat, [], on: 0, to: &connection.output)
+    AMQPWriter.append(to: &connection.output) { $0.frame(.heartbeat, on: 0) { _ in } }
     planHeartbeat()
   }
 

@@ -12,7 +12,7 @@ import Workbench
 final class AMQPHandler: ProtocolHandler {
   static let frameSizeMax = 128 << 10
   private static let bodySizeMax = 128 << 20
-  private static let frameEnd: UInt8 = 0xCE
+  static let frameEnd: UInt8 = 0xCE
   static let greeting = Array("AMQP".utf8) + [0, 0, 9, 1]
 
   enum FrameType: UInt8 { case method = 1, header, body, heartbeat = 8 }
@@ -26,6 +26,8 @@ final class AMQPHandler: ProtocolHandler {
   var frameSize = AMQPHandler.frameSizeMax
   var channelLimit = AMQPHandler.channelCountMax
   var heartbeat: AMQPHeartbeat?
+  /// Keeps its buffer from one frame to the next.
+  private var spareReader: AMQPReader?
 
   init(_ connection: Connection) { self.connection = connection }
 
@@ -66,13 +68,22 @@ final class AMQPHandler: ProtocolHandler {
       throw .init(code: 501, text: "FRAME_ERROR - invalid frame")
     }
     let number = Int(input[1]) << 8 | Int(input[2])
-    var reader = AMQPReader(input.extracting(7..<size + 7).withUnsafeBufferPointer { Array($0) })
+    let payload = input.extracting(7..<size + 7)
     switch type {
     case .heartbeat: break
-    case .method: try takeMethod(&reader, on: number)
-    case .header, .body: try takeContent(type, &reader, on: number)
+    case .method:
+      var reader = takeReader(for: payload)
+      try takeMethod(&reader, on: number)
+      spareReader = reader
+    case .header, .body: try takeContent(type, payload, on: number)
     }
     return size + 8
+  }
+
+  private func takeReader(for payload: Span<UInt8>) -> AMQPReader {
+    var reader = spareReader.take() ?? AMQPReader([])
+    reader.load(payload)
+    return reader
   }
 
   private func takeMethod(_ reader: inout AMQPReader, on number: Int) throws(AMQPReader.Fault) {
@@ -137,7 +148,7 @@ final class AMQPHandler: ProtocolHandler {
   }
 
   /// Handles the header or a body frame of a published message.
-  private func takeContent(_ type: FrameType, _ reader: inout AMQPReader, on number: Int)
+  private func takeContent(_ type: FrameType, _ payload: Span<UInt8>, on number: Int)
     throws(AMQPReader.Fault)
   {
     guard let channel = opened?.channels[number] else {
@@ -147,8 +158,10 @@ final class AMQPHandler: ProtocolHandler {
     guard channel.publication != nil, (type == .body) == (channel.publication?.bodySizeBytes != nil)
     else { return refuseFrame(on: channel) }
     if type == .body {
-      channel.publication?.request.body += reader.bytes
+      payload.withUnsafeBufferPointer { channel.publication?.request.body.append(contentsOf: $0) }
     } else {
+      var reader = takeReader(for: payload)
+      defer { spareReader = reader }
       _ = try reader.number(4)
       let size = try reader.number(8)
       guard (0...Self.bodySizeMax).contains(size) else {
@@ -160,13 +173,13 @@ final class AMQPHandler: ProtocolHandler {
       channel.publication?.bodySizeBytes = size
       channel.publication?.request.properties = try MessageProperties(&reader)
     }
-    guard let publication = channel.publication, let size = publication.bodySizeBytes,
-      publication.request.body.count >= size
+    guard let size = channel.publication?.bodySizeBytes,
+      channel.publication?.request.body.count ?? 0 >= size,
+      let publication = channel.publication.take()
     else { return }
     guard publication.request.body.count == size else {
       throw .init(code: 501, text: "FRAME_ERROR - the body is larger than its header states")
     }
-    channel.publication = nil
     channel.publish(publication.request)
   }
 
@@ -218,52 +231,34 @@ final class AMQPHandler: ProtocolHandler {
     if session === opened.session, record[field: "close"] != nil {
       return fail(record.number("close"), record.text("text"))
     }
-    opened.channels.values.first { $0.session === session }?.take(record)
+    opened.channel(of: session)?.take(record)
   }
 
   func send(_ method: AMQPWriter, on channel: Int) {
-    Self.write(.method, method.bytes[...], on: channel, to: &connection.output)
+    AMQPWriter.append(to: &connection.output) { $0.frame(method, on: channel) }
   }
 
-  /// A method with a message behind it.
-  func send(_ method: AMQPWriter, with record: Record, on channel: Int) {
-    send(method, on: channel)
+  /// Sends a method of the class `basic` without building it in a buffer of its own.
+  func sendBasic(_ methodID: Int, on channel: Int, _ fields: (inout AMQPWriter) -> Void) {
+    AMQPWriter.append(to: &connection.output) { output in
+      output.frame(.method, on: channel) { writer in
+        writer.number(60 << 16 | methodID, 4)
+        fields(&writer)
+      }
+    }
+  }
+
+  /// Sends the message that follows a method.
+  func sendContent(of record: Record, on channel: Int) {
     let body: [UInt8] =
       switch record[field: "body"] {
       case .text(let text)?: Array(text.utf8)
       case .bytes(let bytes, _)?: bytes
       default: []
       }
-    Self.write(
-      MessageProperties(recordValue: record[field: "properties"]), body, frameSize: frameSize,
-      on: channel, to: &connection.output)
-  }
-
-  /// The header and the body of a message.
-  static func write(
-    _ properties: MessageProperties, _ body: [UInt8], frameSize: Int, on channel: Int,
-    to output: inout [UInt8]
-  ) {
-    var header = AMQPWriter(60, 0)
-    header.number(body.count, 8)
-    properties.encode(to: &header)
-    write(.header, header.bytes[...], on: channel, to: &output)
-    var rest = body[...]
-    while !rest.isEmpty {
-      write(.body, rest.prefix(frameSize - 8), on: channel, to: &output)
-      rest = rest.dropFirst(frameSize - 8)
+    let properties = MessageProperties(recordValue: record[field: "properties"])
+    AMQPWriter.append(to: &connection.output) {
+      $0.content(properties, body, frameSize: frameSize, on: channel)
     }
-  }
-
-  static func write(
-    _ type: FrameType, _ payload: ArraySlice<UInt8>, on channel: Int, to output: inout [UInt8]
-  ) {
-    var head = AMQPWriter()
-    head.number(Int(type.rawValue), 1)
-    head.number(channel, 2)
-    head.number(payload.count, 4)
-    output += head.bytes
-    output += payload
-    output.append(frameEnd)
   }
 }

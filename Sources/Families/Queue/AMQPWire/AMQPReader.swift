@@ -14,29 +14,44 @@ struct AMQPReader {
     var text = "SYNTAX_ERROR - the frame is truncated"
   }
 
-  let bytes: [UInt8]
+  private(set) var bytes: [UInt8]
   private(set) var offset = 0
 
   init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-  mutating func take(_ count: Int) throws(Fault) -> ArraySlice<UInt8> {
+  /// Starts to read another frame, in the same buffer.
+  mutating func load(_ payload: Span<UInt8>) {
+    offset = 0
+    bytes.removeAll(keepingCapacity: true)
+    payload.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
+  }
+
+  private mutating func skip(_ count: Int) throws(Fault) -> Range<Int> {
     guard count >= 0, count <= bytes.count - offset else { throw Fault() }
     defer { offset += count }
-    return bytes[offset..<offset + count]
+    return offset..<offset + count
+  }
+
+  mutating func take(_ count: Int) throws(Fault) -> ArraySlice<UInt8> {
+    let range = try skip(count)
+    return bytes[range]
   }
 
   /// An unsigned number, most significant byte first.
   mutating func number(_ sizeBytes: Int) throws(Fault) -> Int {
     var value: UInt64 = 0
-    for byte in try take(sizeBytes) { value = value << 8 | UInt64(byte) }
+    for index in try skip(sizeBytes) { value = value << 8 | UInt64(bytes[index]) }
     return Int(truncatingIfNeeded: value)
   }
 
   /// Bits that share a byte, the first one lowest.
-  mutating func bits() throws(Fault) -> UInt8 { try take(1).first ?? 0 }
+  mutating func bits() throws(Fault) -> UInt8 { UInt8(try number(1)) }
 
   mutating func shortText() throws(Fault) -> String {
-    ShortString.text(of: Array(try take(try number(1))))
+    let range = try skip(try number(1))
+    return bytes.withUnsafeBufferPointer {
+      ShortString.text(in: UnsafeBufferPointer(rebasing: $0[range]))
+    }
   }
 
   mutating func longBytes() throws(Fault) -> [UInt8] { Array(try take(try number(4))) }

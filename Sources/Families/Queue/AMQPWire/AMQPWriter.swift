@@ -13,22 +13,72 @@ struct AMQPWriter {
 
   init() {}
 
+  /// Writes directly to the end of a buffer.
+  static func append(to output: inout [UInt8], _ write: (inout AMQPWriter) -> Void) {
+    var writer = AMQPWriter()
+    swap(&writer.bytes, &output)
+    write(&writer)
+    swap(&writer.bytes, &output)
+  }
+
   mutating func number(_ value: Int, _ sizeBytes: Int) {
-    for place in (0..<sizeBytes).reversed() {
-      bytes.append(UInt8(truncatingIfNeeded: value >> (8 * place)))
+    withUnsafeBytes(of: Int64(value).bigEndian) {
+      bytes.append(contentsOf: UnsafeRawBufferPointer(rebasing: $0[(8 - sizeBytes)...]))
     }
   }
 
-  mutating func append(_ more: [UInt8]) { bytes += more }
+  /// Overwrites a number that was written earlier.
+  mutating func replace(at offset: Int, with value: Int, _ sizeBytes: Int) {
+    for index in 0..<sizeBytes {
+      bytes[offset + index] = UInt8(truncatingIfNeeded: value >> (8 * (sizeBytes - 1 - index)))
+    }
+  }
+
+  /// Writes something with its size in the four bytes before it.
+  private mutating func sized(_ write: (inout AMQPWriter) -> Void) {
+    let start = bytes.count
+    number(0, 4)
+    write(&self)
+    replace(at: start, with: bytes.count - start - 4, 4)
+  }
+
+  mutating func frame(
+    _ type: AMQPHandler.FrameType, on channel: Int, _ payload: (inout AMQPWriter) -> Void
+  ) {
+    number(Int(type.rawValue) << 16 | channel, 3)
+    sized(payload)
+    bytes.append(AMQPHandler.frameEnd)
+  }
+
+  mutating func frame(_ method: AMQPWriter, on channel: Int) {
+    frame(.method, on: channel) { $0.bytes += method.bytes }
+  }
+
+  /// The header frame and the body frames of a message.
+  mutating func content(
+    _ properties: MessageProperties, _ body: [UInt8], frameSize: Int, on channel: Int
+  ) {
+    frame(.header, on: channel) { writer in
+      writer.number(60 << 16, 4)
+      writer.number(body.count, 8)
+      properties.encode(to: &writer)
+    }
+    for start in stride(from: 0, to: body.count, by: frameSize - 8) {
+      let end = min(start + frameSize - 8, body.count)
+      frame(.body, on: channel) { $0.bytes += body[start..<end] }
+    }
+  }
 
   /// A longer text, such as an error message, is truncated to 255 bytes.
   mutating func short(_ text: String) {
-    var bytes = ShortString.bytes(of: text)
-    if bytes.count > 255 {
-      let end = (0...255).last { !UTF8.isContinuation(bytes[$0]) } ?? 0
+    bytes.append(0)
+    let start = bytes.count
+    ShortString.append(text, to: &bytes)
+    if bytes.count - start > 255 {
+      let end = (start...start + 255).last { !UTF8.isContinuation(bytes[$0]) } ?? start
       bytes.removeSubrange(end...)
     }
-    short(bytes)
+    bytes[start - 1] = UInt8(bytes.count - start)
   }
 
   mutating func short(_ text: [UInt8]) {
@@ -42,12 +92,12 @@ struct AMQPWriter {
   }
 
   mutating func table(_ fields: FieldTable) {
-    var inner = AMQPWriter()
-    for field in fields {
-      inner.short(field.name)
-      inner.value(field.value)
+    sized { writer in
+      for field in fields {
+        writer.short(field.name)
+        writer.value(field.value)
+      }
     }
-    long(inner.bytes)
   }
 
   private mutating func value(_ value: FieldValue) {
@@ -79,10 +129,8 @@ struct AMQPWriter {
       type("x")
       long(bytes)
     case .array(let elements):
-      var inner = AMQPWriter()
-      for element in elements { inner.value(element) }
       type("A")
-      long(inner.bytes)
+      sized { writer in for element in elements { writer.value(element) } }
     case .table(let fields):
       type("F")
       table(fields)

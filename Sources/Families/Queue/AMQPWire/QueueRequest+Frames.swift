@@ -4,13 +4,15 @@ import QueueEngine
 /// A request as the payload of a method frame, for the server and for the client.
 extension QueueRequest {
   private static let methods = Dictionary(
-    uniqueKeysWithValues: AMQPMethod.allCases.map { ([$0.layout.classID, $0.layout.methodID], $0) })
+    uniqueKeysWithValues: AMQPMethod.allCases.map {
+      ($0.layout.classID << 16 | $0.layout.methodID, $0)
+    })
 
   /// Decodes the fields that follow a method's numbers.
   /// - Returns: nil for an unknown method.
   init?(_ classID: Int, _ methodID: Int, _ reader: inout AMQPReader) throws(AMQPReader.Fault) {
     let isRecoverAsync = (classID, methodID) == (60, 100)
-    guard let method = isRecoverAsync ? .recover : Self.methods[[classID, methodID]] else {
+    guard let method = isRecoverAsync ? .recover : Self.methods[classID << 16 | methodID] else {
       return nil
     }
     self.init(method, flags: isRecoverAsync ? [.noWait] : [])
@@ -18,12 +20,15 @@ extension QueueRequest {
       switch field {
       case .reserved: _ = try reader.number(2)
       case .name(let name):
-        let bytes = Array(try reader.take(try reader.number(1)))
+        let text = try reader.shortText()
         // RabbitMQ skips this check for methods that carry a message.
-        guard method == .publish || String(validating: bytes, as: UTF8.self) != nil else {
+        guard
+          method == .publish
+            || String(validating: ShortString.bytes(of: text), as: UTF8.self) != nil
+        else {
           throw AMQPReader.Fault(code: 501, text: "FRAME_ERROR - Malformed UTF-8 in shortstr")
         }
-        self[name] = ShortString.text(of: bytes)
+        self[name] = text
       case .flags(let all):
         let bits = try reader.bits()
         for (index, flag) in all.enumerated() where bits >> index & 1 == 1 { flags.append(flag) }
@@ -63,6 +68,7 @@ extension MessageProperties {
   init(_ reader: inout AMQPReader) throws(AMQPReader.Fault) {
     self.init()
     let flags = try reader.number(2)
+    guard flags != 0 else { return }
     for (index, property) in Self.kinds.enumerated() where flags >> (15 - index) & 1 == 1 {
       let value: FieldValue
       switch property.kind {
@@ -78,19 +84,20 @@ extension MessageProperties {
   }
 
   func encode(to writer: inout AMQPWriter) {
+    let start = writer.bytes.count
+    writer.number(0, 2)
+    guard !fields.isEmpty else { return }
     var flags = 0
-    var values = AMQPWriter()
     for (index, property) in Self.kinds.enumerated() {
       switch fields[field: property.name] {
-      case .longString(let bytes)?: values.short(bytes)
-      case .integer(let number, _)?: values.number(Int(number), property.kind == .octet ? 1 : 8)
-      case .timestamp(let seconds)?: values.number(Int(truncatingIfNeeded: seconds), 8)
-      case .table(let table)?: values.table(table)
+      case .longString(let bytes)?: writer.short(bytes)
+      case .integer(let number, _)?: writer.number(Int(number), property.kind == .octet ? 1 : 8)
+      case .timestamp(let seconds)?: writer.number(Int(truncatingIfNeeded: seconds), 8)
+      case .table(let table)?: writer.table(table)
       default: continue
       }
       flags |= 1 << (15 - index)
     }
-    writer.number(flags, 2)
-    writer.append(values.bytes)
+    writer.replace(at: start, with: flags, 2)
   }
 }

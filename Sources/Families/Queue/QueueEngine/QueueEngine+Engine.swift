@@ -23,10 +23,10 @@ extension QueueEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    let next = [
-      broker.timers.nextDue, broker.wal.log?.nextSyncMilliseconds, broker.cluster?.wakeMilliseconds,
-    ].compactMap { $0 }.min()
-    return next.flatMap { $0 < Self.horizonMilliseconds ? $0 : nil }
+    let next = min(
+      broker.timers.nextDue ?? .max, broker.wal.log?.nextSyncMilliseconds ?? .max,
+      broker.cluster?.wakeMilliseconds ?? .max)
+    return next < Self.horizonMilliseconds ? next : nil
   }
 
   /// The year 10000. A policy can set a later expiry, which no clock reaches.

@@ -53,4 +53,20 @@ import Testing
     let queue = try replay(operations, as: try #require(MachineVersion(rawValue: version)))
     #expect(queue.consumerCount == count)
   }
+
+  @Test(arguments: [(UInt8(0), 1), (1, 1), (2, 2)])
+  func `the delivery limit grants extra credit only in new entries`(version: UInt8, count: Int)
+    throws
+  {
+    let message = Message(exchange: "", routingKey: "q", properties: MessageProperties(), body: [])
+    let publish = QueueOperation.enqueue(message, isAwaited: false)
+    let request = QueueRequest(.consume, [.consumerTag: "a"])
+    let queue = try replay(
+      [
+        .consume(.init(request: request, prefetchCount: 1, sharedPrefetchCount: 0)), publish,
+        .settle(.requeue, tags: [1]), publish, publish, publish,
+      ], as: try #require(MachineVersion(rawValue: version)),
+      arguments: [TableField("x-delivery-limit", .number(0))])
+    #expect(queue.unackedCount == count)
+  }
 }

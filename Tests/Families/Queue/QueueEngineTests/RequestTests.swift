@@ -142,6 +142,26 @@ struct RequestTests {
       ])
   }
 
+  @Test func `an undo image keeps the queues that wait for a channel to close`() {
+    for line in [
+      "queue.declare q x-single-active-consumer=true", "A: consume q prefetch=1 consumer_tag=a",
+      "B: consume q", "publish q first", "publish q second", "A: cancel a", "A: ack",
+    ] { _ = harness.run(line) }
+    harness.host.takeImage()
+    for line in ["queue.declare other", "\\undo"] { _ = harness.run(line) }
+    #expect(harness.run("A: channel.close").contains("second"))
+  }
+
+  @Test func `a summary names the targets of a request and no password`() {
+    let requests = [
+      QueueRequest(.connectionOpen, [.vhost: "v", .user: "u", .password: "secret"]),
+      QueueRequest(.queueBind, [.queue: "q", .exchange: "e", .routingKey: "k"]),
+      QueueRequest(.consume, [.queue: "q", .consumerTag: "c"]),
+      QueueRequest(.publish, [.routingKey: "k"]),
+    ]
+    #expect(requests.map(\.summary.targets) == [["v", "u"], ["q", "e", "k"], ["q"], ["k"]])
+  }
+
   @Test(arguments: [
     #"queue.declare "" name=durable durable"#, "rabbitmqadmin declare queue name=durable",
   ])

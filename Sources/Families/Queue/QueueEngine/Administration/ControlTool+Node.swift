@@ -4,7 +4,7 @@ import EngineAPI
 extension ControlTool {
   static let nodeTasks: [Order] = [
     report("version", "Shows the RabbitMQ version that Loupe emulates.") { _ in
-      DefinitionsFile.version
+      rabbitMQVersion
     },
     report("check_running", "Checks that the node is running.") {
       "RabbitMQ on node \($0) is fully booted and running"

@@ -2,8 +2,6 @@ import EngineAPI
 
 /// `definitions.json`: what `rabbitmqctl export_definitions` and the management page write.
 enum DefinitionsFile {
-  static let version = "3.10.8"
-
   /// The file as one line of text.
   static func rows(_ broker: Broker) -> RowList {
     var batch = RowBatch(columnCount: 1)
@@ -21,8 +19,8 @@ enum DefinitionsFile {
     let parameters = all.filter { $0.kind == .operatorPolicy }.map(parameter)
     members += [
       JSON.Member("global_parameters", []), JSON.Member("parameters", .array(parameters)),
-      JSON.Member("topic_permissions", []), JSON.Member("rabbit_version", .string(version)),
-      JSON.Member("rabbitmq_version", .string(version)),
+      JSON.Member("topic_permissions", []), JSON.Member("rabbit_version", .string(rabbitMQVersion)),
+      JSON.Member("rabbitmq_version", .string(rabbitMQVersion)),
     ]
     return .object(members.sorted { $0.name < $1.name })
   }

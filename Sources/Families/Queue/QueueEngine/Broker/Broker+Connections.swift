@@ -6,6 +6,7 @@ extension Broker {
   /// The channel of a session.
   /// - Parameter isLoggingIn: the session is about to say whose it is; until then it is nobody's.
   func channel(of session: String, isLoggingIn: Bool = false) throws(EngineError) -> Channel {
+    if let lastChannel, lastChannel.isOpen, lastChannel.session == session { return lastChannel }
     let place = Connection.place(ofSession: session)
     let connection: Connection
     if let open = connections[place.connection] {
@@ -21,9 +22,11 @@ extension Broker {
       connection = try connect(
         place.connection, user: User.guestName, host: VirtualHost.defaultName)
     }
-    if let channel = connection.channels[session] { return channel }
-    let channel = Channel(session: session, number: max(1, place.channel), connection: connection)
+    let channel =
+      connection.channels[session]
+      ?? Channel(session: session, number: max(1, place.channel), connection: connection)
     connection.channels[session] = channel
+    lastChannel = channel
     return channel
   }
 

@@ -81,18 +81,21 @@ extension Broker {
     guard let consumer = channel.consumers.removeValue(forKey: tag) else { return }
     changeCount += 1
     let queue = consumer.queue
+    let wasActive = queue.activeConsumer === consumer
     detach(consumer)
     guard queue.remote == nil else { return }
     if queue.isAutoDelete, queue.consumerCount == 0 { return delete(queue) }
     touch(queue)
-    try dispatch(queue)
+    guard queue.kind == .classic else { return try dispatch(queue) }
+    // RabbitMQ 3.10 activates the next consumer, but does not send it the ready messages.
+    if wasActive, queue.readyCount > 0 { channel.stalledQueues.append(queue) }
   }
 
   /// A queue forgets a consumer. What that holds stays with its channel.
   func detach(_ consumer: Consumer) {
     let queue = consumer.queue
     queue.consumers.remove(consumer)
-    queue.subscribers.removeAll { $0 === consumer }
+    queue.subscribers.remove(consumer)
     if queue.exclusiveConsumer === consumer { queue.exclusiveConsumer = nil }
     if queue.activeConsumer === consumer {
       // A quorum queue ignores consumer priorities here.
@@ -169,7 +172,7 @@ extension Broker {
     if let log = queue.stream {
       return try onDisk { () throws(StorageError) in try log.prefix(countMax, wal.pages) }
     }
-    var found = Array(queue.returned.elements.prefix(countMax))
+    var found = queue.returned.prefix(countMax)
     for level in queue.levels.indices.reversed() where found.count < countMax {
       found += try onDisk { () throws(StorageError) in
         try queue.levels[level].prefix(countMax - found.count, wal.pages)

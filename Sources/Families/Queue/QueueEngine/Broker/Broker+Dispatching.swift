@@ -5,8 +5,18 @@ extension Broker {
   /// Hands out messages as long as there is one that is ready and a consumer that may have it.
   func dispatch(_ queue: Queue) throws(EngineError) {
     if let log = queue.stream { return try dispatch(log, of: queue) }
+    while try dispatchRound(queue) {}
+  }
+
+  /// A quorum queue sends a consumer with `no_ack` at most its prefetch limit in one round, because
+  /// RabbitMQ's channel acknowledges these messages only afterward.
+  /// - Returns: whether a consumer has reached that limit, and can now receive more.
+  private func dispatchRound(_ queue: Queue) throws(EngineError) -> Bool {
+    var automaticCounts: [ObjectIdentifier: Int] = [:]
+    var paused: [Consumer] = []
+    defer { for consumer in paused { _ = unblock(consumer) } }
     while !queue.isGone, queue.readyCount > 0, let consumer = nextConsumer(of: queue) {
-      guard let entry = try takeFirst(of: queue) else { return }
+      guard let entry = try takeFirst(of: queue) else { return false }
       if consumer.isAutomatic {
         forget(entry, of: queue)
       } else if queue.stores(entry.message) {
@@ -14,11 +24,22 @@ extension Broker {
       }
       send(entry, from: queue, to: consumer)
       try dropExpired(in: queue)
+      guard consumer.isAutomatic, consumer.prefetchCount > 0, usesFifoCredit(queue) else {
+        continue
+      }
+      automaticCounts[ObjectIdentifier(consumer), default: 0] += 1
+      if automaticCounts[ObjectIdentifier(consumer)] == consumer.prefetchCount {
+        queue.consumers.remove(consumer)
+        block(consumer)
+        paused.append(consumer)
+      }
     }
     // A quorum queue applies its length limit to requeued messages only after it has redelivered.
-    guard usesFifoRules(queue), queue.settings.hasBound else { return }
-    if try dropExcess(of: queue) { try dropExpired(in: queue) }
-    queue.updateOverflow()
+    if usesFifoRules(queue), queue.settings.hasBound {
+      if try dropExcess(of: queue) { try dropExpired(in: queue) }
+      queue.updateOverflow()
+    }
+    return !paused.isEmpty
   }
 
   /// The consumer whose turn it is; nil if all have as much as they may. Whoever has steps aside
@@ -53,9 +74,7 @@ extension Broker {
   func canTake(_ consumer: Consumer) -> Bool {
     guard consumer.hasCredit else { return false }
     guard consumer.channel.isFull else { return true }
-    if !consumer.channel.waitingQueues.contains(where: { $0 === consumer.queue }) {
-      consumer.channel.waitingQueues.append(consumer.queue)
-    }
+    consumer.channel.waitingQueues.append(consumer.queue)
     return false
   }
 
@@ -79,7 +98,7 @@ extension Broker {
   func resume(_ channel: Channel) throws(EngineError) {
     guard !channel.isFull, !channel.waitingQueues.isEmpty else { return }
     let queues = channel.waitingQueues
-    channel.waitingQueues = []
+    channel.waitingQueues.removeAll()
     let waiting = channel.consumers.values.filter { $0.blockNumber != 0 }
       .sorted { $0.blockNumber < $1.blockNumber }
     for consumer in waiting { _ = unblock(consumer) }
@@ -130,11 +149,16 @@ extension Broker {
   }
 
   func push(_ message: Message, tag: UInt64, isRedelivered: Bool, to consumer: Consumer) {
-    let fields = deliveryFields(message, tag: tag, isRedelivered: isRedelivered)
-    push(
-      [Value.Field("deliver", .text(consumer.tag))]
-        + (consumer.isBrief ? Self.brief(fields) : fields),
-      to: consumer.channel.session)
+    let session = consumer.channel.session
+    var fields = deliveryFields(
+      message, tag: tag, isRedelivered: isRedelivered, isForWire: sessions.isRemote(session))
+    fields.insert(Value.Field("deliver", .text(consumer.tag)), at: 0)
+    push(consumer.isBrief ? Self.brief(fields) : fields, to: session)
+  }
+
+  func noteHeld(_ entry: QueuedMessage, of queue: Queue) {
+    if queue.stream == nil { unackedCount += 1 }
+    queue.noteHeld(entry)
   }
 
   /// Notes that a channel has a message which it must settle.
@@ -142,7 +166,7 @@ extension Broker {
     _ entry: QueuedMessage, of queue: Queue, for channel: Channel, tag: UInt64,
     _ consumer: Consumer?
   ) {
-    queue.noteHeld(entry)
+    noteHeld(entry, of: queue)
     channel.unacked.append(
       Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: now))
     guard !channel.hasTimer else { return }
@@ -196,14 +220,20 @@ extension Broker {
   }
 
   /// What a client sees of a message.
-  func deliveryFields(_ message: Message, tag: UInt64, isRedelivered: Bool) -> [Value.Field] {
-    [
-      Value.Field("delivery_tag", .int64(Int64(tag))),
-      Value.Field("body", Value(textOrBytes: message.body)),
-      Value.Field("exchange", .text(message.exchange)),
-      Value.Field("routing_key", .text(message.routingKey)),
-      Value.Field("redelivered", .boolean(isRedelivered)),
-      Value.Field("properties", message.properties.recordValue),
-    ]
+  /// - Parameter isForWire: the body is passed on as bytes, without checking whether it is text.
+  func deliveryFields(
+    _ message: Message, tag: UInt64, isRedelivered: Bool, isForWire: Bool = false
+  ) -> [Value.Field] {
+    let body = isForWire ? .bytes(message.body) : Value(textOrBytes: message.body)
+    var fields: [Value.Field] = []
+    // Callers insert one more.
+    fields.reserveCapacity(7)
+    fields.append(Value.Field("delivery_tag", .int64(Int64(tag))))
+    fields.append(Value.Field("body", body))
+    fields.append(Value.Field("exchange", .text(message.exchange)))
+    fields.append(Value.Field("routing_key", .text(message.routingKey)))
+    fields.append(Value.Field("redelivered", .boolean(isRedelivered)))
+    fields.append(Value.Field("properties", message.properties.recordValue))
+    return fields
   }
 }

@@ -108,6 +108,7 @@ extension Broker {
     if exchange.isDurable { wal.drop(.exchange(exchange, in: host)) }
     for binding in exchange.sortedBindings { remove(binding, of: host, deletesSource: false) }
     for binding in exchange.sources { remove(binding, of: host) }
+    guard exchange.isDelayed else { return }
     for (number, message) in delayed
     where message.exchange == exchange.name && message.host == host.name {
       delayed[number] = nil
@@ -180,8 +181,8 @@ extension Broker {
     let source = binding.source
     source.remove(binding)
     switch binding.destination {
-    case .queue(let queue): queue.sources.removeAll { $0 === binding }
-    case .exchange(let exchange): exchange.sources.removeAll { $0 === binding }
+    case .queue(let queue): queue.sources.remove(binding)
+    case .exchange(let exchange): exchange.sources.remove(binding)
     }
     changeCount += 1
     if binding.isDurable { wal.drop(.binding(binding, in: host)) }

@@ -139,14 +139,15 @@ extension Broker {
   /// What channels hold of a queue, by sequence.
   func deliveries(of queue: Queue) -> [Delivery] {
     guard queue.unackedCount > 0 else { return [] }
-    var found: [Delivery] = []
-    for connection in sortedConnections {
-      for channel in connection.sortedChannels {
-        let held = channel.unacked.all + (channel.transaction?.verdicts ?? []).flatMap(\.deliveries)
-        found += held.filter { $0.queue === queue }
-      }
+    return allDeliveries.filter { $0.queue === queue }
+      .sorted { $0.entry.sequence < $1.entry.sequence }
+  }
+
+  /// The unacknowledged deliveries of all channels, in no order.
+  var allDeliveries: [Delivery] {
+    connections.values.flatMap(\.channels.values).flatMap { channel in
+      channel.unacked.all + (channel.transaction?.verdicts ?? []).flatMap(\.deliveries)
     }
-    return found.sorted { $0.entry.sequence < $1.entry.sequence }
   }
 
   /// The consumer count in `queue.declare-ok`. A stream reports none. A quorum queue omits standby
@@ -155,11 +156,13 @@ extension Broker {
   func reportedConsumerCount(of queue: Queue) -> Int {
     guard queue.kind == .quorum else { return queue.kind == .stream ? 0 : queue.consumerCount }
     let activeCount = min(queue.consumerCount, queue.hasSingleActiveConsumer ? 1 : .max)
+    guard queue.unackedCount > 0,
+      queue.subscribers.reduce(0, { $0 + $1.unackedCount }) != queue.unackedCount
+    else { return activeCount }
     let held = deliveries(of: queue)
     let cancelled = Set(
-      held.compactMap(\.consumer).filter { consumer in
-        !queue.subscribers.contains { $0 === consumer }
-      }.map(ObjectIdentifier.init))
+      held.compactMap(\.consumer).filter { !queue.subscribers.contains($0) }
+        .map(ObjectIdentifier.init))
     return activeCount + held.count { $0.consumer == nil } + cancelled.count
   }
 
@@ -208,10 +211,10 @@ extension Broker {
       guard consumer.channel.connection.origin == nil else { continue }
       push([Value.Field("cancel", .text(consumer.tag))], to: consumer.channel.session)
     }
-    queue.subscribers = []
-    queue.consumers = ConsumerRing()
+    queue.consumers.removeAll()
+    queue.subscribers.removeAll()
     (queue.activeConsumer, queue.exclusiveConsumer) = (nil, nil)
     for binding in queue.sources { remove(binding, of: queue.host) }
-    queue.owner?.exclusiveQueues.removeAll { $0 === queue }
+    queue.owner?.exclusiveQueues.remove(queue)
   }
 }

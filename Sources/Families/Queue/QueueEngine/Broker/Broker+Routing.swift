@@ -34,10 +34,12 @@ extension Broker {
   private func routeByName(_ message: Message, in host: VirtualHost) -> Route {
     var route = Route()
     if let queue = host.queues[message.routingKey] { route.queues = [queue] }
+    routingMark += 1
+    route.queues.first?.routingMark = routingMark
     for key in message.otherKeys {
-      if let queue = host.queues[key], !route.queues.contains(where: { $0 === queue }) {
-        route.queues.append(queue)
-      }
+      guard let queue = host.queues[key], queue.routingMark != routingMark else { continue }
+      queue.routingMark = routingMark
+      route.queues.append(queue)
     }
     if route.queues.isEmpty || !message.otherKeys.isEmpty {
       route.replies = replyAddresses(of: message)

@@ -9,7 +9,7 @@ extension Broker {
     changeCount += 1
     for group in Self.byQueue(deliveries) {
       let queue = group[0].queue
-      queue.noteReleased(group)
+      noteReleased(group, of: queue)
       guard !queue.isGone else { continue }
       lastUsedQueueNumber = queue.number
       guard queue.remote == nil else {
@@ -33,13 +33,18 @@ extension Broker {
     try resume(channel)
   }
 
+  private func noteReleased(_ deliveries: [Delivery], of queue: Queue) {
+    if queue.stream == nil { unackedCount -= deliveries.count }
+    queue.noteReleased(deliveries)
+  }
+
   /// Settles deliveries of one local queue, which then delivers what it can.
   private func settle(batch: [Delivery], as verdict: Transaction.Verdict, on channel: Channel)
     throws(EngineError)
   {
     let queue = batch[0].queue
     if verdict == .requeue {
-      try takeBack(batch.map(\.entry), to: queue, isClosing: false)
+      try takeBack(batch, to: queue, isClosing: false)
     } else {
       for delivery in batch {
         forget(delivery.entry, of: queue)
@@ -92,30 +97,30 @@ extension Broker {
 
   /// What a closed channel held, in the order in which it comes back: a quorum queue takes it
   /// consumer by consumer.
-  private static func returning(_ deliveries: [Delivery], to queue: Queue) -> [QueuedMessage] {
-    guard queue.kind == .quorum else { return deliveries.map(\.entry) }
+  private static func returning(_ deliveries: [Delivery], to queue: Queue) -> [Delivery] {
+    guard queue.kind == .quorum else { return deliveries }
     return deliveries.sorted {
       ($0.consumer?.tag ?? String($0.tag), $0.tag) < ($1.consumer?.tag ?? String($1.tag), $1.tag)
-    }.map(\.entry)
+    }
   }
 
   /// Messages come back to their queue.
   /// - Parameter isClosing: their channel is gone; else a client gave them back.
-  private func takeBack(_ entries: [QueuedMessage], to queue: Queue, isClosing: Bool)
+  private func takeBack(_ deliveries: [Delivery], to queue: Queue, isClosing: Bool)
     throws(EngineError)
   {
     // A stream has kept its messages, and does not redeliver them.
     guard queue.kind != .stream else { return }
-    if isClosing { trace.note(queue, .back(count: entries.count)) }
+    if isClosing { trace.note(queue, .back(count: deliveries.count)) }
     queue.updateOverflow()
-    for entry in entries {
-      var entry = entry
-      entry.deliveryCount += 1
-      if queue.kind == .classic {
+    if queue.kind == .classic {
+      // In descending order, each message goes to the very front, and no other one has to move.
+      for var entry in deliveries.map(\.entry).sorted(by: { $0.sequence > $1.sequence }) {
+        entry.deliveryCount += 1
         queue.levels[queue.level(of: entry.message)].putBack(entry)
-      } else {
-        takeBack(entry, toQuorum: queue, isClosing: isClosing)
       }
+    } else {
+      for delivery in deliveries { takeBack(delivery, toQuorum: queue, isClosing: isClosing) }
     }
     if !usesFifoRules(queue) { _ = try dropExcess(of: queue) }
     try dropExpired(in: queue)
@@ -125,11 +130,15 @@ extension Broker {
   /// others; without one, what a client gives back goes behind all others.
   ///
   /// **Source:** RabbitMQ 3.10, rabbit_fifo, return_one and requeue.
-  private func takeBack(_ entry: QueuedMessage, toQuorum queue: Queue, isClosing: Bool) {
+  private func takeBack(_ delivery: Delivery, toQuorum queue: Queue, isClosing: Bool) {
+    var entry = delivery.entry
+    entry.deliveryCount += 1
     if let limit = queue.settings.deliveryLimit, entry.deliveryCount > limit {
       trace.note(queue, .overDeliveryLimit)
       forget(entry, of: queue)
       bury(entry.message, .deliveryLimit, from: queue)
+      // RabbitMQ 3.10 grants credit both for removing the message and for its return.
+      if usesFifoCredit(queue) { delivery.consumer?.giveCredit(1) }
     } else if isClosing || queue.settings.deliveryLimit != nil {
       queue.returned.append(entry)
     } else {
@@ -143,7 +152,7 @@ extension Broker {
   /// Requeues the messages of a channel whose consumers stay subscribed.
   func requeueAll(of channel: Channel, to queue: Queue) throws(EngineError) {
     let held = channel.unacked.takeAll()
-    queue.noteReleased(held)
+    noteReleased(held, of: queue)
     channel.sharedCount = 0
     try takeBack(Self.returning(held, to: queue), to: queue, isClosing: true)
     for consumer in held.compactMap(\.consumer) {
@@ -165,18 +174,19 @@ extension Broker {
     held.sort { $0.tag < $1.tag }
     let consumers = channel.sortedConsumers
     channel.consumers = [:]
-    channel.waitingQueues = []
-    var queues: [Queue] = []
+    channel.waitingQueues.removeAll()
+    var queues = channel.stalledQueues
+    channel.stalledQueues.removeAll()
     for consumer in consumers {
       detach(consumer)
-      if !queues.contains(where: { $0 === consumer.queue }) { queues.append(consumer.queue) }
+      queues.append(consumer.queue)
     }
     for group in Self.byQueue(held) {
       let queue = group[0].queue
-      queue.noteReleased(group)
+      noteReleased(group, of: queue)
       guard !queue.isGone, queue.remote == nil else { continue }
       try takeBack(Self.returning(group, to: queue), to: queue, isClosing: true)
-      if !queues.contains(where: { $0 === queue }) { queues.append(queue) }
+      queues.append(queue)
     }
     for queue in queues where !queue.isGone && queue.remote == nil {
       if queue.isAutoDelete, queue.hasHadConsumers, queue.consumerCount == 0 {

@@ -18,7 +18,11 @@ final class Broker {
   let wal: BrokerWAL
   var hosts: [String: VirtualHost] = [:]
   var users: [String: User] = [:]
-  var connections: [String: Connection] = [:]
+  var connections: [String: Connection] = [:] {
+    didSet { lastChannel = nil }
+  }
+  /// The channel that ran the last command, which is likely to run the next one too.
+  var lastChannel: Channel?
   var sessions = SessionDirectory()
   /// By direct reply-to address.
   var replyChannels: [String: Channel] = [:]
@@ -48,6 +52,10 @@ final class Broker {
   var needsMajority = false
   /// Transient messages in queues, in bytes: what an image of the disk does not hold.
   var transientSizeBytes = 0
+  /// The unacknowledged messages of all queues, other than streams.
+  var unackedCount = 0
+  /// The queue whose pages last prevented a ``TransientState``.
+  var pagedQueueNumber: UInt64 = 0
 
   /// Nil unless the broker is a node of a cluster.
   var cluster: ClusterContext?
@@ -70,8 +78,10 @@ final class Broker {
 
   deinit {
     // Bindings and what they join hold each other.
-    for queue in queuesByNumber.values { queue.sources = [] }
-    for host in hosts.values { for exchange in host.exchanges.values { exchange.sources = [] } }
+    for queue in queuesByNumber.values { queue.sources.removeAll() }
+    for host in hosts.values {
+      for exchange in host.exchanges.values { exchange.sources.removeAll() }
+    }
   }
 
   /// What a broker that was never used holds.

@@ -23,7 +23,7 @@ final class Exchange {
 
   private(set) var bindings: [Binding.ID: Binding] = [:]
   /// What is bound to this exchange as a destination.
-  var sources: [Binding] = []
+  var sources = OrderedObjects<Binding>()
   private var byKey: [String: BindingList] = [:]
   private var trie = TopicTrie()
   private var all = BindingList()

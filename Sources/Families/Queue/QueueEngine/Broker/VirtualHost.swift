@@ -50,9 +50,9 @@ final class VirtualHost {
       hint: Self.nearest(to: name, among: queues.keys))
   }
 
-  /// Looks only where there are few enough names to be looked at.
+  /// Compares only a few hundred names, because clients probe for a queue with a passive declare.
   private static func nearest(to name: String, among names: some Collection<String>) -> String? {
-    names.count > 10_000 ? nil : NearestName.hint(name, among: names.sorted())
+    names.count > 300 ? nil : NearestName.hint(name, among: names.sorted())
   }
 
   /// How messages name something in it: `queue 'tasks' in vhost '/'`.

@@ -16,7 +16,10 @@ final class Channel {
   /// What counts against ``sharedPrefetchCount``.
   var sharedCount = 0
   /// Queues that have something for it and wait until it may be given more.
-  var waitingQueues: [Queue] = []
+  var waitingQueues = OrderedObjects<Queue>()
+  /// Classic queues that had ready messages when it canceled their single active consumer. They
+  /// deliver again when it closes, if not earlier.
+  var stalledQueues = OrderedObjects<Queue>()
   /// Messages sent since its session last said something.
   var sentCount = 0
   /// For each quorum queue that it has published to, by queue number; see ``OverflowState/mark``.

@@ -8,7 +8,7 @@ final class Connection {
   let host: VirtualHost
   /// By session.
   var channels: [String: Channel] = [:]
-  var exclusiveQueues: [Queue] = []
+  var exclusiveQueues = OrderedObjects<Queue>()
   var isOpen = true
   /// Set if this is the proxy of a channel on that node, which has checked the permissions.
   var origin: Int?

@@ -10,13 +10,21 @@ enum MachineVersion: UInt8 {
   case classicRules
   /// It follows rabbit_fifo in these respects.
   case fifoRules
+  /// It also grants credit as rabbit_fifo does: twice for a requeued message that exceeds the
+  /// delivery limit, and up to its prefetch limit for a consumer with `no_ack`.
+  case fifoCredit
 
-  static let current = fifoRules
+  static let current = fifoCredit
 }
 
 extension Broker {
   /// Whether a queue is a quorum queue to which ``MachineVersion/fifoRules`` apply.
   func usesFifoRules(_ queue: Queue) -> Bool {
     queue.kind == .quorum && machineVersion != .classicRules
+  }
+
+  /// Whether a queue is a quorum queue to which ``MachineVersion/fifoCredit`` applies.
+  func usesFifoCredit(_ queue: Queue) -> Bool {
+    queue.kind == .quorum && machineVersion.rawValue >= MachineVersion.fifoCredit.rawValue
   }
 }

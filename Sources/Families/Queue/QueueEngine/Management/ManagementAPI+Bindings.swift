@@ -75,7 +75,7 @@ extension ManagementAPI {
       ? host.sortedQueues.map(Entry.init(implicit:)) : exchange.sortedBindings.map { Entry($0) }
   }
 
-  private static func entries(sorting bindings: [Binding]) -> [Entry] {
+  private static func entries(sorting bindings: some Sequence<Binding>) -> [Entry] {
     bindings.map { (key: ($0.source.name, $0.id), entry: Entry($0)) }
       .sorted { $0.key < $1.key }.map(\.entry)
   }
@@ -118,7 +118,7 @@ extension ManagementAPI {
     let queue = ends.isQueue ? host.queues[ends.destination] : nil
     if ends.source.isEmpty { return queue.map { [Entry(implicit: $0)] } ?? [] }
     let bindings = ends.isQueue ? queue?.sources : host.exchanges[ends.destination]?.sources
-    return entries(sorting: (bindings ?? []).filter { $0.source.name == ends.source })
+    return entries(sorting: bindings?.filter { $0.source.name == ends.source } ?? [])
   }
 
   private static func listBindingsBetween(_ call: ManagementCall) throws(EngineError) -> JSON {

@@ -47,7 +47,7 @@ extension ManagementAPI {
       }
       return JSON.Member(name, .array(own))
     }
-    return .object([JSON.Member("rabbit_version", .string(DefinitionsFile.version))] + members)
+    return .object([JSON.Member("rabbit_version", .string(rabbitMQVersion))] + members)
   }
 
   private static func importDefinitions(_ call: ManagementCall) throws(EngineError)

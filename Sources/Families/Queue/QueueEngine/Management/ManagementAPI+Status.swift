@@ -21,7 +21,7 @@ extension ManagementAPI {
     let queues = hosts.flatMap(\.queues.values)
     let held = queues.compactMap { broker.holder(of: $0)?.queue }
     let connections = visibleConnections(call).map(\.connection)
-    let version = JSON.string(DefinitionsFile.version)
+    let version = JSON.string(rabbitMQVersion)
     let types = Exchange.Kind.allCases.map(\.rawValue) + [Exchange.delayedType]
     return [
       "management_version": version, "rabbitmq_version": version, "product_version": version,

@@ -71,9 +71,10 @@ extension Broker {
     writer.define(.setting("sync", wal.syncPolicy.rawValue))
     for definition in definitions(ofDurableOnly: true) { writer.define(definition) }
     var pages: [Page] = []
+    let held = Dictionary(grouping: allDeliveries, by: \.queue.number)
     for host in sortedHosts {
       for queue in host.sortedQueues where queue.isDurable {
-        try write(queue, &writer, &file, &pages)
+        try write(queue, held[queue.number] ?? [], &writer, &file, &pages)
       }
     }
     for (number, message) in delayed.sorted(by: { $0.key < $1.key })
@@ -93,8 +94,8 @@ extension Broker {
 
   /// What channels hold counts as ready and seen, which is what it will be after a crash.
   private func write(
-    _ queue: Queue, _ writer: inout EntryWriter, _ file: inout CheckpointRecordWriter,
-    _ pages: inout [Page]
+    _ queue: Queue, _ deliveries: [Delivery], _ writer: inout EntryWriter,
+    _ file: inout CheckpointRecordWriter, _ pages: inout [Page]
   ) throws(StorageError) {
     if let log = queue.stream {
       writer.stream(log, of: queue)
@@ -102,7 +103,7 @@ extension Broker {
       return try Self.drain(&writer, into: &file)
     }
     writer.counter(queue, lastSequence: queue.nextSequence - 1)
-    var held = deliveries(of: queue).map { delivery in
+    var held = deliveries.map { delivery in
       var entry = delivery.entry
       entry.deliveryCount += 1
       return entry

@@ -16,18 +16,24 @@ enum TransientState {
 
   /// Nil if there is too much.
   static func statements(for broker: Broker) -> [String]? {
-    let queues = broker.sortedHosts.flatMap(\.sortedQueues)
+    // While there is no image, the host asks after every statement, so refusing must be cheap.
     guard broker.transientSizeBytes <= transientSizeBytesMax,
-      queues.reduce(0, { $0 + $1.unackedCount }) <= unackedCountMax,
-      !queues.contains(where: { queue in
-        queue.levels.contains { level in
-          level.pages.elements.contains { !queue.isDurable || $0.persistentCount < $0.count }
-        }
-      })
+      broker.unackedCount <= unackedCountMax,
+      broker.queuesByNumber[broker.pagedQueueNumber].map(hasTransientPages) != true
     else { return nil }
+    if let queue = broker.queuesByNumber.values.first(where: hasTransientPages) {
+      broker.pagedQueueNumber = queue.number
+      return nil
+    }
     var writer = TransientStateWriter(broker)
     writer.write()
     return ["\(command) \(Base64.text(of: writer.bytes))"]
+  }
+
+  private static func hasTransientPages(_ queue: Queue) -> Bool {
+    queue.levels.contains { level in
+      level.pages.elements.contains { !queue.isDurable || $0.persistentCount < $0.count }
+    }
   }
 
   static func resume(_ text: [UInt8], _ broker: Broker) throws(EngineError) -> Outcome {
@@ -62,13 +68,13 @@ struct TransientStateWriter {
     for number in [broker.lastQueueNumber, broker.lastDelayNumber, broker.lastBlockNumber] {
       bytes.append(number: number)
     }
-    let transient = broker.definitions(ofDurableOnly: false).filter(isTransient)
+    let transient = broker.sortedHosts.flatMap(Self.transientDefinitions)
     bytes.append(list: transient) { $0.append(definition: $1) }
     bytes.append(list: broker.sortedConnections) { bytes, connection in
       bytes.append(text: connection.name)
       bytes.append(text: connection.user.name)
       bytes.append(text: connection.host.name)
-      bytes.append(list: connection.exclusiveQueues) { $0.append(number: $1.number) }
+      Self.append(connection.exclusiveQueues, to: &bytes)
       bytes.append(list: connection.sortedChannels) { Self.append($1, to: &$0) }
     }
     let queues = broker.queuesByNumber.values.sorted { $0.number < $1.number }
@@ -91,9 +97,10 @@ struct TransientStateWriter {
     }
     bytes.append(number: broker.lastUsedQueueNumber)
     writeOverflow(of: queues, channels)
+    writeStalledQueues(of: channels)
   }
 
-  /// This comes last, because older Raft snapshots do not have it.
+  /// This follows the rest, because older Raft snapshots do not have it.
   private mutating func writeOverflow(of queues: [Queue], _ channels: [Channel]) {
     bytes.append(list: queues.filter { $0.overflow != OverflowState() }) { bytes, queue in
       bytes.append(number: queue.number)
@@ -109,22 +116,30 @@ struct TransientStateWriter {
     }
   }
 
-  /// Whether the journal does not know of it.
-  private func isTransient(_ definition: Definition) -> Bool {
-    switch definition.kind {
-    case .exchange, .queue: return !definition.flag("durable")
-    case .binding:
-      guard let host = broker.hosts[definition.json["vhost"]?.stringValue ?? ""] else {
-        return false
-      }
-      let name = definition.json["destination"]?.stringValue ?? ""
-      let isDurable =
-        definition.json["destination_type"]?.stringValue == "exchange"
-        ? host.exchanges[name]?.isDurable : host.queues[name]?.isDurable
-      let source = host.exchanges[definition.json["source"]?.stringValue ?? ""]
-      return isDurable != true || source?.isDurable != true
-    default: return false
+  /// Omitted if there are none, as always in a Raft snapshot.
+  private mutating func writeStalledQueues(of channels: [Channel]) {
+    let channels = channels.filter { !$0.stalledQueues.isEmpty }
+    guard !channels.isEmpty else { return }
+    bytes.append(list: channels) { bytes, channel in
+      bytes.append(text: channel.session)
+      Self.append(channel.stalledQueues, to: &bytes)
     }
+  }
+
+  /// The definitions that the journal does not have, in an order in which they can be restored.
+  private static func transientDefinitions(of host: VirtualHost) -> [Definition] {
+    let exchanges = host.sortedExchanges
+    var all: [Definition] = exchanges.filter { !$0.isDurable }.map { .exchange($0, in: host) }
+    all += host.sortedQueues.filter { !$0.isDurable }.map { .queue($0) }
+    for exchange in exchanges {
+      all += exchange.bindings.filter { !$0.value.isDurable }.sorted { $0.key < $1.key }
+        .map { .binding($0.value, in: host) }
+    }
+    return all
+  }
+
+  private static func append(_ queues: OrderedObjects<Queue>, to bytes: inout [UInt8]) {
+    bytes.append(list: queues.filter { !$0.isGone }) { $0.append(number: $1.number) }
   }
 
   private static func append(_ channel: Channel, to bytes: inout [UInt8]) {
@@ -141,7 +156,7 @@ struct TransientStateWriter {
       bytes.append(text: consumer.tag)
       bytes.append(text: consumer.suffix)
     }
-    bytes.append(list: channel.waitingQueues) { $0.append(number: $1.number) }
+    append(channel.waitingQueues, to: &bytes)
   }
 
   private static func append(_ queue: Queue, to bytes: inout [UInt8]) {
@@ -152,7 +167,7 @@ struct TransientStateWriter {
     bytes.append(flag: queue.hasIdleTimer)
     bytes.append(flag: queue.hasHadConsumers)
     queue.traffic.encode(to: &bytes)
-    bytes.append(list: queue.subscribers) { append($1, to: &$0) }
+    bytes.append(list: Array(queue.subscribers)) { append($1, to: &$0) }
     bytes.append(list: queue.consumers.all) { append(nameOf: $1, to: &$0) }
     bytes.append(optional: queue.activeConsumer) { append(nameOf: $1, to: &$0) }
     for level in queue.levels {

@@ -74,6 +74,16 @@ struct TransientStateReader {
     broker.lastBlockNumber = numbers[2]
     broker.lastUsedQueueNumber = try reader.number()
     if !reader.isAtEnd { try readOverflow(&reader) }
+    if !reader.isAtEnd { try readStalledQueues(&reader) }
+  }
+
+  private func readStalledQueues(_ reader: inout RecordReader) throws(RecordFault) {
+    for _ in 0..<(try reader.count()) {
+      let channel = try channel(try reader.text(), reader)
+      for _ in 0..<(try reader.count()) {
+        channel.stalledQueues.append(try queue(try reader.number(), reader))
+      }
+    }
   }
 
   private func readOverflow(_ reader: inout RecordReader) throws(RecordFault) {
@@ -148,9 +158,9 @@ struct TransientStateReader {
     queue.traffic = try Traffic(&reader)
     for _ in 0..<(try reader.count()) { try readConsumer(of: queue, &reader) }
     queue.hasHadConsumers = hasHadConsumers
-    queue.consumers = ConsumerRing()
-    for _ in 0..<(try reader.count()) { queue.consumers.append(try consumer(&reader)) }
-    queue.activeConsumer = try reader.flag() ? try consumer(&reader) : nil
+    queue.consumers.removeAll()
+    for _ in 0..<(try reader.count()) { queue.consumers.append(try consumer(of: queue, &reader)) }
+    queue.activeConsumer = try reader.flag() ? try consumer(of: queue, &reader) : nil
     for level in queue.levels.indices {
       for _ in 0..<(try reader.count()) {
         let entry = try Self.entry(&reader)
@@ -165,9 +175,11 @@ struct TransientStateReader {
     }
   }
 
-  private func consumer(_ reader: inout RecordReader) throws(RecordFault) -> Consumer {
+  private func consumer(of queue: Queue, _ reader: inout RecordReader) throws(RecordFault)
+    -> Consumer
+  {
     let channel = try channel(try reader.text(), reader)
-    guard let consumer = channel.consumers[try reader.text()] else {
+    guard let consumer = channel.consumers[try reader.text()], consumer.queue === queue else {
       throw reader.fault("no such consumer")
     }
     return consumer
@@ -240,7 +252,7 @@ struct TransientStateReader {
     let time: Int64 = try reader.number()
     let name = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
     let entry = try Self.entry(&reader)
-    queue.noteHeld(entry)
+    broker.noteHeld(entry, of: queue)
     if !queue.isGone {
       if queue.stores(entry.message) {
         changes.append(.remove(entry, queue))

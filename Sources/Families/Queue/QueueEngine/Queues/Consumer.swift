@@ -24,6 +24,9 @@ final class Consumer {
   var streamOffset: UInt64 = 0
   /// Messages that were read from the stream for it, with the next one last.
   var readAhead: [QueuedMessage] = []
+  /// Its neighbors in the queue's ``ConsumerRing``; nil while it is not in the ring.
+  unowned var next: Consumer?
+  unowned var previous: Consumer?
 
   init(
     tag: String, channel: Channel, queue: Queue, isAutomatic: Bool, isExclusive: Bool,
@@ -41,6 +44,11 @@ final class Consumer {
     credit = prefetchCount == 0 || isAutomatic ? .max : prefetchCount
   }
 
+  /// The prefetch limit, with the extra credit that a quorum queue's delivery limit has granted.
+  var effectivePrefetchCount: Int {
+    queue.kind == .quorum && credit != .max ? credit + unackedCount : prefetchCount
+  }
+
   var hasCredit: Bool { credit > 0 }
 
   /// Why the consumer gets no delivery now, for `\why`.
@@ -55,38 +63,4 @@ final class Consumer {
   func takeCredit() { if credit != .max { credit -= 1 } }
 
   func giveCredit(_ count: Int) { if credit != .max { credit += count } }
-}
-
-/// Consumers in the order in which they get messages: by priority, then in turn.
-struct ConsumerRing {
-  /// Highest priority first, and no level is empty.
-  private var levels: [(priority: Int, consumers: Deque<Consumer>)] = []
-
-  var first: Consumer? { levels.first?.consumers.first }
-
-  /// Whoever is next; it is put behind the others of its priority by ``append(_:)``.
-  mutating func popFirst() -> Consumer? {
-    guard !levels.isEmpty else { return nil }
-    let consumer = levels[0].consumers.popFirst()
-    if levels[0].consumers.isEmpty { levels.removeFirst() }
-    return consumer
-  }
-
-  mutating func append(_ consumer: Consumer) {
-    let index = levels.firstIndex { $0.priority <= consumer.priority } ?? levels.count
-    if index == levels.count || levels[index].priority != consumer.priority {
-      levels.insert((consumer.priority, Deque()), at: index)
-    }
-    levels[index].consumers.append(consumer)
-  }
-
-  mutating func remove(_ consumer: Consumer) {
-    for index in levels.indices where levels[index].priority == consumer.priority {
-      levels[index].consumers.removeAll { $0 === consumer }
-      if levels[index].consumers.isEmpty { levels.remove(at: index) }
-      return
-    }
-  }
-
-  var all: [Consumer] { levels.flatMap { $0.consumers.elements } }
 }

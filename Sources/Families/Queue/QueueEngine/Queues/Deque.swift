@@ -2,8 +2,7 @@ import Core
 
 /// A ring of elements that grows at both ends.
 ///
-/// Elements near the front can be put in and taken out at the cost of those before them: what comes
-/// back to a queue was near its front.
+/// Inserting or removing an element moves the elements between it and the nearer end.
 struct Deque<Element> {
   private var ring: [Element?] = []
   private var start = 0
@@ -39,30 +38,32 @@ struct Deque<Element> {
     return element
   }
 
-  /// Puts an element before the one at an index; everything in front of it moves.
+  /// Inserts an element before the one at an index.
   mutating func insert(_ element: Element, at index: Int) {
     if count == ring.count { grow() }
-    start = (start &- 1) & (ring.count &- 1)
+    if index <= count / 2 {
+      start = (start &- 1) & (ring.count &- 1)
+      for position in 0..<index { ring.swapAt(slot(position), slot(position + 1)) }
+    } else {
+      for position in (index..<count).reversed() { ring.swapAt(slot(position), slot(position + 1)) }
+    }
     count += 1
-    for place in 0..<index { ring[slot(place)] = ring[slot(place + 1)] }
     ring[slot(index)] = element
   }
 
-  /// Takes out the element at an index; everything in front of it moves.
   mutating func remove(at index: Int) -> Element? {
     guard index < count else { return nil }
-    let element = ring[slot(index)]
-    for place in stride(from: index, to: 0, by: -1) { ring[slot(place)] = ring[slot(place - 1)] }
-    _ = popFirst()
-    return element
+    if index <= count / 2 {
+      for position in (0..<index).reversed() { ring.swapAt(slot(position), slot(position + 1)) }
+      return popFirst()
+    }
+    count -= 1
+    for position in index..<count { ring.swapAt(slot(position), slot(position + 1)) }
+    defer { ring[slot(count)] = nil }
+    return ring[slot(count)]
   }
 
   mutating func removeAll() { self = Deque() }
-
-  mutating func removeAll(where isGone: (Element) -> Bool) {
-    let kept = elements.filter { !isGone($0) }
-    self = Deque(kept)
-  }
 
   private mutating func grow() {
     var larger: [Element?] = []

@@ -215,6 +215,6 @@ struct MessageList {
     for page in pages.elements where found.count < countMax {
       found += try store.read(page).prefix(countMax - found.count)
     }
-    return found + back.elements.prefix(countMax - found.count)
+    return found + back.prefix(countMax - found.count)
   }
 }

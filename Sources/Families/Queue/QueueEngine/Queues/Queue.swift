@@ -5,7 +5,8 @@
 ///                  └── comes back ┘ └─► rejected ─► dead letter exchange
 ///
 /// Invariants:
-/// 1. While messages are ready, no consumer that could take one is in ``consumers``.
+/// 1. While messages are ready, no consumer that could take one is in ``consumers``, except in
+///    the ``Channel/stalledQueues``.
 /// 2. Sequence numbers never fall, and no two messages of a queue share one.
 final class Queue {
   /// How messages are kept, and in which order they come back.
@@ -32,7 +33,7 @@ final class Queue {
   /// By priority, the lowest first. A queue without `x-max-priority` has one.
   var levels: [MessageList]
   /// Of a quorum queue: what came back, which goes before all others.
-  var returned = Deque<QueuedMessage>()
+  var returned = ReturnedMessages()
   /// The messages of a stream, whose ``levels`` stay empty; nil for the other kinds.
   let stream: StreamLog?
   /// Of a quorum queue that rejects publishes.
@@ -42,7 +43,7 @@ final class Queue {
   /// Consumers that can be handed a message, as far as is known.
   var consumers = ConsumerRing()
   /// All that there are, in the order in which they came.
-  var subscribers: [Consumer] = []
+  var subscribers = OrderedObjects<Consumer>()
   var hasHadConsumers = false
   /// The one that gets everything, where there is to be one.
   var activeConsumer: Consumer?
@@ -51,7 +52,7 @@ final class Queue {
   var consumerCount: Int { subscribers.count }
 
   /// Bindings that lead here.
-  var sources: [Binding] = []
+  var sources = OrderedObjects<Binding>()
   /// Delivered and not acknowledged. A stream does not count these, because it keeps them anyway.
   private(set) var unackedCount = 0
   private(set) var unackedSizeBytes = 0
@@ -99,7 +100,7 @@ final class Queue {
 
   var readySizeBytes: Int {
     stream?.bodySizeBytes
-      ?? levels.reduce(returned.elements.reduce(0) { $0 + $1.sizeBytes }) { $0 + $1.sizeBytes }
+      ?? levels.reduce(returned.sizeBytes) { $0 + $1.sizeBytes }
   }
 
   /// Whether the journal keeps a message. Only classic queues have transient messages.

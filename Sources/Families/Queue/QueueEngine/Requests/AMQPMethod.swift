@@ -62,9 +62,18 @@ package enum AMQPMethod: String, CaseIterable, Sendable {
     case deliveryTag, arguments
   }
 
+  package typealias Layout = (classID: Int, methodID: Int, fields: [Field])
+
+  /// The position in ``allCases``, for tables that are computed once.
+  var index: Int { Int(unsafeBitCast(self, to: UInt8.self)) }
+
+  private static let layouts = allCases.map { $0.makeLayout() }
+
   /// The method's numbers and fields. For the classes 10 and 20, which the wire protocol encodes
   /// itself, the fields are those that the broker needs.
-  package var layout: (classID: Int, methodID: Int, fields: [Field]) {
+  package var layout: Layout { Self.layouts[index] }
+
+  private func makeLayout() -> Layout {
     let (queue, exchange, key) = (
       Field.name(.queue), Field.name(.exchange), Field.name(.routingKey)
     )

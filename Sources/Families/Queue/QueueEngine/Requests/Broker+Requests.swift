@@ -168,7 +168,6 @@ extension Broker {
       channel.unacked.putBack(held)
       throw error
     }
-    let count = held.count == 1 ? "1 message" : "\(held.count) messages"
     if channel.transaction != nil {
       channel.transaction?.verdicts.append((verdict, held))
       trace.isDeferred = true
@@ -176,6 +175,10 @@ extension Broker {
       return .tag("waits for tx.commit", notices: [])
     }
     try settle(held, as: verdict, on: channel)
+    if verdict == .acknowledge, held.count == 1 {
+      return .tag("1 message acknowledged", notices: [])
+    }
+    let count = held.count == 1 ? "1 message" : "\(held.count) messages"
     return switch verdict {
     case .acknowledge: .tag("\(count) acknowledged", notices: [])
     case .requeue: .tag("\(count) requeued", notices: [])

@@ -21,6 +21,17 @@ package enum ShortString {
     return String(String.UnicodeScalarView(scalars))
   }
 
+  package static func text(in bytes: UnsafeBufferPointer<UInt8>) -> String {
+    bytes.allSatisfy { $0 < 0x80 } ? String(decoding: bytes, as: UTF8.self) : text(of: Array(bytes))
+  }
+
+  package static func append(_ text: String, to output: inout [UInt8]) {
+    var contiguous = text
+    contiguous.withUTF8 { utf8 in
+      if utf8.contains(0xF4) { output += bytes(of: text) } else { output.append(contentsOf: utf8) }
+    }
+  }
+
   package static func bytes(of text: String) -> [UInt8] {
     guard hasEscapes(text) else { return Array(text.utf8) }
     return text.unicodeScalars.flatMap { isEscape($0) ? [UInt8($0.value - base)] : Array($0.utf8) }
