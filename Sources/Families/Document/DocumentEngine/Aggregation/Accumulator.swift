@@ -13,12 +13,14 @@ protocol Accumulator: AnyObject {
 /// `$sum`, `$avg`, `$count`
 final class SumAccumulator: Accumulator {
   private let expression: Expression
+  private let path: FieldPath?
   private let isMean: Bool
   private var sums: [RunningSum] = []
   private var counts: [Int] = []
 
   init(_ expression: Expression, isMean: Bool) {
     self.expression = expression
+    path = expression.fieldPath
     self.isMean = isMean
   }
 
@@ -28,9 +30,7 @@ final class SumAccumulator: Accumulator {
   }
 
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError) {
-    if case .field(let path) = expression.form,
-      case let (view, isExact) = path.view(in: scope.current), isExact
-    {
+    if let (view, isExact) = path?.view(in: scope.current), isExact {
       guard let view, view.type.isNumber else { return }
       sums[group].add(view.number)
     } else {
@@ -48,7 +48,12 @@ final class SumAccumulator: Accumulator {
 
 /// `$min`, `$max`, `$first`, `$last`: keeps one value.
 final class PickingAccumulator: Accumulator {
-  enum Choice { case least, greatest, first, last }
+  enum Choice: String {
+    case least = "$min"
+    case greatest = "$max"
+    case first = "$first"
+    case last = "$last"
+  }
 
   private let expression: Expression
   private let choice: Choice

@@ -3,7 +3,10 @@ import EngineAPI
 /// `$group`: documents with the same key become one.
 final class GroupStage: Stage {
   private let key: Expression
-  private let fields: [(name: String, accumulator: any Accumulator)]
+  /// Set if the key is a field, which can be encoded without decoding it.
+  private let keyPath: FieldPath?
+  private let names: [String]
+  private let accumulators: [any Accumulator]
   private let scope: ExpressionScope
   private let context: CommandContext
   private let next: any Stage
@@ -18,7 +21,8 @@ final class GroupStage: Stage {
     _ scope: ExpressionScope, _ next: any Stage
   ) {
     self.key = key
-    self.fields = fields
+    keyPath = key.fieldPath
+    (names, accumulators) = (fields.map(\.name), fields.map(\.accumulator))
     self.scope = scope
     self.next = next
     context = scope.context
@@ -30,7 +34,7 @@ final class GroupStage: Stage {
     scope.enter(document)
     scope.metadata = metadata
     let group = try group(document)
-    for field in fields { try field.accumulator.add(group, scope) }
+    for accumulator in accumulators { try accumulator.add(group, scope) }
     untilPoll -= 1
     if untilPoll == 0 {
       try context.poll(taking: table.sizeBytes / 16)
@@ -44,9 +48,7 @@ final class GroupStage: Stage {
     encoder.clear()
     var value: BSONValue?
     var view: BSONView?
-    if case .field(let path) = key.form, case let (found, isExact) = path.view(in: document),
-      isExact
-    {
+    if let (found, isExact) = keyPath?.view(in: document), isExact {
       view = found
       if let found { encoder.append(found) } else { encoder.append(nil) }
     } else {
@@ -57,7 +59,7 @@ final class GroupStage: Stage {
     if isNew {
       let key = view.map(\.value) ?? value
       keys.append(key)
-      for field in fields { try field.accumulator.begin(key: key) }
+      for accumulator in accumulators { try accumulator.begin(key: key) }
     }
     return group
   }
@@ -67,10 +69,10 @@ final class GroupStage: Stage {
     for (group, key) in keys.enumerated() {
       writer.clear()
       writer.append("_id", key ?? .null)
-      for field in fields {
-        let value = try field.accumulator.value(group) ?? .null
+      for (name, accumulator) in zip(names, accumulators) {
+        let value = try accumulator.value(group) ?? .null
         try context.admit(value)
-        writer.append(field.name, value)
+        writer.append(name, value)
         try ValueLimits.check(sizeBytes: writer.bytes.count)
       }
       let next = next

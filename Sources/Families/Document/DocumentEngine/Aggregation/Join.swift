@@ -21,12 +21,10 @@ final class Join {
   private var spare = BSONWriter()
   private var spareMatches: [UnsafeRawPointer] = []
 
-  /// Keys of the other collection with the places of their documents.
-  private var table: KeyTable?
-  private var places: [[Int32]] = []
-  /// Documents of a view, or records of a collection.
+  /// The keys of the other collection, with record numbers or with positions in ``documents``.
+  private var table: JoinTable?
+  /// The results of a view or of `$documents`.
   private var documents: [BSONDocument] = []
-  private var records: [Int] = []
 
   /// - Parameter leading: a `$documents` stage that takes the place of the collection.
   init(
@@ -54,32 +52,26 @@ final class Join {
   // MARK: - The table
 
   private func makeTable() throws(EngineError) {
-    var table = KeyTable()
-    func add(_ document: UnsafeRawPointer, _ place: Int) throws(EngineError) {
-      let place = Int32(truncatingIfNeeded: place)
+    func add(_ table: JoinTable, _ number: Int, _ document: UnsafeRawPointer) throws(EngineError) {
       _ = try foreign.any(in: document) { (view) throws(EngineError) in
         self.encode(view)
-        let (key, isNew) = self.encoder.bytes.withUnsafeBytes { table.insert($0) }
-        if isNew { self.places.append([]) }
-        if self.places[key].last != place { self.places[key].append(place) }
+        table.add(number, for: self.encoder.bytes)
         return false
       }
     }
+    let context = parser.context
     if let collection {
-      var next = 0
-      while let (record, document) = collection.records.next(from: next) {
-        next = record + 1
-        try add(document, records.count)
-        records.append(record)
-        if record & 1023 == 0 { try parser.context.poll() }
-      }
-    } else {
-      documents = try parser.run(leading, over: namespace)
-      for (place, document) in documents.enumerated() {
-        try document.withView { (view) throws(EngineError) in try add(view.start, place) }
-      }
+      let keys = JoinTableCache.Keys.matches(path: Array(foreign.text.utf8))
+      table = try context.joinTables.entry(keys, of: collection, encoder.collation)
+        .table(of: collection, context, add)
+      return
     }
-    self.table = table
+    let built = JoinTable()
+    documents = try parser.run(leading, over: namespace)
+    for (position, document) in documents.enumerated() {
+      try document.withView { (view) throws(EngineError) in try add(built, position, view.start) }
+    }
+    table = built
   }
 
   /// What is missing, null and undefined are all the same.
@@ -118,12 +110,11 @@ final class Join {
       try makeTable()
       encoder.bytes = key
     }
-    guard let key = encoder.bytes.withUnsafeBytes({ table?.find($0) }) else { return }
-    for place in places[key] {
+    for number in table?[encoder.bytes] ?? [] {
       if let collection {
-        if let document = collection.records.document(records[Int(place)]) { visit(document) }
+        if let document = collection.records.document(number) { visit(document) }
       } else {
-        documents[Int(place)].withView { visit($0.start) }
+        documents[number].withView { visit($0.start) }
       }
     }
   }
@@ -189,7 +180,7 @@ final class Join {
     try visitMatches(of: document) { matches.append($0) }
     if shape.isUnwound, matches.isEmpty, !shape.keepsUnmatched { return true }
     writer.clear()
-    let following = Self.copyFields(of: document, before: target, shape, to: &writer)
+    let following = Self.copyFields(of: document, before: target, to: &writer)
     guard shape.isUnwound else {
       writer.begin(target.text, .array)
       for (index, match) in matches.enumerated() {
@@ -215,23 +206,14 @@ final class Join {
 
   /// - Returns: the encoded fields that follow the target, if the document already has it.
   private static func copyFields(
-    of document: UnsafeRawPointer, before target: FieldName, _ shape: MatchShape,
-    to writer: inout BSONWriter
-  ) -> Slice<UnsafeRawBufferPointer> {
-    let whole = BSONView(.document, document).bytes
-    let end = whole.count - 1
-    if let fields = shape.fields {
-      for name in fields {
-        guard let view = name.find(in: document) else { continue }
-        writer.append(UnsafeRawBufferPointer(name.bytes), view)
-      }
-    } else if let old = target.find(in: document) {
-      let offset = old.start - document
-      writer.bytes.append(contentsOf: whole[4..<(offset - target.count - 2)])
-      return whole[(offset + old.sizeBytes)..<end]
-    } else {
-      writer.bytes.append(contentsOf: whole[4..<end])
-    }
-    return whole[end..<end]
+    of document: UnsafeRawPointer, before target: FieldName, to writer: inout BSONWriter
+  ) -> UnsafeRawBufferPointer {
+    let end = document + (BSONView(.document, document).sizeBytes - 1)
+    let old = target.find(in: document)
+    let cut = old.map { $0.start - (target.count + 2) } ?? end
+    let rest = old.map { $0.start + $0.sizeBytes } ?? end
+    writer.bytes.append(
+      contentsOf: UnsafeRawBufferPointer(start: document + 4, count: cut - document - 4))
+    return UnsafeRawBufferPointer(start: rest, count: end - rest)
   }
 }

@@ -131,28 +131,7 @@ extension PipelineParser {
           + " '$': \(indexName)")
     }
     return { (next) throws(EngineError) in
-      MapStage(next) { (document, metadata, next) throws(EngineError) in
-        let view = path.view(in: document).view
-        func hand(_ value: BSONView?, _ index: Int?) throws(EngineError) -> Bool {
-          var result = Unwinding.replace(path.names[...], in: document, by: value)
-          if let indexName {
-            result = try Unwinding.set(
-              indexName, index.map { .int64(Int64($0)) } ?? .null, in: result)
-          }
-          return try next.take(result, metadata)
-        }
-        guard let view, view.type != .null, view.type != .undefined else {
-          return preserves ? try hand(view, nil) : true
-        }
-        guard view.type == .array else { return try hand(view, nil) }
-        var elements = view.elements
-        var index = 0
-        while let element = elements.next() {
-          if try !hand(element.view, index) { return false }
-          index += 1
-        }
-        return index == 0 && preserves ? try hand(nil, nil) : true
-      }
+      UnwindStage(path, indexName: indexName, preserves: preserves, next)
     }
   }
 }
@@ -163,19 +142,8 @@ enum Unwinding {
   static func replace(
     _ path: ArraySlice<FieldName>, in document: UnsafeRawPointer, by value: BSONView?
   ) -> BSONDocument {
-    guard path.count == 1, let name = path.first, let old = name.find(in: document) else {
-      var writer = BSONWriter(capacity: 256)
-      write(path, document, value, &writer)
-      return writer.finish()
-    }
-    // What is before and behind the field is copied as it lies.
-    let whole = BSONView(.document, document).bytes
-    let place = old.start - document
-    var writer = BSONWriter(capacity: 0)
-    writer.bytes.reserveCapacity(whole.count)
-    writer.bytes.append(contentsOf: whole[..<(place - name.count - 2)])
-    if let value { writer.append(UnsafeRawBufferPointer(name.bytes), value) }
-    writer.bytes.append(contentsOf: whole[(place + old.sizeBytes)..<(whole.count - 1)])
+    var writer = BSONWriter(capacity: 256)
+    write(path, document, value, &writer)
     return writer.finish()
   }
 

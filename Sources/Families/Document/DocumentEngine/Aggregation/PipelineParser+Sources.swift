@@ -84,7 +84,9 @@ extension PipelineParser {
 
   /// Stages that bring documents of their own.
   /// - Returns: nil for all other stages.
-  private func special(_ name: String, _ value: BSONValue) throws(EngineError) -> ListProducer? {
+  private func special(_ name: String, _ value: BSONValue) throws(EngineError)
+    -> (any DocumentProducer)?
+  {
     switch name {
     case "$documents":
       let expression = try expressions.parse(value)

@@ -35,9 +35,13 @@ struct PipelineParser {
     try context.checkDepth()
     try context.spend()
     var makers: [Maker] = []
-    var index = 0
+    var (index, isTrimmed) = (0, false)
     while index < stages.count {
       let (name, value) = try Self.stage(stages[index])
+      if !isTrimmed, Self.copyingNames.contains(name) {
+        isTrimmed = true
+        if let names = FieldUsage.names(in: stages[index...]) { makers.append(trimming(to: names)) }
+      }
       index += 1
       if name == "$sort", index < stages.count,
         let limit = stages[index].document?["$limit"]?.integer,
@@ -68,6 +72,15 @@ struct PipelineParser {
     var next = last
     for maker in makers.reversed() { next = try maker(next) }
     return next
+  }
+
+  /// Stages that copy their input. The first of them gets only the fields that the pipeline reads.
+  private static let copyingNames = [
+    "$unwind", "$lookup", "$sort", "$sample", "$addFields", "$set",
+  ]
+
+  private func trimming(to names: [String]) -> Maker {
+    { (next) throws(EngineError) in TrimStage(keeping: names, next) }
   }
 
   /// Stages that only hand on documents that they were given.

@@ -134,13 +134,7 @@ struct WindowParser {
         try partition.covariances(input, bounds, isSample: name == "$covarianceSamp")
       }
     case _ where Self.unaryNames.contains(name):
-      let input = try expressions.parse(operand)
-      return { (partition) throws(EngineError) in
-        let values = try partition.accumulated(bounds) { accumulators.simple(name, input) }
-        // MongoDB narrows the sum of a sliding window to the smallest integer type.
-        guard name == "$sum", bounds.lower != nil else { return values }
-        return values.map { $0.type == .int64 ? .integer($0.integer ?? 0) : $0 }
-      }
+      return unary(name, try expressions.parse(operand), bounds)
     default:
       if name == "$count", operand != [:] {
         throw .server(.failedToParse, "$count only accepts an empty object as input")
@@ -150,13 +144,50 @@ struct WindowParser {
           .server(.failedToParse, "Unrecognized window function, \(name)"))
       }
       _ = try accumulators.parse(name, operand)
+      if name == "$count" { return unary("$sum", .constant(.int32(1)), bounds) }
+      let picked = try pickedArguments(name, operand)
       return { [context] (partition) throws(EngineError) in
-        try partition.accumulated(bounds) { () throws(EngineError) in
+        let windows = try bounds.windows(in: partition)
+        if let picked, let sliding = SlidingWindow(windows, in: partition, input: picked.input) {
+          return try sliding.picks(name, count: picked.count)
+        }
+        return try partition.accumulated(windows) { () throws(EngineError) in
           try context.parsingStoredDefinition { () throws(EngineError) in
             try accumulators.parse(name, operand)
           }
         }
       }
+    }
+  }
+
+  /// The arguments of `$firstN`, `$lastN`, `$minN` or `$maxN`, if `n` is a constant.
+  private func pickedArguments(_ name: String, _ operand: BSONValue) throws(EngineError)
+    -> (input: Expression, count: Int)?
+  {
+    guard ["$firstN", "$lastN", "$minN", "$maxN"].contains(name) else { return nil }
+    let (input, count) = try NValue.arguments(operand, of: name, context)
+    guard let count = try expressions.parse(count).constantValue?.integer else { return nil }
+    return (try expressions.parse(input), count)
+  }
+
+  private func unary(_ name: String, _ input: Expression, _ bounds: WindowBounds) -> Function {
+    let accumulators = AccumulatorParser(expressions: expressions, scope: scope)
+    let choice = PickingAccumulator.Choice(rawValue: name)
+    return { (partition) throws(EngineError) in
+      let windows = try bounds.windows(in: partition)
+      // A window that only grows needs just one accumulator.
+      let sliding = bounds.lower == nil ? nil : SlidingWindow(windows, in: partition, input: input)
+      let values =
+        if let sliding, name == "$sum" || name == "$avg" {
+          try sliding.sums(isMean: name == "$avg")
+        } else if let sliding, let choice {
+          try sliding.picks(choice)
+        } else {
+          try partition.accumulated(windows) { accumulators.simple(name, input) }
+        }
+      // MongoDB narrows the sum of a sliding window to the smallest integer type.
+      guard name == "$sum", bounds.lower != nil else { return values }
+      return values.map { $0.type == .int64 ? .integer($0.integer ?? 0) : $0 }
     }
   }
 

@@ -99,13 +99,13 @@ struct WindowPartition {
 
   // MARK: - Functions of a window
 
-  func accumulated(_ bounds: WindowBounds, _ make: () throws(EngineError) -> any Accumulator)
+  func accumulated(_ windows: [Range<Int>], _ make: () throws(EngineError) -> any Accumulator)
     throws(EngineError) -> [BSONValue]
   {
     var results: [BSONValue] = []
     var accumulator: (any Accumulator)?
     var done = 0..<0
-    for window in try bounds.windows(in: self) {
+    for window in windows {
       if window == done, let last = results.last {
         results.append(last)
         continue

@@ -3,6 +3,9 @@ final class Catalog {
   private(set) var collections: [Namespace: Collection] = [:] { didSet { version += 1 } }
   /// Another number whenever a name may stand for another collection.
   private(set) var version = 0
+  private var collectionsByID: [Int: Collection] = [:]
+  /// The collections that have had an expiry time. They may since have lost it.
+  private var expiringIDs: Set<Int> = []
   /// What the next collection gets.
   private(set) var nextID = 1
   /// Empty unless the engine is a member of a replica set.
@@ -10,7 +13,15 @@ final class Catalog {
 
   func collection(_ namespace: Namespace) -> Collection? { collections[namespace] }
 
-  func collection(id: Int) -> Collection? { collections.values.first { $0.id == id } }
+  func collection(id: Int) -> Collection? { collectionsByID[id] }
+
+  /// Whether the TTL monitor has a collection to check.
+  var hasExpiry: Bool { expiringIDs.contains { collectionsByID[$0]?.hasExpiry == true } }
+
+  /// Must follow each change of a collection's indexes or options.
+  func noteDefinition(of collection: Collection) {
+    if collection.hasExpiry { expiringIDs.insert(collection.id) }
+  }
 
   /// In the order of their names.
   func collections(of database: String) -> [Collection] {
@@ -28,24 +39,32 @@ final class Catalog {
   }
 
   func add(_ collection: Collection) {
+    if let replaced = collections[collection.namespace] { remove(replaced) }
     collections[collection.namespace] = collection
+    collectionsByID[collection.id] = collection
+    noteDefinition(of: collection)
     nextID = max(nextID, collection.id + 1)
   }
 
   func reserve(nextID: Int) { self.nextID = max(self.nextID, nextID) }
 
-  func remove(_ collection: Collection) { collections[collection.namespace] = nil }
+  func remove(_ collection: Collection) {
+    guard let removed = collections.removeValue(forKey: collection.namespace) else { return }
+    collectionsByID[removed.id] = nil
+    expiringIDs.remove(removed.id)
+  }
 
   func rename(_ collection: Collection, to namespace: Namespace) {
-    collections[collection.namespace] = nil
+    remove(collection)
     collection.namespace = namespace
-    collections[namespace] = collection
+    add(collection)
   }
 
   func copy() -> Catalog {
     let catalog = Catalog()
     catalog.collections = collections.mapValues { $0.copy() }
-    (catalog.nextID, catalog.sessions) = (nextID, sessions)
+    for copy in catalog.collections.values { catalog.collectionsByID[copy.id] = copy }
+    (catalog.nextID, catalog.sessions, catalog.expiringIDs) = (nextID, sessions, expiringIDs)
     return catalog
   }
 }

@@ -84,6 +84,11 @@ final class Collection {
   }
 
   var isCapped: Bool { sizeBytesMax != nil }
+  /// Whether it has a TTL index, or is a time series whose measurements expire.
+  var hasExpiry: Bool {
+    indexes.contains { $0.definition.expireAfterSeconds != nil }
+      || options["expireAfterSeconds"] != nil
+  }
   /// Documents are asked something before they are stored.
   var hasRules: Bool { timeSeries != nil || validator != nil }
 

@@ -27,6 +27,7 @@ final class IndexDefinition {
     }
 
     var isDescending: Bool { kind == .descending }
+    var isGeo: Bool { kind == .sphere || kind == .plane }
   }
 
   let name: String

@@ -94,5 +94,11 @@ struct CommandTrace {
 
   /// The index that was read.
   var scan: IndexScan? { if case .index(let scan)? = way?.path { scan } else { nil } }
-  var indexName: String? { if case .identity? = way?.path { "_id_" } else { scan?.name } }
+  var indexName: String? {
+    switch way?.path {
+    case .identity?: "_id_"
+    case .area(_, _, let name)?: name
+    default: scan?.name
+    }
+  }
 }

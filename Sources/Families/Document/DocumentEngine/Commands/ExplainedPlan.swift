@@ -40,6 +40,7 @@ struct ExplainedPlan {
       if case .merge = scan.order { names.append("SORT_MERGE") }
       access = names + [scan.stageName]
     case .union: access = ["FETCH", "OR", "IXSCAN"]
+    case .area: access = ["FETCH", "IXSCAN"]
     case .text: access = ["TEXT_MATCH", "FETCH", "IXSCAN"]
     case .near(let near, _): access = [near.isSphere ? "GEO_NEAR_2DSPHERE" : "GEO_NEAR_2D"]
     }
@@ -149,6 +150,12 @@ struct ExplainedPlan {
         "TEXT_MATCH",
         ["indexName": .string(index?.name ?? ""), "parsedTextQuery": text.matcher?.parsed ?? [:]],
         returned: returned, input: stage("FETCH", reading([:]), returned: returned, input: keys))
+    case .area(let records, let keysExamined, let name):
+      let pattern = collection?.indexes.first { $0.name == name }?.definition.key ?? [:]
+      var fields: BSONDocument = ["keyPattern": .document(pattern), "indexName": .string(name)]
+      if counts != nil { fields.append("keysExamined", .integer(keysExamined)) }
+      let keys = stage("IXSCAN", fields, returned: records.count)
+      return stage("FETCH", reading(shape.filter), returned: returned, input: keys)
     case .near(let near, let name):
       return stage(
         near.isSphere ? "GEO_NEAR_2DSPHERE" : "GEO_NEAR_2D", ["indexName": .string(name)],

@@ -33,7 +33,7 @@ extension Collection {
         switch path {
         case .identity: index.definition.isID
         case .text: index.definition.isText
-        case .near(_, let name): index.name == name
+        case .near(_, let name), .area(_, _, let name): index.name == name
         default: path.scans.contains { $0.index == position }
         }
       if isUsed { index.definition.useCount += 1 }
@@ -62,7 +62,7 @@ struct PreparedQuery {
     self.context = context
     isHinted = hint != nil
     isNaturalOrder = !sort.isEmpty && sort["$natural"] != nil
-    filter = try FilterParser(context, scope.parser).parse(document)
+    filter = try FilterParser(context, scope.parser, scope: scope.scope).parse(document)
     if let collection {
       plan = try Planner(
         collection: collection, context: context, filter: filter, sort: sort, hint: hint,
@@ -82,6 +82,10 @@ struct PreparedQuery {
   /// Reads the documents that match, in the order of the plan.
   func producer() throws(EngineError) -> any DocumentProducer {
     guard let collection else { return ListProducer([]) }
+    let probe = HashProbe(collection: collection, context: context)
+    if let records = try probe.candidates(for: filter, replacing: plan.path) {
+      return CandidateProducer(collection, records, context, test, counts)
+    }
     switch plan.path {
     case .nothing: return ListProducer([])
     case .scan(let isForward):
@@ -97,11 +101,10 @@ struct PreparedQuery {
       let found = try query.matcher?.search(
         collection, context, test, counts, others: others.records)
       return RecordProducer(collection, found ?? [])
-    case .near(let query, _):
-      let found = try query.search(collection, context, test, counts).map {
-        ($0.record, DocumentMetadata(record: $0.record, distance: $0.distance))
-      }
-      return RecordProducer(collection, found)
+    case .near(let query, _): return try NearProducer(query, collection, context, test, counts)
+    case .area(let records, let keysExamined, _):
+      counts.keysExamined = keysExamined
+      return CandidateProducer(collection, records, context, test, counts)
     }
   }
 

@@ -39,7 +39,7 @@ extension Defining {
       if !isBrief {
         document.append("options", .document(collection.options))
         var info: BSONDocument = ["readOnly": .bool(collection.isView)]
-        if !collection.isView { info.append("uuid", .binary(collection.uuid, subtype: 4)) }
+        if type == "collection" { info.append("uuid", .binary(collection.uuid, subtype: 4)) }
         document.append("info", .document(info))
         if let id = collection.indexes.first(where: { $0.definition.isID }) {
           document.append("idIndex", .document(id.definition.document))

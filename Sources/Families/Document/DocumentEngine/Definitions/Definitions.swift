@@ -19,6 +19,7 @@ struct Definitions {
   ) throws(EngineError) {
     guard let (name, value) = command.first(where: { _ in true }) else { return }
     let namespace = Namespace(database: database, collection: value.text ?? "")
+    defer { if let found = catalog.collection(namespace) { catalog.noteDefinition(of: found) } }
     switch name {
     case "noop": break
     case "create": try create(namespace, command)
@@ -119,7 +120,7 @@ extension IndexDefinition {
   /// What makes the keys of an index that is not about the order of values; nil for the others.
   var specialKeys: (any SpecialKeys)? {
     if fields.contains(where: { $0.kind == .wildcard }) { return WildcardKeys(self) }
-    if fields.contains(where: { $0.kind == .sphere || $0.kind == .plane }) { return GeoKeys(self) }
+    if fields.contains(where: \.isGeo) { return GeoKeys(self) }
     if isText { return TextKeys(self) }
     return nil
   }

@@ -80,3 +80,33 @@ final class RecordProducer: DocumentProducer {
     return false
   }
 }
+
+/// Reads records that may match, and passes on those that do.
+final class CandidateProducer: DocumentProducer {
+  private let collection: Collection
+  private var records: ArraySlice<Int>
+  private let context: CommandContext
+  private let test: DocumentTest?
+  private let counts: ReadingCounts
+
+  init(
+    _ collection: Collection, _ records: [Int], _ context: CommandContext, _ test: DocumentTest?,
+    _ counts: ReadingCounts
+  ) {
+    (self.collection, self.records, self.context) = (collection, records[...], context)
+    (self.test, self.counts) = (test, counts)
+  }
+
+  func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
+    while !isEnough() {
+      guard let record = records.popFirst() else { return false }
+      guard let document = collection.records.document(record) else { continue }
+      counts.documentsExamined += 1
+      try context.spend(bytes: BSONView(.document, document).sizeBytes)
+      if let test, try !test(document) { continue }
+      counts.returned += 1
+      if try !stage.take(document, DocumentMetadata(record: record)) { return false }
+    }
+    return true
+  }
+}

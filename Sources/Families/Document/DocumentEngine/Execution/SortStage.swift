@@ -23,6 +23,8 @@ final class SortStage: Stage {
   private let next: any Stage
   private var encoder: KeyEncoder
   private var items: [Item] = []
+  /// Once `limit` documents have this key or a smaller one, later documents need a smaller key.
+  private var cutoff: [UInt8]?
   private var count = 0
   private var sizeBytes = 0
 
@@ -37,6 +39,10 @@ final class SortStage: Stage {
   func take(_ document: UnsafeRawPointer, _ metadata: DocumentMetadata) throws(EngineError) -> Bool
   {
     try pattern.key(document, metadata, &encoder)
+    if let cutoff, !encoder.bytes.lexicographicallyPrecedes(cutoff) {
+      try context.spend()
+      return true
+    }
     let key = encoder.bytes
     let prefix = key.withUnsafeBytes { KeyEntry($0, record: 0).prefix }
     count += 1
@@ -57,6 +63,7 @@ final class SortStage: Stage {
   private func cut() {
     items.sort { $0.isBefore($1) }
     items.removeSubrange(limit...)
+    cutoff = items.last?.key
   }
 
   func finish() throws(EngineError) {

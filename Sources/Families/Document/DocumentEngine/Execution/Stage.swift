@@ -76,20 +76,16 @@ protocol DocumentProducer: AnyObject {
 /// Documents that are all there already.
 final class ListProducer: DocumentProducer {
   private let documents: [BSONDocument]
-  private let distances: [Double]?
   private var next = 0
 
-  /// - Parameter distances: the result of `$geoNear` for each document.
-  init(_ documents: [BSONDocument], distances: [Double]? = nil) {
-    (self.documents, self.distances) = (documents, distances)
-  }
+  init(_ documents: [BSONDocument]) { self.documents = documents }
 
   func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
     while next < documents.count {
       if isEnough() { return true }
       next += 1
       let wantsMore = try documents[next - 1].withView { (view) throws(EngineError) in
-        try stage.take(view.start, DocumentMetadata(distance: distances?[next - 1]))
+        try stage.take(view.start, DocumentMetadata())
       }
       if !wantsMore { return false }
     }

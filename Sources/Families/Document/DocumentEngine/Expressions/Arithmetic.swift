@@ -96,6 +96,17 @@ struct RunningSum {
     }
   }
 
+  /// The sum of the numbers of both.
+  func adding(_ other: RunningSum) -> RunningSum {
+    var sum = self
+    sum.whole &+= other.whole
+    sum.add(double: other.double)
+    sum.lost += other.lost
+    if let decimal = other.decimal { sum.add(.decimal(decimal)) }
+    (sum.hasLong, sum.hasDouble) = (hasLong || other.hasLong, hasDouble || other.hasDouble)
+    return sum
+  }
+
   @inline(__always)
   private mutating func add(double value: Double) {
     let sum = double + value

@@ -30,6 +30,7 @@ final class CommandContext {
   var isInterruptible = true
   /// True inside ``parsingStoredDefinition(_:)``.
   private(set) var parsesStoredDefinition = false
+  private(set) lazy var joinTables = JoinTableCache()
   /// Counted by ``spend(bytes:)`` since the last poll.
   private var spentBytes = 0
   /// Functions that were compiled, by their sources.

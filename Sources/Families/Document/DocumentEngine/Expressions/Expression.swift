@@ -12,6 +12,11 @@ struct Expression {
     case constant(BSONValue?)
     /// `$a.b`, read from the current document.
     case field(FieldPath)
+    case variable(slot: Int)
+    /// `$cond`
+    indirect case condition(Expression, Expression, Expression)
+    /// `$concat` or `$concatArrays` of a variable, and of the other operands together.
+    indirect case appending(slot: Int, BSONType, suffix: Expression)
     case other
   }
 
@@ -20,7 +25,7 @@ struct Expression {
 
   init(_ evaluate: @escaping Evaluator) { self.init(.other, evaluate) }
 
-  private init(_ form: Form, _ evaluate: @escaping Evaluator) {
+  init(_ form: Form, _ evaluate: @escaping Evaluator) {
     self.form = form
     self.evaluate = evaluate
   }
@@ -34,6 +39,8 @@ struct Expression {
       try scope.read(path, in: scope.current)
     }
   }
+
+  var fieldPath: FieldPath? { if case .field(let path) = form { path } else { nil } }
 
   var isConstant: Bool { if case .constant = form { true } else { false } }
 
@@ -52,6 +59,10 @@ final class ExpressionScope {
   let context: CommandContext
   /// What `$meta` may ask for.
   var metadata = DocumentMetadata()
+  /// The number of running `$map`, `$filter` and `$reduce` loops.
+  private var loopDepth = 0
+  /// The arrays that those loops have read from the document, so that each is decoded once.
+  private var loopArrays: [(path: FieldPath, value: BSONValue?)] = []
   /// An empty document, which is there before the first one comes.
   private let empty: UnsafeMutableRawPointer
 
@@ -74,12 +85,25 @@ final class ExpressionScope {
     current = document
   }
 
+  func beginLoop() { loopDepth += 1 }
+
+  func endLoop() {
+    loopDepth -= 1
+    if loopDepth == 0, !loopArrays.isEmpty { loopArrays = [] }
+  }
+
   /// Decodes the value at a path. That makes a copy, which counts against the budget.
   @inline(__always)
   func read(_ path: FieldPath, in document: UnsafeRawPointer) throws(EngineError) -> BSONValue? {
+    if loopDepth > 0, let known = loopArrays.first(where: { $0.path === path }) {
+      try context.spend()
+      return known.value
+    }
     let value = path.value(in: document)
     switch value {
-    case .array?: try context.spend(bytes: BSONView(.document, document).sizeBytes)
+    case .array?:
+      try context.spend(bytes: BSONView(.document, document).sizeBytes)
+      if loopDepth > 0 { loopArrays.append((path, value)) }
     case .int32?, .int64?, .double?, .date?, .bool?, nil: break
     case let value?: try context.spend(bytes: value.shallowSizeBytes)
     }

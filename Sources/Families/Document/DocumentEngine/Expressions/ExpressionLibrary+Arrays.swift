@@ -75,7 +75,7 @@ extension ExpressionLibrary {
   }
 
   /// An element takes eight bytes of a document at least.
-  private static let elementCountMax = BSONDocument.sizeBytesMax / 8
+  static let elementCountMax = BSONDocument.sizeBytesMax / 8
 
   @Sendable
   private static func concatenateArrays(_ operands: [BSONValue?], _: ExpressionScope)

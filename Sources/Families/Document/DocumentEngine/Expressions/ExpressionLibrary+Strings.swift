@@ -84,7 +84,7 @@ extension ExpressionLibrary {
     return .string(result)
   }
 
-  private static let textSizeBytesMax = 64 << 20
+  static let textSizeBytesMax = 64 << 20
 
   @Sendable
   private static func substringOfBytes(_ operands: [BSONValue?], _: ExpressionScope)

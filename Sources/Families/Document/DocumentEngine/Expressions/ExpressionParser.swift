@@ -137,7 +137,9 @@ struct ExpressionParser {
 
   private func variable(_ name: String) throws(EngineError) -> Expression {
     if let slot = variables[name] {
-      return Expression { (scope) throws(EngineError) in scope.variable(slot) }
+      return Expression(.variable(slot: slot)) { (scope) throws(EngineError) in
+        scope.variable(slot)
+      }
     }
     switch name {
     case "ROOT":
@@ -210,22 +212,10 @@ struct ExpressionParser {
         "Expression \(name) takes at least \(found.arity.lowerBound) arguments, and at most"
           + " \(found.arity.upperBound), but \(parts.count) were passed in.")
     }
-    let body = found.body
-    let isSelecting = Self.selecting.contains(name)
-    let stopsAtNull = Self.stoppingAtNull.contains(name)
     if parts.count == 2, let binary = found.binary {
-      let (first, second) = (parts[0], parts[1])
-      let result = Expression { (scope) throws(EngineError) in
-        let left = try first.evaluate(scope)
-        if stopsAtNull, ExpressionLibrary.isNull(left) { return .null }
-        // No operator of this form nests its operands, or returns more than a multiple of them.
-        let value = try binary(left, try second.evaluate(scope))
-        try scope.context.spend(bytes: value?.shallowSizeBytes ?? 0)
-        return value
-      }
-      guard first.isConstant, second.isConstant else { return result }
-      return .constant(try result.evaluate(ExpressionScope(context)))
+      return try self.binary(name, parts[0], parts[1], binary)
     }
+    let body = found.body
     if found.isVolatile {
       return Expression { (scope) throws(EngineError) in
         var values: [BSONValue?] = []
@@ -233,7 +223,36 @@ struct ExpressionParser {
         return try body(values, scope)
       }
     }
-    return try folded(parts, isSelecting: isSelecting, stopsAtNull: stopsAtNull, body)
+    let result = try folded(
+      parts, isSelecting: Self.selecting.contains(name),
+      stopsAtNull: Self.stoppingAtNull.contains(name), body)
+    guard name == "$concat" || name == "$concatArrays",
+      case .variable(let slot)? = parts.first?.form,
+      let suffix = try? folded(Array(parts.dropFirst()), stopsAtNull: true, body)
+    else { return result }
+    let type: BSONType = name == "$concat" ? .string : .array
+    return Expression(.appending(slot: slot, type, suffix: suffix), result.evaluate)
+  }
+
+  private func binary(
+    _ name: String, _ first: Expression, _ second: Expression,
+    _ body: @escaping ExpressionOperator.Binary
+  ) throws(EngineError) -> Expression {
+    let stopsAtNull = Self.stoppingAtNull.contains(name)
+    let membership = name == "$in" ? MembershipTest(context.collation) : nil
+    let result = Expression { (scope) throws(EngineError) in
+      let left = try first.evaluate(scope)
+      if stopsAtNull, ExpressionLibrary.isNull(left) { return .null }
+      let right = try second.evaluate(scope)
+      let isMember = membership?.contains(left, in: right?.array ?? [])
+      // No operator of this form nests its operands, or returns more than a multiple of them.
+      let value =
+        if let isMember { BSONValue?.some(.bool(isMember)) } else { try body(left, right) }
+      try scope.context.spend(bytes: value?.shallowSizeBytes ?? 0)
+      return value
+    }
+    guard first.isConstant, second.isConstant else { return result }
+    return .constant(try result.evaluate(ExpressionScope(context)))
   }
 
   /// `{x: "$a", y: 1}`; a field without a value is left out.

@@ -135,9 +135,10 @@ extension SpecialExpressions {
       }
     }
     let (test, first, second) = (parts[0], parts[1], parts[2])
-    return lazy(parser, parts) { (scope) throws(EngineError) in
+    let result = lazy(parser, parts) { (scope) throws(EngineError) in
       try test.evaluate(scope)?.isTrue ?? false ? first.evaluate(scope) : second.evaluate(scope)
     }
+    return result.isConstant ? result : Expression(.condition(test, first, second), result.evaluate)
   }
 
   @Sendable
@@ -233,6 +234,8 @@ extension SpecialExpressions {
         }
         var results: [BSONValue] = []
         results.reserveCapacity(elements.count)
+        scope.beginLoop()
+        defer { scope.endLoop() }
         var sizeBytes = elements.count * ValueLimits.elementSizeBytes
         for element in elements {
           scope.set(slot, element)
@@ -271,6 +274,8 @@ extension SpecialExpressions {
           countMax = count
         }
         var results: [BSONValue] = []
+        scope.beginLoop()
+        defer { scope.endLoop() }
         for element in elements {
           if results.count >= countMax { break }
           scope.set(slot, element)
@@ -296,13 +301,14 @@ extension SpecialExpressions {
         guard let elements = try elements(input, scope, "input to $reduce", 40080) else {
           return .null
         }
-        var result = try start.evaluate(scope)
+        var reduction = Reduction(try start.evaluate(scope), in: sofar, scope)
+        scope.beginLoop()
+        defer { scope.endLoop() }
         for element in elements {
           scope.set(this, element)
-          scope.set(sofar, result)
-          result = try body.evaluate(scope)
+          try reduction.step(body)
         }
-        return result
+        return reduction.value
       }
     },
   ]

@@ -1,17 +1,17 @@
 import EngineAPI
 import Geo
 
-/// Keys of `2dsphere` and `2d` indexes: the stored values themselves.
-///
-/// **Differs** from MongoDB: there are no cells, so queries test every document. The index enforces
-/// valid geometries, and `$near` requires it.
+/// Keys of `2dsphere` and `2d` indexes. A document has one key: the ``GeoGrid`` cell of the first
+/// geospatial field, then the stored values of all fields.
 final class GeoKeys: SpecialKeys {
   private let definition: IndexDefinition
   private let paths: [MatchPath]
+  private let grid: GeoGrid
   private var encoder = KeyEncoder()
 
   init(_ definition: IndexDefinition) {
     self.definition = definition
+    grid = GeoGrid(definition)
     paths = definition.fields.map { MatchPath($0.path, looksIntoLast: false) }
   }
 
@@ -27,14 +27,17 @@ final class GeoKeys: SpecialKeys {
   }
 
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
-    encoder.clear()
-    var hasLocation = false
-    for (position, field) in definition.fields.enumerated() {
-      let values = try values(of: position, in: document)
-      if field.kind == .sphere || field.kind == .plane, !values.isEmpty { hasLocation = true }
-      encoder.append(.array(values))
+    let fields = definition.fields
+    let values = try fields.indices.map { (position) throws(EngineError) in
+      try self.values(of: position, in: document)
     }
-    if hasLocation { list.append(encoder.bytes, kinds: KeyDecoder.lost) }
+    let locations = fields.indices.filter { fields[$0].isGeo }.map { values[$0] }
+    guard locations.contains(where: { !$0.isEmpty }) else { return }
+    encoder.clear()
+    encoder.bytes.append(
+      bigEndian: grid.cell(of: locations[0].flatMap(Geometry.all).map(\.geometry)))
+    for values in values { encoder.append(.array(values)) }
+    list.append(encoder.bytes, kinds: KeyDecoder.lost)
   }
 
   func check(_ document: UnsafeRawPointer) throws(EngineError) {

@@ -25,6 +25,8 @@ struct Geometry {
     return position == nil && .pi - angle(to: center * -1) <= radius
   }
 
+  var vertices: [SpherePoint] { points + edges.flatMap { [$0.start, $0.end] } }
+
   private var edges: [SphereEdge] { lines.flatMap { $0 } + polygons.flatMap(\.edges) }
 
   /// The work of comparing two geometries grows with the product of their sizes.

@@ -6,14 +6,6 @@ import Geo
 /// Distances are in meters around a GeoJSON point. Around a legacy pair they are in radians on the
 /// sphere, and in the coordinates' own unit in the plane.
 struct NearQuery {
-  /// A document that is within the bounds.
-  struct Match {
-    let record: Int
-    let distance: Double
-    /// The stored geometry that is nearest.
-    let location: BSONValue
-  }
-
   let center: GeoPoint
   let isGeoJSON: Bool
   let isSphere: Bool
@@ -67,6 +59,11 @@ struct NearQuery {
     }
   }
 
+  /// The distance that one unit of the coordinates stands for.
+  var scale: Double {
+    isSphere ? GeoPoint.radians(1) * (isGeoJSON ? GeoPoint.earthRadiusMeters : 1) : 1
+  }
+
   func distance(to geometry: Geometry) -> Double? {
     guard isSphere else { return geometry.position.map(center.planarDistance) }
     let angle = geometry.angle(to: SpherePoint(center))
@@ -88,32 +85,5 @@ struct NearQuery {
       throw Planner.failure(.noQueryExecutionPlans, "unable to find index for $geoNear query")
     }
     return index
-  }
-
-  /// The documents within the bounds that pass a test, nearest first.
-  func search(
-    _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,
-    _ counts: ReadingCounts
-  ) throws(EngineError) -> [Match] {
-    let steps = MatchPath(path, looksIntoLast: false)
-    var (found, next) = ([Match](), 0)
-    while let (record, document) = collection.records.next(from: next) {
-      next = record + 1
-      counts.documentsExamined += 1
-      try context.spend(bytes: BSONView(.document, document).sizeBytes)
-      var nearest: Match?
-      _ = try steps.any(in: document) { view in
-        for (geometry, value) in GeoShape.geometries(in: view) {
-          guard let distance = distance(to: geometry), distance < nearest?.distance ?? .infinity
-          else { continue }
-          nearest = Match(record: record, distance: distance, location: value)
-        }
-        return false
-      }
-      guard let nearest, allows(nearest.distance), try test?(document) ?? true else { continue }
-      counts.returned += 1
-      found.append(nearest)
-    }
-    return found.sorted { $0.distance < $1.distance }
   }
 }

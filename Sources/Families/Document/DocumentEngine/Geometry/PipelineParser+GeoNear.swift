@@ -43,7 +43,7 @@ extension PipelineParser {
   }
 
   /// The documents of a `$geoNear` stage.
-  func geoNear(_ value: BSONValue) throws(EngineError) -> ListProducer {
+  func geoNear(_ value: BSONValue) throws(EngineError) -> any DocumentProducer {
     let stage = try readGeoNear(value)
     guard let near = stage.near else {
       throw .server(5_860_400, "$geoNear requires a 'near' argument")
@@ -69,21 +69,15 @@ extension PipelineParser {
     let test = try stage.query.map { (filter) throws(EngineError) in try match(.document(filter)) }
     guard let collection = context.catalog.collection(namespace) else { return ListProducer([]) }
     if let key = stage.key { query.path = key } else { query.path = try geoField(of: collection) }
-    _ = try query.index(in: collection)
-    var (documents, distances) = ([BSONDocument](), [Double]())
-    for match in try query.search(collection, context, test, ReadingCounts()) {
-      guard let start = collection.records.document(match.record) else { continue }
-      var found = BSONDocument(copying: start)
-      try context.spend(bytes: found.sizeBytes)
-      found = try Unwinding.set(
-        distanceField, .double(match.distance * stage.multiplier), in: found)
-      if let name = stage.locationField {
-        found = try Unwinding.set(name, match.location, in: found)
-      }
-      documents.append(found)
-      distances.append(match.distance)
+    let producer = try NearProducer(query, collection, context, test, ReadingCounts())
+    producer.transform = { [context] (document, match) throws(EngineError) in
+      try context.spend(bytes: document.sizeBytes)
+      let result = try Unwinding.set(
+        distanceField, .double(match.distance * stage.multiplier), in: document)
+      guard let name = stage.locationField else { return result }
+      return try Unwinding.set(name, match.location, in: result)
     }
-    return ListProducer(documents, distances: distances)
+    return producer
   }
 
   /// The field of the only `2d` index or, without one, of the only `2dsphere` index.

@@ -6,6 +6,8 @@ struct SpherePoint: Equatable {
   /// Points that are closer than this angle count as the same. It is 6 µm on Earth.
   static let tolerance = 1e-12
 
+  static let zero = SpherePoint(x: 0, y: 0, z: 0)
+
   var x: Double
   var y: Double
   var z: Double
@@ -40,5 +42,13 @@ extension SpherePoint {
     let radius = Math.cos(latitude)
     self.init(
       x: Math.cos(longitude) * radius, y: Math.sin(longitude) * radius, z: Math.sin(latitude))
+  }
+
+  /// The longitude and latitude that the vector points to; nil if it has no direction.
+  var position: GeoPoint? {
+    guard length > Self.tolerance else { return nil }
+    return GeoPoint(
+      x: GeoPoint.degrees(Self.angle(sine: y, cosine: x)),
+      y: GeoPoint.degrees(Self.angle(sine: z, cosine: (x * x + y * y).squareRoot())))
   }
 }

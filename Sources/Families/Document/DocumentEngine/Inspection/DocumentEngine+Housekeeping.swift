@@ -16,13 +16,10 @@ extension DocumentEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    let hasExpiry = catalog.collections.values.contains { collection in
-      collection.indexes.contains { $0.definition.expireAfterSeconds != nil }
-        || collection.options["expireAfterSeconds"] != nil
+    let expiry = catalog.hasExpiry ? max(nextExpiryMilliseconds, expiryIdleUntil ?? .min) : nil
+    return [wal?.nextSyncMilliseconds, nextWaitDeadlineMilliseconds].reduce(expiry) {
+      (earliest, next) in next.map { min($0, earliest ?? .max) } ?? earliest
     }
-    let expiry = max(nextExpiryMilliseconds, expiryIdleUntil ?? .min)
-    return [hasExpiry ? expiry : nil, wal?.nextSyncMilliseconds, nextWaitDeadlineMilliseconds]
-      .compactMap { $0 }.min()
   }
 
   func settle() throws(EngineError) {

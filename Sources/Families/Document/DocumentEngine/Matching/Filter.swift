@@ -21,6 +21,15 @@ indirect enum Filter {
     return [self]
   }
 
+  /// The bounds that its `$expr` conditions imply.
+  var expressionBounds: [ExpressionBound] {
+    switch self {
+    case .and(let parts): parts.flatMap(\.expressionBounds)
+    case .expression(_, let bounds): bounds
+    default: []
+    }
+  }
+
   /// Refuses the operators that only `find` and writes may use, for `$match` and validators.
   func checkIsPlain(allowsText: Bool) throws(EngineError) {
     for leaf in leaves {

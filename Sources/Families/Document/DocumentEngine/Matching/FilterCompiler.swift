@@ -33,8 +33,8 @@ struct FilterCompiler {
   func compile(_ filter: Filter) -> DocumentTest {
     switch filter {
     case .constant(let value): return { (_) throws(EngineError) in value }
-    case .and(let parts):
-      return all(compile(list: details == nil ? parts : Self.inMatchOrder(filter.conjuncts)))
+    case .and(let parts) where details == nil: return all(compile(conjuncts: parts))
+    case .and: return all(compile(list: Self.inMatchOrder(filter.conjuncts)))
     case .or(let parts) where parts.count == 1: return compile(parts[0])
     // As in MongoDB, alternatives and negations do not tell `$` which element matched.
     case .or(let parts): return any(withoutDetails.compile(list: parts))
@@ -87,6 +87,38 @@ struct FilterCompiler {
   /// Each test may go through a large array, so those of a long list poll the budget.
   private func compile(list parts: [Filter]) -> [DocumentTest] {
     parts.map { parts.count > 16 ? polling(compile($0)) : compile($0) }
+  }
+
+  /// A long run of equalities on one path, as `$all` gives, is tested in one pass over the values.
+  private func compile(conjuncts parts: [Filter]) -> [DocumentTest] {
+    guard parts.count > 16 else { return compile(list: parts) }
+    var (tests, rest) = ([DocumentTest](), parts[...])
+    while let first = rest.first {
+      let path = first.scalarEquality?.path ?? ""
+      let run = rest.prefix { $0.scalarEquality?.path.utf8.elementsEqual(path.utf8) == true }
+      let values = run.compactMap(\.scalarEquality?.value)
+      tests.append(polling(run.count > 16 ? containsAll(values, at: path) : compile(first)))
+      rest = rest.dropFirst(run.count > 16 ? run.count : 1)
+    }
+    return tests
+  }
+
+  private func containsAll(_ values: [BSONValue], at text: String) -> DocumentTest {
+    let (path, collation) = (MatchPath(text), context.collation)
+    var keys = KeyTable()
+    for value in values {
+      _ = KeyInterval.key(value, collation).withUnsafeBytes { keys.insert($0) }
+    }
+    return { [keys] (document) throws(EngineError) in
+      var (found, encoder) = (Set<Int>(), KeyEncoder(collation: collation))
+      return try path.any(in: document) { view in
+        guard let view else { return false }
+        encoder.clear()
+        encoder.append(view)
+        if let number = encoder.bytes.withUnsafeBytes(keys.find) { found.insert(number) }
+        return found.count == keys.count
+      }
+    }
   }
 
   private func polling(_ test: @escaping DocumentTest) -> DocumentTest {
@@ -289,6 +321,17 @@ struct FilterCompiler {
       var encoder = KeyEncoder(collation: collation)
       encoder.append(view)
       return encoder.bytes == key ? 0 : encoder.bytes.lexicographicallyPrecedes(key) ? -1 : 1
+    }
+  }
+}
+
+extension Filter {
+  /// An equality that holds exactly for the values with the same index key.
+  fileprivate var scalarEquality: (path: String, value: BSONValue)? {
+    guard case .path(let path, .compare(.equal, let value)) = self else { return nil }
+    switch value {
+    case .int32, .int64, .double, .string, .objectID, .date, .binary: return (path, value)
+    default: return nil
     }
   }
 }

@@ -7,9 +7,14 @@ struct FilterParser {
   let context: CommandContext
   /// Variables that `$expr` may use.
   var expressions: ExpressionParser
+  /// The values of those variables, if the planner needs the bounds of `$expr`.
+  private let scope: ExpressionScope?
 
-  init(_ context: CommandContext, _ expressions: ExpressionParser? = nil) {
+  init(
+    _ context: CommandContext, _ expressions: ExpressionParser? = nil, scope: ExpressionScope? = nil
+  ) {
     self.context = context
+    self.scope = scope
     self.expressions = expressions ?? ExpressionParser(context)
   }
 
@@ -39,7 +44,10 @@ struct FilterParser {
         "unknown top level operator: $not. If you are trying to negate an entire expression, use"
           + " $nor.")
     case "$comment": return nil
-    case "$expr": return .expression(try expressions.parse(value), ExpressionBound.all(in: value))
+    case "$expr":
+      let expression = try expressions.parse(value)
+      guard let scope else { return .expression(expression, []) }
+      return .expression(expression, try ExpressionBound.all(in: value, expressions, scope))
     case "$where":
       switch value {
       case .string(let source), .javascript(let source), .javascriptWithScope(let source, _):

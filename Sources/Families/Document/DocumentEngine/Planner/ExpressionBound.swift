@@ -1,31 +1,69 @@
-/// What an `$expr` says of one field, so that an index on it can be used: `{$gt: ["$a", 5]}`.
+import EngineAPI
+
+/// What an `$expr` requires of one field: `{$gt: ["$a", 5]}`, `{$eq: ["$a", "$$key"]}`.
 ///
-/// Expressions compare values of all types, and arrays as a whole. So the interval goes on to the
-/// ends of the index, and fields that hold arrays are left out.
+/// Expressions compare values of all types, and arrays as a whole. An index interval therefore
+/// extends to the ends of the index, and a multikey field cannot be used.
 ///
 /// **Source:** MongoDB 7.0 manual, "$expr (aggregation), Behavior".
 struct ExpressionBound {
-  let path: String
-  let comparison: Condition.Comparison
-  let value: BSONValue
-
-  /// What must hold wherever an expression does.
-  static func all(in expression: BSONValue) -> [ExpressionBound] {
-    guard let document = expression.document,
-      let (name, operand) = document.first(where: { _ in true }),
-      let operands = operand.array
-    else { return [] }
-    if name == "$and" { return operands.flatMap(all) }
-    guard operands.count == 2, let comparison = comparisons[name] else { return [] }
-    if let path = path(operands[0]), isBound(operands[1]) {
-      return [ExpressionBound(path: path, comparison: comparison, value: operands[1])]
-    }
-    guard let path = path(operands[1]), isBound(operands[0]) else { return [] }
-    return [ExpressionBound(path: path, comparison: comparison.mirrored, value: operands[0])]
+  enum Relation: Equatable {
+    case compares(Condition.Comparison)
+    /// The field is an element of the value.
+    case isElement
+    /// The value is an element of the field.
+    case hasElement
   }
 
-  private static let comparisons: [String: Condition.Comparison] = [
-    "$eq": .equal, "$gt": .greater, "$gte": .greaterOrEqual, "$lt": .less, "$lte": .lessOrEqual,
+  let path: String
+  let relation: Relation
+  /// A missing value is `undefined`, to which it compares equal.
+  let value: BSONValue
+
+  /// The comparison, if index keys can decide it. A missing field has the key of null, which is
+  /// less than all these types.
+  var indexComparison: Condition.Comparison? {
+    guard case .compares(let comparison) = relation else { return nil }
+    switch value {
+    case .int32, .int64, .double, .decimal128, .bool, .date, .objectID, .string: return comparison
+    default: return nil
+    }
+  }
+
+  /// The bounds that hold wherever an expression is true.
+  /// - Parameter scope: has the values of the parser's variables.
+  static func all(in expression: BSONValue, _ parser: ExpressionParser, _ scope: ExpressionScope)
+    throws(EngineError) -> [ExpressionBound]
+  {
+    guard let (name, operand) = expression.document?.first(where: { _ in true }),
+      let operands = operand.array, parser.variables["CURRENT"] == nil
+    else { return [] }
+    var bounds: [ExpressionBound] = []
+    for part in operands where name == "$and" { bounds += try all(in: part, parser, scope) }
+    guard operands.count == 2, let relations = relations[name] else { return bounds }
+    for (side, relation) in relations.enumerated() {
+      guard let path = path(operands[side]), FieldUsage.isIndependent(operands[1 - side]) else {
+        continue
+      }
+      do throws(EngineError) {
+        let value = try parser.parse(operands[1 - side]).evaluate(scope)
+        bounds.append(ExpressionBound(path: path, relation: relation, value: value ?? .undefined))
+      } catch {
+        // The filter reports any other error, if a document gets as far as this operand.
+        if error.category == .interrupted { throw error }
+      }
+    }
+    return bounds
+  }
+
+  /// For a field as the first operand, and as the second.
+  private static let relations: [String: [Relation]] = [
+    "$eq": [.compares(.equal), .compares(.equal)],
+    "$gt": [.compares(.greater), .compares(.less)],
+    "$gte": [.compares(.greaterOrEqual), .compares(.lessOrEqual)],
+    "$lt": [.compares(.less), .compares(.greater)],
+    "$lte": [.compares(.lessOrEqual), .compares(.greaterOrEqual)],
+    "$in": [.isElement, .hasElement],
   ]
 
   private static func path(_ operand: BSONValue) -> String? {
@@ -36,27 +74,5 @@ struct ExpressionBound {
     let steps = text.utf8.dropFirst().split(separator: UInt8(ascii: "."))
     let hasNumber = steps.contains { $0.allSatisfy { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 } }
     return hasNumber ? nil : String(text.dropFirst())
-  }
-
-  /// Missing fields have the keys of null, and are less than all that stands here.
-  private static func isBound(_ operand: BSONValue) -> Bool {
-    switch operand {
-    case .int32, .int64, .double, .decimal128, .bool, .date, .objectID: true
-    case .string(let text): !text.hasPrefix("$")
-    default: false
-    }
-  }
-}
-
-extension Condition.Comparison {
-  /// The same with both sides changed: `5 > a` is `a < 5`.
-  fileprivate var mirrored: Condition.Comparison {
-    switch self {
-    case .equal: .equal
-    case .less: .greater
-    case .lessOrEqual: .greaterOrEqual
-    case .greater: .less
-    case .greaterOrEqual: .lessOrEqual
-    }
   }
 }

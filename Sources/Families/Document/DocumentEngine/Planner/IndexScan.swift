@@ -105,6 +105,8 @@ enum AccessPath {
   case text(TextQuery)
   /// The nearest first.
   indirect case near(NearQuery, indexName: String)
+  /// The records that a geospatial index has near an area, in insertion order.
+  case area(records: [Int], keysExamined: Int, indexName: String)
   /// There is no collection.
   case nothing
 

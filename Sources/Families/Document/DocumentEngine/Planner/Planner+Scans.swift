@@ -72,8 +72,10 @@ extension Planner {
     }
     guard !builder.isMultikey, field.kind != .hashed else { return found }
     for bound in expressionBounds where bound.path == field.path {
-      guard builder.hasSameCollation || bound.value.text == nil else { continue }
-      let intervals = KeyInterval.all.restricted(bound.comparison, bound.value, builder.collation)
+      guard let comparison = bound.indexComparison,
+        builder.hasSameCollation || bound.value.text == nil
+      else { continue }
+      let intervals = KeyInterval.all.restricted(comparison, bound.value, builder.collation)
       found.append(
         Assignment(
           position: position, term: nil, bounds: .init(intervals: intervals, check: .document)))

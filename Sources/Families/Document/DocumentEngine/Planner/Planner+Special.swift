@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The plans of `$text` and `$near`, each of which requires its own kind of index.
+/// The plans of `$text` and `$near`, each of which requires its own kind of index, and of queries
+/// for an area.
 extension Planner {
   func specialPlan() throws(EngineError) -> QueryPlan? {
     let operators = filter.specialOperators
@@ -15,6 +16,31 @@ extension Planner {
       return QueryPlan(path: .near(query, indexName: name), needsSort: !sort.isEmpty)
     }
     throw .server(.badValue, "geo $near must be top-level expr")
+  }
+
+  /// Finds the candidates of `$geoWithin` or `$geoIntersects` in a geospatial index.
+  /// - Returns: nil without an index, or if there are so many that a collection scan is faster.
+  func areaPath() throws(EngineError) -> AccessPath? {
+    for case .path(let path, let condition) in conjuncts {
+      guard let (circle, isSphere) = condition.area?.bounds else { continue }
+      for index in visibleIndexes.map({ collection.indexes[$0] }) {
+        guard var search = GeoSearch(index, path: path, within: circle, isSphere: isSphere) else {
+          continue
+        }
+        // To reach a limit, a scan reads about limit × count / matches documents.
+        let count = Double(collection.records.count)
+        let wanted = Double(options.limit.saturatingAdd(options.skip))
+        let countMax = max(256, Int(min(count / 2, 4 * (count * wanted).squareRoot())))
+        var records: [Int] = []
+        while search.distanceMin != nil, records.count <= countMax {
+          if let record = try search.advance(context) { records.append(record) }
+        }
+        guard records.count <= countMax else { break }
+        return .area(
+          records: records.sorted(), keysExamined: search.keysExamined, indexName: index.name)
+      }
+    }
+    return nil
   }
 
   private func textPlan(_ query: TextQuery) throws(EngineError) -> QueryPlan {
@@ -49,6 +75,15 @@ extension Planner {
       }
     }
     return QueryPlan(path: .text(query), needsSort: !sort.isEmpty)
+  }
+}
+
+extension Condition {
+  fileprivate var area: GeoShape? {
+    switch self {
+    case .within(let shape), .intersects(let shape): shape
+    default: nil
+    }
   }
 }
 

@@ -25,7 +25,7 @@ struct Planner {
   let options: PlanOptions
   let conjuncts: [Filter]
   let terms: [QueryTerm]
-  /// The bounds that `$expr` implies.
+  /// The bounds of `$expr` that an index can serve.
   let expressionBounds: [ExpressionBound]
 
   init(
@@ -41,9 +41,7 @@ struct Planner {
     self.options = options
     conjuncts = filter.conjuncts
     terms = QueryTerm.all(in: conjuncts)
-    expressionBounds = conjuncts.flatMap {
-      if case .expression(_, let bounds) = $0 { bounds } else { [ExpressionBound]() }
-    }
+    expressionBounds = filter.expressionBounds.filter { $0.indexComparison != nil }
   }
 
   func plan() throws(EngineError) -> QueryPlan {
@@ -53,7 +51,7 @@ struct Planner {
     if let plan = try naturalPlan() { return plan }
     var candidates = try candidates()
     guard !candidates.isEmpty else {
-      return QueryPlan(path: .scan(isForward: true), needsSort: !sort.isEmpty)
+      return QueryPlan(path: try areaPath() ?? .scan(isForward: true), needsSort: !sort.isEmpty)
     }
     let winner = candidates.remove(at: try PlanTrial(planner: self).winner(among: candidates))
     return plan(winner, rejected: candidates)

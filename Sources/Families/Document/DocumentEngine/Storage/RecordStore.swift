@@ -7,9 +7,18 @@
 /// A copy shares all pages with its original until one of them changes a page: so a transaction's
 /// snapshot costs nothing, and a write behind its back the copy of one page.
 ///
-/// Invariant: the last page is not empty, and neither is any other: those are nil.
+/// Invariants:
+/// 1. No page is empty: a page without documents is nil, and the last page is not nil.
+/// 2. The nil pages before the first document are at most half of all. A queue, which deletes its
+///    oldest documents, therefore neither scans nor keeps them.
 struct RecordStore {
   private var pages: [RecordPage?] = []
+  /// The page number of `pages[0]`.
+  private var base = 0
+  /// The index of the first page that is not nil.
+  private var first = 0
+  /// Changes whenever a document does.
+  private(set) var version = 0
   private(set) var count = 0
   /// Of all documents.
   private(set) var sizeBytes = 0
@@ -19,7 +28,7 @@ struct RecordStore {
   /// The document of a record; nil if there is none.
   @inline(__always)
   func document(_ record: Int) -> UnsafeRawPointer? {
-    let index = record >> 6
+    let index = record >> 6 &- base
     guard index >= 0, index < pages.count, let page = pages[index] else { return nil }
     return page.document(record & 63)
   }
@@ -34,7 +43,15 @@ struct RecordStore {
   mutating func reserve(nextRecord: Int) { self.nextRecord = max(self.nextRecord, nextRecord) }
 
   /// Makes a page this store's own, so that it may be changed.
-  private mutating func ownPage(_ index: Int) -> RecordPage {
+  private mutating func ownPage(of record: Int) -> RecordPage {
+    version += 1
+    if pages.isEmpty { (base, first) = (record >> 6, 0) }
+    if record >> 6 < base {
+      pages.insert(contentsOf: repeatElement(nil, count: base - record >> 6), at: 0)
+      base = record >> 6
+    }
+    let index = record >> 6 - base
+    first = min(first, index)
     if index >= pages.count {
       pages.append(contentsOf: repeatElement(nil, count: index + 1 - pages.count))
     }
@@ -51,7 +68,7 @@ struct RecordStore {
 
   /// Puts a document under a record number, in the place of what is there.
   mutating func put(_ document: UnsafeRawPointer, at record: Int) {
-    let page = ownPage(record >> 6)
+    let page = ownPage(of: record)
     let (countBefore, sizeBefore) = (page.count, page.liveSizeBytes)
     page.put(document, at: record & 63)
     count += page.count - countBefore
@@ -61,24 +78,27 @@ struct RecordStore {
 
   /// Takes a document out.
   mutating func remove(_ record: Int) {
-    let index = record >> 6
     guard document(record) != nil else { return }
-    let page = ownPage(index)
+    let page = ownPage(of: record)
     let sizeBefore = page.liveSizeBytes
     page.remove(record & 63)
     count -= 1
     sizeBytes -= sizeBefore - page.liveSizeBytes
     guard page.count == 0 else { return }
-    pages[index] = nil
+    pages[record >> 6 - base] = nil
     while let last = pages.last, last == nil { pages.removeLast() }
+    first = pages.dropFirst(first).firstIndex { $0 != nil } ?? 0
+    guard first * 2 > pages.count else { return }
+    pages.removeFirst(first)
+    (base, first) = (base + first, 0)
   }
 
   /// The first record from a number on.
   @inline(__always)
   func next(from record: Int) -> (record: Int, document: UnsafeRawPointer)? {
-    var record = max(record, 0)
-    while record >> 6 < pages.count {
-      guard let page = pages[record >> 6] else {
+    var record = max(record, (base &+ first) << 6)
+    while record >> 6 &- base < pages.count {
+      guard let page = pages[record >> 6 &- base] else {
         record = (record >> 6 + 1) << 6
         continue
       }
@@ -92,10 +112,10 @@ struct RecordStore {
 
   /// The last record up to a number.
   func previous(from record: Int) -> (record: Int, document: UnsafeRawPointer)? {
-    var record = min(record, pages.count << 6 - 1)
-    while record >= 0 {
+    var record = min(record, (base + pages.count) << 6 - 1)
+    while record >> 6 >= base + first {
       if let document = document(record) { return (record, document) }
-      record -= 1
+      record = pages[record >> 6 - base] == nil ? record & ~63 - 1 : record - 1
     }
     return nil
   }
@@ -113,7 +133,7 @@ struct RecordStore {
     for index in pages.indices.reversed() {
       guard states.count < countMax else { break }
       guard let page = pages[index] else { continue }
-      states.append((index << 6, page.count, page.usedSizeBytes, page.liveSizeBytes))
+      states.append(((base + index) << 6, page.count, page.usedSizeBytes, page.liveSizeBytes))
     }
     return states.reversed()
   }
@@ -137,6 +157,9 @@ struct RecordStore {
       total = (total.count + page.count, total.sizeBytes + page.liveSizeBytes)
     }
     if let last = pages.last, last == nil { return "the last page is empty" }
+    guard first == pages.firstIndex(where: { $0 != nil }) ?? 0 else {
+      return "page \(first) is not the first page"
+    }
     return total == (count, sizeBytes) ? nil : "\(total.count) documents, \(count) counted"
   }
 }

@@ -85,9 +85,10 @@ enum UpdateOperator {
     case .push(let options): try push(&draft, options, context.collation, id)
     case .addToSet(let values):
       var elements = try elements(draft, id, "must be an array but is of type")
+      var set = values.count > 8 ? ValueSet(elements, context.collation) : nil
       for value in values {
         try context.spend()
-        if !elements.contains(where: { context.compare($0, value) == 0 }) {
+        if set?.insert(value) ?? !elements.contains(where: { context.compare($0, value) == 0 }) {
           elements.append(value)
         }
       }

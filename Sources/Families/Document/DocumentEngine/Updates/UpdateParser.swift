@@ -134,9 +134,8 @@ struct UpdateParser {
         throw .server(
           .badValue, "$pullAll requires an array argument but was given a \(value.type.name)")
       }
-      return .pull { [context] (element) throws(EngineError) in
-        values.contains { context.compare($0, element) == 0 }
-      }
+      let set = ValueSet(values, context.collation)
+      return .pull { (element) throws(EngineError) in set.contains(element) }
     case "$bit": return .bits(try bits(value, path))
     default: return .set(value)
     }

@@ -1,0 +1,75 @@
+import EngineAPI
+
+/// The build side of a hash join: encoded keys, each with the numbers of its documents.
+final class JoinTable {
+  private var keys = KeyTable()
+  private var lists: [[Int]] = []
+
+  /// Numbers must be added in ascending order.
+  func add(_ number: Int, for key: [UInt8]) {
+    let (index, isNew) = key.withUnsafeBytes { keys.insert($0) }
+    if isNew { lists.append([]) }
+    if lists[index].last != number { lists[index].append(number) }
+  }
+
+  subscript(key: [UInt8]) -> [Int] {
+    key.withUnsafeBytes { keys.find($0) }.map { lists[$0] } ?? []
+  }
+}
+
+/// The join tables of one command. The pipeline of a `$lookup` is planned again for each input
+/// document, so its tables must outlive it.
+final class JoinTableCache {
+  /// How the keys of a table are made.
+  enum Keys: Hashable {
+    /// Each value that a query on the path tests.
+    case matches(path: [UInt8])
+    /// The values of expressions that are field paths, together.
+    case values(paths: [[UInt8]])
+    /// Each element of the array that a field path evaluates to.
+    case elements(path: [UInt8])
+  }
+
+  /// A table, which is valid for one version of its collection and one collation.
+  final class Entry {
+    fileprivate let version: Int
+    fileprivate let collation: Collation?
+    private var table: JoinTable?
+    /// How many times it has been requested.
+    fileprivate(set) var requestCount = 0
+
+    fileprivate init(version: Int, _ collation: Collation?) {
+      (self.version, self.collation) = (version, collation)
+    }
+
+    /// - Parameter add: adds the keys of a record, if the table must still be built.
+    func table(
+      of collection: Collection, _ context: CommandContext,
+      _ add: (JoinTable, _ record: Int, _ document: UnsafeRawPointer) throws(EngineError) -> Void
+    ) throws(EngineError) -> JoinTable {
+      if let table { return table }
+      let built = JoinTable()
+      var next = 0
+      while let (record, document) = collection.records.next(from: next) {
+        next = record + 1
+        try context.spend(bytes: 64)
+        try add(built, record, document)
+      }
+      table = built
+      return built
+    }
+  }
+
+  private var entries: [Int: [Keys: Entry]] = [:]
+
+  func entry(_ keys: Keys, of collection: Collection, _ collation: Collation?) -> Entry {
+    let version = collection.records.version
+    var entry = entries[collection.id]?[keys] ?? Entry(version: version, collation)
+    if entry.version != version || entry.collation != collation {
+      entry = Entry(version: version, collation)
+    }
+    entry.requestCount += 1
+    entries[collection.id, default: [:]][keys] = entry
+    return entry
+  }
+}
