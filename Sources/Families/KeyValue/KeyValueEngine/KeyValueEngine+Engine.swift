@@ -13,10 +13,9 @@ extension KeyValueEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    [
-      keyspace.waits.nextDeadline, keyspace.nextExpiry,
-      store.nextSync(keyspace.settings.pointee.logSync),
-    ].compactMap { $0 }.min()
+    func earlier(_ a: Int64?, _ b: Int64?) -> Int64? { a.map { min($0, b ?? $0) } ?? b }
+    let nextSync = store.nextSync(keyspace.settings.pointee.logSync)
+    return earlier(earlier(keyspace.waits.nextDeadline, keyspace.nextExpiry), nextSync)
   }
 
   /// Nobody waits for this. What fails is remembered, refuses the next change, and is tried again.
@@ -59,7 +58,9 @@ extension KeyValueEngine {
   /// that will be opened over the image. A large one is only while memory has a bound: one that is
   /// set later may find it a few bytes off.
   func reseed(_ seed: UInt64) {
-    let isSmall = keyspace.keyCount <= Self.rereadKeyCountMax
+    let isSmall =
+      keyspace.keyCount <= Self.rereadKeyCountMax
+      && keyspace.heap.usedBytes <= Self.rereadMemoryBytesMax
     if isSmall || keyspace.settings.pointee.maxMemoryBytes > 0,
       (store.log?.segmentSizeBytes ?? 0) <= Self.rereadSizeBytesMax
     {
@@ -77,6 +78,7 @@ extension KeyValueEngine {
   }
 
   private static let rereadSizeBytesMax = 1 << 20
+  private static let rereadMemoryBytesMax = 4 << 20
   private static let rereadKeyCountMax = 10_000
 
   var preamble: [String]? {

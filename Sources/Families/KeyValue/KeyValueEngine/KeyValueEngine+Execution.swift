@@ -22,7 +22,7 @@ extension KeyValueEngine {
       if session.isSilent() { return .written("", then: nil) }
       throw error
     }
-    if keyspace.waits.hasReadyKeys { try serveWaits() }
+    if keyspace.waits.hasReadyKeys, !isInStep { try serveWaits() }
     if session.wait != nil { return .blocked(waitsFor: nil) }
     // What a subscription confirms is a message, and no answer that could be left out.
     let isSilent = session.isSilent() && !words[0].text.lowercased().hasSuffix("subscribe")
@@ -83,7 +83,7 @@ extension KeyValueEngine {
       }
     }
     if command.flags.contains(.step) { prepareLogForScript() }
-    guard keyspace.settings.pointee.maxMemoryBytes > 0 else { return }
+    guard keyspace.settings.pointee.maxMemoryBytes > 0, !isInStep else { return }
     try makeRoom(for: command, index, session)
   }
 
@@ -98,8 +98,13 @@ extension KeyValueEngine {
   func perform(
     _ command: Command, _ index: Int, _ words: Words, for session: KeyValueSession
   ) throws(EngineError) -> Reply {
-    let now = stepMilliseconds ?? environment.time.nowMilliseconds
-    if now < keyspace.expiredUntil, stepMilliseconds == nil { beginLogAnew() }
+    var keyspace = keyspace
+    let time = environment.time
+    let now = stepMilliseconds ?? time.nowMilliseconds
+    if now < keyspace.expiredUntil, !isInStep {
+      beginLogAnew()
+      keyspace = self.keyspace
+    }
     let call = Call(keyspace: keyspace, client: session, words: words, now: now)
     let changesBefore = keyspace.changeCount
     let databaseBefore = session.databaseIndex
@@ -110,7 +115,7 @@ extension KeyValueEngine {
       if !session.isScripted { keyspace.watches.tracking.changingSessionID = session.id }
       keyspace.watches.tracking.noteRead(command, words, by: session)
     }
-    let start = environment.time.monotonicNanoseconds
+    let start = time.monotonicNanoseconds
     let result: Result<Reply, EngineError>
     do throws(EngineError) {
       let reply = try command.run(call)
@@ -120,22 +125,23 @@ extension KeyValueEngine {
     } catch {
       result = .failure(error)
     }
-    let duration = environment.time.monotonicNanoseconds &- start
-    note(index, duration: duration, words, session: session, call.now)
+    let duration = time.monotonicNanoseconds &- start
+    // Rolling a script back replaces the keyspace.
+    if keyspace !== self.keyspace { keyspace = self.keyspace }
+    note(index, duration: duration, call, in: keyspace)
     if monitorCount > 0, !command.flags.contains(.step) {
       tellMonitors(command, words, of: session, at: call.now)
     }
     let changeCount = keyspace.changeCount - changesBefore
     session.lastTrace.note(
-      index, words, databaseIndex: databaseBefore, changeCount: changeCount, nanoseconds: duration)
+      index, words, keyIndex: command.keys.first, databaseIndex: databaseBefore,
+      changeCount: changeCount, nanoseconds: duration)
     if changeCount != 0 {
       keyspace.statistics.pointee.peakMemoryBytes = max(
         keyspace.statistics.pointee.peakMemoryBytes, keyspace.heap.usedBytes)
       // What EXEC and scripts ran has been logged as one record.
       if command.flags.isDisjoint(with: [.notQueued, .step]) {
-        let start = store.log?.endLSN ?? 0
-        try log(words, databaseIndex: databaseBefore, at: call.now)
-        session.lastTrace.logged = start..<max(start, store.log?.endLSN ?? 0)
+        session.lastTrace.logged = try log(words, databaseIndex: databaseBefore, at: now)
       }
     }
     switch result {
@@ -155,44 +161,48 @@ extension KeyValueEngine {
   }
 
   @inline(__always)
-  private func note(
-    _ index: Int, duration: UInt64, _ words: Words, session: KeyValueSession, _ now: Int64
-  ) {
+  private func note(_ index: Int, duration: UInt64, _ call: Call, in keyspace: Keyspace) {
     let statistics = keyspace.statistics
     statistics.pointee.commandsProcessed += 1
     statistics.pointee.commands[index].calls += 1
     statistics.pointee.commands[index].nanoseconds += duration
     let limit = keyspace.settings.pointee.slowlogMicroseconds
     if limit >= 0, duration >= UInt64(limit) * 1000 {
-      keyspace.slowlog.add(words, nanoseconds: duration, now: now, session: session)
+      keyspace.slowlog.add(call.words, nanoseconds: duration, now: call.now, session: call.client)
     }
     let threshold = keyspace.settings.pointee.latencyThresholdMilliseconds
     if threshold > 0, duration >= UInt64(threshold) * 1_000_000 {
       let isFast = CommandTable.shared.commands[index].flags.contains(.fast)
-      keyspace.latency.add(isFast ? "fast-command" : "command", nanoseconds: duration, now: now)
+      keyspace.latency.add(
+        isFast ? "fast-command" : "command", nanoseconds: duration, now: call.now)
     }
   }
 
   // MARK: - Logging
 
   /// Puts what a command did into the log; inside of EXEC, into the record of the transaction.
-  private func log(_ words: Words, databaseIndex: Int, at now: Int64) throws(EngineError) {
-    let replaced = keyspace.replacedLogCommands
-    keyspace.replacedLogCommands = nil
-    guard !keyspace.isReplaying else { return }
+  /// - Returns: the position of its own record; empty if it has none.
+  private func log(_ words: Words, databaseIndex: Int, at now: Int64) throws(EngineError)
+    -> Range<UInt64>
+  {
+    let replaced = keyspace.replacedLogCommands.take()
+    guard !keyspace.isReplaying else { return 0..<0 }
     if transactionRecord != nil {
       let commands = replaced ?? [words.map(\.copied)]
       transactionRecord?.append(contentsOf: selecting(databaseIndex, commands))
-      return
+      return 0..<0
     }
-    if let replaced {
-      store.append(replaced, databaseIndex: databaseIndex, at: now)
-    } else {
-      store.append(words, databaseIndex: databaseIndex, at: now)
-    }
+    let logged =
+      if let replaced {
+        store.append(replaced, databaseIndex: databaseIndex, at: now)
+      } else {
+        store.append(words, databaseIndex: databaseIndex, at: now)
+      }
     try commitLog()
-    guard delegate != nil else { return }
-    propagate(replaced ?? [words.map(\.copied)], databaseIndex: databaseIndex, at: now)
+    if delegate != nil {
+      propagate(replaced ?? [words.map(\.copied)], databaseIndex: databaseIndex, at: now)
+    }
+    return logged
   }
 
   /// A transaction may change the database in its course, so its record says it before each
@@ -206,9 +216,7 @@ extension KeyValueEngine {
     guard let record = transactionRecord else { return }
     transactionRecord = nil
     guard !record.isEmpty, !keyspace.isReplaying else { return }
-    let start = store.log?.endLSN ?? 0
-    store.append(record, databaseIndex: 0, at: now)
-    session.lastTrace.logged = start..<max(start, store.log?.endLSN ?? 0)
+    session.lastTrace.logged = store.append(record, databaseIndex: 0, at: now)
     try commitLog()
     propagate(record, databaseIndex: 0, at: now)
   }
@@ -217,13 +225,14 @@ extension KeyValueEngine {
   /// the disk refuses, the change is taken back. Otherwise the buffer goes to the disk before the
   /// next change or before the answer leaves, whichever comes first.
   func commitLog() throws(EngineError) {
-    if keyspace.settings.pointee.logSync == .always {
+    let settings = keyspace.settings
+    if settings.pointee.logSync.isAlways {
       do throws(StorageError) { try store.sync(at: environment.time.nowMilliseconds) } catch {
         takeBack(after: error)
         throw .notLogged(error)
       }
     }
-    if store.needsRewrite(keyspace.settings.pointee) { rewriteLog() }
+    if store.needsRewrite(settings) { rewriteLog() }
   }
 
   /// Shortens a log that has become long. The change that made it so is logged already: what fails

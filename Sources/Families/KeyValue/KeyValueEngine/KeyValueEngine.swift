@@ -23,6 +23,8 @@ final class KeyValueEngine: Engine {
   /// The time of all that EXEC or a script does. Their record has one, so a key that expired on the
   /// way would make another keyspace when the log is read.
   var stepMilliseconds: Int64?
+  /// Whether EXEC or a script is running. Only a paused one lets another client's command in.
+  var isInStep: Bool { stepMilliseconds != nil }
   /// Set while the engine is a shard.
   var clusterMode: ClusterMode?
   /// Set on a primary or a replica.

@@ -2,6 +2,9 @@ import EngineAPI
 
 /// Replies as bytes. Which of the forms a reply has was decided by the session's protocol.
 enum RESPWriter {
+  /// A bulk string up to this size is appended in one piece, with its header.
+  private static let smallSizeBytesMax = 256
+
   static func write(_ reply: Reply, to output: inout [UInt8]) {
     switch reply {
     case .status(let text): line("+", text, &output)
@@ -35,14 +38,17 @@ enum RESPWriter {
   }
 
   private static func line(_ type: Unicode.Scalar, number: Int, _ output: inout [UInt8]) {
-    output.append(atMost: 23) { line in
-      line.put(UInt8(ascii: type))
-      line.put(decimal: Int64(number))
-      line.putLineEnd()
-    }
+    output.append(atMost: 23) { $0.putLine(type, number: number) }
   }
 
   private static func bulk(_ type: Unicode.Scalar, _ bytes: [UInt8], _ output: inout [UInt8]) {
+    guard bytes.count > smallSizeBytesMax else {
+      return output.append(atMost: bytes.count + 25) { text in
+        text.putLine(type, number: bytes.count)
+        bytes.withUnsafeBytes { text.put($0) }
+        text.putLineEnd()
+      }
+    }
     line(type, number: bytes.count, &output)
     output.append(contentsOf: bytes)
     output.append(atMost: 2) { $0.putLineEnd() }
@@ -57,6 +63,12 @@ enum RESPWriter {
 }
 
 extension ByteWriter {
+  fileprivate mutating func putLine(_ type: Unicode.Scalar, number: Int) {
+    put(UInt8(ascii: type))
+    put(decimal: Int64(number))
+    putLineEnd()
+  }
+
   fileprivate mutating func putLineEnd() {
     put(0x0D)
     put(0x0A)

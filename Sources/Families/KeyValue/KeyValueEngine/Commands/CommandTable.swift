@@ -1,5 +1,5 @@
 /// All commands, found by name in any case.
-struct CommandTable: Sendable {
+final class CommandTable: Sendable {
   /// The one table of the family.
   static let shared = CommandTable(groups.flatMap { $0 })
 
@@ -12,23 +12,29 @@ struct CommandTable: Sendable {
   ]
 
   let commands: [Command]
-  private let names: [[UInt8]]
-  /// Open addressing over lower-case names; -1 is empty.
-  private let slots: [Int16]
+  /// Open addressing over lower-case names.
+  private let slots: [Slot]
   private let mask: Int
+
+  private struct Slot {
+    var key: UInt64 = 0
+    /// Negative if the slot is empty.
+    var index: Int32 = -1
+    var nameCount: Int32 = 0
+  }
 
   init(_ commands: [Command]) {
     self.commands = commands
-    let names = commands.map { Array($0.name.utf8) }
-    self.names = names
     var slotCount = 64
     while slotCount < commands.count * 3 { slotCount *= 2 }
     mask = slotCount - 1
-    var slots = [Int16](repeating: -1, count: slotCount)
-    for (index, name) in names.enumerated() {
-      var slot = Int(truncatingIfNeeded: withWord(name, Self.hash)) & mask
-      while slots[slot] >= 0 { slot = (slot + 1) & mask }
-      slots[slot] = Int16(index)
+    var slots = [Slot](repeating: Slot(), count: slotCount)
+    for (index, command) in commands.enumerated() {
+      let name = Array(command.name.utf8)
+      let key = withWord(name, Self.key)
+      var slot = Self.hash(key) & (slotCount - 1)
+      while slots[slot].index >= 0 { slot = (slot + 1) & (slotCount - 1) }
+      slots[slot] = Slot(key: key, index: Int32(index), nameCount: Int32(name.count))
     }
     self.slots = slots
   }
@@ -37,32 +43,34 @@ struct CommandTable: Sendable {
   @inline(__always)
   func index(of name: Word) -> Int? {
     guard name.count <= 32 else { return nil }
-    var slot = Int(truncatingIfNeeded: Self.hash(name)) & mask
+    let key = Self.key(name)
+    var place = Self.hash(key) & mask
     while true {
-      let index = Int(slots[slot])
-      if index < 0 { return nil }
-      if Self.isSame(names[index], name) { return index }
-      slot = (slot + 1) & mask
+      let slot = slots[place]
+      if slot.index < 0 { return nil }
+      if slot.key == key, Int(slot.nameCount) == name.count,
+        name.count <= 8 || isName(name, of: commands[Int(slot.index)])
+      {
+        return Int(slot.index)
+      }
+      place = (place + 1) & mask
     }
   }
 
   func command(_ name: Word) -> Command? { index(of: name).map { commands[$0] } }
 
-  private static func hash(_ name: Word) -> UInt64 {
-    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-    for byte in name { hash = (hash ^ UInt64(byte | 0x20)) &* 0x0000_0100_0000_01B3 }
-    return hash ^ hash >> 32
+  /// The last eight bytes of a name in lower case, which for most commands is all of it.
+  private static func key(_ name: Word) -> UInt64 {
+    var key: UInt64 = 0
+    for byte in name { key = key << 8 | UInt64(lowercased(byte)) }
+    return key
   }
 
-  private static func isSame(_ lowercase: [UInt8], _ name: Word) -> Bool {
-    guard lowercase.count == name.count else { return false }
-    var index = 0
-    for byte in lowercase {
-      var other = name[index]
-      if other >= 0x41 && other <= 0x5A { other |= 0x20 }
-      if byte != other { return false }
-      index += 1
-    }
-    return true
+  private static func hash(_ key: UInt64) -> Int { Int((key &* 0x9E37_79B9_7F4A_7C15) >> 40) }
+
+  private static func lowercased(_ byte: UInt8) -> UInt8 { byte &- 0x41 < 26 ? byte | 0x20 : byte }
+
+  private func isName(_ name: Word, of command: Command) -> Bool {
+    command.name.utf8.elementsEqual(name) { $0 == Self.lowercased($1) }
   }
 }

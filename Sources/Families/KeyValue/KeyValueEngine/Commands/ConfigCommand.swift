@@ -96,6 +96,7 @@ enum ConfigCommand {
     .choice("appendfsync", \.logSync),
     .number("auto-aof-rewrite-percentage", \.logRewritePercentage, in: 0...large),
     .memory("auto-aof-rewrite-min-size", \.logRewriteSizeMin),
+    .number("busy-reply-threshold", \.busyThresholdMilliseconds, in: 0...Int.max),
     .fixed("databases", String(Keyspace.databaseCount)),
     .number("hash-max-listpack-entries", \.hashListpackEntriesMax, in: 0...large),
     .number("hash-max-listpack-value", \.hashListpackValueMax, in: 0...large),
@@ -107,6 +108,7 @@ enum ConfigCommand {
     .number("lfu-log-factor", \.lfuLogFactor, in: 0...large),
     .number("list-max-listpack-size", \.listNodeSize, in: -5...large),
     .number("list-max-ziplist-size", \.listNodeSize, in: -5...large),
+    .number("lua-time-limit", \.busyThresholdMilliseconds, in: 0...Int.max),
     .memory("maxmemory", \.maxMemoryBytes),
     .choice("maxmemory-policy", \.evictionPolicy),
     .number("maxmemory-samples", \.evictionSamples, in: 1...64),
@@ -233,6 +235,7 @@ enum ConfigCommand {
   /// The commands that make fresh settings these ones.
   static func statements(for settings: Settings) -> [String] {
     let fresh = Settings()
+    guard settings != fresh else { return [] }
     return parameters.filter { $0.get(settings) != $0.get(fresh) }.map {
       "CONFIG SET \($0.name) \(QuotedBytes.plain(Array($0.get(settings).utf8)))"
     }

@@ -30,7 +30,7 @@ enum IdleSettings {
     [
       ("active-expire-effort", "1"), ("activedefrag", "no"), ("activerehashing", "yes"),
       ("aof-load-truncated", "yes"), ("aof-rewrite-incremental-fsync", "yes"),
-      ("aof-use-rdb-preamble", "yes"), ("busy-reply-threshold", "5000"),
+      ("aof-use-rdb-preamble", "yes"),
       (
         "client-output-buffer-limit",
         "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60"
@@ -39,7 +39,7 @@ enum IdleSettings {
       ("lazyfree-lazy-eviction", "no"), ("lazyfree-lazy-expire", "no"),
       ("lazyfree-lazy-server-del", "no"), ("lazyfree-lazy-user-del", "no"),
       ("lazyfree-lazy-user-flush", "no"), ("list-compress-depth", "0"), ("loglevel", "notice"),
-      ("lua-time-limit", "5000"), ("maxclients", "10000"), ("maxmemory-clients", "0"),
+      ("maxclients", "10000"), ("maxmemory-clients", "0"),
       ("maxmemory-eviction-tenacity", "10"), ("no-appendfsync-on-rewrite", "no"),
       ("rdbchecksum", "yes"), ("rdbcompression", "yes"), ("stop-writes-on-bgsave-error", "yes"),
       ("tcp-keepalive", "300"), ("timeout", "0"), ("tracking-table-max-keys", "1000000"),

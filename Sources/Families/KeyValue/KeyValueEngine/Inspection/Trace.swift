@@ -5,13 +5,13 @@ import Storage
 /// write: the path itself is looked up when it is asked for.
 struct Trace {
   /// Keys are kept up to here.
-  static let keySizeMax = 64
+  static let keySizeMax = SIMD64<UInt8>.scalarCount
 
   /// In the ``CommandTable``; negative before the first command.
   var commandIndex = -1
   var databaseIndex = 0
   /// Has ``key`` at its beginning.
-  private var keyRoom = [UInt8](repeating: 0, count: keySizeMax)
+  private var keyRoom = SIMD64<UInt8>()
   private var keySize = 0
   /// The key was longer than ``keySizeMax``.
   var isKeyCut = false
@@ -27,7 +27,7 @@ struct Trace {
   var scriptedCommandCount = 0
 
   /// The first key that the command named; empty if it named none.
-  var key: [UInt8] { Array(keyRoom[..<keySize]) }
+  var key: [UInt8] { withUnsafeBytes(of: keyRoom) { Array($0[..<keySize]) } }
 
   enum ScriptStep: Equatable {
     /// In the ``CommandTable``.
@@ -61,7 +61,8 @@ struct Trace {
   }
 
   mutating func note(
-    _ index: Int, _ words: Words, databaseIndex: Int, changeCount: Int, nanoseconds: UInt64
+    _ index: Int, _ words: Words, keyIndex: Int, databaseIndex: Int, changeCount: Int,
+    nanoseconds: UInt64
   ) {
     commandIndex = index
     self.databaseIndex = databaseIndex
@@ -69,12 +70,11 @@ struct Trace {
     self.nanoseconds = nanoseconds
     keySize = 0
     isKeyCut = false
-    let place = CommandTable.shared.commands[index].keys.first
-    if place > 0, place < words.count {
-      let kept = Word(rebasing: words[place].prefix(Self.keySizeMax))
-      keyRoom.withUnsafeMutableBytes { $0.copyMemory(from: kept) }
+    if keyIndex > 0, keyIndex < words.count {
+      let kept = Word(rebasing: words[keyIndex].prefix(Self.keySizeMax))
+      withUnsafeMutableBytes(of: &keyRoom) { $0.copyMemory(from: kept) }
       keySize = kept.count
-      isKeyCut = words[place].count > Self.keySizeMax
+      isKeyCut = words[keyIndex].count > Self.keySizeMax
     }
   }
 }

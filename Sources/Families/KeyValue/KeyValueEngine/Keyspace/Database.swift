@@ -4,8 +4,17 @@ import Containers
 struct Database {
   let heap: Heap
   var table: EntryTable
-  var expiries = ExpiryQueue()
-  var expiringHashes = ExpiringHashQueue(NextFieldFirst())
+  var expiries = ExpiryQueue() {
+    didSet { nextKeyExpiry = expiries.first?.expiry }
+  }
+  var expiringHashes = ExpiringHashQueue(NextFieldFirst()) {
+    didSet {
+      nextFieldExpiry = expiringHashes.first.map { ExpiringHash(payload: $0.payload).nextExpiry }
+    }
+  }
+  /// When the next key and the next hash field expire. Both are read before every command.
+  private(set) var nextKeyExpiry: Int64?
+  private(set) var nextFieldExpiry: Int64?
 
   init(heap: Heap, seed: UInt64) {
     self.heap = heap

@@ -14,11 +14,6 @@ struct NextFieldFirst: HeapOrder {
 }
 
 extension Database {
-  /// When the next hash field expires.
-  var nextFieldExpiry: Int64? {
-    expiringHashes.first.map { ExpiringHash(payload: $0.payload).nextExpiry }
-  }
-
   /// Makes a hash's encoding one whose fields can expire.
   mutating func allowFieldExpiry(in hash: HashValue) {
     let entry = hash.entry

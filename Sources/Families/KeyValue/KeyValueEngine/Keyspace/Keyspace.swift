@@ -247,7 +247,7 @@ final class Keyspace {
   @inline(__always)
   func hasDueKeys(now: Int64) -> Bool {
     for index in 0..<Self.databaseCount {
-      if let expiry = databases[index].pointee.expiries.first?.expiry, expiry <= now { return true }
+      if let expiry = databases[index].pointee.nextKeyExpiry, expiry <= now { return true }
       if let expiry = databases[index].pointee.nextFieldExpiry, expiry <= now { return true }
     }
     return false
@@ -258,7 +258,7 @@ final class Keyspace {
     guard !isReplica else { return nil }
     var soonest: Int64?
     for index in 0..<Self.databaseCount {
-      if let expiry = databases[index].pointee.expiries.first?.expiry {
+      if let expiry = databases[index].pointee.nextKeyExpiry {
         soonest = Swift.min(soonest ?? expiry, expiry)
       }
       if let expiry = databases[index].pointee.nextFieldExpiry {

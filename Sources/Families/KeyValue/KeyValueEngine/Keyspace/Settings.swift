@@ -26,6 +26,8 @@ struct Settings: Equatable, Sendable {
   var slowlogLengthMax = 128
   /// What takes longer is noted by LATENCY; 0: nothing is.
   var latencyThresholdMilliseconds = 0
+  /// How long a script may run before other clients get BUSY; 0: they always wait.
+  var busyThresholdMilliseconds = 5000
   /// Values of ``IdleSettings`` that differ from Redis's, by name.
   var idle: [String: String] = [:]
 }
@@ -35,6 +37,10 @@ enum LogSync: String, CaseIterable, Sendable {
   case always
   case everySecond = "everysec"
   case never = "no"
+
+  // `==` would compare the raw values, which are strings, several times for each command.
+  var isAlways: Bool { if case .always = self { true } else { false } }
+  var isEverySecond: Bool { if case .everySecond = self { true } else { false } }
 }
 
 /// What is removed when memory is over `maxmemory`.
@@ -48,7 +54,12 @@ enum EvictionPolicy: String, CaseIterable, Sendable {
   case volatileRandom = "volatile-random"
   case volatileTTL = "volatile-ttl"
 
-  var usesFrequency: Bool { self == .allKeysLFU || self == .volatileLFU }
+  var usesFrequency: Bool {
+    switch self {
+    case .allKeysLFU, .volatileLFU: true
+    default: false
+    }
+  }
 
   /// Whether only keys that expire are evicted.
   var isVolatileOnly: Bool { rawValue.hasPrefix("volatile") }

@@ -26,7 +26,7 @@ final class WaitQueues {
   var hasReadyKeys: Bool { !ready.isEmpty }
 
   /// The soonest deadline.
-  var nextDeadline: Int64? { deadlines.first?.deadline }
+  var nextDeadline: Int64? { deadlines.isEmpty ? nil : deadlines[0].deadline }
 
   func add(_ wait: Wait) {
     count += 1

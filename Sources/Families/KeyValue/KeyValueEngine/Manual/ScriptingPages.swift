@@ -43,7 +43,8 @@ extension KeyValueManual {
           ("SCRIPT FLUSH", "OK")),
         page(
           "SCRIPT KILL", "",
-          "Always fails in Loupe. Ctrl-C stops a script and rolls back its changes.", "O(1)",
+          "Stops another client's long script, unless it has written. At the prompt, use Ctrl-C.",
+          "O(1)",
           ("SCRIPT KILL", "(error) NOTBUSY No scripts in execution right now.")),
         page(
           "SCRIPT LOAD", "script",
@@ -85,7 +86,8 @@ extension KeyValueManual {
         ("FUNCTION FLUSH", "OK")),
       page(
         "FUNCTION KILL", "",
-        "Always fails in Loupe. Ctrl-C stops a function and rolls back its changes.", "O(1)",
+        "Stops another client's long function, unless it has written. At the prompt, use Ctrl-C.",
+        "O(1)",
         ("FUNCTION KILL", "(error) NOTBUSY No scripts in execution right now.")),
       page(
         "FUNCTION LIST", "[LIBRARYNAME library-name-pattern] [WITHCODE]",

@@ -5,8 +5,8 @@
 /// | 0 | 4 | count of bytes in use |
 /// | 4 | 4 | capacity |
 /// | 8 | 4 | for the user of the blob: ``Listpack`` keeps its element count here |
-/// | 12 | 4 | unused |
-/// | 16 | … | bytes |
+/// | 12 | 4 | gap: how much of the capacity is free in front of the bytes |
+/// | 16 | … | the gap, then the bytes |
 struct Blob: Equatable {
   private(set) var base: UnsafeMutableRawPointer
   static let headerSize = 16
@@ -46,19 +46,46 @@ struct Blob: Equatable {
     nonmutating set { base.storeBytes(of: UInt32(newValue), toByteOffset: 8, as: UInt32.self) }
   }
 
-  var bytes: Word { Word(start: base + Self.headerSize, count: count) }
+  var bytes: Word { Word(start: start, count: count) }
 
-  var start: UnsafeMutableRawPointer { base + Self.headerSize }
+  var start: UnsafeMutableRawPointer { base + Self.headerSize + gap }
 
-  /// Sets how many bytes are in use, `<= capacity`.
+  private var gap: Int {
+    get { Int(base.load(fromByteOffset: 12, as: UInt32.self)) }
+    nonmutating set { base.storeBytes(of: UInt32(newValue), toByteOffset: 12, as: UInt32.self) }
+  }
+
+  /// Sets how many bytes are in use, at most as many as were reserved.
   func setCount(_ count: Int) { base.storeBytes(of: UInt32(count), as: UInt32.self) }
 
   /// Makes room for so many bytes in all, moving the blob if it must.
   mutating func reserve(_ size: Int, heap: Heap) {
-    guard size > capacity else { return }
+    guard gap + size > capacity else { return }
+    guard size > capacity else { return move(toGap: 0) }
     // Doubling up to 1 MiB, then a MiB more, as sds does.
     let grown = size < 1 << 20 ? size * 2 : size + 1 << 20
     reallocate(capacity: grown, heap: heap)
+  }
+
+  /// Adds uninitialized bytes in front. It leaves a gap, so that the next call moves nothing.
+  mutating func extendFront(by size: Int, heap: Heap) {
+    if gap < size {
+      if count + size > capacity { reserve(count + size, heap: heap) }
+      move(toGap: capacity - count - (capacity - count - size) / 8)
+    }
+    gap -= size
+    setCount(count + size)
+  }
+
+  /// Removes bytes from the front, without moving the others.
+  func removeFront(_ size: Int) {
+    gap += size
+    setCount(count - size)
+  }
+
+  private func move(toGap newGap: Int) {
+    (base + Self.headerSize + newGap).copyMemory(from: start, byteCount: count)
+    gap = newGap
   }
 
   /// Gives back what is not in use.
@@ -100,9 +127,11 @@ struct Blob: Equatable {
 
   private mutating func reallocate(capacity: Int, heap: Heap) {
     let bigger = heap.allocate(Self.headerSize + capacity)
-    bigger.copyMemory(from: base, byteCount: Self.headerSize + count)
+    bigger.copyMemory(from: base, byteCount: Self.headerSize)
+    (bigger + Self.headerSize).copyMemory(from: start, byteCount: count)
     free(heap)
     base = bigger
+    gap = 0
     base.storeBytes(of: UInt32(capacity), toByteOffset: 4, as: UInt32.self)
   }
 }

@@ -102,20 +102,25 @@ struct Listpack {
     let front = (word.count < 254 ? 1 : 5) + word.count
     let size = front + (front < 254 ? 1 : 5)
     let oldCount = blob.count
-    blob.reserve(oldCount + size, heap: heap)
-    let place = blob.start + offset
-    if offset < oldCount { (place + size).copyMemory(from: place, byteCount: oldCount - offset) }
-    write(word, front: front, to: place)
-    blob.setCount(oldCount + size)
+    if offset == 0, oldCount > 0 {
+      blob.extendFront(by: size, heap: heap)
+    } else {
+      blob.reserve(oldCount + size, heap: heap)
+      let place = blob.start + offset
+      if offset < oldCount { (place + size).copyMemory(from: place, byteCount: oldCount - offset) }
+      blob.setCount(oldCount + size)
+    }
+    write(word, front: front, to: blob.start + offset)
     blob.userCount += 1
   }
 
   /// Takes out the element at `offset`; the one behind it then begins there.
   mutating func remove(at offset: Int) {
     let end = next(offset)
+    blob.userCount -= 1
+    guard offset > 0 else { return blob.removeFront(end) }
     (blob.start + offset).copyMemory(from: blob.start + end, byteCount: blob.count - end)
     blob.setCount(blob.count - (end - offset))
-    blob.userCount -= 1
   }
 
   /// Replaces the element at `offset`. `word` must not be part of this pack.

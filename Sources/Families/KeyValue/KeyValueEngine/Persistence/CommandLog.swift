@@ -24,26 +24,27 @@ final class CommandLog {
   var nextRewriteMilliseconds: Int64 = 0
   /// Why the log could not be shortened when it was long enough; nil if it could.
   var rewriteFailure: StorageError?
-  /// Size of the log after the last rewrite.
-  var sizeAfterRewrite = 0
 
   init(disk: any Disk) { self.disk = disk }
 
   // MARK: - Writing
 
-  func append(_ words: Words, databaseIndex: Int, at now: Int64) {
+  /// - Returns: the position of the record.
+  func append(_ words: Words, databaseIndex: Int, at now: Int64) -> Range<UInt64> {
     let room = words.reduce(4 * Varint.sizeBytesMax) { $0 + Varint.sizeBytesMax + $1.count }
-    append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: 1) { record in
+    return append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: 1) { record in
       record.put(varint: UInt64(words.count))
       for word in words { record.put(sized: word) }
     }
   }
 
-  func append(_ commands: [[[UInt8]]], databaseIndex: Int, at now: Int64) {
+  @discardableResult
+  func append(_ commands: [[[UInt8]]], databaseIndex: Int, at now: Int64) -> Range<UInt64> {
     let room = commands.joined().reduce((3 + commands.count) * Varint.sizeBytesMax) {
       $0 + Varint.sizeBytesMax + $1.count
     }
-    append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: commands.count) {
+    return append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: commands.count)
+    {
       record in
       for words in commands {
         record.put(varint: UInt64(words.count))
@@ -56,13 +57,14 @@ final class CommandLog {
   private func append(
     atMost room: Int, databaseIndex: Int, at now: Int64, commandCount: Int,
     _ putCommands: (inout ByteWriter) -> Void
-  ) {
-    ByteWriter.with(room: room) { record in
+  ) -> Range<UInt64> {
+    guard let log else { return 0..<0 }
+    return ByteWriter.with(room: room) { record in
       record.put(signed: now)
       record.put(varint: UInt64(databaseIndex))
       record.put(varint: UInt64(commandCount))
       putCommands(&record)
-      _ = log?.append(record.written)
+      return log.append(record.written)..<log.endLSN
     }
   }
 
@@ -71,7 +73,7 @@ final class CommandLog {
   func needsCare(_ setting: LogSync) -> Bool {
     guard let log else { return false }
     return !health.isWell || log.bufferedSizeBytes >= Self.bufferSizeMax
-      || setting == .always && log.durableLSN < log.endLSN
+      || setting.isAlways && log.durableLSN < log.endLSN
   }
 
   /// Hands the buffer to the disk. If it refuses, the buffer is kept.
@@ -92,12 +94,14 @@ final class CommandLog {
     }
   }
 
-  func needsRewrite(_ settings: Settings) -> Bool {
-    guard let log, settings.logRewritePercentage > 0 else { return false }
+  /// Whether the log has reached the share of the last snapshot's size that is set by `auto-aof-rewrite-percentage`. The cost of
+  /// snapshots is then proportional to the writes, however large the data grows.
+  func needsRewrite(_ settings: UnsafePointer<Settings>) -> Bool {
+    let percentage = settings.pointee.logRewritePercentage
+    guard let log, percentage > 0 else { return false }
     let size = log.segmentSizeBytes
-    guard size > settings.logRewriteSizeMin else { return false }
-    let base = max(sizeAfterRewrite, 1)
-    return size / base * 100 >= settings.logRewritePercentage + 100
+    return size > settings.pointee.logRewriteSizeMin
+      && size * 100 / percentage >= log.checkpointSizeBytes
   }
 
   // MARK: - Reading
@@ -142,6 +146,6 @@ extension CommandLog {
   func nextSync(_ setting: LogSync) -> Int64? {
     guard let log else { return nil }
     if !health.isWell { return log.lastSyncMilliseconds + Self.syncIntervalMilliseconds }
-    return setting == .everySecond ? log.nextSyncMilliseconds : nil
+    return setting.isEverySecond ? log.nextSyncMilliseconds : nil
   }
 }

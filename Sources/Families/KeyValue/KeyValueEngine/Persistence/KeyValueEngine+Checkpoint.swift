@@ -19,7 +19,6 @@ extension KeyValueEngine {
     try log.checkpoint(SnapshotFile.format) { (writer) throws(StorageError) in
       try SnapshotFile.write(keyspace, to: &writer)
     }
-    store.sizeAfterRewrite = log.segmentSizeBytes
     noteSnapshot()
   }
 

@@ -37,7 +37,7 @@ extension KeyValueEngine {
   func prepareLog() throws(EngineError) {
     do throws(StorageError) {
       try heal()
-      let isSynced = keyspace.settings.pointee.logSync == .always
+      let isSynced = keyspace.settings.pointee.logSync.isAlways
       try isSynced ? store.sync(at: environment.time.nowMilliseconds) : store.write()
     } catch {
       throw .notLogged(error)

@@ -5,7 +5,12 @@ extension ValueCodec {
   func encodeList(_ entry: Entry, into output: inout [UInt8]) {
     let list = QuickList(payload: entry.payload)
     Varint.append(UInt64(list.count), to: &output)
-    list.visit { Self.append($0, to: &output) }
+    var node = list.header.pointee.first
+    while let pack = node?.pack {
+      // An element takes no more room here than in its listpack.
+      output.append(atMost: pack.sizeBytes) { writer in pack.forEach { writer.put(sized: $0) } }
+      node = node?.next
+    }
   }
 
   func decodeList(_ bytes: Word, at offset: inout Int) -> Decoded? {

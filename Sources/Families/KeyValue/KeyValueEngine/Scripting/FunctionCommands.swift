@@ -47,7 +47,8 @@ enum FunctionCommands {
     case "list": return try list(call)
     case "stats":
       try check(call.count == 2)
-      return try statistics(call)
+      let libraries = try call.client.engine.loadedLibraries(call.keyspace.libraries)
+      return statistics(of: libraries, running: .null, call.client)
     case "dump":
       try check(call.count == 2)
       return .bulk(FunctionDump.payload(of: call.keyspace.libraries))
@@ -151,14 +152,16 @@ enum FunctionCommands {
     return client.fields(fields)
   }
 
-  private static func statistics(_ call: Call) throws(EngineError) -> Reply {
-    let libraries = try call.client.engine.loadedLibraries(call.keyspace.libraries)
-    let counts = call.client.fields([
+  /// The reply of FUNCTION STATS.
+  static func statistics(
+    of libraries: [FunctionLibrary], running: Reply, _ client: KeyValueSession
+  ) -> Reply {
+    let counts = client.fields([
       .text("libraries_count"), .integer(Int64(libraries.count)), .text("functions_count"),
       .integer(Int64(libraries.reduce(0) { $0 + $1.functions.count })),
     ])
-    return call.client.fields([
-      .text("running_script"), .null, .text("engines"), call.client.fields([.text("LUA"), counts]),
+    return client.fields([
+      .text("running_script"), running, .text("engines"), client.fields([.text("LUA"), counts]),
     ])
   }
 

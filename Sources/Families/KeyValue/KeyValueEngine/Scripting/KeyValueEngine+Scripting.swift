@@ -31,6 +31,7 @@ extension KeyValueEngine {
       runtime.run?.slot = try clusterMode.slot(
         of: command.keyIndexes(in: words).map { words[$0].copied }, usedBy: run)
     }
+    if command.flags.contains(.write) { runtime.run?.hasCalledWrite = true }
     let changeCount = keyspace.changeCount
     defer { if keyspace.changeCount != changeCount { runtime.run?.hasWritten = true } }
     run.caller.lastTrace.note(scriptedCommand: index)
@@ -68,8 +69,7 @@ extension KeyValueEngine {
   }
 
   func function(named name: String) throws(EngineError) -> ScriptFunction? {
-    for library in keyspace.libraries {
-      try load(library)
+    for library in try loadedLibraries(keyspace.libraries) {
       if let function = library.functions.first(where: { $0.isNamed(name) }) { return function }
     }
     return nil

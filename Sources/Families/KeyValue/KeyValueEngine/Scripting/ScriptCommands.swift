@@ -97,7 +97,7 @@ enum ScriptCommands {
           + "'maxmemory'", .limit)
     }
     return ScriptRun(
-      caller: call.client, name: name, isReadOnly: isReadOnly || !writes,
+      caller: call.client, name: name, words: call.words, isReadOnly: isReadOnly || !writes,
       isOverMemory: isFull && !(flags?.contains(.allowsOutOfMemory) ?? false),
       allowsCrossSlotKeys: flags?.contains(.allowsCrossSlotKeys) ?? true,
       slot: call[2].integer == 0 ? nil : call.client.engine.clusterMode?.localSlot(call[3].copied))
@@ -145,7 +145,7 @@ enum ScriptCommands {
     }
   }
 
-  /// Statements run one after the other, so nobody can ask while a script runs.
+  /// While a script runs, ``KeyValueEngine/admission(of:beside:)`` replies instead.
   static let notBusy = EngineError.reply(
     "NOTBUSY No scripts in execution right now.", .reference,
     hint: "Ctrl-C stops a script and rolls back its changes.")

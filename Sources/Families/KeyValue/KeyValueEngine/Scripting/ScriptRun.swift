@@ -8,6 +8,9 @@ struct ScriptRun {
   var caller: KeyValueSession
   /// As errors name it: a digest, or a function.
   var name: String
+  /// The command that started it.
+  var words = Words(start: nil, count: 0)
+  var isFunction = false
   var isReadOnly: Bool
   /// Memory was over `maxmemory` when it began, and it may not add to it.
   var isOverMemory: Bool
@@ -16,6 +19,10 @@ struct ScriptRun {
   /// In cluster mode: the slot of its declared keys, or else of the first key that it used.
   var slot: Int?
   var hasWritten = false
+  /// Whether it has called a write command, even one that changed nothing.
+  var hasCalledWrite = false
+  /// Set by SCRIPT KILL and FUNCTION KILL.
+  var isKilled = false
   /// Why it has to end; nil if it may go on.
   var stop: StatementBudget.Stop?
 }

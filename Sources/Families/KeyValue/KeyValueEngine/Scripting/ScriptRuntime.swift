@@ -152,6 +152,7 @@ final class ScriptRuntime {
     session.databaseIndex = run.caller.databaseIndex
     session.protocolVersion = 2
     self.run = run
+    self.run?.isFunction = isFunction
     defer { self.run = nil }
     let changeCount = engine.keyspace.changeCount
     let isOwnStep = engine.transactionRecord == nil
@@ -163,25 +164,32 @@ final class ScriptRuntime {
     let isWell = script_run(
       machine, reference, Int32(isFunction ? ScriptInputArguments : ScriptInputGlobals),
       UInt32(truncatingIfNeeded: engine.keyspace.scriptRandom.next()))
+    var reader = ScriptReader(machine.pointee.answer)
     if let stop = self.run?.stop {
+      var error = stop.scriptError
+      if self.run?.isKilled == true {
+        let place = isWell ? "script: \(run.name)" : fault(&reader, of: run.name).place
+        error = .reply("ERR Script killed by user with SCRIPT KILL... \(place)", .interrupted)
+      }
       try engine.takeBackStep(since: changeCount)
-      throw stop.scriptError
+      throw error
     }
     let replies = ScriptReplies(
       clientProtocol: run.caller.protocolVersion, scriptProtocol: session.protocolVersion)
-    var reader = ScriptReader(machine.pointee.answer)
-    let reply = isWell ? replies.reply(&reader) : .error(fault(&reader, of: run.name))
+    let failure = isWell ? nil : fault(&reader, of: run.name)
+    let reply = failure.map { Reply.error("\($0.text) \($0.place)") } ?? replies.reply(&reader)
     if isOwnStep { try engine.logTransaction(of: run.caller, at: now) }
     if case .error(let text) = reply { throw .reply(text) }
     return reply
   }
 
-  /// The text of an error with the place where it was raised.
-  private func fault(_ reader: inout ScriptReader, of name: String) -> String {
+  /// The text of an error, and the place where it was raised.
+  private func fault(_ reader: inout ScriptReader, of name: String) -> (text: String, place: String)
+  {
     let text = String(decoding: reader.text() ?? Array("ERR unknown error".utf8), as: UTF8.self)
     guard case .string(let source) = reader.next(), case .number(let line) = reader.next() else {
-      return "\(text) script: \(name)"
+      return (text, "script: \(name)")
     }
-    return "\(text) script: \(name), on \(source.text):\(Int(line))."
+    return (text, "script: \(name), on \(source.text):\(Int(line)).")
   }
 }

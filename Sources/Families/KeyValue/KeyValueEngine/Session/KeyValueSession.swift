@@ -101,6 +101,10 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
         var (offset, count) = (0, 0)
         while count < hashes.count, let (key, end) = Self.key(ofCommandAt: offset, in: text) {
           hashes[count] = table.hash(key)
+          // Commands that keep using one key, such as a queue's, find it in the cache.
+          if count == 2, hashes[0] == hashes[1], hashes[1] == hashes[2] {
+            return min(text.count, max(end, 4096))
+          }
           table.prefetchSlot(hash: hashes[count])
           (offset, count) = (end, count + 1)
         }

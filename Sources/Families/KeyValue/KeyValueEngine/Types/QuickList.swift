@@ -4,7 +4,7 @@
 ///                 │      │      │
 ///              [a b c] [d e] [f g h i]      a node is full at 8 KiB (`list-max-listpack-size` -2)
 ///
-/// Both ends are O(1) but for moving the bytes of one node; an index is found by walking nodes from
+/// Both ends are O(1): a node has free room on either side of its bytes. An index is found by walking nodes from
 /// the nearer end.
 ///
 /// Invariants:

@@ -1,0 +1,102 @@
+import EngineAPI
+
+/// Other clients during a long script. The script stays atomic: their commands wait until it has
+/// run for `busy-reply-threshold`, and then fail with `BUSY`.
+///
+/// **Source:** Redis, script.c (`scriptInterrupt`, `scriptKill`) and server.c (`processCommand`).
+/// **Differs:** transactions wait instead of failing. A `BUSY` reply is not in the undo journal,
+/// so a replay would not know that it had aborted a transaction.
+extension KeyValueEngine: InterleavingEngine {
+  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+    switch work {
+    case .open, .resume: return .run
+    case .close(let session):
+      guard let session = session as? KeyValueSession else { return .wait }
+      return session.isDetached && !paused.contains { $0.session === session } ? .run : .wait
+    // Repairing the log may write a snapshot, which must not have half of a script's changes.
+    case .settle: return store.health.isWell ? .run : .wait
+    case .text(let text, let session):
+      guard let (session, script) = busyScript(for: session, paused) else { return .wait }
+      return withWord(text) { text in
+        guard let words = try? session.words(of: text) else { return .wait }
+        return admission(of: words, from: session, during: script)
+      }
+    case .words(let parts, let session):
+      guard !parts.isEmpty, let (session, script) = busyScript(for: session, paused) else {
+        return .wait
+      }
+      return admission(of: session.splitter.copy(parts), from: session, during: script)
+    case .request, .read: return .wait
+    }
+  }
+
+  func setAsideStatement(of session: any Session) -> () -> Void {
+    let changingSessionID = keyspace.watches.tracking.changingSessionID
+    return { [self] in keyspace.watches.tracking.changingSessionID = changingSessionID }
+  }
+
+  /// The paused script, if it has run for so long that a client gets a reply instead of waiting.
+  private func busyScript(for session: any Session, _ paused: [PausedStatement])
+    -> (client: KeyValueSession, script: PausedStatement)?
+  {
+    let threshold = keyspace.settings.pointee.busyThresholdMilliseconds
+    guard threshold > 0, hasRunScripts, let caller = scriptRuntime.run?.caller,
+      let script = paused.first(where: { $0.session === caller }),
+      script.elapsedMilliseconds >= threshold,
+      let client = session as? KeyValueSession, client !== caller, client.queuedCommands == nil,
+      client.silence == .none
+    else { return nil }
+    return (client, script)
+  }
+
+  private func admission(
+    of words: Words, from session: KeyValueSession, during script: PausedStatement
+  ) -> Admission {
+    guard let run = scriptRuntime.run else { return .wait }
+    // An unknown command and a wrong number of arguments get their usual errors.
+    guard let command = CommandTable.shared.command(words[0]),
+      command.accepts(wordCount: words.count)
+    else { return .run }
+    switch (command.name, words.count == 2 ? words[1].text.lowercased() : "") {
+    case ("auth", _), ("hello", _), ("quit", _), ("discard", _), ("unwatch", _),
+      ("shutdown", "nosave"):
+      return .run
+    case ("reset", _): return session.isDetached ? .run : .wait
+    case ("multi", _), ("watch", _): return .wait
+    case ("script", "kill"), ("function", "kill"):
+      if run.hasCalledWrite { return .answer(.failure(.unkillable)) }
+      guard run.isFunction == (command.name == "function") else { break }
+      scriptRuntime.run?.isKilled = true
+      script.interrupt()
+      return .answer(.success(.reply(.ok)))
+    case ("function", "stats") where run.isFunction:
+      let running = session.fields([
+        .text("name"), .text(run.name), .text("command"),
+        .array(run.words.map { .bulk($0.copied) }),
+        .text("duration_ms"), .integer(Int64(script.elapsedMilliseconds)),
+      ])
+      let reply = FunctionCommands.statistics(of: keyspace.libraries, running: running, session)
+      return .answer(.success(.reply(reply)))
+    default: break
+    }
+    return .answer(.failure(.busy(isFunction: run.isFunction)))
+  }
+}
+
+extension KeyValueSession {
+  /// Whether a script has the same effects with and without this session.
+  fileprivate var isDetached: Bool { wait == nil && subscriptionCount + shardChannels.count == 0 }
+}
+
+extension EngineError {
+  fileprivate static func busy(isFunction: Bool) -> EngineError {
+    reply(
+      "BUSY Redis is busy running a script. You can only call "
+        + "\(isFunction ? "FUNCTION" : "SCRIPT") KILL or SHUTDOWN NOSAVE.", .conflict)
+  }
+
+  fileprivate static let unkillable = reply(
+    "UNKILLABLE Sorry the script already executed write commands against the dataset. You can "
+      + "either wait the script termination or kill the server in a hard way using the SHUTDOWN "
+      + "NOSAVE command.", .conflict)
+}
