@@ -139,8 +139,7 @@ import Testing
     }
     for (label, scan) in store.scans.enumerated() {
       let expected = nodes.filter { store.hasLabel(UInt32(label), $0) }
-      guard scan.nodes.filter({ store.hasLabel(UInt32(label), $0) }) == expected,
-        scan.count == expected.count
+      guard Array(scan) == expected, scan.count == expected.count
       else { return "the scan of label \(label)" }
     }
     for (position, index) in store.indexes.enumerated() where index.holdsValues {
@@ -180,8 +179,9 @@ import Testing
           lines.append("\\undo")
           model = before
         case 3:
-          // Another session's read sets the changes aside and brings them back.
-          lines = [":begin"] + lines + ["B: MATCH (n) RETURN count(n);", ":rollback"]
+          // Another session's reads set the changes aside, or use a copy of the committed graph.
+          let reads = Array(repeating: "B: MATCH (n) RETURN count(n);", count: 1 + step % 3)
+          lines = [":begin"] + lines + reads + [":rollback"]
           model = before
         default: break
         }
@@ -209,6 +209,19 @@ import Testing
       func key(_ hash: UInt64) -> [UInt8] {
         [UInt8(hash >> 8), UInt8(hash & 0xFF)] + Array(repeating: 7, count: Int(hash % 5))
       }
+      func numbers(in entries: OrderedEntries, descending: Bool) -> [UInt32] {
+        var numbers: [UInt32] = []
+        func add(_ entry: OrderedEntries.Entry) -> Bool {
+          numbers.append(entry.number)
+          return true
+        }
+        if descending {
+          entries.forEachDescending(in: ([], [0xFF]), add)
+        } else {
+          entries.forEach(in: ([], [0xFF]), add)
+        }
+        return numbers
+      }
       for round in 0..<24 {
         let isGrowing = round % 12 < 5
         for _ in 0..<(isGrowing ? 300 : 900) {
@@ -230,7 +243,9 @@ import Testing
           ordered.leaves.allSatisfy({ 1...OrderedEntries.leafCountMax ~= $0.count }),
           ordered.count == model.count, hashed.count == model.count,
           (0..<600).allSatisfy({ hashed.find($0 * 16).numbers == groups[$0 * 16] ?? [] }),
-          groups.allSatisfy({ ordered.numbers(of: key($0.key)) == $0.value })
+          numbers(in: ordered, descending: false) == expected.map(\.key),
+          numbers(in: ordered, descending: true)
+            == groups.sorted(by: { $0.key > $1.key }).flatMap(\.value)
         else { return "round \(round)" }
       }
       return nil

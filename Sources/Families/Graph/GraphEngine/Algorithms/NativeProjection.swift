@@ -140,9 +140,9 @@ struct NativeProjection {
       try Self.number(of: label.source, in: store.labels, "node projection, one or more labels")
     }
     var graph = GraphProjection()
-    try context.charge(store.nextNode * 32)
+    try context.charge(store.nextNode * 4 + store.nodeCount * 28)
     var indexes = [Int32](repeating: -1, count: store.nextNode)
-    for number in 0..<UInt32(store.nextNode) where store.isThere(NodeID(number: number)) {
+    for number in store.nodeNumbers.lazy.map({ UInt32($0) }) {
       guard numbers.contains(where: { $0.map { store.hasLabel($0, number) } ?? true }) else {
         continue
       }
@@ -203,9 +203,9 @@ struct NativeProjection {
       type: type.name, isUndirected: type.orientation == .undirected)
     var ids: [RelationshipID] = []
     try context.charge(store.relationshipCount * (48 + 16 * type.properties.count))
-    for number in 0..<store.nextRelationship {
+    for number in store.relationshipNumbers {
       let link = store.relationships[number]
-      guard !link.isDeleted, wanted == nil || link.type == wanted else { continue }
+      guard wanted == nil || link.type == wanted else { continue }
       let (start, end) = (indexes[Int(link.start)], indexes[Int(link.end)])
       guard start >= 0, end >= 0 else {
         guard validatesRelationships else { continue }

@@ -221,8 +221,8 @@ struct PathExpander {
           (out ? $0.goesOut : $0.goesIn) && ($0.type == nil || $0.type == link.type)
         }
     }
-    return store.outgoing.base[node].links.filter { takes($0, out: true) }
-      + store.incoming.base[node].links.filter {
+    return store.outgoing[node].links.filter { takes($0, out: true) }
+      + store.incoming[node].links.filter {
         $0.neighbour != place.node && takes($0, out: false)
       }
   }

@@ -44,6 +44,39 @@ extension Expression {
 
   var hasAggregate: Bool { isAggregate || parts.contains(where: \.hasAggregate) }
 
+  /// `variable.key`, taken apart.
+  var variableProperty: (variable: String, key: String)? {
+    guard case .property(let owner, let key) = kind, case .variable(let name) = owner.kind else {
+      return nil
+    }
+    return (name, key)
+  }
+
+  /// Whether evaluating it again for the same row gives the same value. Patterns and subqueries are
+  /// not examined, and count as not repeatable.
+  var isRepeatable: Bool {
+    switch kind {
+    case .pattern, .patternComprehension, .subquery: false
+    case .function(let name, let arguments, _) where arguments.isEmpty:
+      !["rand", "randomuuid", "apoc.create.uuid", "linenumber", "file"].contains(name.lowercased())
+    default: parts.allSatisfy(\.isRepeatable)
+    }
+  }
+
+  /// Whether it calls a function that reads more of the graph than its arguments' IDs.
+  var callsGraphReader: Bool {
+    if case .function(let name, _, _) = kind,
+      GraphFunction.all[name.lowercased()]?.readsGraph == true
+    {
+      return true
+    }
+    return parts.contains(where: \.callsGraphReader)
+  }
+
+  var hasParameter: Bool {
+    if case .parameter = kind { true } else { parts.contains(where: \.hasParameter) }
+  }
+
   /// The names that it needs from outside.
   var freeVariables: Set<String> {
     switch kind {

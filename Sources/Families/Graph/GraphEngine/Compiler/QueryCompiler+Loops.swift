@@ -2,7 +2,11 @@ import EngineAPI
 
 /// CASE, and what runs once for each element of a list.
 extension QueryCompiler {
-  func choice(_ choice: Choice, in scope: Scope) throws(EngineError) -> CompiledExpression {
+  /// - Parameter result: compiles the result of a branch.
+  func choice(
+    _ choice: Choice, in scope: Scope,
+    result: (Expression) throws(EngineError) -> CompiledExpression
+  ) throws(EngineError) -> CompiledExpression {
     var tested = scope
     let subject = try choice.subject.map { (value) throws(EngineError) in
       let (compiled, slot) = (try compile(value, in: scope), makeSlot())
@@ -13,11 +17,9 @@ extension QueryCompiler {
       let tests = try branch.conditions.map { (condition) throws(EngineError) in
         try filter(condition, in: tested)
       }
-      return (tests: tests, result: try compile(branch.result, in: scope))
+      return (tests: tests, result: try result(branch.result))
     }
-    let otherwise = try choice.otherwise.map { (value) throws(EngineError) in
-      try compile(value, in: scope)
-    }
+    let otherwise = try choice.otherwise.map(result)
     let types = (branches.map(\.result.type) + [otherwise?.type ?? .null]).filter { $0 != .null }
     let type = types.allSatisfy { $0 == types.first } ? types.first ?? .null : .any
     return CompiledExpression(type) { (frame) throws(EngineError) in
@@ -129,9 +131,13 @@ extension QueryCompiler {
     var (inner, slot) = inner(scope, reduction.variable, type)
     let total = makeSlot()
     inner.add(reduction.accumulator, slot: total, type: .any)
-    let result = try compile(reduction.result, in: inner)
-    // Each step may wrap the value as often as its expression is deep.
-    let interval = max(1, 256 / reduction.result.depth)
+    let isAppending = reduction.result.appends(to: reduction.accumulator)
+    let result =
+      isAppending
+      ? try appending(reduction.result, to: total, in: inner)
+      : try compile(reduction.result, in: inner)
+    // Each step may wrap the value as often as its expression is deep. Appending wraps nothing.
+    let interval = isAppending ? Int.max : max(1, 256 / reduction.result.depth)
     return CompiledExpression(.any) { (frame) throws(EngineError) in
       guard let values = try elements(frame) else { return .null }
       frame.slots[total] = try initial.evaluate(frame)
@@ -146,9 +152,57 @@ extension QueryCompiler {
       return frame.slots[total]
     }
   }
+
+  /// Compiles the step of a `reduce` so that it takes the accumulator out of its slot. A list or a
+  /// string then has one owner, and grows without being copied.
+  /// - Precondition: the step ``Expression/appends(to:)`` the accumulator.
+  private func appending(_ step: Expression, to slot: Int, in scope: Scope) throws(EngineError)
+    -> CompiledExpression
+  {
+    try checkDepth()
+    switch step.kind {
+    case .choice(let choice):
+      return try self.choice(choice, in: scope) { (result) throws(EngineError) in
+        try appending(result, to: slot, in: scope)
+      }
+    case .binary(let operation, let left, let right):
+      let first = try appending(left, to: slot, in: scope).evaluate
+      let second = try compile(right, in: scope).evaluate
+      // The right side may read the accumulator only if taking it is all that the left side does.
+      let isRightFirst = left.parts.isEmpty
+      return CompiledExpression(.any) { (frame) throws(EngineError) in
+        var addend = isRightFirst ? try second(frame) : .null
+        var sum = try first(frame)
+        if !isRightFirst { addend = try second(frame) }
+        if addend.isContainer { try frame.context.measure(addend) }
+        try Arithmetic.add(addend, to: &sum, operation, frame.context)
+        return sum
+      }
+    default:
+      return CompiledExpression(.any) { frame in
+        var value = GraphValue.null
+        swap(&value, &frame.slots[slot])
+        return value
+      }
+    }
+  }
 }
 
 extension Expression {
+  /// Whether its value is a variable with anything added at the end: `sum + x + ','`, or a CASE of
+  /// such expressions.
+  fileprivate func appends(to name: String) -> Bool {
+    switch kind {
+    case .variable(name): true
+    case .binary(.add, let left, let right), .binary(.concatenate, let left, let right):
+      left.appends(to: name) && (left.parts.isEmpty || !right.freeVariables.contains(name))
+    case .choice(let choice):
+      choice.branches.allSatisfy { $0.result.appends(to: name) }
+        && choice.otherwise?.appends(to: name) != false
+    default: false
+    }
+  }
+
   /// The type of a plain literal; nil of anything else.
   fileprivate var literalType: ValueType? {
     switch kind {

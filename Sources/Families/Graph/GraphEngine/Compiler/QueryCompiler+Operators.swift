@@ -26,7 +26,7 @@ extension QueryCompiler {
   ) throws(EngineError) -> CompiledExpression {
     let (first, second) = (try compile(left, in: scope), try compile(right, in: scope))
     switch operation {
-    case .isIn: return try membership(first, second, right.place)
+    case .isIn: return try membership(first, second, right)
     case .startsWith, .endsWith, .contains: return search(operation, first, second)
     case .matches: return matches(first, second)
     default: break
@@ -51,21 +51,32 @@ extension QueryCompiler {
   }
 
   private func membership(
-    _ value: CompiledExpression, _ list: CompiledExpression, _ place: Place
+    _ value: CompiledExpression, _ list: CompiledExpression, _ source: Expression
   ) throws(EngineError) -> CompiledExpression {
-    guard list.type.mayBe(.list) else { throw mismatch("List<Any>", list.type, at: place) }
+    guard list.type.mayBe(.list) else { throw mismatch("List<Any>", list.type, at: source.place) }
+    let isConstant =
+      !parametersHoldEntities && source.freeVariables.isEmpty && source.isRepeatable
+      && !source.callsGraphReader
     let key = makeSlot()
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
-      guard let values = try Lists.values(of: try list.evaluate(frame)) else { return .null }
+      func index() -> ListIndex {
+        if let known = frame.context.listIndexes[key] { return known }
+        let new = ListIndex()
+        frame.context.listIndexes[key] = new
+        return new
+      }
+      let cache = isConstant ? index() : nil
+      let elements = if let known = cache?.constant { known } else { try list.evaluate(frame) }
+      cache?.constant = elements
+      guard let values = try Lists.values(of: elements) else { return .null }
       let wanted = try value.evaluate(frame)
       if wanted.isContainer { try frame.context.measure(wanted) }
       try frame.context.checkInterrupt()
-      guard values.count >= ListIndex.countMin else {
-        return Lists.contains(values, wanted).map { .boolean($0) } ?? .null
-      }
-      let index = frame.context.listIndexes[key] ?? ListIndex()
-      frame.context.listIndexes[key] = index
-      return try index.contains(wanted, in: values, frame.context).map { .boolean($0) } ?? .null
+      let isMember =
+        values.count < ListIndex.countMin
+        ? Lists.contains(values, wanted)
+        : try (cache ?? index()).contains(wanted, in: values, frame.context)
+      return isMember.map { .boolean($0) } ?? .null
     }
   }
 

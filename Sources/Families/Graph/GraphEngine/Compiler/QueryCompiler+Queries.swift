@@ -46,7 +46,7 @@ extension QueryCompiler {
     var stages: [Stage] = []
     var columns: [CompiledQuery.Column]?
     var order = ClauseOrder(separatesAll: choices.separatesClauses)
-    for clause in part.clauses {
+    for (index, clause) in part.clauses.enumerated() {
       try checkDepth()
       if order.needsBarrier(before: clause, footprint(of: clause, in: scope)) {
         stages.append(barrier(keeping: scope.variables.map(\.slot)))
@@ -54,7 +54,8 @@ extension QueryCompiler {
       }
 
       let lineCount = plan.count
-      let (more, next, returned) = try compile(clause, in: scope)
+      let following = part.clauses.dropFirst(index + 1).first
+      let (more, next, returned) = try compile(clause, before: following, in: scope)
       // The steps of a MATCH are counted one by one.
       let isMatch = if case .match = clause { true } else { false }
       stages += isMatch || plan.count == lineCount ? more : metered(more)
@@ -201,9 +202,11 @@ extension QueryCompiler {
     stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?
   )
 
-  private func compile(_ clause: Clause, in scope: Scope) throws(EngineError) -> CompiledClause {
+  private func compile(_ clause: Clause, before following: Clause?, in scope: Scope)
+    throws(EngineError) -> CompiledClause
+  {
     switch clause {
-    case .match(let match): return try self.match(match, in: scope)
+    case .match(let match): return try self.match(match, before: following, in: scope)
     case .unwind(let list, let variable, let place):
       return try unwind(list, variable, place, in: scope)
     case .project(let projection): return try project(projection, in: scope)
@@ -220,11 +223,14 @@ extension QueryCompiler {
     }
   }
 
-  private func match(_ match: Match, in scope: Scope) throws(EngineError) -> CompiledClause {
+  private func match(_ match: Match, before following: Clause?, in scope: Scope) throws(EngineError)
+    -> CompiledClause
+  {
     if match.isOptional { addLine("Optional") }
     let (stages, next, newSlots) = try self.match(
       match.patterns, where: match.condition, hints: match.hints, in: scope,
-      byBatches: !match.isOptional && !isInExpression)
+      byBatches: !match.isOptional && !isInExpression,
+      order: match.isOptional ? nil : WantedOrder(of: following))
     guard match.isOptional else { return (stages, next, nil) }
     return ([optional(stages, newSlots)], next, nil)
   }

@@ -28,7 +28,7 @@ final class QueryCompiler {
   /// Whether a variable may stand for a node or a relationship by now.
   var knowsEntities: Bool
   /// A query that a procedure was given may have them among its parameters.
-  private let parametersHoldEntities: Bool
+  let parametersHoldEntities: Bool
   let statistics: PlanStatistics
   /// List and map literals so far: each may nest a value one level deeper.
   var containerCount = 0

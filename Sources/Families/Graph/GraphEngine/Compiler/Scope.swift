@@ -44,19 +44,67 @@ struct Scope {
     var isImported = false
   }
 
-  private(set) var variables: [Variable] = []
+  private struct Layer {
+    var variables: [Variable]
+    var indexes: [String: Int]
+  }
 
-  subscript(name: String) -> Variable? { variables.last { $0.name == name } }
+  private static let recentCountMax = 32
+
+  /// Each clause extends a copy of the scope. The older variables are in immutable layers of
+  /// decreasing size that the copies share, so that a query with many variables compiles quickly.
+  private var layers: [Layer] = []
+  private var recent: [Variable]
+  /// Whether a layer has a variable that a later one hides.
+  private var hasHidden = false
+
+  init(variables: [Variable] = []) {
+    recent = variables
+    addLayerIfFull()
+  }
+
+  /// In the order in which they were added.
+  var variables: [Variable] {
+    guard !layers.isEmpty else { return recent }
+    let all = layers.flatMap(\.variables) + recent
+    guard hasHidden else { return all }
+    var seen: Set<String> = []
+    return all.reversed().filter { seen.insert($0.name).inserted }.reversed()
+  }
+
+  subscript(name: String) -> Variable? { recent.last { $0.name == name } ?? older(name) }
+
+  private func older(_ name: String) -> Variable? {
+    for layer in layers.reversed() {
+      if let index = layer.indexes[name] { return layer.variables[index] }
+    }
+    return nil
+  }
 
   var names: [String] { variables.map(\.name) }
 
   /// Adds a variable, which hides one of the same name.
   mutating func add(_ name: String, slot: Int, type: ValueType) {
-    variables.removeAll { $0.name == name }
-    variables.append(Variable(name: name, slot: slot, type: type))
+    if older(name) != nil { hasHidden = true }
+    recent.removeAll { $0.name == name }
+    recent.append(Variable(name: name, slot: slot, type: type))
+    addLayerIfFull()
   }
 
-  mutating func remove(_ name: String) { variables.removeAll { $0.name == name } }
+  private mutating func addLayerIfFull() {
+    guard recent.count >= Self.recentCountMax else { return }
+    var merged = recent
+    while let last = layers.last, last.variables.count <= merged.count {
+      merged = layers.removeLast().variables + merged
+    }
+    let indexes = Dictionary(zip(merged.map(\.name), 0...)) { $1 }
+    layers.append(Layer(variables: merged, indexes: indexes))
+    recent = []
+  }
+
+  mutating func remove(_ name: String) {
+    if self[name] != nil { self = keeping { $0.name != name } }
+  }
 
   /// The variables that stay visible after any WITH.
   var imports: Scope { keeping(\.isImported) }

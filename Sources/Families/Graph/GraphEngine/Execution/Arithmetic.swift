@@ -22,6 +22,44 @@ enum Arithmetic {
     return try times(operation, a, b)
   }
 
+  /// `sum + addend` or `sum || addend`, which extends a list or a string in place.
+  static func add(
+    _ addend: GraphValue, to sum: inout GraphValue, _ operation: BinaryOperator,
+    _ context: QueryContext
+  ) throws(EngineError) {
+    if operation == .concatenate { try checkConcatenated(sum, addend) }
+    if !addend.isNull, case .list(var values) = sum {
+      sum = .null
+      let more = if case .list(let more) = addend.unpacked { more } else { [addend] }
+      try append(more, to: &values, context)
+      sum = .list(values)
+    } else if case .text(var text) = sum, let more = textToAppend(addend) {
+      sum = .null
+      try append(more, to: &text, context)
+      sum = .text(text)
+    } else {
+      sum = try apply(operation, sum, addend, context)
+    }
+  }
+
+  private static func append<Element>(
+    _ more: [Element], to elements: inout [Element], _ context: QueryContext
+  ) throws(EngineError) {
+    let sizeBytes = (elements.count + more.count) * MemoryLayout<Element>.stride
+    try context.checkValueSize(sizeBytes)
+    if elements.count + more.count > elements.capacity { try context.charge(2 * sizeBytes) }
+    elements += more
+  }
+
+  /// What `+` appends to a string; nil if the result is not a string.
+  private static func textToAppend(_ value: GraphValue) -> [UInt8]? {
+    switch value {
+    case .text(let text): text
+    case .integer, .float, .boolean, .temporal: Array(ValueText.converted(value).utf8)
+    default: nil
+    }
+  }
+
   /// Unlike `+`, `||` converts nothing.
   private static func checkConcatenated(_ a: GraphValue, _ b: GraphValue) throws(EngineError) {
     switch (a.unpacked, b.unpacked) {
@@ -78,10 +116,9 @@ enum Arithmetic {
     case (.list(let a), .list(let b)): return .list(a + b)
     case (.list(let a), _): return .list(a + [b])
     case (_, .list(let b)): return .list([a] + b)
-    case (.text(let a), .text(let b)): return .text(a + b)
-    case (.text(let text), .integer), (.text(let text), .float), (.text(let text), .boolean),
-      (.text(let text), .temporal):
-      return .text(text + Array(ValueText.converted(b).utf8))
+    case (.text(let text), _):
+      guard let more = textToAppend(b) else { return try times(.add, a, b) }
+      return .text(text + more)
     case (.integer, .text(let text)), (.float, .text(let text)), (.boolean, .text(let text)),
       (.temporal, .text(let text)):
       return .text(Array(ValueText.converted(a).utf8) + text)

@@ -49,8 +49,10 @@ final class QueryContext {
   /// By lines of the plan; filled while a query is profiled.
   var work: [StepWork] = []
   var scans: [ScanProgress] = []
-  /// One for each IN operator that has met a long list.
+  /// One for each IN operator that has met a long or a constant list.
   var listIndexes: [Int: ListIndex] = [:]
+  /// By the slot that a scan fills.
+  var joinTables: [Int: JoinTable] = [:]
   /// Where the first traversal started, or else a node of the first result row. Views follow it.
   var firstUsedNode: UInt32?
   var currentLine = -1

@@ -5,13 +5,8 @@ struct GraphPart {
 
   /// All of a graph.
   init(all store: GraphStore) {
-    for number in 0..<store.nextNode where store.isThere(NodeID(number: UInt32(number))) {
-      _ = nodes.insert(UInt32(number))
-    }
-    for number in 0..<store.nextRelationship {
-      let id = RelationshipID(number: UInt32(number))
-      if store.isThere(id) { _ = relationships.insert(id.number) }
-    }
+    for number in store.nodeNumbers { _ = nodes.insert(UInt32(number)) }
+    for number in store.relationshipNumbers { _ = relationships.insert(UInt32(number)) }
   }
 
   init() {}

@@ -54,7 +54,7 @@ extension GraphStore {
   /// - Complexity: O(nodes) if there is none.
   func firstNode(withText text: [UInt8]) -> NodeID? {
     let short = StoredValue(plain: .text(text))
-    let number = (0..<nextNode).first { number in
+    let number = nodeNumbers.first { number in
       nodeProperties[number].items.contains { item in
         if let short { return item.kind == .shortText && item.isSame(as: short) }
         guard item.kind == .boxed, case .text(let value) = item.value else { return false }
@@ -66,12 +66,6 @@ extension GraphStore {
 
   /// The nodes with the lowest IDs.
   func firstNodes(countMax: Int) -> [NodeID] {
-    var found: [NodeID] = []
-    var number = 0
-    while found.count < min(countMax, nodeCount) {
-      if labelSetOfNode[number] != Self.deletedMark { found.append(NodeID(number: UInt32(number))) }
-      number += 1
-    }
-    return found
+    nodeNumbers.prefix(countMax).map { NodeID(number: UInt32($0)) }
   }
 }

@@ -109,8 +109,10 @@ struct MatchDiagnosis {
       return "no nodes have the label \(label)" + Self.guess(label, among: used)
     }
     let (tests, scan) = (tests(on: node, in: match), labels.first.flatMap(store.scan))
-    guard !tests.isEmpty, scan?.count ?? store.nextNode <= Self.entityCountMax else { return nil }
-    let numbers = (scan?.nodes ?? Array(0..<UInt32(store.nextNode))).filter { hasLabels(node, $0) }
+    guard !tests.isEmpty, scan?.count ?? store.nodeCount <= Self.entityCountMax else { return nil }
+    let numbers = (scan.map { Array($0) } ?? store.nodeNumbers.map { UInt32($0) }).filter {
+      hasLabels(node, $0)
+    }
     let kind = labels.isEmpty ? "node" : labels.map { ":" + $0 }.joined() + " node"
     guard !numbers.isEmpty else { return "there are no \(kind)s" }
     for test in tests {
@@ -157,7 +159,7 @@ struct MatchDiagnosis {
         + Self.guess(first, among: used)
     }
     guard hop.link.length == nil, hop.link.direction != .either,
-      store.nextRelationship <= Self.entityCountMax
+      store.relationshipCount <= Self.entityCountMax
     else { return nil }
     let ends = [start, hop.node].map { node -> (UInt32) -> Bool in
       let tests = tests(on: node, in: match)
@@ -170,9 +172,9 @@ struct MatchDiagnosis {
     }
     let (source, target) = hop.link.direction == .right ? (ends[0], ends[1]) : (ends[1], ends[0])
     var reversedCount = 0
-    for number in 0..<store.nextRelationship {
+    for number in store.relationshipNumbers {
       let link = store.relationships[number]
-      guard !link.isDeleted, types?.contains(store.types[link.type]) ?? true else { continue }
+      guard types?.contains(store.types[link.type]) ?? true else { continue }
       if source(link.start), target(link.end) { return nil }
       if source(link.end), target(link.start) { reversedCount += 1 }
     }

@@ -31,14 +31,19 @@ struct SchemaSnapshot: Snapshot {
   /// - Parameter readsAll: whether to read the whole graph, however large it is.
   init(_ store: GraphStore, readsAll: Bool) {
     let countMax = readsAll ? .max : Self.sampleCount
-    isSampled = max(store.nextNode, store.nextRelationship) > countMax
+    isSampled = max(store.nodeCount, store.relationshipCount) > countMax
     kinds = Self.kinds(in: store, countMax: countMax)
     links = Self.links(in: store, countMax: countMax)
   }
 
-  /// Visits all numbers below `count`, or one from each of `countMax` equal ranges.
-  private static func sample(of count: Int, countMax: Int, _ visit: (Int) -> Void) {
-    guard count > countMax else { return (0..<count).forEach(visit) }
+  /// Visits all nodes or relationships, or one ID from each of `countMax` equal ranges.
+  private static func sample(
+    _ store: GraphStore, ofNodes: Bool, countMax: Int, _ visit: (Int) -> Void
+  ) {
+    guard (ofNodes ? store.nodeCount : store.relationshipCount) > countMax else {
+      return LiveIDs(store, ofNodes: ofNodes).forEach(visit)
+    }
+    let count = ofNodes ? store.nextNode : store.nextRelationship
     for index in 0..<countMax {
       let (start, end) = (index * count / countMax, (index + 1) * count / countMax)
       // A fixed offset would miss data that alternates.
@@ -59,12 +64,12 @@ struct SchemaSnapshot: Snapshot {
       seen[set].count += 1
       for item in store.nodeProperties[node].items { seen[set].keys[item.key, default: 0] += 1 }
     }
-    sample(of: store.nextNode, countMax: countMax, add)
+    sample(store, ofNodes: true, countMax: countMax, add)
     let sets = seen.indices.filter { store.countOfLabelSet[$0] > 0 }
     // The sample misses rare labels, but their own scans have them.
     for set in sets where seen[set].count == 0 {
       let scans = store.labelSets[set].map { store.scans[Int($0)] }
-      for node in scans.min(by: { $0.count < $1.count })?.nodes.suffix(16) ?? []
+      for node in scans.min(by: { $0.count < $1.count })?.suffix(16) ?? []
       where store.labelSetOfNode[Int(node)] == set { add(Int(node)) }
     }
     return sets.map { set in
@@ -78,7 +83,7 @@ struct SchemaSnapshot: Snapshot {
   private static func links(in store: GraphStore, countMax: Int) -> [Link] {
     struct Ends: Hashable { var start, end: UInt32 }
     var seen = store.countOfType.map { _ in [Ends: Int]() }
-    sample(of: store.nextRelationship, countMax: countMax) { number in
+    sample(store, ofNodes: false, countMax: countMax) { number in
       let relationship = store.relationships[number]
       guard !relationship.isDeleted else { return }
       let ends = Ends(

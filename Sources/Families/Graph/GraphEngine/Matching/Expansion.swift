@@ -59,28 +59,33 @@ struct Expansion {
       guard case .node(let from) = frame.slots[fromSlot] else { return true }
       guard frame.store.isThere(from) else { return true }
       frame.context.noteUse(of: from.number)
-      if goesOut {
-        let links = frame.store.outgoing.base[Int(from.number)].links
-        guard try follow(links, frame, skippingLoopsOf: nil, next) else { return false }
+      var target: UInt32?
+      if isInto {
+        guard case .node(let id) = frame.slots[toSlot], frame.store.isThere(id) else { return true }
+        target = id.number
       }
-      if goesIn {
-        let links = frame.store.incoming.base[Int(from.number)].links
-        // A loop is in both lists.
-        return try follow(links, frame, skippingLoopsOf: goesOut ? from.number : nil, next)
+      let (outgoing, incoming) = (frame.store.outgoing, frame.store.incoming)
+      if goesOut {
+        let (links, neighbor) = outgoing.links(of: from.number, to: target, reverse: incoming)
+        guard try follow(links, to: neighbor, frame, skippingLoopsOf: nil, next) else {
+          return false
+        }
+      }
+      // A loop is in both lists.
+      if goesIn, !goesOut || target != from.number {
+        let (links, neighbor) = incoming.links(of: from.number, to: target, reverse: outgoing)
+        let loop = goesOut && !isInto ? from.number : nil
+        return try follow(links, to: neighbor, frame, skippingLoopsOf: loop, next)
       }
       return true
     }
   }
 
   private func follow(
-    _ links: UnsafeBufferPointer<AdjacencyList.Link>, _ frame: Frame, skippingLoopsOf node: UInt32?,
+    _ links: UnsafeBufferPointer<AdjacencyList.Link>, to target: UInt32?, _ frame: Frame,
+    skippingLoopsOf node: UInt32?,
     _ next: (Frame) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
-    var target: UInt32?
-    if isInto {
-      guard case .node(let id) = frame.slots[toSlot] else { return true }
-      target = id.number
-    }
     for link in links {
       guard types.takes(link.type, frame.store), target == nil || link.neighbour == target,
         link.neighbour != node, !isUsed(link.relationship, frame)
@@ -159,11 +164,11 @@ struct Expansion {
     let node = Int(place.node)
     while true {
       let link: AdjacencyList.Link
-      if goesOut, place.outIndex < frame.store.outgoing.base[node].links.count {
-        link = frame.store.outgoing.base[node].links[place.outIndex]
+      if goesOut, place.outIndex < frame.store.outgoing[node].links.count {
+        link = frame.store.outgoing[node].links[place.outIndex]
         place.outIndex += 1
-      } else if goesIn, place.inIndex < frame.store.incoming.base[node].links.count {
-        link = frame.store.incoming.base[node].links[place.inIndex]
+      } else if goesIn, place.inIndex < frame.store.incoming[node].links.count {
+        link = frame.store.incoming[node].links[place.inIndex]
         place.inIndex += 1
         if goesOut, link.neighbour == place.node { continue }
       } else {

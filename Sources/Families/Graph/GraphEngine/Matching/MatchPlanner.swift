@@ -13,6 +13,8 @@ struct MatchPlanner {
   let choices: PlannerChoices
   let compile: (Expression, Scope) throws(EngineError) -> Evaluator
 
+  /// An estimate of how many rows the earlier clauses produce.
+  var incomingRows = 1.0
   /// The hints that no step has followed so far.
   private(set) var unusedHints: [PlannerHint]
   private(set) var steps: [MatchStep] = []
@@ -195,7 +197,12 @@ struct MatchPlanner {
 
   private func startRows(_ node: Int) -> Double {
     if seek(for: node) != nil { return 2 }
-    return count(of: node)
+    let (count, runs) = (count(of: node), rows * incomingRows)
+    guard runs > 1, count >= Double(ValueJoin.nodeCountMin),
+      equalities(for: node).contains(where: { !$0.outer.freeVariables.isEmpty })
+    else { return count }
+    // All runs share the cost of a hash table.
+    return 2 + count / runs
   }
 
   /// The rows that all steps pass which can follow from a start.
@@ -229,29 +236,57 @@ struct MatchPlanner {
     defer { knownNodes.insert(node) }
     let labels = graph.nodes[node].labels.flatMap(\.required)
     if let label = labels.first(where: { follow(.scan(label: $0), on: node) }) {
-      return scan(node, label)
+      return try scan(node, label)
     }
     let hinted = seeks(for: node).first { seek in
       let label = store.indexes[seek.index].definition.labels[0]
       return [nil, .range].contains { follow(.index($0, label: label, keys: [seek.key]), on: node) }
     }
     if hinted == nil, let number = try numberSeek(for: node) {
-      return add(.seekNumber(node: node, number))
+      return add(.start(node: node, .seekNumber(number)))
     }
     if let found = hinted ?? seek(for: node) {
-      let evaluated = try bounds(of: found)
+      let evaluated = try bounds(of: found, on: node)
       skipTest(of: store.indexes[found.index].definition.labels[0], on: node)
       if case .equal = found.operation { doneConditions.insert(found.condition) }
       rows *= 2
-      return add(.seek(node: node, evaluated))
+      return add(.start(node: node, .seek(evaluated)))
     }
-    scan(node, labels.min { statistics.count(of: .label($0)) < statistics.count(of: .label($1)) })
+    try scan(
+      node, labels.min { statistics.count(of: .label($0)) < statistics.count(of: .label($1)) })
   }
 
-  private mutating func scan(_ node: Int, _ label: String?) {
+  private mutating func scan(_ node: Int, _ label: String?) throws(EngineError) {
     rows *= count(of: node)
     if let label { skipTest(of: label, on: node) }
-    add(label.map { .scanLabel(node: node, label: $0) } ?? .scanAll(node: node))
+    var join = ValueJoin(inner: [], outer: [], isCorrelated: false)
+    for (inner, outer) in equalities(for: node) {
+      join.inner.append(try compile(inner, graph.scope))
+      join.outer.append(try compile(outer, graph.scope))
+      if !outer.freeVariables.isEmpty { join.isCorrelated = true }
+    }
+    add(.start(node: node, .scan(label: label, join.inner.isEmpty ? nil : join)))
+  }
+
+  /// The equalities between a value of a node and a known value, for a ``ValueJoin``.
+  private func equalities(for node: Int) -> [(inner: Expression, outer: Expression)] {
+    guard choices.usesIndexes else { return [] }
+    var found: [(inner: Expression, outer: Expression)] = []
+    for condition in graph.conditions where condition.slots.contains(graph.nodes[node].slot) {
+      guard case .comparison(let left, let others) = condition.expression.kind, others.count == 1,
+        others[0].operation == .equal, condition.expression.isRepeatable
+      else { continue }
+      let known = graph.slots(ofNodes: knownNodes, edges: doneEdges)
+      for (inner, outer) in [(left, others[0].right), (others[0].right, left)]
+      where inner.freeVariables == [graph.nodes[node].name] && !inner.hasParameter
+        && !inner.callsGraphReader
+      {
+        let slots = condition.slots.intersection(
+          outer.freeVariables.compactMap { graph.scope[$0]?.slot })
+        if slots.isSubset(of: known) { found.append((inner, outer)) }
+      }
+    }
+    return found
   }
 
   /// `id(n) = 5`, `elementId(n) = $id`
@@ -280,7 +315,7 @@ struct MatchPlanner {
   // Indexes.
 
   private struct FoundSeek {
-    enum Operation { case equal, oneOf, prefix, compared([(Comparison.Operator, Expression)]) }
+    enum Operation { case equal, oneOf, prefix, compared(Comparison.Operator) }
 
     var index: Int
     /// What it answers, among the conditions.
@@ -325,26 +360,43 @@ struct MatchPlanner {
     -> (key: String, FoundSeek.Operation, Expression)?
   {
     func key(_ expression: Expression) -> String? {
-      guard case .property(let owner, let key) = expression.kind,
-        case .variable(variable) = owner.kind
-      else { return nil }
-      return key
+      expression.variableProperty.flatMap { $0.variable == variable ? $0.key : nil }
     }
     switch expression.kind {
-    case .comparison(let left, let others) where others.count == 1:
-      let (operation, right) = (others[0].operation, others[0].right)
-      if let key = key(left), operation != .unequal {
-        return (key, operation == .equal ? .equal : .compared([(operation, right)]), right)
+    case .comparison(let left, let others) where others.count == 1 && others[0].operation == .equal:
+      if let key = key(left) { return (key, .equal, others[0].right) }
+      return key(others[0].right).map { ($0, .equal, left) }
+    case .comparison:
+      return limits(in: expression, of: variable).first.map {
+        ($0.key, .compared($0.operation), $0.value)
       }
-      if let key = key(right), operation == .equal { return (key, .equal, left) }
-      return nil
     case .binary(.isIn, let left, let right): return key(left).map { ($0, .oneOf, right) }
     case .binary(.startsWith, let left, let right): return key(left).map { ($0, .prefix, right) }
     default: return nil
     }
   }
 
-  private func bounds(of found: FoundSeek) throws(EngineError) -> IndexSeek {
+  /// The inequalities of a comparison as `variable.key < value`, where the value is known.
+  private func limits(in expression: Expression, of variable: String)
+    -> [(key: String, operation: Comparison.Operator, value: Expression)]
+  {
+    guard case .comparison(let first, let others) = expression.kind else { return [] }
+    var limits: [(key: String, operation: Comparison.Operator, value: Expression)] = []
+    for (left, other) in zip([first] + others.map(\.right), others)
+    where other.operation != .equal && other.operation != .unequal {
+      for (side, operation, value) in [
+        (left, other.operation, other.right), (other.right, other.operation.flipped, left),
+      ] {
+        guard let property = side.variableProperty, property.variable == variable, isKnown(value),
+          value.isRepeatable
+        else { continue }
+        limits.append((property.key, operation, value))
+      }
+    }
+    return limits
+  }
+
+  private func bounds(of found: FoundSeek, on node: Int) throws(EngineError) -> IndexSeek {
     let value = try compile(found.value, graph.scope)
     let name = store.indexes[found.index].definition.labels[0] + "(" + found.key + ")"
     switch found.operation {
@@ -352,14 +404,20 @@ struct MatchPlanner {
     case .oneOf: return IndexSeek(index: found.index, bounds: .oneOf(value), words: name + " IN …")
     case .prefix:
       return IndexSeek(index: found.index, bounds: .prefix(value), words: name + " STARTS WITH …")
-    case .compared(let comparisons):
-      let operation = comparisons[0].0
-      let isLower = operation == .greater || operation == .greaterOrEqual
+    case .compared(let operation):
+      var (lower, upper): (IndexSeek.Bound?, IndexSeek.Bound?)
+      for condition in graph.conditions {
+        for limit in limits(in: condition.expression, of: graph.nodes[node].name)
+        where limit.key == found.key {
+          let bound = IndexSeek.Bound(
+            value: try compile(limit.value, graph.scope),
+            isInclusive: limit.operation == .greaterOrEqual || limit.operation == .lessOrEqual)
+          let isLower = limit.operation == .greater || limit.operation == .greaterOrEqual
+          if isLower { lower = lower ?? bound } else { upper = upper ?? bound }
+        }
+      }
       return IndexSeek(
-        index: found.index,
-        bounds: .range(
-          lower: isLower ? value : nil, includesLower: operation == .greaterOrEqual,
-          upper: isLower ? nil : value, includesUpper: operation == .lessOrEqual),
+        index: found.index, bounds: .range(lower: lower, upper: upper),
         words: name + " \(operation.rawValue) …")
     }
   }

@@ -18,12 +18,12 @@ extension QueryCompiler {
         guard frame.store.isThere(id) else {
           return Self.compare(operation, try evaluate(frame), try right(frame)) == true
         }
-        found = frame.store.nodeProperties.base[Int(id.number)].find(key)
+        found = frame.store.nodeProperties[Int(id.number)].find(key)
       case .relationship(let id):
         guard frame.store.isThere(id) else {
           return Self.compare(operation, try evaluate(frame), try right(frame)) == true
         }
-        found = frame.store.relationshipProperties.base[Int(id.number)].find(key)
+        found = frame.store.relationshipProperties[Int(id.number)].find(key)
       default: return false
       }
       let value = try right(frame)

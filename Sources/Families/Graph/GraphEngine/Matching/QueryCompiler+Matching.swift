@@ -5,7 +5,7 @@ extension QueryCompiler {
   /// - Returns: also the variables that later clauses see, and the slots that are new.
   func match(
     _ patterns: [PathPattern], where condition: Expression?, hints: [PlannerHint] = [],
-    in scope: Scope, byBatches: Bool = false
+    in scope: Scope, byBatches: Bool = false, order: WantedOrder? = nil
   ) throws(EngineError) -> (stages: [Stage], scope: Scope, newSlots: [Int]) {
     if let selected = patterns.first(where: \.isSelective) {
       guard patterns.count == 1 else {
@@ -24,13 +24,22 @@ extension QueryCompiler {
       (expression, scope) throws(EngineError) in
       try self.compile(expression, in: scope).evaluate
     }
+    planner.incomingRows = plan.suffix(16).map(\.estimatedRows).max() ?? 1
     try planner.plan(budget)
     var stages = try warnings(about: planner.unusedHints, in: graph.scope)
     var used: [PatternGraph.Edge] = []
-    let batches = byBatches ? try self.batches(planner.steps, of: graph) : nil
+    var ordered: OrderedScan?
+    if let order, hints.isEmpty { ordered = try orderedScan(for: order, planner.steps, of: graph) }
+    let batches = byBatches && ordered == nil ? try self.batches(planner.steps, of: graph) : nil
     if let batches { stages.append(batches.stage) }
     for (index, step) in planner.steps.enumerated() {
       let lineCount = plan.count
+      if index == 0, let ordered, case .start(let node, _) = step {
+        note(ordered, planner.estimates[index])
+        let find: NodeFinder = { (frame, take) throws(EngineError) in try ordered.run(frame, take) }
+        stages += metered([Self.rows(of: find, into: graph.nodes[node].slot)])
+        continue
+      }
       note(step, of: graph, planner.estimates[index])
       if index >= batches?.stepCount ?? 0 {
         let stage = try stage(for: step, of: graph, after: used)
@@ -43,6 +52,7 @@ extension QueryCompiler {
       default: break
       }
     }
+    if let ordered { stages.append(ordered.counting) }
     return (stages, graph.visibleScope, graph.newSlots)
   }
 
@@ -59,21 +69,30 @@ extension QueryCompiler {
     }
   }
 
+  private func note(_ scan: OrderedScan, _ rows: Double) {
+    let words =
+      scan.seek?.words ?? "\(store.indexes[scan.index].definition.labels[0])(\(scan.order.key))"
+    let directions = scan.order.passes.map { $0 ? "DESC" : "ASC" }.joined(separator: ", ")
+    addLine(
+      scan.seek == nil ? "NodeIndexScan" : "NodeIndexSeek",
+      "(\(scan.order.variable)) \(words) \(directions)", rows)
+  }
+
   /// Adds a line to the plan.
   private func note(_ step: MatchStep, of graph: PatternGraph, _ rows: Double) {
     func node(_ index: Int) -> String {
       graph.nodes[index].name.hasPrefix(" ") ? "" : graph.nodes[index].name
     }
     switch step {
-    case .scanAll(let index):
+    case .start(let index, .scan(nil, _)):
       addLine("AllNodesScan", "(\(node(index)))", rows)
       plan[plan.count - 1].scanSlot = graph.nodes[index].slot
-    case .scanLabel(let index, let label):
+    case .start(let index, .scan(let label?, _)):
       addLine("NodeByLabelScan", "(\(node(index)):\(ValueText.name(label)))", rows)
       plan[plan.count - 1].scanSlot = graph.nodes[index].slot
-    case .seek(let index, let seek):
+    case .start(let index, .seek(let seek)):
       addLine("NodeIndexSeek", "(\(node(index))) \(seek.words)", rows)
-    case .seekNumber(let index, _): addLine("NodeByIdSeek", "(\(node(index)))", rows)
+    case .start(let index, .seekNumber): addLine("NodeByIdSeek", "(\(node(index)))", rows)
     case .expand(let edge, let from, let isInto):
       let pattern = graph.edges[edge].pattern
       let far = graph.edges[edge].start == from ? graph.edges[edge].end : graph.edges[edge].start
@@ -114,19 +133,9 @@ extension QueryCompiler {
     for step: MatchStep, of graph: PatternGraph, after used: [PatternGraph.Edge]
   ) throws(EngineError) -> Stage {
     switch step {
-    case .scanAll(let node): return scanAll(graph.nodes[node].slot)
-    case .scanLabel(let node, let label):
-      return scan(store.labels.mention(label), into: graph.nodes[node].slot)
-    case .seek(let node, let seek): return self.seek(seek, into: graph.nodes[node].slot)
-    case .seekNumber(let node, let number):
+    case .start(let node, let access):
       let slot = graph.nodes[node].slot
-      return rowStage { (frame, next) throws(EngineError) in
-        guard case .integer(let number) = try number(frame), let id = UInt32(exactly: number),
-          frame.store.isThere(NodeID(number: id))
-        else { return true }
-        frame.slots[slot] = .node(NodeID(number: id))
-        return try next(frame)
-      }
+      return Self.rows(of: finder(for: access, into: slot), into: slot)
     case .filter(let index):
       let filter = graph.conditions[index].filter
       return rowStage { (frame, next) throws(EngineError) in
@@ -146,61 +155,6 @@ extension QueryCompiler {
       let expansion = Expansion(
         graph.edges[edge], from: from, isInto: isInto, of: graph, after: used, store)
       return graph.edges[edge].pattern.length == nil ? expansion.stage : expansion.pathStage
-    }
-  }
-
-  // Starts.
-
-  private func scanAll(_ slot: Int) -> Stage {
-    rowStage { (frame, next) throws(EngineError) in
-      var (number, readCount) = (0, 0)
-      let nodeCount = frame.store.nodeCount
-      defer { frame.context.noteScan(into: slot, readCount: readCount, of: nodeCount) }
-      while number < frame.store.labelSetOfNode.count {
-        let id = NodeID(number: UInt32(number))
-        number += 1
-        guard frame.store.isThere(id) else { continue }
-        readCount += 1
-        try frame.context.step()
-        frame.slots[slot] = .node(id)
-        guard try next(frame) else { return false }
-      }
-      return true
-    }
-  }
-
-  private func scan(_ label: UInt32, into slot: Int) -> Stage {
-    rowStage { (frame, next) throws(EngineError) in
-      let store = frame.store
-      guard label < store.scans.count else { return true }
-      let scan = store.scans[Int(label)]
-      let mayBeStale = scan.staleCount > 0
-      var readCount = 0
-      defer { frame.context.noteScan(into: slot, readCount: readCount, of: scan.count) }
-      for node in scan.nodes where !mayBeStale || store.hasLabel(label, node) {
-        readCount += 1
-        try frame.context.step()
-        frame.slots[slot] = .node(NodeID(number: node))
-        guard try next(frame) else { return false }
-      }
-      return true
-    }
-  }
-
-  private func seek(_ seek: IndexSeek, into slot: Int) -> Stage {
-    rowStage { (frame, next) throws(EngineError) in
-      let found = try seek.find(frame)
-      if case .one(let number) = found {
-        try frame.context.step()
-        frame.slots[slot] = .node(NodeID(number: number))
-        return try next(frame)
-      }
-      for number in found.numbers {
-        try frame.context.step()
-        frame.slots[slot] = .node(NodeID(number: number))
-        guard try next(frame) else { return false }
-      }
-      return true
     }
   }
 
@@ -265,91 +219,5 @@ extension QueryCompiler {
       }
       return .path(result)
     }
-  }
-}
-
-extension IndexSeek {
-  /// The entities that are looked for.
-  func find(_ frame: Frame) throws(EngineError) -> HashedEntries.Found {
-    switch bounds {
-    case .equal(let value):
-      let value = try frame.context.admit(try value(frame))
-      if value.isNull { return .none }
-      return find(value, frame.store)
-    case .oneOf(let list):
-      guard let values = try Lists.values(of: try frame.context.admit(try list(frame))) else {
-        return .none
-      }
-      var found: [UInt32] = []
-      for hash in Set(values.filter { !$0.isNull }.map { StoredValue.hash(of: $0) }) {
-        found += frame.store.indexes[index].entries.find(hash).numbers
-      }
-      return .several(found.sorted())
-    case .prefix(let prefix):
-      guard case .text(let prefix) = try prefix(frame) else { return .none }
-      // The key of a text goes on where the text does: its end marks are left out.
-      var start = GraphValue.text(prefix).key
-      while start.last == 0 { start.removeLast() }
-      var found: [UInt32] = []
-      frame.store.orderedEntries(of: index).forEach(from: start, to: nil) { entry in
-        guard entry.key.starts(with: start) else { return false }
-        found.append(entry.number)
-        return true
-      }
-      return .several(found)
-    case .range(let lower, let includesLower, let upper, let includesUpper):
-      return .several(
-        try range(
-          frame.store.orderedEntries(of: index), frame, lower, includesLower, upper, includesUpper))
-    }
-  }
-
-  /// Entities that have exactly this value: nothing is left to be tested.
-  private func find(_ value: GraphValue, _ store: GraphStore) -> HashedEntries.Found {
-    if case .float(let number) = value, number.isNaN { return .none }
-    let wanted = StoredValue(value)
-    defer { wanted.release() }
-    let found = store.indexes[index].entries.find(wanted.hash)
-    if wanted.kind == .integer, store.indexes[index].hasOnlyIntegers { return found }
-    let key = store.indexes[index].keys[0]
-    func isMeant(_ number: UInt32) -> Bool {
-      store.nodeProperties.base[Int(number)].find(key)?.pointee.isSame(as: wanted) == true
-    }
-    switch found {
-    case .none: return .none
-    case .one(let number): return isMeant(number) ? found : .none
-    case .several(let numbers): return .several(numbers.filter(isMeant))
-    }
-  }
-
-  private func range(
-    _ entries: OrderedEntries, _ frame: Frame, _ lower: Evaluator?, _ includesLower: Bool,
-    _ upper: Evaluator?, _ includesUpper: Bool
-  ) throws(EngineError) -> [UInt32] {
-    let (low, high) = (try lower?(frame), try upper?(frame))
-    _ = try frame.context.admit(low ?? high ?? .null)
-    if low?.isNull == true || high?.isNull == true { return [] }
-    // Values of other kinds are not between the bounds: they begin with another byte.
-    guard let kind = (low ?? high)?.key.first else { return [] }
-    var found: [UInt32] = []
-    // Keys of lists are not in the order of `<`, so the filter decides.
-    if case .list? = low ?? high {
-      entries.forEach(from: [kind], to: [kind + 1]) { entry in
-        found.append(entry.number)
-        return true
-      }
-      return found
-    }
-    entries.forEach(from: low?.key ?? [kind], to: [kind + 1]) { entry in
-      if let low, !includesLower, entry.key == low.key { return true }
-      if let high, entry.key == high.key {
-        if !includesUpper { return false }
-      } else if let high, !entry.key.lexicographicallyPrecedes(high.key) {
-        return false
-      }
-      found.append(entry.number)
-      return true
-    }
-    return found
   }
 }

@@ -210,7 +210,8 @@ extension GraphStore {
       constraints.removeAll { $0.name == name }
       schemaVersion += 1
     case .numbers(let nodes, let relationships):
-      reserve(nodes: nodes, relationships: relationships)
+      reserve(nodes: nodes)
+      reserve(relationships: relationships)
     case .transactionID(let id): transactionID = id
     }
   }

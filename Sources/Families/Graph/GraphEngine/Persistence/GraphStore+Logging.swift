@@ -7,6 +7,7 @@ extension GraphStore: LoggedStore {
 
   func apply(record: [UInt8]) throws(RecordFault) {
     for change in try GraphChange.changes(in: record) { apply(change) }
+    reclaimMemory()
   }
 
   func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError) {
@@ -17,13 +18,11 @@ extension GraphStore: LoggedStore {
   func encodeAll<Failure>(_ add: ((inout [UInt8]) -> Void) throws(Failure) -> Void) throws(Failure)
   {
     try add(GraphChange.numbers(nodes: nextNode, relationships: nextRelationship).append)
-    for number in 0..<nextNode {
-      let id = NodeID(number: UInt32(number))
-      if isThere(id) { try add { appendChange(of: id, to: &$0) } }
+    for number in nodeNumbers {
+      try add { appendChange(of: NodeID(number: UInt32(number)), to: &$0) }
     }
-    for number in 0..<nextRelationship {
-      let id = RelationshipID(number: UInt32(number))
-      if isThere(id) { try add { appendChange(of: id, to: &$0) } }
+    for number in relationshipNumbers {
+      try add { appendChange(of: RelationshipID(number: UInt32(number)), to: &$0) }
     }
     for index in indexes { try add(GraphChange.index(index.definition).append) }
     for constraint in constraints { try add(GraphChange.constraint(constraint).append) }

@@ -48,7 +48,7 @@ struct GraphMetadata {
     let store = context.store
     labels = store.labels.names.map { Owner($0, isRelationship: false) }
     types = store.types.names.map { Owner($0, isRelationship: true) }
-    for node in 0..<store.nextNode where store.isThere(NodeID(number: UInt32(node))) {
+    for node in store.nodeNumbers {
       try context.step()
       var degrees: [UInt32: (out: Int, in: Int, targets: NumberTable)] = [:]
       for link in store.outgoing[node].links {

@@ -21,10 +21,10 @@ extension GraphProcedure {
     },
     names("db.propertyKeys", "lists the property keys", "propertyKey") { store in
       var used: Set<UInt32> = []
-      for number in 0..<store.nextNode {
+      for number in store.nodeNumbers {
         for property in store.nodeProperties[number].items { used.insert(property.key) }
       }
-      for number in 0..<store.nextRelationship {
+      for number in store.relationshipNumbers {
         for property in store.relationshipProperties[number].items { used.insert(property.key) }
       }
       return used.map { store.keys[$0] }
@@ -104,9 +104,8 @@ struct GraphShape {
 
   init(_ store: GraphStore) {
     var kinds: [UInt32: PropertyTally] = [:]
-    for number in 0..<store.nextNode {
+    for number in store.nodeNumbers {
       let set = store.labelSetOfNode[number]
-      guard set != GraphStore.deletedMark else { continue }
       kinds[set, default: PropertyTally()].add(store.nodeProperties[number].properties, store)
     }
     let sets = kinds.map { (labels: store.labelNames(of: $0.key), tally: $0.value) }
@@ -122,7 +121,7 @@ struct GraphShape {
 
   static func linkPropertyRows(_ store: GraphStore) -> [[GraphValue]] {
     var kinds: [UInt32: PropertyTally] = [:]
-    for number in 0..<store.nextRelationship where !store.relationships[number].isDeleted {
+    for number in store.relationshipNumbers {
       kinds[store.relationships[number].type, default: PropertyTally()]
         .add(store.relationshipProperties[number].properties, store)
     }
@@ -133,9 +132,8 @@ struct GraphShape {
   private static func links(in store: GraphStore) -> [Link] {
     struct Kind: Hashable { var from, type, to: UInt32 }
     var counts: [Kind: Int] = [:]
-    for number in 0..<store.nextRelationship {
+    for number in store.relationshipNumbers {
       let relationship = store.relationships[number]
-      guard !relationship.isDeleted else { continue }
       let kind = Kind(
         from: store.labelSetOfNode[Int(relationship.start)], type: relationship.type,
         to: store.labelSetOfNode[Int(relationship.end)])

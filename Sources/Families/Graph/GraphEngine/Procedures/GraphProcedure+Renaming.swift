@@ -46,13 +46,11 @@ extension GraphProcedure {
   }
 
   private static func allNodes(_ store: GraphStore) -> [GraphValue] {
-    (0..<store.nextNode).map { NodeID(number: UInt32($0)) }.filter(store.isThere)
-      .map { .node($0) }
+    store.nodeNumbers.map { .node(NodeID(number: UInt32($0))) }
   }
 
   private static func allRelationships(_ store: GraphStore) -> [GraphValue] {
-    (0..<store.nextRelationship).map { RelationshipID(number: UInt32($0)) }.filter(store.isThere)
-      .map { .relationship($0) }
+    store.relationshipNumbers.map { .relationship(RelationshipID(number: UInt32($0))) }
   }
 
   /// A property keeps its value, and its place is the last.

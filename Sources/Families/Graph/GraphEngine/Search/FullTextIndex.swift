@@ -8,14 +8,14 @@ import EngineAPI
 /// **Source:** Robertson, Zaragoza, "The Probabilistic Relevance Framework: BM25 and Beyond", 2009,
 /// with the idf of Lucene. **Differs from Lucene:** lengths are exact, not rounded to a byte.
 struct FullTextIndex {
-  struct Posting {
-    var entity: UInt32
+  struct Posting: Numbered {
+    var number: UInt32
     var positions: [Int]
   }
 
   /// A property of those that the index is about.
   struct Field {
-    fileprivate(set) var postings: [[UInt8]: [Posting]] = [:]
+    fileprivate(set) var postings: [[UInt8]: NumberList<Posting>] = [:]
     /// How many words each entity has there.
     fileprivate(set) var lengths: [UInt32: Int] = [:]
     fileprivate(set) var wordCount = 0
@@ -60,15 +60,11 @@ struct FullTextIndex {
       guard let value = properties.find(key) else { continue }
       let terms = terms(of: value.pointee)
       guard !terms.isEmpty else { continue }
-      for term in terms {
-        var postings = fields[field].postings.removeValue(forKey: term.bytes) ?? []
-        let place = Self.place(of: entity, in: postings)
-        if place < postings.count, postings[place].entity == entity {
-          postings[place].positions.append(term.position)
-        } else {
-          postings.insert(Posting(entity: entity, positions: [term.position]), at: place)
-        }
-        fields[field].postings[term.bytes] = postings
+      var positions: [[UInt8]: [Int]] = [:]
+      for term in terms { positions[term.bytes, default: []].append(term.position) }
+      for (word, positions) in positions {
+        fields[field].postings[word, default: NumberList()]
+          .insert(Posting(number: entity, positions: positions))
       }
       fields[field].lengths[entity] = terms.count
       fields[field].wordCount += terms.count
@@ -82,17 +78,11 @@ struct FullTextIndex {
       else { continue }
       fields[field].wordCount -= length
       for word in Set(terms(of: value.pointee).map(\.bytes)) {
-        var postings = fields[field].postings.removeValue(forKey: word) ?? []
-        let place = Self.place(of: entity, in: postings)
-        if place < postings.count, postings[place].entity == entity { postings.remove(at: place) }
+        var postings = fields[field].postings.removeValue(forKey: word) ?? NumberList()
+        postings.remove(entity)
         if !postings.isEmpty { fields[field].postings[word] = postings }
       }
     }
-  }
-
-  private static func place(of entity: UInt32, in postings: [Posting]) -> Int {
-    if let last = postings.last, last.entity < entity { return postings.count }
-    return postings.partitionPoint { $0.entity < entity }
   }
 
   /// The BM25 scores of entities in which a term or a phrase occurs `count` times. They have single

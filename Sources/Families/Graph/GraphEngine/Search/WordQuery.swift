@@ -27,7 +27,9 @@ indirect enum WordQuery {
     func same(_ words: [[UInt8]], _ field: Int) -> [UInt32: Float] {
       var scores: [UInt32: Float] = [:]
       for word in words {
-        for posting in index.fields[field].postings[word] ?? [] { scores[posting.entity] = 1 }
+        for posting in index.fields[field].postings[word] ?? NumberList() {
+          scores[posting.number] = 1
+        }
       }
       return scores
     }
@@ -37,9 +39,9 @@ indirect enum WordQuery {
       let terms = index.analyze(word).map(\.bytes)
       return sum { field in
         terms.reduce(into: [:]) { scores, term in
-          let postings = index.fields[field].postings[term] ?? []
+          let postings = index.fields[field].postings[term] ?? NumberList()
           let found = index.scores(
-            postings.map { ($0.entity, $0.positions.count) }, of: [term], in: field)
+            postings.map { ($0.number, $0.positions.count) }, of: [term], in: field)
           scores.merge(found, uniquingKeysWith: +)
         }
       }
@@ -97,19 +99,19 @@ indirect enum WordQuery {
     let terms = index.analyze(text)
     guard let first = terms.first else { return [] }
     let others = terms.dropFirst().map { term in
-      let postings = index.fields[field].postings[term.bytes] ?? []
+      let postings = index.fields[field].postings[term.bytes] ?? NumberList()
       return (
         term.position - first.position,
-        Dictionary(postings.map { ($0.entity, $0.positions) }) { $1 }
+        Dictionary(postings.map { ($0.number, $0.positions) }) { $1 }
       )
     }
-    return (index.fields[field].postings[first.bytes] ?? []).compactMap { posting in
+    return (index.fields[field].postings[first.bytes] ?? NumberList()).compactMap { posting in
       let count = posting.positions.count { start in
         others.allSatisfy { offset, places in
-          places[posting.entity]?.contains { abs($0 - start - offset) <= slop } == true
+          places[posting.number]?.contains { abs($0 - start - offset) <= slop } == true
         }
       }
-      return count > 0 ? (posting.entity, count) : nil
+      return count > 0 ? (posting.number, count) : nil
     }
   }
 

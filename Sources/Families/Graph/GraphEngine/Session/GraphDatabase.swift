@@ -66,7 +66,7 @@ final class GraphDatabase {
     guard let writer, writer !== session, let transaction = writer.transaction else {
       return try body()
     }
-    return try transaction.aside(body)
+    return try transaction.aside(copyingWithin: environment.budget, body)
   }
 
   /// A session has changed something, and goes on before it commits.

@@ -67,8 +67,8 @@ extension GraphSession: ImportExportSupport {
       var part = GraphPart()
       if text == "*" {
         part = GraphPart(all: store)
-      } else if let scan = store.scan(of: text), let label = store.labels.number(of: text) {
-        for node in scan.nodes where store.hasLabel(label, node) {
+      } else if let scan = store.scan(of: text) {
+        for node in scan {
           part.add(.node(NodeID(number: node)), store)
         }
       } else {
@@ -95,7 +95,7 @@ extension GraphSession: ImportExportSupport {
     guard let scan = database.store.scan(of: text) else { return .statement(text) }
     let store = database.store
     var keys: [UInt32] = []
-    for node in scan.nodes where store.isThere(NodeID(number: node)) {
+    for node in scan {
       for property in store.nodeProperties[Int(node)].items where !keys.contains(property.key) {
         keys.append(property.key)
       }

@@ -267,8 +267,8 @@ final class GraphSession: Session {
       transaction ?? GraphTransaction(database.store, committingTo: database)
     transaction.beginStatement()
     if !database.store.virtual.isEmpty { database.store.virtual = VirtualGraph() }
-    database.store.outgrown.isWalked = true
-    defer { database.store.outgrown.isWalked = false }
+    database.store.retainMemory()
+    defer { database.store.reclaimMemory() }
     let context = makeContext(parameters, transaction)
     if plan.readsServers { context.servers = database.replication?.servers }
     defer { (work, scans) = (context.work, context.scans) }

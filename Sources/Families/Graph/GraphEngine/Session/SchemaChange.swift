@@ -181,17 +181,14 @@ struct SchemaChange {
     if constraint.kind.needsIndex { store.add(index) }
     defer { store.indexes.removeAll { $0.definition.constraint == constraint.name } }
     if constraint.isForRelationships {
-      for number in 0..<store.nextRelationship {
+      for number in store.relationshipNumbers {
         let id = RelationshipID(number: UInt32(number))
-        guard store.isThere(id), store.type(of: id) == constraint.label else { continue }
+        guard store.type(of: id) == constraint.label else { continue }
         try store.check(
           store.relationshipProperties[number], id.number, constraint, "Relationship(\(number))")
       }
     } else {
-      for node in store.scan(of: constraint.label)?.nodes ?? []
-      where store.isThere(NodeID(number: node))
-        && store.labelNames(of: NodeID(number: node)).contains(constraint.label)
-      {
+      for node in store.scan(of: constraint.label) ?? NumberList() {
         try store.check(store.nodeProperties[Int(node)], node, constraint, "Node(\(node))")
       }
     }

@@ -1,7 +1,6 @@
-/// The relationships of a node in one direction, by their numbers.
+/// The relationships of a node in one direction, in ascending order of their IDs.
 ///
-/// Each link names the node at its other end, so that a step through the graph is a look at memory
-/// and no search.
+/// Each link names the node at its other end, so a traversal step needs no search.
 ///
 ///     node 7 ─► [ rel 3, KNOWS, node 9 │ rel 8, LIKES, node 2 │ … ]
 struct AdjacencyList {
@@ -12,54 +11,75 @@ struct AdjacencyList {
     var neighbour: UInt32
   }
 
-  private(set) var base: UnsafeMutablePointer<Link>?
+  private var base: UnsafeMutablePointer<Link>?
   private(set) var count: UInt32 = 0
-  private var capacity: UInt32 = 0
+  /// How many slots of the allocation precede `base`. Removals near the front vacate them.
+  private var offset: UInt16 = 0
+  /// The allocation has 2 to the power of this many slots.
+  private var capacityBits: UInt8 = 0
+  /// Its ``AdjacencyColumn`` has postponed removals or sorting.
+  var hasPendingWork = false
 
   var links: UnsafeBufferPointer<Link> { UnsafeBufferPointer(start: base, count: Int(count)) }
 
-  /// Adds a link at its place: nearly always behind all others, as numbers only rise.
-  /// - Parameter isNewest: no relationship has a higher number, so the list need not be read.
-  mutating func insert(_ link: Link, isNewest: Bool, leaving outgrown: inout OutgrownLinks) {
-    if count == capacity { grow(&outgrown) }
+  mutating func insert(_ link: Link, at index: Int, leaving outgrown: inout OutgrownLinks) {
+    if base == nil || Int(count) + Int(offset) == 1 << capacityBits { reallocate(&outgrown) }
     guard let base else { return }
-    var index = Int(count)
-    while !isNewest, index > 0, base[index - 1].relationship > link.relationship {
-      base[index] = base[index - 1]
-      index -= 1
-    }
+    if index < count { (base + index + 1).update(from: base + index, count: Int(count) - index) }
     base[index] = link
     count += 1
   }
 
-  private mutating func grow(_ outgrown: inout OutgrownLinks) {
-    let larger = capacity == 0 ? 2 : capacity * 2
-    let new = UnsafeMutablePointer<Link>.allocate(capacity: Int(larger))
+  /// Moves the links to an allocation with room for at least half as many again.
+  private mutating func reallocate(_ outgrown: inout OutgrownLinks) {
+    let bits = max(1, Int.bitWidth - (Int(count) * 3 / 2).leadingZeroBitCount)
+    let new = UnsafeMutablePointer<Link>.allocate(capacity: 1 << bits)
     if let base {
       new.update(from: base, count: Int(count))
-      outgrown.add(base)
+      outgrown.add(base - Int(offset))
     }
-    base = new
-    capacity = larger
+    (base, offset, capacityBits) = (new, 0, UInt8(bits))
   }
 
-  /// - Complexity: O(log n) to find it, O(n) to close the gap.
-  mutating func remove(relationship: UInt32) {
-    guard let base else { return }
-    var (low, high) = (0, Int(count))
-    while low < high {
-      let middle = (low + high) / 2
-      if base[middle].relationship < relationship { low = middle + 1 } else { high = middle }
+  /// Closes the gaps from the nearer end of the list.
+  /// - Parameter indexes: in ascending order.
+  mutating func remove(
+    at indexes: some BidirectionalCollection<Int>, leaving outgrown: inout OutgrownLinks
+  ) {
+    guard let base, let first = indexes.first, let last = indexes.last else { return }
+    let isNearFront = last < Int(count) - 1 - first
+    let movedOffset = UInt16(exactly: Int(offset) + indexes.count)
+    var shift = 0
+    if isNearFront, let movedOffset {
+      var end = last
+      for index in indexes.reversed() {
+        if index < end {
+          (base + index + 1 + shift).update(from: base + index + 1, count: end - index - 1)
+        }
+        (end, shift) = (index, shift + 1)
+      }
+      (base + shift).update(from: base, count: end)
+      (self.base, offset) = (base + shift, movedOffset)
+    } else {
+      var start = first
+      for index in indexes {
+        (base + start - shift).update(from: base + start, count: index - start)
+        (start, shift) = (index + 1, shift + 1)
+      }
+      (base + start - shift).update(from: base + start, count: Int(count) - start)
     }
-    guard low < Int(count), base[low].relationship == relationship else { return }
-    (base + low).update(from: base + low + 1, count: Int(count) - low - 1)
-    count -= 1
+    count -= UInt32(shift)
+    let isSparse = capacityBits > 4 && Int(count) < 1 << (capacityBits - 3)
+    if isSparse || isNearFront && movedOffset == nil { reallocate(&outgrown) }
+  }
+
+  func sort() {
+    var links = UnsafeMutableBufferPointer(start: base, count: Int(count))
+    links.sort { $0.relationship < $1.relationship }
   }
 
   mutating func free(leaving outgrown: inout OutgrownLinks) {
-    if let base { outgrown.add(base) }
-    base = nil
-    count = 0
-    capacity = 0
+    if let base { outgrown.add(base - Int(offset)) }
+    self = AdjacencyList()
   }
 }

@@ -16,8 +16,8 @@ struct Property: Sendable {
 /// 1. A link is in the lists of both of its nodes, or in none.
 /// 2. Numbers are given out in order and never twice, but for those of a transaction taken back.
 /// 3. Lists of links, label scans and indexes follow from the records alone: two graphs with the
-///    same
-///    records are read in the same order.
+///    same records are read in the same order.
+/// 4. A deleted relationship's type and ends stay readable until its statement ends.
 final class GraphStore {
   /// The label set of a node that is gone.
   static let deletedMark = UInt32.max
@@ -31,33 +31,38 @@ final class GraphStore {
   private var labelSetNumbers: [[UInt32]: UInt32] = [[]: 0]
 
   // Nodes.
-  private(set) var labelSetOfNode = RawColumn<UInt32>()
-  private(set) var outgoing = RawColumn<AdjacencyList>()
-  private(set) var incoming = RawColumn<AdjacencyList>()
-  private(set) var nodeProperties = RawColumn<PropertyList>()
+  private(set) var nodeSpace = IDSpace()
+  private(set) var labelSetOfNode = PagedColumn(blank: GraphStore.deletedMark)
+  private(set) var outgoing = AdjacencyColumn()
+  private(set) var incoming = AdjacencyColumn()
+  private(set) var nodeProperties = PagedColumn(blank: PropertyList())
   private(set) var nodeCount = 0
   private(set) var countOfLabelSet = [0]
   /// The first node that was written, or that gained or lost an outgoing relationship, since this
   /// was last cleared.
   var firstChangedNode: UInt32?
+  /// The nodes that the running statement has written since it built its first ``JoinTable``.
+  var writtenNodes: [UInt32]?
 
   // Relationships.
   struct Relationship {
-    /// Stays readable when the relationship is gone.
     var type: UInt32
     var start: UInt32
     var end: UInt32
     var isDeleted: Bool
   }
 
-  private(set) var relationships = RawColumn<Relationship>()
-  private(set) var relationshipProperties = RawColumn<PropertyList>()
+  private(set) var relationshipSpace = IDSpace()
+  private(set) var relationships = PagedColumn(
+    blank: Relationship(type: 0, start: 0, end: 0, isDeleted: true))
+  private(set) var relationshipProperties = PagedColumn(blank: PropertyList())
   private(set) var relationshipCount = 0
   private(set) var countOfType: [Int] = []
   /// The self-loops of the nodes that have any.
   private(set) var loopCounts: [UInt32: Int] = [:]
 
-  private(set) var scans: [LabelScan] = []
+  /// By label, the nodes that have it.
+  private(set) var scans: [NumberList<UInt32>] = []
   var indexes: [PropertyIndex] = []
   var constraints: [ConstraintDefinition] = []
   /// Grows with each change of names of labels, indexes and constraints: plans made before may be
@@ -67,21 +72,19 @@ final class GraphStore {
   private(set) var version = 0
   /// The number of transactions that a cluster has committed; 0 outside a cluster.
   var transactionID = 0
-  var outgrown = OutgrownLinks()
   /// What the statement that runs has made up.
   var virtual = VirtualGraph()
 
   deinit {
-    outgrown.isWalked = false
-    for index in 0..<outgoing.count {
-      outgoing.base[index].free(leaving: &outgrown)
-      incoming.base[index].free(leaving: &outgrown)
-      nodeProperties.base[index].free()
+    for number in nodeNumbers {
+      outgoing.free(at: number)
+      incoming.free(at: number)
+      nodeProperties[number].free()
     }
-    for index in 0..<relationships.count { relationshipProperties.base[index].free() }
+    for number in relationshipNumbers { relationshipProperties[number].free() }
     labelSetOfNode.free()
-    outgoing.free()
-    incoming.free()
+    outgoing.lists.free()
+    incoming.lists.free()
     nodeProperties.free()
     relationships.free()
     relationshipProperties.free()
@@ -93,7 +96,7 @@ final class GraphStore {
   func labelSet(_ names: [String]) -> UInt32 {
     let numbers = Set(names).sorted().map { labels.intern($0) }
     while scans.count < labels.names.count {
-      scans.append(LabelScan())
+      scans.append(NumberList())
       schemaVersion += 1
     }
     if let number = labelSetNumbers[numbers] { return number }
@@ -115,12 +118,12 @@ final class GraphStore {
 
   @inline(__always)
   func hasLabel(_ label: UInt32, _ node: UInt32) -> Bool {
-    let set = labelSetOfNode.base[Int(node)]
+    let set = labelSetOfNode[Int(node)]
     guard set != Self.deletedMark else { return false }
     return labelSets[Int(set)].contains(label)
   }
 
-  func scan(of label: String) -> LabelScan? {
+  func scan(of label: String) -> NumberList<UInt32>? {
     labels.number(of: label).flatMap { Int($0) < scans.count ? scans[Int($0)] : nil }
   }
 
@@ -128,26 +131,29 @@ final class GraphStore {
 
   @inline(__always)
   func isThere(_ node: NodeID) -> Bool {
-    Int(node.number) < labelSetOfNode.count
-      && labelSetOfNode.base[Int(node.number)] != Self.deletedMark
+    Int(node.number) < nextNode
+      && labelSetOfNode[Int(node.number)] != Self.deletedMark
   }
 
   @inline(__always)
   func isThere(_ relationship: RelationshipID) -> Bool {
-    Int(relationship.number) < relationships.count
-      && !relationships.base[Int(relationship.number)].isDeleted
+    Int(relationship.number) < nextRelationship
+      && !relationships[Int(relationship.number)].isDeleted
   }
 
   /// Numbers from here on are free.
-  var nextNode: Int { labelSetOfNode.count }
-  var nextRelationship: Int { relationships.count }
+  var nextNode: Int { nodeSpace.next }
+  var nextRelationship: Int { relationshipSpace.next }
+
+  var nodeNumbers: LiveIDs { LiveIDs(self, ofNodes: true) }
+  var relationshipNumbers: LiveIDs { LiveIDs(self, ofNodes: false) }
 
   func value(of key: UInt32, _ node: NodeID) -> GraphValue {
-    nodeProperties.base[Int(node.number)].find(key)?.pointee.value ?? .null
+    nodeProperties[Int(node.number)].find(key)?.pointee.value ?? .null
   }
 
   func value(of key: UInt32, _ relationship: RelationshipID) -> GraphValue {
-    relationshipProperties.base[Int(relationship.number)].find(key)?.pointee.value ?? .null
+    relationshipProperties[Int(relationship.number)].find(key)?.pointee.value ?? .null
   }
 
   /// All properties, in the order in which they were set.
@@ -167,18 +173,28 @@ final class GraphStore {
   func put(_ node: NodeID, labelSet: UInt32, properties: [Property]) {
     version &+= 1
     let index = Int(node.number)
-    while labelSetOfNode.count <= index {
-      labelSetOfNode.append(Self.deletedMark)
-      outgoing.append(AdjacencyList())
-      incoming.append(AdjacencyList())
-      nodeProperties.append(PropertyList())
-    }
+    reserve(nodes: index + 1)
     if firstChangedNode == nil { firstChangedNode = node.number }
+    writtenNodes?.append(node.number)
     let old = labelSetOfNode[index]
-    if old != Self.deletedMark { removeFromIndexes(node.number, labelSets[Int(old)]) }
-    if old == Self.deletedMark { nodeCount += 1 }
+    var oldProperties = nodeProperties[index]
+    defer { oldProperties.free() }
+    if old == labelSet {
+      nodeProperties[index] = PropertyList(properties)
+      return updateIndexes(node.number, labelSets[Int(old)], from: oldProperties)
+    }
+    if old == Self.deletedMark {
+      nodeCount += 1
+      if let page = nodeSpace.use(index) {
+        labelSetOfNode.allocate(page: page)
+        outgoing.lists.allocate(page: page)
+        incoming.lists.allocate(page: page)
+        nodeProperties.allocate(page: page)
+      }
+    } else {
+      removeFromIndexes(node.number, labelSets[Int(old)])
+    }
     labelSetOfNode[index] = labelSet
-    nodeProperties.base[index].free()
     nodeProperties[index] = PropertyList(properties)
     moveBetweenScans(node.number, from: old, to: labelSet)
     addToIndexes(node.number, labelSets[Int(labelSet)])
@@ -192,22 +208,20 @@ final class GraphStore {
     guard old != Self.deletedMark else { return }
     removeFromIndexes(node.number, labelSets[Int(old)])
     labelSetOfNode[index] = Self.deletedMark
-    nodeProperties.base[index].free()
-    outgoing.base[index].free(leaving: &outgrown)
-    incoming.base[index].free(leaving: &outgrown)
+    nodeProperties[index].free()
+    outgoing.free(at: index)
+    incoming.free(at: index)
+    nodeSpace.release(index)
     nodeCount -= 1
     moveBetweenScans(node.number, from: old, to: Self.deletedMark)
   }
 
   private func moveBetweenScans(_ node: UInt32, from old: UInt32, to new: UInt32) {
-    guard old != new else { return }
     if old != Self.deletedMark { countOfLabelSet[Int(old)] -= 1 }
     if new != Self.deletedMark { countOfLabelSet[Int(new)] += 1 }
     let before = old == Self.deletedMark ? [] : labelSets[Int(old)]
     let after = new == Self.deletedMark ? [] : labelSets[Int(new)]
-    for label in before where !after.contains(label) {
-      scans[Int(label)].remove(node) { hasLabel(label, $0) }
-    }
+    for label in before where !after.contains(label) { scans[Int(label)].remove(node) }
     for label in after where !before.contains(label) { scans[Int(label)].insert(node) }
   }
 
@@ -218,20 +232,21 @@ final class GraphStore {
     version &+= 1
     let index = Int(id.number)
     if firstChangedNode == nil { firstChangedNode = start.number }
-    let isNewest = relationships.count <= index
-    while relationships.count <= index {
-      relationships.append(Relationship(type: 0, start: 0, end: 0, isDeleted: true))
-      relationshipProperties.append(PropertyList())
-    }
+    let isNewest = nextRelationship <= index
+    reserve(relationships: index + 1)
     if relationships[index].isDeleted {
+      if let page = relationshipSpace.use(index) {
+        relationships.allocate(page: page)
+        relationshipProperties.allocate(page: page)
+      }
       relationships[index] = Relationship(
         type: type, start: start.number, end: end.number, isDeleted: false)
-      outgoing.base[Int(start.number)].insert(
-        .init(relationship: id.number, type: type, neighbour: end.number), isNewest: isNewest,
-        leaving: &outgrown)
-      incoming.base[Int(end.number)].insert(
-        .init(relationship: id.number, type: type, neighbour: start.number), isNewest: isNewest,
-        leaving: &outgrown)
+      outgoing.insert(
+        .init(relationship: id.number, type: type, neighbour: end.number), at: Int(start.number),
+        isNewest: isNewest)
+      incoming.insert(
+        .init(relationship: id.number, type: type, neighbour: start.number), at: Int(end.number),
+        isNewest: isNewest)
       relationshipCount += 1
       while countOfType.count <= type { countOfType.append(0) }
       countOfType[Int(type)] += 1
@@ -239,7 +254,7 @@ final class GraphStore {
     } else {
       removeFromIndexes(id)
     }
-    relationshipProperties.base[index].free()
+    relationshipProperties[index].free()
     relationshipProperties[index] = PropertyList(properties)
     addToIndexes(id)
   }
@@ -250,10 +265,11 @@ final class GraphStore {
     let relationship = relationships[index]
     guard !relationship.isDeleted else { return }
     removeFromIndexes(id)
-    relationships.base[index].isDeleted = true
-    relationshipProperties.base[index].free()
-    outgoing.base[Int(relationship.start)].remove(relationship: id.number)
-    incoming.base[Int(relationship.end)].remove(relationship: id.number)
+    relationships[index].isDeleted = true
+    relationshipProperties[index].free()
+    outgoing.remove(relationship: id.number, at: Int(relationship.start))
+    incoming.remove(relationship: id.number, at: Int(relationship.end))
+    relationshipSpace.release(index)
     relationshipCount -= 1
     countOfType[Int(relationship.type)] -= 1
     if relationship.start == relationship.end, let count = loopCounts[relationship.start] {
@@ -262,31 +278,102 @@ final class GraphStore {
     if firstChangedNode == nil { firstChangedNode = relationship.start }
   }
 
+  // IDs and memory.
+
   /// Gives numbers back that a transaction took and did not keep.
-  func truncate(nodes: Int, relationships relationshipNumber: Int) {
-    if labelSetOfNode.count > nodes {
-      labelSetOfNode.truncate(to: nodes)
-      outgoing.truncate(to: nodes)
-      incoming.truncate(to: nodes)
-      nodeProperties.truncate(to: nodes)
+  func truncate(nodes: Int, relationships: Int) {
+    nodeSpace.truncate(to: nodes)
+    relationshipSpace.truncate(to: relationships)
+  }
+
+  /// Marks the node IDs below `end` as assigned.
+  func reserve(nodes end: Int) {
+    guard nodeSpace.reserve(upTo: end) else { return }
+    labelSetOfNode.cover(pageCount: nodeSpace.pageCount)
+    outgoing.lists.cover(pageCount: nodeSpace.pageCount)
+    incoming.lists.cover(pageCount: nodeSpace.pageCount)
+    nodeProperties.cover(pageCount: nodeSpace.pageCount)
+  }
+
+  func reserve(relationships end: Int) {
+    guard relationshipSpace.reserve(upTo: end) else { return }
+    relationships.cover(pageCount: relationshipSpace.pageCount)
+    relationshipProperties.cover(pageCount: relationshipSpace.pageCount)
+  }
+
+  /// Keeps memory that a running statement may still read until ``reclaimMemory()``.
+  func retainMemory() {
+    outgoing.outgrown.isWalked = true
+    incoming.outgrown.isWalked = true
+  }
+
+  /// Frees the pages of deleted entities and other memory that only a running statement needs.
+  func reclaimMemory() {
+    outgoing.outgrown.isWalked = false
+    incoming.outgrown.isWalked = false
+    writtenNodes = nil
+    for page in nodeSpace.takeEmptiedPages() {
+      labelSetOfNode.release(page: page)
+      outgoing.lists.release(page: page)
+      incoming.lists.release(page: page)
+      nodeProperties.release(page: page)
     }
-    if relationships.count > relationshipNumber {
-      relationships.truncate(to: relationshipNumber)
-      relationshipProperties.truncate(to: relationshipNumber)
+    for page in relationshipSpace.takeEmptiedPages() {
+      relationships.release(page: page)
+      relationshipProperties.release(page: page)
     }
   }
 
-  /// Makes numbers up to a point taken, as a file says that they once were.
-  func reserve(nodes: Int, relationships relationshipNumber: Int) {
-    while labelSetOfNode.count < nodes {
-      labelSetOfNode.append(Self.deletedMark)
-      outgoing.append(AdjacencyList())
-      incoming.append(AdjacencyList())
-      nodeProperties.append(PropertyList())
+  // Copies.
+
+  /// A store with the same nodes, relationships and indexes, for ``swapContents(with:)``.
+  func copyContents() -> GraphStore {
+    let copy = GraphStore()
+    copy.labelSets = labelSets
+    copy.catchUp(with: self)
+    for number in nodeNumbers {
+      let id = NodeID(number: UInt32(number))
+      copy.put(id, labelSet: labelSetOfNode[number], properties: properties(of: id))
     }
-    while relationships.count < relationshipNumber {
-      relationships.append(Relationship(type: 0, start: 0, end: 0, isDeleted: true))
-      relationshipProperties.append(PropertyList())
+    for number in relationshipNumbers {
+      let id = RelationshipID(number: UInt32(number))
+      let (start, end) = ends(of: id)
+      copy.put(
+        id, type: relationships[number].type, from: start, to: end, properties: properties(of: id))
     }
+    copy.indexes = indexes
+    return copy
+  }
+
+  /// Adds the IDs, labels and types that another store has assigned, without any entities.
+  private func catchUp(with other: GraphStore) {
+    reserve(nodes: other.nextNode)
+    reserve(relationships: other.nextRelationship)
+    while scans.count < other.scans.count { scans.append(NumberList()) }
+    while countOfLabelSet.count < other.countOfLabelSet.count { countOfLabelSet.append(0) }
+    while countOfType.count < other.countOfType.count { countOfType.append(0) }
+  }
+
+  /// Exchanges nodes, relationships and indexes with a copy. The name tables stay, so compiled plans
+  /// remain valid.
+  /// - Precondition: no index has been created or dropped since the copy was made.
+  func swapContents(with copy: GraphStore) {
+    version &+= 1
+    copy.catchUp(with: self)
+    swap(&nodeSpace, &copy.nodeSpace)
+    swap(&labelSetOfNode, &copy.labelSetOfNode)
+    swap(&outgoing, &copy.outgoing)
+    swap(&incoming, &copy.incoming)
+    swap(&nodeProperties, &copy.nodeProperties)
+    swap(&nodeCount, &copy.nodeCount)
+    swap(&countOfLabelSet, &copy.countOfLabelSet)
+    swap(&relationshipSpace, &copy.relationshipSpace)
+    swap(&relationships, &copy.relationships)
+    swap(&relationshipProperties, &copy.relationshipProperties)
+    swap(&relationshipCount, &copy.relationshipCount)
+    swap(&countOfType, &copy.countOfType)
+    swap(&loopCounts, &copy.loopCounts)
+    swap(&scans, &copy.scans)
+    swap(&indexes, &copy.indexes)
   }
 }

@@ -18,21 +18,32 @@ struct HashedEntries {
   enum Found {
     case none
     case one(UInt32)
-    /// In order.
-    case several([UInt32])
+    case several(NumberList<UInt32>)
 
     var numbers: [UInt32] {
       switch self {
       case .none: []
       case .one(let number): [number]
-      case .several(let numbers): numbers
+      case .several(let numbers): Array(numbers)
+      }
+    }
+
+    /// Calls `body` with each number, in order, until it returns false.
+    /// - Returns: false if `body` did.
+    func forEach<Failure: Error>(_ body: (UInt32) throws(Failure) -> Bool) throws(Failure) -> Bool {
+      switch self {
+      case .none: return true
+      case .one(let number): return try body(number)
+      case .several(let numbers):
+        for number in numbers where !(try body(number)) { return false }
+        return true
       }
     }
   }
 
   private var slots = ContiguousArray(repeating: Slot(hash: 0, number: 0, use: .free), count: 16)
   private var usedCount = 0
-  private var lists: [[UInt32]] = []
+  private var lists: [NumberList<UInt32>] = []
   private var freeLists: [UInt32] = []
   /// How many entities are in it.
   private(set) var count = 0
@@ -55,17 +66,21 @@ struct HashedEntries {
     }
   }
 
+  /// Adds an entity, unless it is there with this hash.
   mutating func insert(_ hash: UInt64, _ number: UInt32) {
-    count += 1
     let place = place(of: hash)
     switch slots[place].use {
     case .free:
       slots[place] = Slot(hash: hash, number: number, use: .one)
+      count += 1
       usedCount += 1
-      if usedCount * 3 > slots.count * 2 { grow() }
+      if usedCount * 3 > slots.count * 2 { resize(to: slots.count * 2) }
     case .one:
-      let other = slots[place].number
-      let list = [min(number, other), max(number, other)]
+      guard slots[place].number != number else { return }
+      count += 1
+      var list = NumberList<UInt32>()
+      list.insert(slots[place].number)
+      list.insert(number)
       if let free = freeLists.popLast() {
         lists[Int(free)] = list
         slots[place].number = free
@@ -76,11 +91,9 @@ struct HashedEntries {
       slots[place].use = .list
     case .list:
       let list = Int(slots[place].number)
-      if let last = lists[list].last, last < number {
-        lists[list].append(number)
-      } else {
-        lists[list].insert(number, at: lists[list].partitionPoint { $0 < number })
-      }
+      count -= lists[list].count
+      lists[list].insert(number)
+      count += lists[list].count
     }
   }
 
@@ -92,14 +105,14 @@ struct HashedEntries {
       guard slots[place].number == number else { return }
       close(place)
       usedCount -= 1
+      if slots.count > 1024, usedCount * 16 < slots.count { resize(to: slots.count / 4) }
     case .list:
       let list = Int(slots[place].number)
-      let index = lists[list].partitionPoint { $0 < number }
-      guard index < lists[list].count, lists[list][index] == number else { return }
-      lists[list].remove(at: index)
-      if lists[list].count == 1 {
-        let last = lists[list][0]
-        lists[list] = []
+      let countBefore = lists[list].count
+      lists[list].remove(number)
+      guard lists[list].count < countBefore else { return }
+      if countBefore == 2, let last = lists[list].last {
+        lists[list] = NumberList()
         freeLists.append(UInt32(list))
         slots[place].number = last
         slots[place].use = .one
@@ -123,10 +136,10 @@ struct HashedEntries {
     slots[gap].use = .free
   }
 
-  private mutating func grow() {
+  private mutating func resize(to slotCount: Int) {
     let old = slots
     slots = ContiguousArray(
-      repeating: Slot(hash: 0, number: 0, use: .free), count: old.count * 2)
+      repeating: Slot(hash: 0, number: 0, use: .free), count: slotCount)
     for slot in old where slot.use != .free { slots[place(of: slot.hash)] = slot }
   }
 }

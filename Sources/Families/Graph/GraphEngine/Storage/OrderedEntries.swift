@@ -54,35 +54,60 @@ struct OrderedEntries {
     if leaves[index].isEmpty { leaves.remove(at: index) }
   }
 
-  /// Calls `body` with the numbers of the keys between two bounds, in order, until it answers
-  /// false.
-  /// - Parameter end: nil for no upper bound; entries from it on are left out.
-  func forEach<Failure: Error>(
-    from start: [UInt8], to end: [UInt8]?, _ body: (Entry) throws(Failure) -> Bool
-  ) throws(Failure) {
-    guard !leaves.isEmpty else { return }
-    var index = leaf(of: start, 0)
-    var place = leaves[index].partitionPoint { $0.precedes(start, 0) }
-    while index < leaves.count {
-      while place < leaves[index].count {
-        let entry = leaves[index][place]
-        if let end, !entry.key.lexicographicallyPrecedes(end) { return }
-        guard try body(entry) else { return }
-        place += 1
-      }
-      index += 1
-      place = 0
-    }
+  /// The keys from `start` on that precede `end`.
+  typealias KeyRange = (start: [UInt8], end: [UInt8])
+
+  /// A leaf, and an index in it that may be its end.
+  private typealias Position = (leaf: Int, index: Int)
+
+  /// The position of the first entry whose key does not precede `key`.
+  private func position(of key: [UInt8]) -> Position {
+    let leaf = leaf(of: key, 0)
+    return (leaf, leaves[leaf].partitionPoint { $0.precedes(key, 0) })
   }
 
-  /// The numbers of one key, in order.
-  func numbers(of key: [UInt8]) -> [UInt32] {
-    var numbers: [UInt32] = []
-    forEach(from: key, to: nil) { entry in
-      guard entry.key == key else { return false }
-      numbers.append(entry.number)
-      return true
+  /// Calls `body` with the entries in a range, in order, until it returns false.
+  /// - Returns: false if `body` did.
+  @discardableResult
+  func forEach<Failure: Error>(in keys: KeyRange, _ body: (Entry) throws(Failure) -> Bool)
+    throws(Failure) -> Bool
+  {
+    guard !leaves.isEmpty else { return true }
+    return try forEach(from: position(of: keys.start), to: position(of: keys.end), body)
+  }
+
+  private func forEach<Failure: Error>(
+    from start: Position, to end: Position, _ body: (Entry) throws(Failure) -> Bool
+  ) throws(Failure) -> Bool {
+    var position = start
+    while position < end {
+      if position.index == leaves[position.leaf].count {
+        position = (position.leaf + 1, 0)
+        continue
+      }
+      guard try body(leaves[position.leaf][position.index]) else { return false }
+      position.index += 1
     }
-    return numbers
+    return true
+  }
+
+  /// The same in descending order of the keys. The numbers of one key still ascend.
+  func forEachDescending<Failure: Error>(
+    in keys: KeyRange, _ body: (Entry) throws(Failure) -> Bool
+  ) throws(Failure) {
+    guard !leaves.isEmpty else { return }
+    let start = position(of: keys.start)
+    var end = position(of: keys.end)
+    while start < end {
+      if end.index == 0 {
+        end = (end.leaf - 1, leaves[end.leaf - 1].count)
+        continue
+      }
+      let key = leaves[end.leaf][end.index - 1].key
+      let isSingle = end.index > 1 && leaves[end.leaf][end.index - 2].key != key
+      let first = isSingle ? (end.leaf, end.index - 1) : position(of: key)
+      guard try forEach(from: first, to: end, body) else { return }
+      end = first
+    }
   }
 }

@@ -13,6 +13,8 @@ struct PropertyIndex {
   private(set) var hasOnlyIntegers = true
   /// Answers `<`, `>` and STARTS WITH; made when it is first asked for.
   var ordered: OrderedEntries?
+  /// How many queries could have used `ordered` before it was made; see ``OrderedScan``.
+  var unorderedScanCount = 0
   /// Answers `db.index.fulltext.queryNodes`; made when it is first asked for.
   var words: FullTextIndex?
 
@@ -81,17 +83,15 @@ extension GraphStore {
   /// All that an index is about, in the order of their numbers.
   func forEachEntity(of index: PropertyIndex, _ body: (UInt32, PropertyList) -> Void) {
     if index.definition.isForRelationships {
-      for number in 0..<relationships.count
-      where !relationships[number].isDeleted && index.covers(type: relationships[number].type, self)
-      {
+      for number in relationshipNumbers where index.covers(type: relationships[number].type, self) {
         body(UInt32(number), relationshipProperties[number])
       }
     } else if index.definition.labels.count == 1 {
-      for node in scans[Int(index.label)].nodes where hasLabel(index.label, node) {
+      for node in scans[Int(index.label)] {
         body(node, nodeProperties[Int(node)])
       }
     } else {
-      for number in 0..<nextNode where isThere(NodeID(number: UInt32(number))) {
+      for number in nodeNumbers {
         if index.covers(labels: labelSets[Int(labelSetOfNode[number])], self) {
           body(UInt32(number), nodeProperties[number])
         }
@@ -108,6 +108,19 @@ extension GraphStore {
   func removeFromIndexes(_ node: UInt32, _ labels: [UInt32]) {
     for place in indexes.indices where indexes[place].covers(labels: labels, self) {
       indexes[place].remove(node, nodeProperties[Int(node)])
+    }
+  }
+
+  /// Updates only the indexes whose values have changed.
+  func updateIndexes(_ node: UInt32, _ labels: [UInt32], from old: PropertyList) {
+    let new = nodeProperties[Int(node)]
+    for place in indexes.indices where indexes[place].covers(labels: labels, self) {
+      let isUnchanged = indexes[place].keys.allSatisfy { key in
+        (old.find(key)?.pointee ?? .null).isSame(as: new.find(key)?.pointee ?? .null)
+      }
+      if isUnchanged { continue }
+      indexes[place].remove(node, old)
+      indexes[place].insert(node, new)
     }
   }
 

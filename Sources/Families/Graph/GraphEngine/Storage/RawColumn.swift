@@ -30,7 +30,5 @@ struct RawColumn<Value: BitwiseCopyable> {
     count += 1
   }
 
-  mutating func truncate(to count: Int) { self.count = min(self.count, count) }
-
   func free() { base.deallocate() }
 }

@@ -1,11 +1,13 @@
 import EngineAPI
 
 extension GraphTransaction {
-  /// Whether all that was touched keeps the rules of the graph.
+  /// Checks the entities that were written since the last check.
   func checkConstraints() throws(EngineError) {
+    let (nodes, relationships) = (unchecked.nodes.sorted(), unchecked.relationships.sorted())
+    unchecked = ([], [])
     for constraint in store.constraints {
       if constraint.isForRelationships {
-        for number in changedRelationships {
+        for number in relationships {
           let id = RelationshipID(number: number)
           guard store.isThere(id), store.type(of: id) == constraint.label else { continue }
           try store.check(
@@ -13,7 +15,7 @@ extension GraphTransaction {
           )
         }
       } else if let label = store.labels.number(of: constraint.label) {
-        for number in changedNodes where store.isThere(NodeID(number: number)) {
+        for number in nodes where store.isThere(NodeID(number: number)) {
           guard store.hasLabel(label, number) else { continue }
           try store.check(
             store.nodeProperties[Int(number)], number, constraint, "Node(\(number))")
@@ -26,9 +28,10 @@ extension GraphTransaction {
 extension GraphStore {
   /// - Parameter who: the entity, as messages call it.
   func check(
-    _ properties: PropertyList, _ number: UInt32, _ constraint: ConstraintDefinition, _ who: String
+    _ properties: PropertyList, _ number: UInt32, _ constraint: ConstraintDefinition,
+    _ who: @autoclosure () -> String
   ) throws(EngineError) {
-    let names = constraint.keys.joined(separator: ", ")
+    var names: String { constraint.keys.joined(separator: ", ") }
     let label = constraint.label
     let values = constraint.keys.map { key in
       keys.number(of: key).flatMap { properties.find($0)?.pointee.value }
@@ -36,13 +39,13 @@ extension GraphStore {
     if constraint.kind == .exists || constraint.kind == .isKey,
       values.contains(where: { $0 == nil })
     {
-      throw .constraint("\(who) with label `\(label)` must have the property `\(names)`")
+      throw .constraint("\(who()) with label `\(label)` must have the property `\(names)`")
     }
     if case .hasType(let type) = constraint.kind, let value = values[0],
       CypherType(named: type)?.holds(value) == false
     {
       throw .constraint(
-        "\(who) with label `\(label)` must have the property `\(names)` of type \(type)")
+        "\(who()) with label `\(label)` must have the property `\(names)` of type \(type)")
     }
     guard constraint.kind == .isUnique || constraint.kind == .isKey,
       let index = indexes.first(where: { $0.definition.constraint == constraint.name }),

@@ -6,7 +6,8 @@ import EngineAPI
 /// back is putting back, and a commit writes down how each of them is now.
 ///
 /// One transaction at a time may write. While others read, it is set aside: what it has changed is
-/// put back for the time of their statement.
+/// put back for the time of their statement. Once that has cost as much as copying the graph, readers
+/// get a copy of the committed graph instead.
 final class GraphTransaction {
   struct NodeState {
     var labelSet: UInt32
@@ -44,6 +45,12 @@ final class GraphTransaction {
   /// Where it may commit what there is so far, for CALL { … } IN TRANSACTIONS: nil where the user
   /// has opened it, as then all is committed together.
   private let database: GraphDatabase?
+  /// The entities that were written since the constraints were last checked, if there are any
+  /// constraints. An entity may be listed several times.
+  var unchecked: (nodes: [UInt32], relationships: [UInt32]) = ([], [])
+  /// How many entities have been reverted for readers.
+  private var revertedCount = 0
+  private var committedCopy: GraphStore?
 
   init(_ store: GraphStore, committingTo database: GraphDatabase? = nil) {
     self.store = store
@@ -61,12 +68,14 @@ final class GraphTransaction {
 
   var hasChanges: Bool { firstNew != nil }
 
-  /// The memory that must stay free for a rollback, about.
-  var undoSizeBytes: Int {
+  private var changeCount: Int {
     guard let firstNew else { return 0 }
     let newCount = store.nextNode - firstNew.node + store.nextRelationship - firstNew.relationship
-    return 160 * (newCount + nodesBefore.count + relationshipsBefore.count)
+    return newCount + nodesBefore.count + relationshipsBefore.count
   }
+
+  /// The memory that must stay free for a rollback, about.
+  var undoSizeBytes: Int { 160 * changeCount }
 
   /// Long texts and lists were written. Many entities may share one, but the log repeats it.
   private var hasLargeValues = false
@@ -95,12 +104,12 @@ final class GraphTransaction {
   }
 
   /// What was touched, in order; some of it may be gone.
-  var changedNodes: [UInt32] {
+  private var changedNodes: [UInt32] {
     nodesBefore.keys.sorted()
       + (firstNew.map { ($0.node..<store.nextNode).map { UInt32($0) } } ?? [])
   }
 
-  var changedRelationships: [UInt32] {
+  private var changedRelationships: [UInt32] {
     relationshipsBefore.keys.sorted()
       + (firstNew.map { ($0.relationship..<store.nextRelationship).map { UInt32($0) } } ?? [])
   }
@@ -130,6 +139,8 @@ final class GraphTransaction {
     relationshipsBefore = [:]
     firstNew = nil
     hasLargeValues = false
+    unchecked = ([], [])
+    (revertedCount, committedCopy) = (0, nil)
     settledCounts = counts
   }
 
@@ -162,11 +173,13 @@ final class GraphTransaction {
   }
 
   private func touch(_ id: NodeID) {
+    if !store.constraints.isEmpty { unchecked.nodes.append(id.number) }
     guard id.number < begin().node, nodesBefore[id.number] == nil else { return }
     nodesBefore[id.number] = state(of: id)
   }
 
   private func touch(_ id: RelationshipID) {
+    if !store.constraints.isEmpty { unchecked.relationships.append(id.number) }
     guard id.number < begin().relationship, relationshipsBefore[id.number] == nil else { return }
     relationshipsBefore[id.number] = state(of: id)
   }
@@ -248,9 +261,9 @@ final class GraphTransaction {
   func detach(_ id: NodeID) throws(EngineError) {
     guard store.isThere(id) else { return }
     let index = Int(id.number)
-    for list in [store.outgoing[index], store.incoming[index]] {
+    for column in [store.outgoing, store.incoming] {
       // From the last to the first: no gap has to be closed.
-      for relationship in list.links.map(\.relationship).reversed() {
+      for relationship in column[index].links.map(\.relationship).reversed() {
         try delete(RelationshipID(number: relationship))
       }
     }
@@ -259,7 +272,7 @@ final class GraphTransaction {
   func delete(_ id: NodeID) throws(EngineError) {
     guard store.isThere(id) else { return }
     let index = Int(id.number)
-    guard store.outgoing[index].count == 0, store.incoming[index].count == 0 else {
+    guard store.outgoing.degree(of: index) == 0, store.incoming.degree(of: index) == 0 else {
       throw .stillConnected(id)
     }
     touch(id)
@@ -397,11 +410,26 @@ final class GraphTransaction {
   }
 
   /// Runs something that must not see the changes.
-  func aside<Result, Failure>(_ body: () throws(Failure) -> Result) throws(Failure) -> Result {
+  /// - Parameter budget: is asked for the memory of a copy; nil if no copy may be made.
+  func aside<Result, Failure>(
+    copyingWithin budget: StatementBudget? = nil, _ body: () throws(Failure) -> Result
+  ) throws(Failure) -> Result {
     guard hasChanges else { return try body() }
+    if let committedCopy {
+      store.swapContents(with: committedCopy)
+      defer { store.swapContents(with: committedCopy) }
+      return try body()
+    }
     let before = statesBefore
     let (nodes, relationships) = exchange(before.nodes, before.relationships)
     defer { _ = exchange(nodes, relationships) }
+    // Reverting and restoring an entity costs about as much as copying four.
+    let entityCount = store.nodeCount + store.relationshipCount
+    if let budget, 4 * revertedCount > entityCount {
+      if budget.poll(taking: 256 * entityCount) == nil { committedCopy = store.copyContents() }
+      revertedCount = 0
+    }
+    revertedCount += changeCount
     return try body()
   }
 }

@@ -59,7 +59,9 @@ extension GraphValue {
     case .point(let point):
       bytes.append(Tag.point.rawValue)
       bytes.append(UInt8(point.system.rawValue % 251))
-      for coordinate in point.coordinates { OrderedEncoding.append(coordinate, to: &bytes) }
+      for coordinate in point.coordinates {
+        OrderedEncoding.append(coordinate == 0 ? 0 : coordinate, to: &bytes)
+      }
     }
   }
 
@@ -68,6 +70,9 @@ extension GraphValue {
     appendKey(to: &bytes)
     return bytes
   }
+
+  /// Whether this key and all greater ones are in the order of ``compare(_:_:)``.
+  static func isOrdered(key: [UInt8]) -> Bool { key[0] >= Tag.temporal.rawValue }
 
   // The disk. Only what a property may hold gets there.
 

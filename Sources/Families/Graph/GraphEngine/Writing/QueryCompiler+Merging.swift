@@ -5,19 +5,20 @@ extension QueryCompiler {
   func merge(_ merge: Merge, in scope: Scope) throws(EngineError) -> ([Stage], Scope) {
     let pattern = merge.pattern
     try checkMerged(pattern, in: scope)
-    let (found, matchScope, _) = try match([pattern], where: nil, in: scope)
+    let (found, matchScope, newSlots) = try match([pattern], where: nil, in: scope)
     // What is not there is created; where the pattern has no direction, from left to right.
     var directed = pattern
     for index in directed.hops.indices where directed.hops[index].link.direction == .either {
       directed.hops[index].link.direction = .right
     }
     let (create, createScope) = try create([directed], in: scope)
-    let copies = matchScope.variables.compactMap { variable -> (from: Int, to: Int)? in
-      guard scope[variable.name] == nil, let source = createScope[variable.name] else { return nil }
-      return (source.slot, variable.slot)
-    }
     // A property may refer to an earlier node of the pattern, which may not exist yet.
-    let created = Set(createScope.names).subtracting(scope.names)
+    let created = Set(pattern.ownVariables + [pattern.variable].compactMap { $0 })
+      .filter { scope[$0] == nil }
+    let copies = created.compactMap { name -> (from: Int, to: Int)? in
+      guard let source = createScope[name], let target = matchScope[name] else { return nil }
+      return (source.slot, target.slot)
+    }
     let onMatch = try set(merge.onMatch, in: matchScope)
     let onCreate = try set(merge.onCreate, in: matchScope)
     let checkBefore = try nullCheck(of: pattern, in: scope) { $0.isDisjoint(with: created) }
@@ -28,7 +29,7 @@ extension QueryCompiler {
         push: { (frame) throws(EngineError) in
           try checkBefore(frame)
           // All matches are found before anything is changed.
-          var rows = RowStore(slots: matchScope.variables.map(\.slot))
+          var rows = RowStore(slots: newSlots)
           let flow = Flow.through(
             found,
             to: Flow(

@@ -2,15 +2,13 @@ import EngineAPI
 
 /// Adds a node to each row: every one that a scan or an index finds.
 final class BatchStart: BatchTarget {
-  typealias Find = (Frame, (UInt32) throws(EngineError) -> Bool) throws(EngineError) -> Bool
-
   private let output: BatchOutput
   private let column: Int?
   /// What is looked for may depend on the row.
   private let needsRow: Bool
-  private let find: Find
+  private let find: NodeFinder
 
-  init(_ output: BatchOutput, into slot: Int, needsRow: Bool, _ find: @escaping Find) {
+  init(_ output: BatchOutput, into slot: Int, needsRow: Bool, _ find: @escaping NodeFinder) {
     self.output = output
     column = output.batch.index(of: slot)
     self.needsRow = needsRow
@@ -72,36 +70,24 @@ final class BatchExpansion: BatchTarget {
   }
 
   func take(_ input: MatchBatch, _ frame: Frame) throws(EngineError) -> Bool {
-    let store = frame.store
+    let (outgoing, incoming) = (frame.store.outgoing, frame.store.incoming)
     let from = input[way.from]
     if input.count > 0 { frame.context.noteUse(of: from[0]) }
     for row in 0..<input.count {
       let node = from[row]
       let target = way.target.map { input[$0][row] }
       if way.goesOut {
-        let (links, wish) = Self.links(store.outgoing, node, store.incoming, target)
-        guard try follow(links, wish, input, row, frame) else { return false }
+        let (links, neighbor) = outgoing.links(of: node, to: target, reverse: incoming)
+        guard try follow(links, Wish(target: neighbor), input, row, frame) else { return false }
       }
       // A loop is in both lists.
       if way.goesIn, !way.goesOut || target != node {
-        var (links, wish) = Self.links(store.incoming, node, store.outgoing, target)
-        wish.loop = way.goesOut && target == nil ? node : nil
+        let (links, neighbor) = incoming.links(of: node, to: target, reverse: outgoing)
+        let wish = Wish(target: neighbor, loop: way.goesOut && target == nil ? node : nil)
         guard try follow(links, wish, input, row, frame) else { return false }
       }
     }
     return true
-  }
-
-  /// Between two known nodes, the shorter list of links will do.
-  @inline(__always)
-  private static func links(
-    _ near: RawColumn<AdjacencyList>, _ node: UInt32, _ far: RawColumn<AdjacencyList>,
-    _ target: UInt32?
-  ) -> (UnsafeBufferPointer<AdjacencyList.Link>, Wish) {
-    let own = near.base[Int(node)].links
-    guard let target else { return (own, Wish()) }
-    let others = far.base[Int(target)].links
-    return others.count < own.count ? (others, Wish(target: node)) : (own, Wish(target: target))
   }
 
   private func follow(

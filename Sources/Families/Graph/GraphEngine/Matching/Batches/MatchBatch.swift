@@ -155,7 +155,7 @@ struct BatchColumn {
   func value(at row: Int, _ store: GraphStore) -> StoredValue {
     let number = numbers[row]
     guard let key else { return isNode ? .node(number) : .relationship(number) }
-    let lists = isNode ? store.nodeProperties.base : store.relationshipProperties.base
+    let lists = isNode ? store.nodeProperties : store.relationshipProperties
     return lists[Int(number)].find(key)?.pointee ?? .null
   }
 }

@@ -16,7 +16,7 @@ extension QueryCompiler {
     let steps = Array(allSteps.prefix { Self.takesBatches($0, graph) })
     let isWorthIt = steps.contains {
       switch $0 {
-      case .scanAll, .scanLabel, .expand: true
+      case .start(_, .scan), .expand: true
       default: false
       }
     }
@@ -44,7 +44,7 @@ extension QueryCompiler {
 
   private static func takesBatches(_ step: MatchStep, _ graph: PatternGraph) -> Bool {
     switch step {
-    case .scanAll, .scanLabel, .seek, .seekNumber, .filter: true
+    case .start, .filter: true
     case .expand(let edge, _, _):
       graph.edges[edge].pattern.length == nil && graph.edges[edge].pattern.group == nil
         && graph.edges[edge].filter == nil
@@ -56,7 +56,7 @@ extension QueryCompiler {
 
   private static func newColumns(of step: MatchStep, _ graph: PatternGraph) -> [MatchBatch.Column] {
     switch step {
-    case .scanAll(let node), .scanLabel(let node, _), .seek(let node, _), .seekNumber(let node, _):
+    case .start(let node, _):
       return [.init(slot: graph.nodes[node].slot, isNode: true)]
     case .expand(let index, let from, let isInto):
       let edge = graph.edges[index]
@@ -92,7 +92,8 @@ extension QueryCompiler {
       result.append(needed)
       switch step {
       case .filter(let condition): needed.formUnion(graph.conditions[condition].slots)
-      case .seek, .seekNumber: needed.formUnion(all)
+      // The filters after a scan need all slots that its join does.
+      case .start(_, .seek), .start(_, .seekNumber): needed.formUnion(all)
       case .expand(let edge, _, _):
         let edge = graph.edges[edge]
         needed.formUnion([graph.nodes[edge.start].slot, graph.nodes[edge.end].slot])
@@ -100,7 +101,7 @@ extension QueryCompiler {
         where edge.mayShareRelationships(with: graph.edges[other]) {
           needed.insert(graph.edges[other].slot)
         }
-      case .scanAll, .scanLabel, .ends, .shortest, .path: break
+      case .start(_, .scan), .ends, .shortest, .path: break
       }
     }
     return result.reversed()
@@ -131,64 +132,18 @@ extension QueryCompiler {
     for step: MatchStep, from input: [MatchBatch.Column], to columns: [MatchBatch.Column],
     of graph: PatternGraph, after used: [PatternGraph.Edge]
   ) -> Maker {
-    func start(_ node: Int, needsRow: Bool = false, _ find: @escaping BatchStart.Find) -> Maker {
-      {
-        BatchStart(
-          BatchOutput(columns, from: input, to: $0), into: graph.nodes[node].slot,
-          needsRow: needsRow, find)
-      }
-    }
     switch step {
-    case .scanAll(let node): return start(node, Self.scanAll(into: graph.nodes[node].slot))
-    case .scanLabel(let node, let label):
-      return start(node, Self.scan(store.labels.mention(label), into: graph.nodes[node].slot))
-    case .seek(let node, let seek):
-      return start(node, needsRow: true) { (frame, take) throws(EngineError) in
-        for number in try seek.find(frame).numbers {
-          guard try take(number) else { return false }
-        }
-        return true
-      }
-    case .seekNumber(let node, let number):
-      return start(node, needsRow: true) { (frame, take) throws(EngineError) in
-        guard case .integer(let number) = try number(frame), let id = UInt32(exactly: number),
-          frame.store.isThere(NodeID(number: id))
-        else { return true }
-        return try take(id)
+    case .start(let node, let access):
+      let slot = graph.nodes[node].slot
+      let find = finder(for: access, into: slot)
+      let needsRow = if case .scan(_, nil) = access { false } else { true }
+      return {
+        BatchStart(BatchOutput(columns, from: input, to: $0), into: slot, needsRow: needsRow, find)
       }
     case .expand(let edge, let from, let isInto):
       return expansion(
         graph.edges[edge], from: from, isInto: isInto, input, columns, of: graph, after: used)
     case .ends, .shortest, .filter, .path: return { $0 }
-    }
-  }
-
-  private static func scanAll(into slot: Int) -> BatchStart.Find {
-    { (frame, take) throws(EngineError) in
-      var readCount = 0
-      let nodeCount = frame.store.nodeCount
-      defer { frame.context.noteScan(into: slot, readCount: readCount, of: nodeCount) }
-      for number in 0..<frame.store.nextNode
-      where frame.store.isThere(NodeID(number: UInt32(number))) {
-        readCount &+= 1
-        guard try take(UInt32(number)) else { return false }
-      }
-      return true
-    }
-  }
-
-  private static func scan(_ label: UInt32, into slot: Int) -> BatchStart.Find {
-    { (frame, take) throws(EngineError) in
-      guard label < frame.store.scans.count else { return true }
-      let scan = frame.store.scans[Int(label)]
-      let mayBeStale = scan.staleCount > 0
-      var readCount = 0
-      defer { frame.context.noteScan(into: slot, readCount: readCount, of: scan.count) }
-      for node in scan.nodes where !mayBeStale || frame.store.hasLabel(label, node) {
-        readCount &+= 1
-        guard try take(node) else { return false }
-      }
-      return true
     }
   }
 
@@ -284,7 +239,7 @@ extension PatternGraph.Edge {
 
 extension Comparison.Operator {
   /// The same with both sides exchanged.
-  fileprivate var flipped: Comparison.Operator {
+  var flipped: Comparison.Operator {
     switch self {
     case .equal, .unequal: self
     case .less: .greater

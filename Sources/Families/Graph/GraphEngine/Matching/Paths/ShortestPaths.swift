@@ -81,7 +81,7 @@ struct ShortestPaths {
       let node = circle.nodes.numbers[place]
       for isOut in [true, false] where direction == .either || isOut == (direction == .right) {
         let list = isOut ? frame.store.outgoing : frame.store.incoming
-        for link in list.base[Int(node)].links where types.takes(link.type, frame.store) {
+        for link in list[Int(node)].links where types.takes(link.type, frame.store) {
           try frame.context.step()
           if let filter = edge.filter {
             frame.slots[edge.stepSlot] = .relationship(RelationshipID(number: link.relationship))

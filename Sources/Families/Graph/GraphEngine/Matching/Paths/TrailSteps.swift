@@ -91,7 +91,7 @@ extension QueryCompiler {
         var steps: [TrailStep] = []
         for isOut in [true, false] where direction == .either || isOut == (direction == .right) {
           let lists = isOut ? frame.store.outgoing : frame.store.incoming
-          for link in lists.base[Int(node)].links where types.takes(link.type, frame.store) {
+          for link in lists[Int(node)].links where types.takes(link.type, frame.store) {
             // A loop is in both lists.
             if !isOut, direction == .either, link.neighbour == node { continue }
             try frame.context.step()

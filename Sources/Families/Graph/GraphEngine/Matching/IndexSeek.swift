@@ -1,0 +1,102 @@
+import EngineAPI
+
+/// A search in a range index.
+struct IndexSeek {
+  struct Bound {
+    var value: Evaluator
+    var isInclusive: Bool
+  }
+
+  enum Bounds {
+    case equal(Evaluator)
+    /// `IN [a, b]`
+    case oneOf(Evaluator)
+    case range(lower: Bound?, upper: Bound?)
+    case prefix(Evaluator)
+  }
+
+  /// Its position among the store's indexes.
+  var index: Int
+  var bounds: Bounds
+  var words: String
+
+  /// Whether it reads the entries in the order of their values.
+  var isOrdered: Bool {
+    switch bounds {
+    case .equal, .oneOf: false
+    case .range, .prefix: true
+    }
+  }
+
+  /// A ``NodeFinder``. Only an equality is exact; the other conditions remain as filters.
+  func run(_ frame: Frame, _ take: (UInt32) throws(EngineError) -> Bool) throws(EngineError) -> Bool
+  {
+    switch bounds {
+    case .equal(let value):
+      return try find(try frame.context.admit(try value(frame)), frame.store, take)
+    case .oneOf(let list):
+      let values = try Lists.values(of: try frame.context.admit(try list(frame))) ?? []
+      var found: [UInt32] = []
+      for hash in Set(values.filter { !$0.isNull }.map { StoredValue.hash(of: $0) }) {
+        found += frame.store.indexes[index].entries.find(hash).numbers
+      }
+      for node in found.sorted() where !(try take(node)) { return false }
+      return true
+    case .prefix, .range:
+      guard let keys = try keyRange(frame) else { return true }
+      return try frame.store.orderedEntries(of: index).forEach(in: keys) {
+        (entry) throws(EngineError) in try take(entry.number)
+      }
+    }
+  }
+
+  private func find(
+    _ value: GraphValue, _ store: GraphStore, _ take: (UInt32) throws(EngineError) -> Bool
+  ) throws(EngineError) -> Bool {
+    if value.isNull { return true }
+    if case .float(let number) = value, number.isNaN { return true }
+    let wanted = StoredValue(value)
+    defer { wanted.release() }
+    let found = store.indexes[index].entries.find(wanted.hash)
+    if wanted.kind == .integer, store.indexes[index].hasOnlyIntegers {
+      return try found.forEach(take)
+    }
+    let key = store.indexes[index].keys[0]
+    return try found.forEach { (node) throws(EngineError) in
+      let isEqual = store.nodeProperties[Int(node)].find(key)?.pointee.isSame(as: wanted) == true
+      return isEqual ? try take(node) : true
+    }
+  }
+
+  /// The keys that an ordered seek reads; nil if no value can match.
+  func keyRange(_ frame: Frame) throws(EngineError) -> OrderedEntries.KeyRange? {
+    switch bounds {
+    case .equal, .oneOf: return nil
+    case .prefix(let prefix):
+      guard case .text(let prefix) = try prefix(frame) else { return nil }
+      // Without its terminator, the key of a text is a prefix of the keys of its extensions.
+      var start = GraphValue.text(prefix).key
+      while start.last == 0 { start.removeLast() }
+      var end = start
+      while end.last == 0xFF { end.removeLast() }
+      end[end.count - 1] += 1
+      return (start, end)
+    case .range(let lower, let upper):
+      let (low, high) = (try lower?.value(frame), try upper?.value(frame))
+      if low?.isNull == true || high?.isNull == true { return nil }
+      let lowKey = try low.map(frame.context.admit)?.key
+      let highKey = try high.map(frame.context.admit)?.key
+      // The first byte of a key is the value's kind, and values of two kinds do not compare.
+      guard let kind = (lowKey ?? highKey)?.first, (highKey?.first ?? kind) == kind else {
+        return nil
+      }
+      // Keys of lists are not in the order of `<`, so the filter decides.
+      if case .list? = low ?? high { return ([kind], [kind + 1]) }
+      // Appending a zero gives the next greater key.
+      return (
+        lowKey.map { lower?.isInclusive == true ? $0 : $0 + [0] } ?? [kind],
+        highKey.map { upper?.isInclusive == true ? $0 + [0] : $0 } ?? [kind + 1]
+      )
+    }
+  }
+}
