@@ -1,0 +1,1 @@
+"""The servers, workloads and measurement code of `Benchmarks/wire` and `Benchmarks/latency`."""
