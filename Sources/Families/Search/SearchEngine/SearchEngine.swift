@@ -133,11 +133,7 @@ extension SearchEngine: Engine {
   }
 
   /// Grows with everything but time that a policy may depend on.
-  private var stateNumber: Int {
-    catalog.indices.values.reduce((changeCount ?? 0) << 24) {
-      $0 &+ $1.refreshCount &+ $1.mergeCount
-    }
-  }
+  private var stateNumber: Int { (changeCount ?? 0) << 24 &+ catalog.activity.segmentChangeCount }
 
   /// Always at multiples of the interval, so that an engine opened anew keeps to the same times;
   /// nil while there are no policies.
@@ -155,8 +151,7 @@ extension SearchEngine: Engine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    let refreshes = catalog.indices.values.compactMap(\.unaskedRefreshMilliseconds)
-    return (refreshes + [lifecycleDueMilliseconds].compactMap { $0 }).min()
+    [catalog.unaskedRefreshMilliseconds, lifecycleDueMilliseconds].compactMap { $0 }.min()
   }
 
   var recovery: any Snapshot { log.recovery }
@@ -212,6 +207,8 @@ struct Cursor {
 struct CursorTable {
   private var cursors: [String: Cursor] = [:]
   private var next = 1
+  /// No cursor expires before this time.
+  private var earliestExpiry = Int64.max
   /// Ends each ID in a cluster, and names the node that has the cursor.
   var owner = ""
 
@@ -220,17 +217,21 @@ struct CursorTable {
   mutating func add(_ cursor: Cursor) -> String {
     let id = Base64.text(of: Array("loupe-cursor-\(next)\(owner)".utf8))
     next += 1
-    cursors[id] = cursor
+    self[id] = cursor
     return id
   }
 
   subscript(id: String) -> Cursor? {
     get { cursors[id] }
-    set { cursors[id] = newValue }
+    set {
+      cursors[id] = newValue
+      earliestExpiry = min(earliestExpiry, newValue?.expiresMilliseconds ?? .max)
+    }
   }
 
   mutating func removeExpired(now: Int64) {
-    if cursors.isEmpty { return }
+    guard earliestExpiry <= now else { return }
     cursors = cursors.filter { $0.value.expiresMilliseconds > now }
+    earliestExpiry = cursors.values.map(\.expiresMilliseconds).min() ?? .max
   }
 }

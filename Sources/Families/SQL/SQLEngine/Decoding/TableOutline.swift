@@ -36,7 +36,7 @@ struct TableHistory {
   private var current: [ObjectID: TableOutline] = [:]
 
   init(_ catalog: Catalog) {
-    for relation in catalog.relations where relation.kind == .table && relation.heap != 0 {
+    for relation in catalog.userRelations where relation.kind == .table && relation.heap != 0 {
       current[relation.heap] = TableOutline(relation)
     }
   }

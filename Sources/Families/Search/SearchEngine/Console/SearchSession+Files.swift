@@ -40,8 +40,7 @@ extension SearchSession: ImportExportSupport {
     let isStream =
       catalog.dataStream(name) != nil
       || templates.values.contains { $0["data_stream"] != nil && IndexMaker.fits($0, name) }
-    let exists =
-      catalog.indices[name] != nil || catalog.indices.values.contains { $0.aliases[name] != nil }
+    let exists = catalog.indices[name] != nil || catalog.isAlias(name)
     return IndexLoader(table, name, isNew: !exists && !isStream)
   }
 }

@@ -70,7 +70,8 @@ extension Catalog {
 
   /// The stream that an index belongs to.
   func dataStream(ofIndex name: String) -> DataStream? {
-    guard name.hasPrefix(".ds-") else { return nil }
-    return dataStreams.first { $0.indices.contains(name) }
+    guard name.hasPrefix(".ds-"), let dash = name.lastIndex(of: "-") else { return nil }
+    let stream = dataStream(String(name[..<dash].dropFirst(4)))
+    return stream?.indices.contains(name) == true ? stream : nil
   }
 }

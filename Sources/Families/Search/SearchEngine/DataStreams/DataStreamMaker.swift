@@ -29,9 +29,7 @@ struct DataStreamMaker {
       throw SearchFault(
         "resource_already_exists_exception", "data_stream [\(name)] already exists")
     }
-    if call.catalog.indices[name] != nil
-      || call.catalog.indices.values.contains(where: { $0.aliases[name] != nil })
-    {
+    if call.catalog.indices[name] != nil || call.catalog.isAlias(name) {
       throw SearchFault(
         "illegal_state_exception",
         "data stream [\(name)] conflicts with index or alias of the same name", status: 500)

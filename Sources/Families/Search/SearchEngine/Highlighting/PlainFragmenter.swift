@@ -42,7 +42,12 @@ struct PlainFragmenter {
   /// The offsets at which fragments end.
   private func cuts(_ text: MarkedText) -> [Int] {
     guard style.fragmentCount > 0 else { return [] }
-    let marks = Dictionary(grouping: text.marks) { text.tokens[$0.token].bytes }
+    // For each term, the ends of the phrases that it is in, by their starts.
+    var phraseEnds: [[UInt8]: [Int: Int]] = [:]
+    for mark in text.marks.reversed() {
+      guard let phrase = mark.phrase else { continue }
+      phraseEnds[text.tokens[mark.token].bytes, default: [:]][phrase.lowerBound] = phrase.upperBound
+    }
     let marked = Set(text.marks.map(\.token))
     var cuts: [Int] = []
     // The overlapping tokens so far, and the end of the part of them that is shown.
@@ -62,8 +67,7 @@ struct PlainFragmenter {
       if style.keepsPhrases {
         position += token.position - text.tokens[index - 1].position
         guard phraseEnd <= position else { continue }
-        let phrase = marks[token.bytes]?.compactMap(\.phrase).first { $0.lowerBound == position }
-        phraseEnd = phrase?.upperBound ?? -1
+        phraseEnd = phraseEnds[token.bytes]?[position] ?? -1
         guard text.units.count - end >= style.fragmentSize / 2 else { continue }
       }
       if end >= style.fragmentSize * (cuts.count + 1) { cuts.append(shownEnd) }

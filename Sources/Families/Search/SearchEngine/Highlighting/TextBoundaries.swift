@@ -10,9 +10,12 @@ struct TextBoundaries {
   private init(_ units: [UInt16], _ next: (TextBoundaries, Int) -> Int) {
     // A surrogate stands in for a letter, so that offsets stay those of the code units.
     scalars = units.map { Unicode.Scalar($0) ?? "ª" }
-    while let last = offsets.last, last < units.count {
-      offsets.append(max(last + 1, next(self, last)))
+    // `next` gets a copy of `self`, which must not share the growing array.
+    var found = [0]
+    while let last = found.last, last < units.count {
+      found.append(max(last + 1, next(self, last)))
     }
+    offsets = found
   }
 
   static func sentences(of units: [UInt16]) -> TextBoundaries {

@@ -13,6 +13,8 @@ final class SearchIndex {
   static let mergedCount = 10
   /// So many words that wait become a segment, searched or not: they take 12 bytes each.
   private static let waitingWordCountMax = 8 << 20
+  /// Replaced versions stay in the builder until a refresh, which this many bytes of them force.
+  private static let staleSizeBytesMax = 8 << 20
 
   let name: String
   let uuid: String
@@ -29,7 +31,13 @@ final class SearchIndex {
   private(set) var documents = DocumentTable()
   /// Versions that were deleted a short while ago.
   private var deletions: [String: (version: Int64, milliseconds: Int64)] = [:]
+  /// The same in the order of their times, including entries that later writes have outdated.
+  private var deletionQueue: ArraySlice<(id: String, milliseconds: Int64)> = []
   private(set) var nextSequenceNumber: Int64 = 0
+  /// Set while the index is in a catalog.
+  var activity: IndexActivity?
+  /// Whether the index is among ``IndexActivity/changedNames``.
+  var isReported = false
 
   /// In a cluster node's catalog, the index has no documents and reads from its shards.
   var access: ShardAccess?
@@ -42,6 +50,7 @@ final class SearchIndex {
   private var builder = SegmentBuilder()
   /// How many of the builder's documents have been replaced or deleted since.
   private var staleCount = 0
+  private var staleSizeBytes = 0
   /// The document that was written last, for views; nil once it is deleted.
   private(set) var lastDocument: StoredDocument?
   /// Searches find them until the next refresh; a merge may move them.
@@ -78,7 +87,7 @@ final class SearchIndex {
     self.aliases = aliases
     analysis = FieldAnalysis(
       try AnalysisRegistry(settings.nested["index"] ?? .object([]), isStored: true))
-    try Self.check(mapping, analysis)
+    try Self.check(Array(mapping.fields.values), analysis)
     noteSettings()
   }
 
@@ -94,8 +103,8 @@ final class SearchIndex {
   }
 
   /// - Throws: if a field's analyzer can't be made.
-  static func check(_ mapping: Mapping, _ analysis: FieldAnalysis) throws(SearchFault) {
-    for field in mapping.fields.values.sorted(by: { $0.name < $1.name }) {
+  static func check(_ fields: [Field], _ analysis: FieldAnalysis) throws(SearchFault) {
+    for field in fields.sorted(by: { $0.name < $1.name }) {
       _ = try analysis.indexAnalyzer(for: field)
       _ = try analysis.searchAnalyzer(for: field)
     }
@@ -132,13 +141,15 @@ final class SearchIndex {
       ? analysis.registry
       : try AnalysisRegistry(newSettings.nested["index"] ?? .object([]), isStored: true)
     let analysis = FieldAnalysis(registry)
-    try Self.check(newMapping, analysis)
-    if !documents.isEmpty, newMapping.findsMore(than: self.mapping) {
+    let changed = newMapping.changedFields(since: self.mapping)
+    try Self.check(settings == nil ? changed : Array(newMapping.fields.values), analysis)
+    if !documents.isEmpty, newMapping.findsMore(than: self.mapping, in: changed) {
       hasOlderDocuments = true
       hasOlderWaiting = builder.count > 0
     }
     (self.settings, self.mapping, self.analysis) = (newSettings, newMapping, analysis)
     noteSettings()
+    reportChange()
     for position in ownReaders.indices { ownReaders[position].load(newMapping.fielddataFields) }
   }
 
@@ -234,6 +245,7 @@ final class SearchIndex {
     retire(documents.remove(id))
     operations.deleted += 1
     deletions[id] = (version, now)
+    deletionQueue.append((id, now))
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber + 1)
     noteChange(now)
   }
@@ -241,6 +253,25 @@ final class SearchIndex {
   private func noteChange(_ now: Int64) {
     if dirtySinceMilliseconds == nil { dirtySinceMilliseconds = now }
     changedMilliseconds = now
+    reportChange()
+  }
+
+  /// Tells the catalog that the time of the next refresh may have changed.
+  private func reportChange() {
+    guard !isReported, let activity else { return }
+    isReported = true
+    activity.changedNames.append(name)
+  }
+
+  /// Forgets the versions of documents that were deleted more than `index.gc_deletes` ago.
+  private func expireDeletions(now: Int64) {
+    guard !deletionQueue.isEmpty else { return }
+    let kept = settings["index.gc_deletes"]?.text.flatMap { Duration.milliseconds($0) } ?? 60_000
+    while let (id, time) = deletionQueue.first, Double(now - time) >= kept {
+      deletionQueue.removeFirst()
+      if deletions[id]?.milliseconds == time { deletions[id] = nil }
+    }
+    if deletionQueue.isEmpty { deletionQueue = [] }
   }
 
   private func retire(_ document: StoredDocument?) {
@@ -250,6 +281,7 @@ final class SearchIndex {
       pendingDeletions.append(document)
     } else if builder.count > 0 {
       staleCount += 1
+      staleSizeBytes += document.source.count + 256
     }
   }
 
@@ -270,12 +302,11 @@ final class SearchIndex {
   func refresh(now: Int64, _ budget: StatementBudget? = nil) {
     if let access { return access.refresh(self) }
     dirtySinceMilliseconds = nil
-    if !deletions.isEmpty {
-      let kept = settings["index.gc_deletes"]?.text.flatMap { Duration.milliseconds($0) } ?? 60_000
-      deletions = deletions.filter { Double(now - $0.value.milliseconds) < kept }
-    }
+    reportChange()
+    expireDeletions(now: now)
     guard hasChanges else { return }
     refreshCount += 1
+    activity?.segmentChangeCount += 1
     for place in pendingDeletions.lazy.compactMap(\.place) {
       guard let reader = ownReaders.firstIndex(where: { $0.segment.number == place.segment }) else {
         continue
@@ -295,7 +326,7 @@ final class SearchIndex {
     builder = SegmentBuilder()
     hasOlderWaiting = false
     if staleCount > 0 {
-      staleCount = 0
+      (staleCount, staleSizeBytes) = (0, 0)
       var reader = SegmentReader(segment)
       for (number, document) in segment.stored.enumerated() {
         if let document, documents[document.id] !== document { reader.delete(UInt32(number)) }
@@ -347,6 +378,7 @@ final class SearchIndex {
     let merged = SegmentMerger(Array(ownReaders[range])).merge(number: nextSegmentNumber)
     segmentCount += 1
     mergeCount += 1
+    activity?.segmentChangeCount += 1
     ownReaders.removeSubrange(range)
     adopt(merged, at: range.lowerBound)
   }
@@ -376,7 +408,9 @@ final class SearchIndex {
     guard let due = refreshDueMilliseconds, let interval = refreshIntervalMilliseconds else {
       return nil
     }
-    let isEager = settings["index.refresh_interval"] != nil || isFull
+    let isEager =
+      settings["index.refresh_interval"] != nil || isFull
+      || staleSizeBytes >= Self.staleSizeBytesMax
     return isEager ? due : max(due, changedMilliseconds &+ interval)
   }
 

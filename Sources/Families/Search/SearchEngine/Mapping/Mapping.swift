@@ -10,8 +10,8 @@ struct Mapping {
   private(set) var description: JSON
   /// Every field by its full name, also those that are made beside another one.
   private(set) var fields: [String: Field] = [:]
-  /// Full names of fields in their order, without those made beside others.
-  private(set) var ownNames: [String] = []
+  /// Full names of fields, without multi-fields.
+  private var ownNames: Set<String> = []
   private(set) var objects: [String: ObjectField] = [:]
   /// Other names of fields.
   private(set) var aliases: [String: String] = [:]
@@ -22,6 +22,7 @@ struct Mapping {
   private(set) var fielddataFields: [String] = []
   /// The `constant_keyword` fields that have a value.
   private(set) var constantFields: [Field] = []
+  private var joinFields: [String] = []
   var settings: MappingSettings
 
   /// An object in documents.
@@ -60,9 +61,9 @@ struct Mapping {
   /// - Parameter isNew: no document has been indexed under this mapping.
   mutating func merge(_ other: JSON, isNew: Bool = false) throws(SearchFault) {
     var merged = self
-    merged.description = try MappingMerger(isNew: isNew).mergeRoot(
-      description, try MappingReader(settings: settings).read(other))
-    try merged.rebuild()
+    let checked = try MappingReader(settings: settings).read(other)
+    merged.description = try MappingMerger(isNew: isNew).mergeRoot(description, checked)
+    if try !merged.extend(by: checked, at: "") { try merged.rebuild() }
     guard merged.count <= max(settings.fieldCountMax, count) else { throw settings.tooManyFields }
     guard merged.nestedCount <= max(settings.nestedFieldCountMax, nestedCount) else {
       throw .illegalArgument(
@@ -89,21 +90,41 @@ struct Mapping {
   /// Fields with those made beside others, objects, and other names.
   var count: Int { fields.count + objects.count - 1 + aliases.count }
 
+  /// Adds new fields to the tables without building the existing ones again.
+  /// - Parameter additions: a checked description of the existing object at the path.
+  /// - Returns: false if it does more than add plain fields. The tables must then be rebuilt.
+  private mutating func extend(by additions: JSON, at path: String) throws(SearchFault) -> Bool {
+    guard let parent = objects[path], additions.members.allSatisfy({ $0.name == "properties" })
+    else { return false }
+    let listedCount = { (mapping: Mapping) in
+      mapping.queryFields.count + mapping.constantFields.count + mapping.joinFields.count
+        + mapping.aliases.count
+    }
+    let before = listedCount(self)
+    for member in additions["properties"]?.members ?? [] {
+      let name = path.isEmpty ? member.name : path + "." + member.name
+      if fields[name] != nil || aliases[name] != nil { return false }
+      if objects[name] == nil {
+        try add([member], below: path, parent)
+      } else if try !extend(by: member.value, at: name) {
+        return false
+      }
+    }
+    // These kinds of field have an order, or rules that involve other fields.
+    return listedCount(self) == before
+  }
+
   private mutating func rebuild() throws(SearchFault) {
     (fields, ownNames, objects, aliases) = ([:], [], [:], [:])
+    (queryFields, fielddataFields, constantFields, joinFields) = ([], [], [], [])
+    hasFlattened = false
     let root = ObjectField(
       isNested: false, nestedPath: nil,
       dynamic: description["dynamic"]?.text.flatMap(Dynamic.init(rawValue:)) ?? .added,
       isEnabled: description["enabled"]?.bool ?? true)
     objects[""] = root
     try add(description["properties"]?.members ?? [], below: "", root)
-    hasFlattened = fields.values.contains { $0.type == .flattened }
-    queryFields = ownNames.filter { fields[$0]?.type == .percolator }
-    fielddataFields = fields.values.filter { $0.type.isText && $0.isAggregatable }.map(\.name)
-    constantFields = ownNames.compactMap { fields[$0] }.filter {
-      $0.type == .constantKeyword && $0.parameters["value"] != nil && $0.nestedPath == nil
-    }
-    let joins = fields.values.filter { $0.type == .join }.map(\.name).sorted()
+    let joins = joinFields.sorted()
     guard joins.count < 2 else {
       throw .illegalArgument(
         "Only one [parent-join] field can be defined per index, got "
@@ -144,13 +165,20 @@ struct Mapping {
       let field = try Field(
         name, try MappingReader.type(of: member.value, name), member.value,
         nestedPath: parent.nestedPath)
-      ownNames.append(name)
+      ownNames.insert(name)
+      if field.type == .percolator { queryFields.append(name) }
+      if field.type == .constantKeyword, field.parameters["value"] != nil, field.nestedPath == nil {
+        constantFields.append(field)
+      }
       insert(field)
     }
   }
 
   private mutating func insert(_ field: Field) {
     fields[field.name] = field
+    if field.type == .flattened { hasFlattened = true }
+    if field.type == .join { joinFields.append(field.name) }
+    if field.type.isText, field.isAggregatable { fielddataFields.append(field.name) }
     for subfield in field.subfields { insert(subfield) }
   }
 
@@ -197,11 +225,16 @@ struct Mapping {
     return name.split(separator: ".").map(String.init)
   }
 
+  /// The fields that are new or may have changed since an earlier state of the mapping.
+  func changedFields(since other: Mapping) -> [Field] {
+    fields.values.filter { other.fields[$0.name] !== $0 }
+  }
+
   /// Whether documents that were indexed by another mapping may have values that this one would
   /// index in more ways. Fields that come with a new document were in none before.
-  func findsMore(than other: Mapping) -> Bool {
+  func findsMore(than other: Mapping, in changed: [Field]) -> Bool {
     let addsItself = other.objects.values.allSatisfy { $0.dynamic == .added }
-    return fields.values.contains { field in
+    return changed.contains { field in
       if let old = other.fields[field.name] { return old.parameters != field.parameters }
       return !addsItself || other.fields[sourcePath(of: field).joined(separator: ".")] != nil
     }

@@ -46,21 +46,22 @@ struct MappingMerger {
     for member in new.members where member.name != "properties" {
       result.set(member.name, member.value)
     }
-    var properties = old["properties"]?.members ?? []
+    // Both lists are sorted by name.
+    var remaining = (old["properties"]?.members ?? [])[...]
+    var properties: [JSON.Member] = []
     for property in new["properties"]?.members ?? [] {
-      let position = properties.firstIndex { $0.name == property.name }
-      let merged = try merge(
-        position.map { properties[$0].value }, property.value, path: path + property.name)
-      if let position {
-        properties[position].value = merged
-      } else {
-        properties.append(.init(property.name, merged))
-      }
+      let position = remaining.partitionPoint { $0.name < property.name }
+      properties += remaining[..<position]
+      remaining = remaining[position...]
+      let known = remaining.first?.name == property.name ? remaining.removeFirst() : nil
+      let merged = try merge(known?.value, property.value, path: path + property.name)
+      properties.append(.init(known?.name ?? property.name, merged))
     }
+    properties += remaining
     guard !properties.isEmpty else { return result }
     result = result.without("properties")
     if result["type"] == "object" { result = result.without("type") }
-    result.set("properties", .object(properties.sorted { $0.name < $1.name }))
+    result.set("properties", .object(properties))
     return result
   }
 

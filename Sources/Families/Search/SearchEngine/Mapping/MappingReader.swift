@@ -20,9 +20,13 @@ struct MappingReader {
   /// With an object for each name before a dot, and fields in the order of their names.
   static func normalized(_ description: JSON) -> JSON {
     guard let list = description["properties"], list.isObject else { return description }
-    var properties = JSON.object([])
-    for property in list.members {
-      insert(normalized(property.value), at: property.name[...], into: &properties)
+    let members = list.members.map { JSON.Member($0.name, normalized($0.value)) }
+    var properties = JSON.object(members)
+    if Set(members.map(\.name)).count < members.count
+      || members.contains(where: { $0.name.utf8.contains(UInt8(ascii: ".")) })
+    {
+      properties = .object([])
+      for member in members { insert(member.value, at: member.name[...], into: &properties) }
     }
     var result = description.without("properties")
     guard !properties.members.isEmpty else { return result }

@@ -14,14 +14,22 @@ final class Catalog {
   /// one of them, or it would be taken for the old one.
   private(set) var takenUUIDs: Set<String> = []
 
+  private(set) var aliasTable = AliasTable()
+  /// For the kinds `template` and `index_template`.
+  private var templateTables: [String: TemplateTable] = [:]
+  let activity = IndexActivity()
+  /// When changes become visible to a request that looks, and when they do without one.
+  private var askedRefreshes = RefreshSchedule()
+  private var unaskedRefreshes = RefreshSchedule()
+
   /// Set in a cluster node's catalog.
   var access: ShardAccess?
 
   /// Lets a shard use its node's scripts, pipelines and settings without storing them.
   func withEntries<Value>(of other: Catalog, _ work: () -> Value) -> Value {
-    let own = entries
-    entries = other.entries
-    defer { entries = own }
+    let own = (entries, templateTables)
+    (entries, templateTables) = (other.entries, other.templateTables)
+    defer { (entries, templateTables) = own }
     return work()
   }
 
@@ -52,7 +60,7 @@ final class Catalog {
     case .index(let name, let description):
       try Options.readingStored { () throws(SearchFault) in try apply(name, description) }
     case .deleted(let name):
-      indices[name] = nil
+      removeIndex(name)
       opening?.endRun(of: name)
     case .document(let index, let id, let routing, let version, let sequenceNumber, let source):
       guard let target = indices[index] else { throw .noIndex(index) }
@@ -67,6 +75,10 @@ final class Catalog {
     case .removed(let index, let id, let version, let sequenceNumber):
       indices[index]?.remove(id, version: version, sequenceNumber: sequenceNumber, now: now)
     case .entry(let kind, let name, let value):
+      if kind == "template" || kind == "index_template" {
+        templateTables[kind, default: TemplateTable()]
+          .update(name, from: entries[kind]?[name], to: value)
+      }
       if case .null = value {
         entries[kind]?[name] = nil
       } else {
@@ -83,12 +95,15 @@ final class Catalog {
     for member in description["aliases"]?.members ?? [] { aliases[member.name] = member.value }
     if let index = indices[name], index.uuid == description["uuid"]?.text {
       try index.change(settings: settings, mapping: mapping)
-      index.aliases = aliases
+      setAliases(aliases, of: index)
     } else {
-      indices[name] = try SearchIndex(
+      let index = try SearchIndex(
         name: name, uuid: description["uuid"]?.text ?? "",
         creationMilliseconds: Int64(description["created"]?.int ?? 0), settings: settings,
-        mapping: mapping, aliases: aliases)
+        mapping: mapping, aliases: [:])
+      removeIndex(name)
+      (indices[name], index.activity) = (index, activity)
+      setAliases(aliases, of: index)
     }
     indices[name]?.access = access
     indices[name]?.shard = description["shard"].map { ShardIdentity($0) }
@@ -96,6 +111,29 @@ final class Catalog {
     indices[name]?.rolledOverMilliseconds = description["rolled_over"]?.int.map { Int64($0) }
     indices[name]?.goOn(from: Int64(description["next"]?.int ?? 0))
     opening?.endRun(of: name)
+  }
+
+  private func removeIndex(_ name: String) {
+    guard let index = indices.removeValue(forKey: name) else { return }
+    aliasTable.update(index, from: index.aliases, to: [:])
+    index.activity = nil
+    askedRefreshes.set(name, due: nil)
+    unaskedRefreshes.set(name, due: nil)
+  }
+
+  /// The only way to change the aliases of an index in the catalog.
+  func setAliases(_ aliases: [String: JSON], of index: SearchIndex) {
+    aliasTable.update(index, from: index.aliases, to: aliases)
+    index.aliases = aliases
+  }
+
+  /// The templates of a kind that may match some index names or patterns; others cannot.
+  func templates(_ kind: String, near patterns: [String]) -> [String: JSON] {
+    var found: [String: JSON] = [:]
+    for name in patterns.flatMap({ templateTables[kind]?.candidates(for: $0) ?? [] }) {
+      found[name] = entries[kind]?[name]
+    }
+    return found
   }
 
   func clusterSetting(_ name: String) -> JSON? {
@@ -128,9 +166,23 @@ final class Catalog {
   /// Makes found whatever is due.
   /// - Parameter isAsked: whether somebody is about to look.
   func refreshDue(now: Int64, isAsked: Bool, _ budget: StatementBudget) {
-    for (_, index) in indices.sorted(by: { $0.key < $1.key }) where index.hasChanges {
-      let due = isAsked ? index.refreshDueMilliseconds : index.unaskedRefreshMilliseconds
-      if let due, due <= now { index.refresh(now: now, budget) }
+    updateSchedules()
+    let due = isAsked ? askedRefreshes.removeDue(now: now) : unaskedRefreshes.removeDue(now: now)
+    for name in due { indices[name]?.refresh(now: now, budget) }
+  }
+
+  /// When the next index is refreshed without a request.
+  var unaskedRefreshMilliseconds: Int64? {
+    updateSchedules()
+    return unaskedRefreshes.firstMilliseconds
+  }
+
+  private func updateSchedules() {
+    while let name = activity.changedNames.popLast() {
+      guard let index = indices[name] else { continue }
+      index.isReported = false
+      askedRefreshes.set(name, due: index.refreshDueMilliseconds)
+      unaskedRefreshes.set(name, due: index.unaskedRefreshMilliseconds)
     }
   }
 

@@ -37,15 +37,17 @@ final class OpeningDocuments {
   func finish(_ indices: [SearchIndex], on disk: any Disk, _ budget: StatementBudget)
     throws(SearchFault) -> Set<String>
   {
-    runs.removeAll { run in !indices.contains { $0 === run.index } }
+    let existing = Set(indices.map { ObjectIdentifier($0) })
+    runs.removeAll { !existing.contains(ObjectIdentifier($0.index)) }
     for place in runs.indices {
       let index = runs[place].index
       runs[place].documents.removeAll { index.documents[$0.id] !== $0 }
     }
     let (entries, uuids) = SegmentFile.read(for: indices, on: disk)
+    let runsByName = Dictionary(grouping: runs, by: \.index.name)
     for index in indices {
       guard let entries = entries[index.uuid] else { continue }
-      let documents = runs.filter { $0.index === index }.flatMap(\.documents)
+      let documents = (runsByName[index.name] ?? []).flatMap(\.documents)
       index.install(Self.segments(entries, documents))
     }
     for run in runs {

@@ -43,6 +43,7 @@ enum SegmentFile {
     var entries: [String: [Entry]] = [:]
     var uuids: Set<String> = []
     var index: SearchIndex?
+    let indices = Dictionary(indices.map { ($0.uuid, $0) }) { first, _ in first }
     do throws(StorageError) {
       _ = try format.loadNewest(on: disk) { body in
         do throws(RecordFault) {
@@ -60,7 +61,7 @@ enum SegmentFile {
   }
 
   private static func read(
-    _ reader: inout RecordReader, _ index: inout SearchIndex?, _ indices: [SearchIndex],
+    _ reader: inout RecordReader, _ index: inout SearchIndex?, _ indices: [String: SearchIndex],
     _ entries: inout [String: [Entry]], _ uuids: inout Set<String>
   ) throws(RecordFault) {
     let kind = try reader.byte()
@@ -69,7 +70,7 @@ enum SegmentFile {
       case 1:
         let uuid = try reader.text()
         uuids.insert(uuid)
-        index = indices.first { $0.uuid == uuid }
+        index = indices[uuid]
       case 2:
         let head = try SegmentHead(&reader)
         if let index { entries[index.uuid, default: []].append(Entry(head: head)) }

@@ -66,7 +66,7 @@ final class SearchContext {
 
   /// The source of the document that a query refers to; nil if it does not exist.
   func source(of id: String, in name: String, routing: String?) throws(SearchFault) -> JSON? {
-    let aliased = catalog.indices.values.filter { $0.aliases[name] != nil }
+    let aliased = catalog.owners(ofAlias: name)
     guard let index = catalog.indices[name] ?? (aliased.count == 1 ? aliased.first : nil) else {
       throw .noIndex(name)
     }

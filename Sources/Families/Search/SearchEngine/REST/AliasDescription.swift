@@ -56,11 +56,28 @@ enum AliasDescription {
   }
 
   /// An alias has at most one write index, and is hidden on all of its indices or on none.
-  static func checkOwners(of name: String, _ owners: [(index: String, alias: JSON?)])
+  /// - Parameter changes: all aliases that some indices will have, by index name.
+  static func checkOwners(
+    of name: String, after changes: [String: [String: JSON]], _ catalog: Catalog
+  ) throws(SearchFault) {
+    func check(with indices: [SearchIndex]) throws(SearchFault) {
+      var aliases = changes.compactMapValues { $0[name] }
+      for index in indices where changes[index.name] == nil {
+        aliases[index.name] = index.aliases[name]
+      }
+      try checkOwners(of: name, aliases.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
+    }
+    // The unchanged indices agree with each other, so one stands for all. An error names all.
+    let owners = catalog.owners(ofAlias: name)
+    let sample = owners.prefix(changes.count + 1) + catalog.aliasTable.writers(of: name)
+    do throws(SearchFault) { try check(with: Array(sample)) } catch { try check(with: owners) }
+  }
+
+  private static func checkOwners(of name: String, _ owners: [(index: String, alias: JSON)])
     throws(SearchFault)
   {
-    let hidden = owners.filter { $0.alias?["is_hidden"]?.bool == true }.map(\.index)
-    let others = owners.filter { $0.alias != nil && !hidden.contains($0.index) }.map(\.index)
+    let hidden = owners.filter { $0.alias["is_hidden"]?.bool == true }.map(\.index)
+    let others = owners.filter { $0.alias["is_hidden"]?.bool != true }.map(\.index)
     guard hidden.isEmpty || others.isEmpty else {
       throw SearchFault(
         "illegal_state_exception",
@@ -69,7 +86,7 @@ enum AliasDescription {
           + "[\(others.joined(separator: ","))]; "
           + "alias must have the same is_hidden setting on all indices", status: 500)
     }
-    let writers = owners.filter { $0.alias?["is_write_index"]?.bool == true }.map(\.index)
+    let writers = owners.filter { $0.alias["is_write_index"]?.bool == true }.map(\.index)
     guard writers.count > 1 else { return }
     throw SearchFault(
       "illegal_state_exception",

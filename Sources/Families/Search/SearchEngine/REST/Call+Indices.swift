@@ -52,6 +52,7 @@ extension Call {
         try DateMathName.resolved(name, now: now)
       }
     var names: [String] = []
+    var listed: Set<String> = []
     var filters: [String: [JSON?]] = [:]
     var routings: [String: [String?]] = [:]
     var hadPattern = false
@@ -59,6 +60,7 @@ extension Call {
       if part.hasPrefix("-"), hadPattern {
         let glob = Glob(String(part.dropFirst()))
         names.removeAll(where: glob.matches)
+        listed = Set(names)
         continue
       }
       let isAll = part == "_all" || part == "*"
@@ -66,7 +68,7 @@ extension Call {
         hadPattern = true
         let found = matching(isAll ? "*" : part, expansion)
         guard !found.isEmpty || expansion.allowsNone else { throw .noIndex(part) }
-        for name in found where !names.contains(name) { names.append(name) }
+        for name in found where listed.insert(name).inserted { names.append(name) }
         for name in found {
           let aliases = self.aliases(of: name, matching: isAll ? "*" : part)
           filters[name, default: []] += aliases.map { $0?["filter"] }
@@ -76,7 +78,7 @@ extension Call {
       }
       let targets = try named(part, expansion)
       for (name, alias) in targets {
-        if !names.contains(name) { names.append(name) }
+        if listed.insert(name).inserted { names.append(name) }
         filters[name, default: []].append(alias?["filter"])
         routings[name, default: []].append(alias?["search_routing"]?.text)
       }
@@ -128,8 +130,7 @@ extension Call {
     String, JSON?
   )] {
     if catalog.indices[name] != nil { return [(name, nil)] }
-    let owners = catalog.indices.values.filter { $0.aliases[name] != nil }
-      .sorted { $0.name < $1.name }
+    let owners = catalog.owners(ofAlias: name)
     if !expansion.includesAliases, !owners.isEmpty || catalog.dataStream(name) != nil {
       if expansion.ignoresMissing { return [] }
       throw .illegalArgument(

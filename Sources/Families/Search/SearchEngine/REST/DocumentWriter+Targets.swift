@@ -81,7 +81,7 @@ extension DocumentWriter {
   func checkTarget(_ name: String) throws(SearchFault) {
     let isThere =
       call.catalog.indices[name] != nil || call.catalog.dataStream(name) != nil
-      || call.catalog.indices.values.contains { $0.aliases[name] != nil }
+      || call.catalog.isAlias(name)
     if !isThere { try checkAutomatic(name) }
   }
 
@@ -112,14 +112,14 @@ extension DocumentWriter {
 
 extension Catalog {
   /// Indices that have another name, in order.
-  func owners(ofAlias name: String) -> [SearchIndex] {
-    indices.values.filter { $0.aliases[name] != nil }.sorted { $0.name < $1.name }
-  }
+  func owners(ofAlias name: String) -> [SearchIndex] { aliasTable.owners(of: name) }
+
+  func isAlias(_ name: String) -> Bool { !owners(ofAlias: name).isEmpty }
 
   /// The index that takes what is written to another name; nil if none is named, or several are.
   func writeIndex(ofAlias name: String) -> SearchIndex? {
     let owners = owners(ofAlias: name)
-    return owners.first { $0.aliases[name]?["is_write_index"]?.bool == true }
+    return aliasTable.writers(of: name).first
       ?? (owners.count == 1 && owners[0].aliases[name]?["is_write_index"] == nil ? owners[0] : nil)
   }
 }

@@ -32,7 +32,7 @@ struct IndexMaker {
       throw SearchFault(
         "resource_already_exists_exception", "index [\(name)/\(name)] already exists", index: name)
     }
-    let isAlias = call.catalog.indices.values.contains { $0.aliases[name] != nil }
+    let isAlias = call.catalog.isAlias(name)
     guard isAlias || call.catalog.dataStream(name) != nil else { return }
     throw SearchFault(
       "invalid_index_name_exception",
@@ -151,10 +151,7 @@ struct IndexMaker {
       try Definition(isStored: !isOwn).read { () throws(SearchFault) in
         try AliasDescription.check(alias, of: empty, call)
       }
-      let others = call.catalog.owners(ofAlias: alias.name).map {
-        ($0.name, $0.aliases[alias.name])
-      }
-      try AliasDescription.checkOwners(of: alias.name, others + [(name, alias.value)])
+      try AliasDescription.checkOwners(of: alias.name, after: [name: outline.aliases], call.catalog)
     }
     return (name, empty.description)
   }
@@ -204,7 +201,7 @@ struct IndexMaker {
 
   /// The most important of the templates that are made of parts.
   func composableTemplate(for name: String) -> (name: String, template: JSON)? {
-    (call.catalog.entries["index_template"] ?? [:]).filter { Self.fits($0.value, name) }
+    call.catalog.templates("index_template", near: [name]).filter { Self.fits($0.value, name) }
       .max { ($0.value["priority"]?.int ?? 0, $0.key) < ($1.value["priority"]?.int ?? 0, $1.key) }
       .map { ($0.key, $0.value) }
   }
@@ -220,7 +217,7 @@ struct IndexMaker {
   /// What templates add, the most important one last.
   func templates(for name: String) -> [Definition] {
     if let template = composableTemplate(for: name)?.template { return parts(of: template) }
-    return (call.catalog.entries["template"] ?? [:]).filter { Self.fits($0.value, name) }
+    return call.catalog.templates("template", near: [name]).filter { Self.fits($0.value, name) }
       .sorted { ($0.value["order"]?.int ?? 0, $0.key) < ($1.value["order"]?.int ?? 0, $1.key) }
       .map { Definition(stored: $0.value) }
   }

@@ -24,30 +24,30 @@ extension Router {
             .init(index.name, ["aliases": list(index, index.aliases.keys.sorted())])
           }))
     }
-    let known = Set(indices.flatMap(\.aliases.keys)).sorted()
-    var shown: [String] = []
+    let known = Set(indices.flatMap(\.aliases.keys))
+    var shown: Set<String> = []
     var missing: [String] = []
     var hadPattern = false
     for part in text.split(separator: ",").map(String.init) {
       let isPattern = part.contains("*") || part == "_all"
       if part.hasPrefix("-"), hadPattern || !shown.isEmpty {
         let glob = Glob(String(part.dropFirst()))
-        shown.removeAll(where: glob.matches)
+        shown = shown.filter { !glob.matches($0) }
       } else if isPattern, part.hasPrefix("-") {
         hadPattern = true
       } else if isPattern {
         hadPattern = true
         let glob = Glob(part == "_all" ? "*" : part)
-        shown += known.filter { glob.matches($0) && !shown.contains($0) }
+        shown.formUnion(known.filter { glob.matches($0) })
       } else if known.contains(part) {
-        shown.append(part)
+        shown.insert(part)
       } else {
         missing.append(part)
       }
     }
     // An index without any of them is left out.
     var members = indices.compactMap { index -> JSON.Member? in
-      let own = shown.filter { index.aliases[$0] != nil }
+      let own = index.aliases.keys.filter { shown.contains($0) }
       return own.isEmpty ? nil : .init(index.name, ["aliases": list(index, own.sorted())])
     }
     guard !missing.isEmpty else {
@@ -151,7 +151,8 @@ extension Router {
     }
     let removed = Set(
       zip(actions, targets).flatMap { $0.kind == "remove_index" ? $1.map(\.name) : [] })
-    var planned = call.catalog.indices.mapValues(\.aliases)
+    var planned: [String: [String: JSON]] = [:]
+    for index in targets.joined() { planned[index.name] = index.aliases }
     var hasEffect = !removed.isEmpty
     for (action, indices) in zip(actions, targets) {
       let globs = globs(action.aliases.joined(separator: ","))
@@ -164,8 +165,9 @@ extension Router {
             .init(name, action.description), of: index, call, free: removed)
           planned[index.name]?[name] = action.description
         }
+        guard action.kind == "remove" else { continue }
         for name in planned[index.name]?.keys.sorted() ?? []
-        where action.kind == "remove" && globs.contains(where: { $0.matches(name) }) {
+        where globs.contains(where: { $0.matches(name) }) {
           planned[index.name]?[name] = nil
           isFound = true
         }
@@ -174,13 +176,15 @@ extension Router {
       hasEffect = hasEffect || isFound || action.mustExist == false
     }
     guard hasEffect else { throw missing(actions.flatMap(\.aliases)) }
-    let kept = planned.filter { !removed.contains($0.key) }.sorted { $0.key < $1.key }
-    for name in actions.filter({ $0.kind == "add" }).flatMap(\.aliases) {
-      try AliasDescription.checkOwners(of: name, kept.map { ($0.key, $0.value[name]) })
+    for name in removed { planned[name] = [:] }
+    var checked: Set<String> = []
+    for name in actions.filter({ $0.kind == "add" }).flatMap(\.aliases)
+    where checked.insert(name).inserted {
+      try AliasDescription.checkOwners(of: name, after: planned, call.catalog)
     }
-    for (name, aliases) in kept {
+    for (name, aliases) in planned.sorted(by: { $0.key < $1.key }) where !removed.contains(name) {
       guard let index = call.catalog.indices[name], index.aliases != aliases else { continue }
-      try call.edit(index) { index.aliases = aliases }
+      try call.edit(index) { call.catalog.setAliases(aliases, of: index) }
     }
     for name in removed.sorted() { try call.change(.deleted(name)) }
     return Response(status: 200, done)

@@ -184,7 +184,10 @@ extension Router {
     try call.edit(old) {
       let stays = own["is_write_index"] != nil
       own.set("is_write_index", false)
-      (old.aliases[alias], old.rolledOverMilliseconds) = (stays ? own : nil, call.now)
+      var remaining = old.aliases
+      remaining[alias] = stays ? own : nil
+      call.catalog.setAliases(remaining, of: old)
+      old.rolledOverMilliseconds = call.now
     }
   }
 
@@ -194,7 +197,7 @@ extension Router {
     var expansion = Call.Expansion()
     try expansion.readWildcards(call.url)
     (expansion.ignoresMissing, expansion.includesAliases) = (true, false)
-    let indices = call.catalog.indices.values.sorted { $0.name < $1.name }
+    let indices = call.catalog.indices.values
     let named = try call.indices(call.arguments["name"], expansion).map(\.index)
     let found = named.sorted { $0.name < $1.name }.map { index -> JSON in
       var json: JSON = ["name": .string(index.name)]
@@ -212,8 +215,7 @@ extension Router {
       alias -> JSON in
       [
         "name": .string(alias),
-        "indices": .array(
-          indices.filter { $0.aliases[alias] != nil }.map { .string($0.name) }),
+        "indices": .array(call.catalog.owners(ofAlias: alias).map { .string($0.name) }),
       ]
     }
     return Response(

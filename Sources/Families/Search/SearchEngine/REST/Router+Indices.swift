@@ -330,7 +330,8 @@ extension Router {
       try index.checkBlocks(for: .writeMetadata)
       var mapping = index.mapping
       try mapping.merge(body)
-      try SearchIndex.check(mapping, FieldAnalysis(index.analysis.registry))
+      try SearchIndex.check(
+        mapping.changedFields(since: index.mapping), FieldAnalysis(index.analysis.registry))
       return (index, mapping)
     }
     for (index, mapping) in updates {

@@ -85,7 +85,7 @@ extension Router {
         && zip(one.reversed().prefix { $0 != "*" }, other.reversed().prefix { $0 != "*" })
           .allSatisfy(==)
     }
-    return (call.catalog.entries[kind] ?? [:]).filter { name, other in
+    return call.catalog.templates(kind, near: patterns(template)).filter { name, other in
       (name != call.arguments["name"] || kind != self.kind(call))
         && patterns(other).contains { own in patterns(template).contains { overlap($0, own) } }
     }.sorted { $0.key < $1.key }

@@ -101,7 +101,11 @@ extension Broker {
       }
       try result.get()
     case .topicCreated(let record): register(set.newTopics[record.number] ?? topic(record))
-    case .topicConfigured, .brokerConfigured:
+    case .topicConfigured(let number, _):
+      applyPlain(change)
+      for partition in topicsByNumber[number]?.partitions ?? [] { noteExpiry(of: partition) }
+      expiryOutdatedMilliseconds = now
+    case .brokerConfigured:
       applyPlain(change)
       updateEarliestExpiry()
     case .topicDeleted(let number):

@@ -150,11 +150,7 @@ extension Broker {
         "TopicExistsException", .conflict, "Topic '\(name)' already exists.",
         hint: "`topic describe \(name)` shows it")
     }
-    // Kafka's names of metrics have no difference between the two.
-    let twin = topics.keys.sorted().first { other in
-      other.map { $0 == "." ? "_" : $0 } == name.map { $0 == "." ? "_" : $0 }
-    }
-    if let twin {
+    if let twin = namesByMetricName[StreamTopic.metricName(of: name)]?.min() {
       throw .kafka(
         "InvalidTopicException", .conflict,
         "Topic '\(name)' collides with existing topics: \(twin)")

@@ -112,13 +112,15 @@ extension PartitionLog {
   /// - Returns: those that are no longer needed.
   func replace(with list: Change.SegmentList) -> [LogSegment] {
     let old = segments.dropLast()
+    let byOffset = Dictionary(grouping: old, by: \.summary.baseOffset)
     let kept = list.closed.map { summary in
-      old.first { $0.summary == summary } ?? closedSegment(summary)
+      byOffset[summary.baseOffset]?.first { $0.summary == summary } ?? closedSegment(summary)
     }
     segments = kept + [active]
     moveStart(to: list.startOffset)
     cleanedOffset = list.cleanedOffset
-    return old.filter { segment in !kept.contains { $0 === segment } }
+    let identities = Set(kept.map { ObjectIdentifier($0) })
+    return old.filter { !identities.contains(ObjectIdentifier($0)) }
   }
 
   /// Reads what the active segment's file holds beyond what is known, up to the first batch that is

@@ -9,6 +9,17 @@ extension Broker {
   /// settings let go.
   /// - Parameter isForAge: false leaves those that are only old, until that is looked at again.
   func applyRetention(to partition: PartitionLog, isForAge: Bool = true) throws(EngineError) {
+    guard let list = try retainedSegments(of: partition, isForAge: isForAge) else { return }
+    try replaceSegments(
+      of: partition, closed: list.closed, startOffset: list.startOffset,
+      cleanedOffset: list.cleanedOffset)
+  }
+
+  /// Closes the active segment if it expires, too.
+  /// - Returns: the segments that stay; nil if all do.
+  private func retainedSegments(of partition: PartitionLog, isForAge: Bool) throws(EngineError)
+    -> Change.SegmentList?
+  {
     let summaries = partition.segments.map(\.summary)
     _ = try owner(of: partition)
     var goneCount = max(
@@ -17,13 +28,13 @@ extension Broker {
     if let replica = partition.replica {
       goneCount = min(goneCount, summaries.prefix { $0.endOffset <= replica.highWatermark }.count)
     }
-    guard goneCount > 0 else { return }
+    guard goneCount > 0 else { return nil }
     let takesAll = goneCount == summaries.count
     if takesAll { try roll(partition) }
     let left = partition.segments.dropFirst(goneCount)
-    guard let first = left.first else { return }
-    try replaceSegments(
-      of: partition, closed: left.dropLast().map(\.summary),
+    guard let first = left.first else { return nil }
+    return Change.SegmentList(
+      closed: left.dropLast().map(\.summary),
       startOffset: max(partition.startOffset, first.summary.baseOffset),
       cleanedOffset: partition.cleanedOffset)
   }
@@ -83,13 +94,17 @@ extension Broker {
       return try owner.replaceSegments(
         of: partition, closed: closed, startOffset: startOffset, cleanedOffset: cleanedOffset)
     }
+    let list = Change.SegmentList(
+      closed: closed, startOffset: startOffset, cleanedOffset: cleanedOffset)
+    try replaceSegments([(partition.place, list)])
+  }
+
+  /// Does so for any number of this broker's own partitions, with one checkpoint.
+  private func replaceSegments(_ lists: [(LogPlace, Change.SegmentList)]) throws(EngineError) {
+    guard !lists.isEmpty else { return }
     do throws(StorageError) { try checkpoint() } catch { throw .storage(error) }
     var set = ChangeSet()
-    set.add(
-      .replaced(
-        partition.place,
-        Change.SegmentList(
-          closed: closed, startOffset: startOffset, cleanedOffset: cleanedOffset)))
+    for (place, list) in lists { set.add(.replaced(place, list)) }
     try commit(set)
   }
 
@@ -122,22 +137,32 @@ extension Broker {
   /// Lets go of what is due.
   func advanceRetention() throws(EngineError) {
     guard let deadline = retentionDeadline, deadline <= now else { return }
-    for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number })
-    where gateway == nil {
-      for partition in topic.partitions {
-        if partition.expiry.map({ $0 < now }) == true { try applyRetention(to: partition) }
-        if compactionDeadline(of: partition).map({ $0 < now }) == true { try compact(partition) }
-      }
+    if let time = expiryOutdatedMilliseconds {
+      updateEarliestExpiry(asOf: time)
+      return try advanceRetention()
+    }
+    let topics = gateway == nil ? topicsByNumber.values.sorted { $0.number < $1.number } : []
+    let partitions = topics.flatMap(\.partitions)
+    var lists: [(LogPlace, Change.SegmentList)] = []
+    for partition in partitions where partition.expiry.map({ $0 < now }) == true {
+      guard let list = try retainedSegments(of: partition, isForAge: true) else { continue }
+      lists.append((partition.place, list))
+    }
+    try replaceSegments(lists)
+    for partition in partitions where compactionDeadline(of: partition).map({ $0 < now }) == true {
+      try compact(partition)
     }
     if member == nil, offsetsLog?.isLeader == true { try forgetOldGroups() }
     updateEarliestExpiry()
   }
 
   /// Looks through all partitions for the first segment to go, and through all groups.
-  func updateEarliestExpiry() {
+  /// - Parameter time: earlier expiries count as due then; nil for now.
+  func updateEarliestExpiry(asOf time: Int64? = nil) {
+    expiryOutdatedMilliseconds = nil
     let segments = topicsByNumber.values.flatMap(\.partitions).compactMap(deadline).min()
     let offsets = groups.groups.values.compactMap(expiry).min()
-    earliestExpiry = [segments, offsets].compactMap { $0 }.min().map { max($0, now) }
+    earliestExpiry = [segments, offsets].compactMap { $0 }.min().map { max($0, time ?? now) }
   }
 
   private func deadline(of partition: PartitionLog) -> Int64? {

@@ -31,6 +31,8 @@ final class Broker {
   private(set) var topics: [String: StreamTopic] = [:]
   private(set) var topicsByNumber: [Int: StreamTopic] = [:]
   private(set) var topicsByID: [TopicID: StreamTopic] = [:]
+  /// The names of the topics by ``StreamTopic/metricName(of:)``.
+  private(set) var namesByMetricName: [String: Set<String>] = [:]
   var nextTopicNumber = StreamTopic.firstNumber
   private(set) var configuration = Configuration()
   /// The topic settings to which ``configuration`` gives new defaults.
@@ -54,6 +56,8 @@ final class Broker {
   var rolled: [LogPlace] = []
   /// No segment goes for its age before; nil if none ever does.
   var earliestExpiry: Int64?
+  /// When a topic's settings last changed, if ``earliestExpiry`` may have been too early since.
+  var expiryOutdatedMilliseconds: Int64?
   /// A record that was refused may still be in the log's file.
   var isRollBackDue = false
   /// Bytes that went to files past the log since the last checkpoint.
@@ -123,6 +127,7 @@ final class Broker {
     topics[topic.name] = topic
     topicsByNumber[topic.number] = topic
     topicsByID[topic.id] = topic
+    namesByMetricName[StreamTopic.metricName(of: topic.name), default: []].insert(topic.name)
     if !topic.isInternal { focus.use(topic: topic.number) }
     nextTopicNumber = max(nextTopicNumber, topic.number + 1)
   }
@@ -132,6 +137,9 @@ final class Broker {
     guard let topic = topicsByNumber.removeValue(forKey: number) else { return nil }
     topics[topic.name] = nil
     topicsByID[topic.id] = nil
+    let metricName = StreamTopic.metricName(of: topic.name)
+    namesByMetricName[metricName]?.remove(topic.name)
+    if namesByMetricName[metricName]?.isEmpty == true { namesByMetricName[metricName] = nil }
     return topic
   }
 

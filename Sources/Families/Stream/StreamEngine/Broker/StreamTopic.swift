@@ -64,6 +64,12 @@ final class StreamTopic {
           + "an increase.")
   }
 
+  /// Kafka's metric names have `_` for `.`, so two topics must differ in more than that.
+  static func metricName(of name: String) -> String {
+    let (period, underscore) = (UInt8(ascii: "."), UInt8(ascii: "_"))
+    return String(decoding: name.utf8.map { $0 == period ? underscore : $0 }, as: UTF8.self)
+  }
+
   static func isName(_ name: String) -> Bool {
     do throws(EngineError) { try checkName(name) } catch { return false }
     return true

@@ -222,12 +222,8 @@ extension StreamEngine {
   func delete(_ topic: StreamTopic) throws(EngineError) {
     var set = ChangeSet()
     set.add(.topicDeleted(number: topic.number))
-    var forgotten: [Message] = []
-    for group in broker.groups.sorted {
-      for partition in group.offsets.keys.sorted() where partition.topic == topic.name {
-        forgotten.append(
-          OffsetRecord.offset(group: group.name, partition, nil).message(now: now))
-      }
+    let forgotten = broker.groups.committedPartitions(of: topic.name).map {
+      OffsetRecord.offset(group: $0.group, $0.partition, nil).message(now: now)
     }
     try broker.stage(forgotten, for: broker.offsetsLog, in: &set)
     try broker.commit(set)
@@ -244,8 +240,7 @@ extension StreamEngine {
         }
       }
     }
-    for group in broker.groups.sorted
-    where !group.hasDrivers && group.members.contains(where: { $0.topics.contains(topic) }) {
+    for group in broker.groups.subscribed(to: topic) where !group.hasDrivers {
       try beginRebalance(group, "the partitions of \(topic) changed")
     }
   }

@@ -39,16 +39,18 @@ enum Assignor: String, CaseIterable, Sendable {
     var result: [String: [TopicPartition]] = [:]
     for member in sorted { result[member.id] = [] }
     let topics = Set(members.flatMap(\.topics)).filter { partitionCounts[$0] != nil }.sorted()
+    let subscriptions = sorted.map { Set($0.topics) }
     switch self {
     case .range:
       for topic in topics {
-        Self.assignRange(topic, partitionCounts[topic] ?? 0, sorted, &result)
+        let subscribers = zip(sorted, subscriptions).filter { $0.1.contains(topic) }.map(\.0)
+        Self.assignRange(topic, partitionCounts[topic] ?? 0, subscribers, &result)
       }
     case .roundRobin:
       let partitions = topics.flatMap { topic in
         (0..<(partitionCounts[topic] ?? 0)).map { TopicPartition(topic, $0) }
       }
-      Self.assignInTurn(partitions, sorted, &result)
+      Self.assignInTurn(partitions, sorted, subscriptions, &result)
     case .sticky, .cooperativeSticky:
       var sticky = StickyAssignment(sorted, topics: topics, partitionCounts: partitionCounts)
       result = sticky.run()
@@ -73,9 +75,9 @@ enum Assignor: String, CaseIterable, Sendable {
   ///
   /// **Source:** Kafka's `RangeAssignor`.
   private static func assignRange(
-    _ topic: String, _ count: Int, _ members: [Member], _ result: inout [String: [TopicPartition]]
+    _ topic: String, _ count: Int, _ subscribers: [Member],
+    _ result: inout [String: [TopicPartition]]
   ) {
-    let subscribers = members.filter { $0.topics.contains(topic) }
     guard !subscribers.isEmpty else { return }
     let (share, extra) = count.quotientAndRemainder(dividingBy: subscribers.count)
     var next = 0
@@ -90,12 +92,12 @@ enum Assignor: String, CaseIterable, Sendable {
   ///
   /// **Source:** Kafka's `RoundRobinAssignor`.
   private static func assignInTurn(
-    _ partitions: [TopicPartition], _ members: [Member],
+    _ partitions: [TopicPartition], _ members: [Member], _ subscriptions: [Set<String>],
     _ result: inout [String: [TopicPartition]]
   ) {
     var turn = 0
     for partition in partitions {
-      while !members[turn % members.count].topics.contains(partition.topic) { turn += 1 }
+      while !subscriptions[turn % members.count].contains(partition.topic) { turn += 1 }
       result[members[turn % members.count].id, default: []].append(partition)
       turn += 1
     }

@@ -60,7 +60,9 @@ final class ConsumerGroup {
   var assignor = Assignor.range.rawValue
   var leader = ""
   /// By id.
-  private(set) var members: [Member] = []
+  private(set) var members: [Member] = [] {
+    didSet { table?.noteMembersChanged(of: self) }
+  }
   private(set) var offsets: [TopicPartition: CommittedOffset] = [:]
   /// The last commits of each partition, oldest first: what a trend is made of.
   private(set) var progress: [TopicPartition: [CommittedOffset]] = [:]
@@ -70,7 +72,15 @@ final class ConsumerGroup {
 
   static let consumerType = "consumer"
 
-  init(name: String) { self.name = name }
+  /// Nil once the group has been deleted.
+  weak var table: GroupTable?
+  let timer: GroupDeadlines.Timer
+
+  init(name: String, table: GroupTable) {
+    self.name = name
+    self.table = table
+    timer = GroupDeadlines.Timer(group: name)
+  }
 
   private static let commitsKeptMax = 16
 

@@ -85,8 +85,8 @@ enum ConsumerProtocol {
   /// `[{name, partitions}]`, by topic.
   static func value(of partitions: [TopicPartition]) -> Value {
     .array(
-      Set(partitions.map(\.topic)).sorted().map { topic in
-        let numbers = partitions.filter { $0.topic == topic }.map(\.partition).sorted()
+      Dictionary(grouping: partitions, by: \.topic).sorted { $0.key < $1.key }.map { topic, own in
+        let numbers = own.map(\.partition).sorted()
         return ["name": .text(topic), "partitions": .array(numbers.map { .number($0) })]
       })
   }

@@ -5,6 +5,17 @@ final class GroupTable {
   private(set) var groups: [String: ConsumerGroup] = [:]
   /// Offsets that count once the transaction of a producer is committed.
   private var pending: [Int64: [(group: String, TopicPartition, CommittedOffset)]] = [:]
+  /// For each topic, the partitions of which each group has an offset.
+  private var commits: [String: Set<Commit>] = [:]
+  private let deadlines = GroupDeadlines()
+  /// Groups whose members have changed since their timers were set.
+  private var changed: [String: ConsumerGroup] = [:]
+  private var withMembers: [String: ConsumerGroup] = [:]
+
+  private struct Commit: Hashable {
+    var group: String
+    var partition: TopicPartition
+  }
 
   /// By name.
   var sorted: [ConsumerGroup] { groups.values.sorted { $0.name < $1.name } }
@@ -14,18 +25,74 @@ final class GroupTable {
   /// The group of a name, made if need be.
   func group(_ name: String) -> ConsumerGroup {
     if let group = groups[name] { return group }
-    let group = ConsumerGroup(name: name)
+    let group = ConsumerGroup(name: name, table: self)
     groups[name] = group
     return group
   }
 
   /// Forgets what the disk has: it is about to be read again.
   func removeAll() {
-    groups.removeAll()
+    for name in Array(groups.keys) { remove(name) }
     pending.removeAll()
   }
 
-  var deadline: Int64? { groups.values.compactMap(\.deadline).min() }
+  private func remove(_ name: String) {
+    guard let group = groups.removeValue(forKey: name) else { return }
+    for partition in group.offsets.keys { forgetCommit(of: partition, by: name) }
+    deadlines.set(group.timer, to: nil)
+    (changed[name], withMembers[name], group.table) = (nil, nil, nil)
+  }
+
+  // MARK: - Members
+
+  func noteMembersChanged(of group: ConsumerGroup) {
+    changed[group.name] = group
+    withMembers[group.name] = group.members.isEmpty ? nil : group
+  }
+
+  private func setTimers() {
+    guard !changed.isEmpty else { return }
+    for group in changed.values { deadlines.set(group.timer, to: group.deadline) }
+    changed = [:]
+  }
+
+  /// When the next member times out.
+  var deadline: Int64? {
+    setTimers()
+    return deadlines.first
+  }
+
+  /// The groups in which a member has timed out, by name.
+  func expired(now: Int64) -> [ConsumerGroup] {
+    setTimers()
+    return deadlines.expired(now: now).compactMap { groups[$0] }
+  }
+
+  /// The groups with a member that is subscribed to a topic, by name.
+  func subscribed(to topic: String) -> [ConsumerGroup] {
+    withMembers.values.filter { $0.members.contains { $0.topics.contains(topic) } }
+      .sorted { $0.name < $1.name }
+  }
+
+  // MARK: - Offsets
+
+  /// The partitions of a topic for which groups have committed offsets, by group and partition.
+  func committedPartitions(of topic: String) -> [(group: String, partition: TopicPartition)] {
+    (commits[topic] ?? []).map { (group: $0.group, partition: $0.partition) }.sorted { $0 < $1 }
+  }
+
+  private func set(_ offset: CommittedOffset, of partition: TopicPartition, by name: String) {
+    let group = group(name)
+    if group.offsets[partition] == nil {
+      commits[partition.topic, default: []].insert(Commit(group: name, partition: partition))
+    }
+    group.set(offset, of: partition)
+  }
+
+  private func forgetCommit(of partition: TopicPartition, by name: String) {
+    commits[partition.topic]?.remove(Commit(group: name, partition: partition))
+    if commits[partition.topic]?.isEmpty == true { commits[partition.topic] = nil }
+  }
 
   /// Whether an open transaction may move the offset of a group.
   func isPending(_ partition: TopicPartition, of group: String) -> Bool {
@@ -37,7 +104,7 @@ final class GroupTable {
     if header.isControl {
       let waiting = pending.removeValue(forKey: header.producerID) ?? []
       guard TransactionMarker(batch: batch, header)?.isCommit == true else { return }
-      for (group, partition, offset) in waiting { self.group(group).set(offset, of: partition) }
+      for (group, partition, offset) in waiting { set(offset, of: partition, by: group) }
       return
     }
     try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
@@ -53,13 +120,14 @@ final class GroupTable {
     case .offset(let name, let partition, let offset):
       if let producerID {
         if let offset { pending[producerID, default: []].append((name, partition, offset)) }
-      } else if offset != nil {
-        group(name).set(offset, of: partition)
+      } else if let offset {
+        set(offset, of: partition, by: name)
       } else {
         groups[name]?.set(nil, of: partition)
+        forgetCommit(of: partition, by: name)
       }
     case .group(let name, let generation, let assignor):
-      guard let generation else { return groups[name] = nil }
+      guard let generation else { return remove(name) }
       let group = group(name)
       group.generation = max(group.generation, generation)
       if !assignor.isEmpty { group.assignor = assignor }

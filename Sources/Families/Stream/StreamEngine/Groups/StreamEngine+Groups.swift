@@ -97,7 +97,7 @@ extension StreamEngine {
 
   /// Gives up members that have not been heard of for too long.
   func removeDeadMembers() throws(EngineError) {
-    for group in broker.groups.sorted where group.deadline.map({ $0 <= now }) == true {
+    for group in broker.groups.expired(now: now) {
       let dead = group.members.filter { $0.deadline.map { $0 <= now } == true }
       for member in dead { group.remove(member.id) }
       let names = dead.map(\.clientID).joined(separator: ", ")
@@ -191,10 +191,14 @@ extension StreamEngine {
   private func shareOut(_ group: ConsumerGroup) throws(EngineError) -> String {
     let before = group.members.map { (member: $0, owned: $0.owned) }
     let assignor = Assignor(rawValue: group.assignor) ?? .range
+    var partitionCounts: [String: Int] = [:]
+    for topic in group.members.flatMap(\.topics) {
+      partitionCounts[topic] = broker.topics[topic]?.partitions.count
+    }
     let target = assignor.assignment(
       of: group.members.map {
         Assignor.Member(id: $0.id, instanceID: $0.instanceID, topics: $0.topics, owned: $0.owned)
-      }, partitionCounts: broker.topics.mapValues(\.partitions.count))
+      }, partitionCounts: partitionCounts)
     var held: [TopicPartition: String] = [:]
     if assignor.isCooperative {
       for (member, owned) in before { for partition in owned { held[partition] = member.id } }
@@ -204,7 +208,8 @@ extension StreamEngine {
       let due = target[member.id] ?? []
       let given = due.filter { held[$0] == nil || held[$0] == member.id }
       isWaiting = isWaiting || given.count < due.count
-      let lost = owned.filter { !due.contains($0) }
+      let kept = Set(due)
+      let lost = owned.filter { !kept.contains($0) }
       if !lost.isEmpty { try revoke(lost, from: member, in: group) }
       if let index = group.index(of: member.id) { group.change(index) { $0.owned = given } }
     }

@@ -109,9 +109,10 @@ extension StreamEngine {
     throws(EngineError)
   {
     let committed = broker.groups[consumer.group]?.offsets ?? [:]
-    let positions = consumer.positions.sorted { $0.key < $1.key }.filter { item in
-      partitions?.contains(item.key) != false && committed[item.key]?.offset != item.value
-    }
+    let wanted = partitions.map { Set($0) }
+    let positions = consumer.positions.filter { item in
+      wanted?.contains(item.key) != false && committed[item.key]?.offset != item.value
+    }.sorted { $0.key < $1.key }
     try commitOffsets(positions.map { ($0.key, $0.value) }, group: consumer.group)
   }
 

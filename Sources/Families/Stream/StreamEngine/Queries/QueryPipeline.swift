@@ -38,8 +38,9 @@ final class QueryPipeline {
   let plan: QueryPlan
   private let meter: QueryMeter
   private(set) var groups: [GroupKey: Group] = [:]
-  /// Where the sessions of a key begin.
-  private var sessions: [String: Set<Int64>] = [:]
+  /// Where the sessions of a key begin, ascending. They do not overlap.
+  private var sessions: [String: [Int64]] = [:]
+  private var closings = ClosingQueue()
   private var streams: StreamJoiner
   private var tables: TableJoiner
   /// The latest time seen: windows that ended too long before take nothing more.
@@ -63,7 +64,7 @@ final class QueryPipeline {
   // MARK: - Steps
 
   func beginStep() {
-    changedGroups.removeAll(keepingCapacity: true)
+    changedGroups = [:]
     streamTimeBefore = streamTime
   }
 
@@ -77,12 +78,15 @@ final class QueryPipeline {
 
   private func store(_ group: Group?, at key: GroupKey) {
     groups[key] = group
-    guard case .session? = plan.grouping?.window else { return }
-    if group == nil {
-      sessions[key.text]?.remove(key.start)
-    } else {
-      sessions[key.text, default: []].insert(key.start)
-    }
+    guard let grouping = plan.grouping, let window = grouping.window else { return }
+    if let group { closings.add(key, closingAt: closing(of: group, grouping)) }
+    guard case .session = window else { return }
+    var starts = sessions.removeValue(forKey: key.text) ?? []
+    let position = starts.partitionPoint { $0 < key.start }
+    let isListed = position < starts.count && starts[position] == key.start
+    if group == nil, isListed { starts.remove(at: position) }
+    if group != nil, !isListed { starts.insert(key.start, at: position) }
+    if !starts.isEmpty { sessions[key.text] = starts }
   }
 
   private func change(_ key: GroupKey, _ group: Group?) {
@@ -189,9 +193,6 @@ final class QueryPipeline {
         return add(row, to: GroupKey(text: text, start: start), keys, end: end, grouping)
       }
     }
-    if grouping.emitsFinal {
-      nextClosing = rows.reduce(nextClosing) { min($0, closing(of: $1.1, grouping)) }
-    }
     let closed = closeWindows(grouping)
     return (grouping.emitsFinal ? closed : rows).map { key, group in
       result(key, group, grouping, time, partition)
@@ -238,11 +239,9 @@ final class QueryPipeline {
     var joined = GroupKey(text: text, start: time)
     var group = Group(keys: keys, states: grouping.aggregates.map(\.initial), end: time)
     var gone: [(GroupKey, Group?)] = []
-    for start in (sessions[text] ?? []).sorted() {
+    for start in sessionStarts(of: text, within: gap, of: time) {
       let key = GroupKey(text: text, start: start)
-      guard let other = groups[key], start <= time.later(by: gap),
-        other.end >= time.subtractingClamped(gap)
-      else { continue }
+      guard let other = groups[key] else { continue }
       for (index, aggregate) in grouping.aggregates.enumerated() {
         aggregate.merge(other.states[index], into: &group.states[index])
       }
@@ -260,28 +259,43 @@ final class QueryPipeline {
     return gone + [(joined, group)]
   }
 
+  /// Where the sessions of a key begin that are at most a gap away from a time, ascending.
+  private func sessionStarts(of text: String, within gap: Int64, of time: Int64) -> [Int64] {
+    let starts = sessions[text] ?? []
+    let end = starts.partitionPoint { $0 <= time.later(by: gap) }
+    let near = starts[..<end].reversed().prefix { start in
+      (groups[GroupKey(text: text, start: start)]?.end ?? .min) >= time.subtractingClamped(gap)
+    }
+    return Array(starts[(end - near.count)..<end])
+  }
+
   /// Forgets the windows that take nothing more.
   /// - Returns: them, for `EMIT FINAL`.
   private func closeWindows(_ grouping: QueryPlan.Grouping) -> [(GroupKey, Group?)] {
     guard grouping.window != nil, streamTime >= nextClosing else { return [] }
     var closed: [(GroupKey, Group?)] = []
-    var next = Int64.max
-    for (key, group) in groups {
-      let closing = closing(of: group, grouping)
-      if closing <= streamTime { closed.append((key, group)) } else { next = min(next, closing) }
+    while let key = closings.pop(dueAt: streamTime) {
+      guard let group = groups[key] else { continue }
+      let time = closing(of: group, grouping)
+      if time <= streamTime {
+        closed.append((key, group))
+      } else {
+        closings.add(key, closingAt: time)
+      }
     }
     // Only `EMIT FINAL` needs to know the moment.
-    nextClosing =
-      grouping.emitsFinal ? next : streamTime.later(by: grouping.graceMilliseconds / 8 + 1)
+    if !grouping.emitsFinal {
+      nextClosing = streamTime.later(by: grouping.graceMilliseconds / 8 + 1)
+    }
     closed.sort { ($0.1?.end ?? 0, $0.0) < ($1.1?.end ?? 0, $1.0) }
     for (key, _) in closed { change(key, nil) }
     return closed
   }
 
   /// From when on a window takes nothing more.
-  private func closing(of group: Group?, _ grouping: QueryPlan.Grouping) -> Int64 {
+  private func closing(of group: Group, _ grouping: QueryPlan.Grouping) -> Int64 {
     let gap: Int64 = if case .session(let gap)? = grouping.window { gap } else { 0 }
-    return (group?.end ?? 0).later(by: gap + grouping.graceMilliseconds)
+    return group.end.later(by: gap + grouping.graceMilliseconds)
   }
 
   private func result(

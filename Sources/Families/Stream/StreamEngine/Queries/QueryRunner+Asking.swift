@@ -7,8 +7,9 @@ extension QueryRunner {
   func select(_ select: QuerySelect) throws(EngineError) -> Outcome {
     let plan = try QueryPlan(select) { (name) throws(EngineError) in try source(name) }
     let pipeline = QueryPipeline(plan, budget: engine.environment.budget)
+    var indexed = try (select.emitsChanges ? nil : indexedRecords(for: plan))?[...]
     var reader = SourceReader()
-    for (index, source) in plan.sources.enumerated() {
+    for (index, source) in plan.sources.enumerated() where indexed == nil {
       for log in try broker.topic(source.topic).partitions {
         reader.add(
           log, input: index, isFirst: index > 0 && source.isTable, from: log.startOffset)
@@ -17,7 +18,9 @@ extension QueryRunner {
     var table = NewestRows()
     var batch = RowBatch(columnCount: plan.outputs.count)
     let limit = select.limit ?? Int.max
-    while batch.rowCount < limit, let item = try reader.next() {
+    while batch.rowCount < limit,
+      let item = try indexed == nil ? reader.next() : indexed?.popFirst()
+    {
       for row in try pipeline.process(item.message, partition: item.partition, input: item.input) {
         if plan.isTable, !select.emitsChanges {
           table.take(row)

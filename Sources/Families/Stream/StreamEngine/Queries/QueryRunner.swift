@@ -17,6 +17,8 @@ final class QueryRunner {
   /// Why a query could not go on.
   private(set) var failures: [String: EngineError] = [:]
   let schemas = SchemaRegistry()
+  /// For the tables that have had a pull query by key, by name.
+  private var indexes: [String: TableIndex] = [:]
 
   init(_ engine: StreamEngine) {
     self.engine = engine
@@ -52,6 +54,19 @@ final class QueryRunner {
       "\(name) does not exist.",
       hint: NearestName.hint(name, among: sources.keys.sorted())
         ?? "CREATE STREAM \(name) (…) WITH (KAFKA_TOPIC='…', VALUE_FORMAT='JSON');")
+  }
+
+  /// The records that a pull query by key needs; nil if it must read the whole topic.
+  func indexedRecords(for plan: QueryPlan) throws(EngineError) -> [SourceReader.Item]? {
+    guard let keys = TableIndex.keys(selectedBy: plan) else { return nil }
+    let source = plan.source
+    // A new schema can make records readable that the index has skipped.
+    if indexes[source.name]?.source != source || indexes[source.name]?.schemaCount != schemas.count
+    {
+      indexes[source.name] = TableIndex(source, schemaCount: schemas.count)
+    }
+    return try indexes[source.name]?.records(
+      of: keys, in: try broker.topic(source.topic).partitions, broker.environment.budget)
   }
 
   // MARK: - Queries
@@ -176,7 +191,7 @@ final class QueryRunner {
   // MARK: - Definitions
 
   func add(_ source: QuerySource) { sources[source.name] = source }
-  func remove(_ name: String) { sources[name] = nil }
+  func remove(_ name: String) { (sources[name], indexes[name]) = (nil, nil) }
   func add(_ query: RunningQuery) { running.append(query) }
   func remove(_ query: RunningQuery) { running.removeAll { $0 === query } }
 

@@ -3,25 +3,25 @@
 /// **Source:** Kafka's consumer, `CompletedFetch.containsAbortMarker` and
 /// `consumeAbortedTransactionsUpTo`.
 struct AbortedFilter {
-  /// By first offset.
-  private let transactions: [AbortedTransaction]
-  private var next = 0
-  /// The transactions that the place reached is in: the end of each, by producer.
-  private var current: [Int64: Int64] = [:]
+  /// Those that no batch has come near yet, in the order of their ends.
+  private var ahead: ArraySlice<AbortedTransaction>
+  private let spanMax: Int64
+  /// The others that have not ended, by producer. One producer's transactions do not overlap.
+  private var near: [Int64: ArraySlice<AbortedTransaction>] = [:]
 
-  /// - Parameter all: in the order of their ends.
-  init(_ all: [AbortedTransaction], from offset: Int64) {
-    transactions = all.filter { $0.lastOffset >= offset }.sorted { $0.firstOffset < $1.firstOffset }
+  init(_ log: PartitionLog, from offset: Int64) {
+    (ahead, spanMax) = (log.abortedTransactions(from: offset), log.abortedSpanMax)
   }
 
   mutating func isAborted(_ header: BatchHeader) -> Bool {
-    guard !transactions.isEmpty, header.isTransactional else { return false }
-    while next < transactions.count, transactions[next].firstOffset <= header.lastOffset {
-      let transaction = transactions[next]
-      current[transaction.producerID] = transaction.lastOffset
-      next += 1
+    guard header.isTransactional else { return false }
+    while let next = ahead.first, next.lastOffset &- spanMax <= header.lastOffset {
+      near[next.producerID, default: []].append(ahead.removeFirst())
     }
-    guard let end = current[header.producerID] else { return false }
-    return header.baseOffset <= end
+    while let next = near[header.producerID]?.first {
+      if next.lastOffset >= header.baseOffset { return next.firstOffset <= header.lastOffset }
+      near[header.producerID]?.removeFirst()
+    }
+    return false
   }
 }

@@ -31,13 +31,13 @@ extension PartitionLog {
     guard offset >= startOffset, offset <= endOffset else {
       throw .offsetOutOfRange(offset, in: self)
     }
-    var filter = AbortedFilter(isCommittedOnly ? abortedTransactions : [], from: offset)
+    var filter = AbortedFilter(self, from: offset)
     var fetched = Fetched(nextOffset: offset)
     guard offset < end, limit.recordCount > 0 else { return fetched }
     var size = 0
     try visitBatches(from: offset) { (batch, header) throws(EngineError) in
       guard header.baseOffset < end else { return false }
-      if header.isControl || filter.isAborted(header) {
+      if header.isControl || isCommittedOnly && filter.isAborted(header) {
         fetched.nextOffset = header.nextOffset
         return true
       }

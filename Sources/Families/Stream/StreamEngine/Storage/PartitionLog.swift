@@ -31,6 +31,10 @@ final class PartitionLog {
   var producers = ProducerTable()
   /// In the order of their ends.
   private(set) var abortedTransactions: [AbortedTransaction] = []
+  /// The greatest distance between the first and the last offset of one of them.
+  private(set) var abortedSpanMax: Int64 = 0
+  /// Grows whenever records may have been removed, which outdates an index of them.
+  private(set) var removalCount = 0
   /// Compaction has seen everything in front of this offset.
   var cleanedOffset: Int64 = 0
   /// What the last compaction has done, if this process has seen it.
@@ -100,6 +104,7 @@ final class PartitionLog {
       let aborted = producers.note(marker, header)
     else { return }
     abortedTransactions.append(aborted)
+    abortedSpanMax = max(abortedSpanMax, aborted.lastOffset - aborted.firstOffset)
   }
 
   /// Closes the active segment, which must be durable, and begins the next.
@@ -118,13 +123,22 @@ final class PartitionLog {
       || summary.endOffset - summary.baseOffset > Int64(Int32.max) - 1_000_000
   }
 
-  func restore(_ transactions: [AbortedTransaction]) { abortedTransactions = transactions }
+  func restore(_ transactions: [AbortedTransaction]) {
+    abortedTransactions = transactions
+    abortedSpanMax = transactions.map { $0.lastOffset &- $0.firstOffset }.max() ?? 0
+  }
+
+  /// The aborted transactions that end at an offset or after it.
+  func abortedTransactions(from offset: Int64) -> ArraySlice<AbortedTransaction> {
+    abortedTransactions[abortedTransactions.partitionPoint { $0.lastOffset < offset }...]
+  }
 
   /// Takes other segments after a truncation. The buffer must be empty, and the producers' state
   /// must be read again afterward.
   func restart(with kept: [LogSegment], startOffset: Int64) {
     (segments, self.startOffset, knownLastEpoch) = (kept, startOffset, nil)
     (producers, abortedTransactions) = (ProducerTable(), [])
+    removalCount += 1
     cleanedOffset = max(startOffset, min(cleanedOffset, active.summary.baseOffset))
     if let replica {
       replica.highWatermark = max(startOffset, min(replica.highWatermark, endOffset))
@@ -133,11 +147,12 @@ final class PartitionLog {
 
   /// Forgets everything in front of an offset.
   func moveStart(to offset: Int64) {
+    removalCount += 1
     startOffset = max(startOffset, offset)
     cleanedOffset = max(cleanedOffset, offset)
     let start = startOffset
     if abortedTransactions.first.map({ $0.lastOffset < start }) == true {
-      abortedTransactions.removeAll { $0.lastOffset < start }
+      restore(Array(abortedTransactions(from: start)))
     }
   }
 

@@ -148,7 +148,7 @@ extension Broker {
 
   /// Aborts what has been open for too long, and fences its producer off.
   func abortExpiredTransactions() throws(EngineError) {
-    for old in transactions.sorted where old.deadline.map({ $0 <= now }) == true {
+    for old in transactions.expired(now: now) {
       var set = ChangeSet()
       var state = old
       state.producerEpoch = min(state.producerEpoch + 1, Self.epochMax)

@@ -4,6 +4,8 @@ import EngineAPI
 final class TransactionTable {
   private(set) var states: [String: TransactionState] = [:]
   private var idsByProducer: [Int64: String] = [:]
+  /// When each open transaction times out, by id.
+  private var deadlines: [String: Int64] = [:]
 
   /// By id.
   var sorted: [TransactionState] { states.values.sorted { $0.id < $1.id } }
@@ -18,10 +20,16 @@ final class TransactionTable {
   func removeAll() {
     states.removeAll()
     idsByProducer.removeAll()
+    deadlines.removeAll()
   }
 
   /// When the next open transaction is aborted.
-  var deadline: Int64? { states.values.compactMap(\.deadline).min() }
+  var deadline: Int64? { deadlines.values.min() }
+
+  /// The open transactions that have timed out, by id.
+  func expired(now: Int64) -> [TransactionState] {
+    deadlines.filter { $0.value <= now }.keys.sorted().compactMap { states[$0] }
+  }
 
   /// Takes notice of a batch of `__transaction_state`.
   func note(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
@@ -32,6 +40,7 @@ final class TransactionTable {
           idsByProducer[old.producerID] = nil
         }
         states[state.id] = state
+        deadlines[state.id] = state.deadline
         idsByProducer[state.producerID] = state.id
       }
     }

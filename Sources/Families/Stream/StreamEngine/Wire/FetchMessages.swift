@@ -162,8 +162,9 @@ extension PartitionLog {
 
   /// The aborted transactions that have records between two offsets.
   fileprivate func aborted(from start: Int64, to end: Int64) -> Value {
-    .array(
-      abortedTransactions.filter { $0.lastOffset >= start && $0.firstOffset < end }.map {
+    let near = abortedTransactions(from: start).prefix { $0.lastOffset &- abortedSpanMax < end }
+    return .array(
+      near.filter { $0.firstOffset < end }.map {
         ["producer": .int64($0.producerID), "first": .int64($0.firstOffset)]
       })
   }

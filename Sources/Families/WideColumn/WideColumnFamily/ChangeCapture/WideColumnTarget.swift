@@ -125,10 +125,16 @@ struct WideColumnTarget: ChangeTarget {
   }
 
   func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
-    guard try !storedColumns(of: "positions", databases).isEmpty else { return nil }
-    let rows = try databases.rows(
-      "SELECT place FROM flow.positions WHERE flow = '\(shape.plainName)'", in: family)
-    return Int((rows.first?.first ?? nil) ?? "")
+    do throws(EngineError) {
+      let rows = try databases.rows(
+        "SELECT place FROM flow.positions WHERE flow = '\(shape.plainName)'", in: family)
+      return Int((rows.first?.first ?? nil) ?? "")
+    } catch {
+      // Reading the schema costs far more than the query, so it is done only after a failure.
+      guard error.category == .reference, try storedColumns(of: "positions", databases).isEmpty
+      else { throw error }
+      return nil
+    }
   }
 
   func saving(place: Int, _ shape: FlowShape) -> RawStatement {

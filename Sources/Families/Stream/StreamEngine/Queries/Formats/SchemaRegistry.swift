@@ -22,6 +22,8 @@ final class SchemaRegistry {
   /// How far the topic has been read.
   private var offset: Int64 = 0
 
+  var count: Int { entries.count }
+
   /// Takes up what the topic has got since.
   func refresh(_ broker: Broker) throws(EngineError) {
     guard let log = broker.topics[Self.topicName]?.partitions.first else {

@@ -1,20 +1,31 @@
+import EngineAPI
+
 /// The records of one side of a join that may still find a partner, by key.
 struct StreamWindow {
   struct Entry {
     var time: Int64
     var row: [QueryValue]
+    /// Counts the records in the order of their arrival.
+    var number: Int
   }
 
+  private var count = 0
+  /// Each list is sorted by time.
   private var entries: [String: [Entry]] = [:]
   /// When it was last tidied.
   private var tidied: Int64 = .min
 
   mutating func add(_ row: [QueryValue], at time: Int64, for key: String) {
-    entries[key, default: []].append(Entry(time: time, row: row))
+    let position = entries[key]?.partitionPoint { $0.time <= time } ?? 0
+    entries[key, default: []].insert(Entry(time: time, row: row, number: count), at: position)
+    count += 1
   }
 
+  /// In the order of their arrival.
   func entries(of key: String, in times: ClosedRange<Int64>) -> [Entry] {
-    (entries[key] ?? []).filter { times.contains($0.time) }
+    guard let list = entries[key] else { return [] }
+    let first = list.partitionPoint { $0.time < times.lowerBound }
+    return list[first...].prefix { $0.time <= times.upperBound }.sorted { $0.number < $1.number }
   }
 
   /// Forgets what is too old; not each time, so that it costs little.

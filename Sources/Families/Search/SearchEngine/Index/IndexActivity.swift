@@ -1,0 +1,7 @@
+/// What the indices of one catalog report to it, so that a request need not examine all of them.
+final class IndexActivity {
+  /// The indices whose refresh time may have changed since the catalog last read it.
+  var changedNames: [String] = []
+  /// Counts the refreshes and merges of all indices.
+  var segmentChangeCount = 0
+}
