@@ -200,6 +200,7 @@ struct Cursor {
   var views: [[SegmentReader]]
   /// Hits that are given already.
   var offset = 0
+  var lastHit: Hit?
   var expiresMilliseconds: Int64
 }
 

@@ -54,6 +54,18 @@ extension Aggregator {
       return a < b ? !isDescending : b < a ? isDescending : nil
     }
 
+    func indexSource(_ column: OrdinalColumn) -> CompositeIndex.Source {
+      func rank(_ ordinal: Int) -> Int64 {
+        guard column.isNumeric else { return Int64(ordinal) }
+        let key = bucket(column.key(ordinal))
+        if case .double(let number)? = key { return SortableNumber.bits(number) }
+        return key?.integer ?? Int64(ordinal)
+      }
+      return CompositeIndex.Source(
+        column: column, rank: rank, isDescending: isDescending,
+        isMissingFirst: includesMissing ? isMissingFirst : nil)
+    }
+
     func json(_ key: BucketKey?) -> JSON {
       guard let key else { return .null }
       if type == "geotile_grid" { return .string(Grid.name(of: key)) }
@@ -132,11 +144,20 @@ extension Aggregator {
       }
       return false
     }
+    func isAfter(_ key: [BucketKey?]) -> Bool { after.map { precedes($0, key) } ?? true }
     return { (found) throws(SearchFault) in
       let groups = try found.grouped { (part, groups) throws(SearchFault) in
-        try combine(part, sources, into: &groups)
+        let request = definition.options["sources"] ?? .null
+        guard let (index, key) = try compositeIndex(part, sources, request) else {
+          return try combine(part, sources, into: &groups)
+        }
+        let start = (0..<index.count).partitionPoint { !isAfter(key($0)) }
+        for (position, documents) in index.page(of: part.documents, from: start, size: size) {
+          groups.set(documents, for: key(position))
+        }
       }
-      let keys = groups.keys.filter { key in after.map { precedes($0, key) } ?? true }
+      context.examinedCount += groups.count
+      let keys = groups.keys.filter(isAfter)
       let buckets = keys.sorted(by: precedes).prefix(size).enumerated().map { index, key in
         let members = zip(sources, key).map { JSON.Member($0.name, $0.json($1)) }
         var bucket = Bucket(.int(Int64(index)), documents: groups[key] ?? [])
@@ -147,6 +168,35 @@ extension Aggregator {
       let last = buckets.last?.members.map { JSON.Member("after_key", $0.value) }
       return try multiple(buckets, definition, members: last ?? [])
     }
+  }
+
+  /// The segment's index for these sources, and a function that reads the key at a position in it.
+  /// - Returns: nil if a source has no column, or an index would not pay off.
+  private func compositeIndex(_ part: FoundDocuments, _ sources: [CompositeSource], _ request: JSON)
+    throws(SearchFault) -> (index: CompositeIndex, key: (Int) -> [BucketKey?])?
+  {
+    let columns = try sources.gathered { (source) throws(SearchFault) in
+      try source.values.ordinals(in: part)
+    }
+    guard columns.count == sources.count else { return nil }
+    let segment = part.reader.segment
+    let key = CompositeIndex.Key(
+      sources: request, fields: sources.compactMap { $0.values.column(in: part)?.field.name },
+      areFloating: sources.map(\.values.isFloating))
+    let index = try segment.composites.value(for: key, matchCount: part.documents.count) {
+      () throws(SearchFault) in
+      try CompositeIndex(
+        zip(sources, columns).map { $0.indexSource($1) }, documentCount: segment.count,
+        context.budget)
+    }
+    guard let index else { return nil }
+    func compositeKey(_ position: Int) -> [BucketKey?] {
+      sources.indices.map { source in
+        let (column, ordinal) = (columns[source], Int(index.ordinals[source][position]))
+        return ordinal < column.count ? sources[source].bucket(column.key(ordinal)) : nil
+      }
+    }
+    return (index, compositeKey)
   }
 
   /// Adds each document to the Cartesian product of its values.

@@ -35,7 +35,8 @@ extension Aggregator {
     )
     return { (found) throws(SearchFault) in
       let groups = try histogram.groups(
-        found, interval: { steps.start(of: $0.integer ?? 0) }, limits: limits, between: between)
+        found, interval: { steps.start(of: $0.integer ?? 0) }, isMonotonic: steps.isMonotonic,
+        limits: limits, between: between)
       return try histogram.result(groups, extent: extent, key: BucketKey.int, between: between)
     }
   }
@@ -64,7 +65,7 @@ extension Aggregator {
         let countMax = name == "year" ? nil : wanted * (multiples.last ?? 1)
         guard let starts = try starts(of: times, steps, unit, countMax: countMax) else { continue }
         let multiple = multiples.first { starts.count <= wanted * $0 } ?? 100
-        let groups = try source.groups(found) { key in
+        let groups = try source.groups(found, isMonotonic: true) { key in
           (starts.partitionPoint { $0 <= Instant.nearest(key.integer ?? 0) } - 1) / multiple
         }
         let buckets = stride(from: 0, to: starts.count, by: multiple).map { index in

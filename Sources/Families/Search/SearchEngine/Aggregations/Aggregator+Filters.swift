@@ -82,6 +82,10 @@ extension Aggregator {
     return { (parts) throws(SearchFault) in
       let without = try parts.map { (part) throws(SearchFault) in
         var (part, present) = (part, Set<UInt32>())
+        if source.missing == nil, let column = try source.ordinals(in: part) {
+          part.documents = column.filter(part.documents, in: 0..<0, includesMissing: true)
+          return part
+        }
         try source.forEach(part) { document, _ in present.insert(document) }
         part.documents.removeAll(where: present.contains)
         return part

@@ -30,14 +30,16 @@ extension Aggregator {
     /// Groups documents by interval. A range is in every interval that it overlaps.
     /// - Parameters:
     ///   - interval: the interval of a value.
+    ///   - isMonotonic: whether a higher value is never in a lower interval.
     ///   - limits: the intervals within `hard_bounds`.
     ///   - between: all intervals from one to another.
     func groups(
-      _ found: [FoundDocuments], interval: (BucketKey) -> Int64, limits: (min: Int64, max: Int64),
+      _ found: [FoundDocuments], interval: (BucketKey) -> Int64, isMonotonic: Bool = true,
+      limits: (min: Int64, max: Int64),
       between: (Int64, Int64) throws(SearchFault) -> [Int64]
     ) throws(SearchFault) -> [Int64: [FoundDocuments]] {
       guard source.kind == .range else {
-        return try source.groups(found) { key in
+        return try source.groups(found, isMonotonic: isMonotonic) { key in
           let number = interval(key)
           return number >= limits.min && number <= limits.max ? number : nil
         }
@@ -183,7 +185,7 @@ extension Aggregator {
     }
     return { (found) throws(SearchFault) in
       let clusters = try clusters(source.numbers(found).sorted(), runCount, wanted)
-      let groups = try source.groups(found) { key in
+      let groups = try source.groups(found, isMonotonic: true) { key in
         clusters.partitionPoint { $0.max < key.number ?? 0 }
       }
       let buckets = clusters.enumerated().map { index, cluster in

@@ -49,7 +49,14 @@ extension Aggregator {
     let source = try ValueSource(options, ValueSource.Kind.allCases, for: definition.type, self)
     return { (found) throws(SearchFault) in
       var count = 0
-      for part in found { try source.forEach(part) { _, _ in count += 1 } }
+      for part in found {
+        if let column = try source.ordinals(in: part) {
+          let lacking: UInt32? = source.missing == nil ? nil : 0
+          column.ordinals.forEach(of: part.documents, missing: lacking) { _, _ in count += 1 }
+        } else {
+          try source.forEach(part) { _, _ in count += 1 }
+        }
+      }
       return AggregationResult(definition.type, count: count)
     }
   }
@@ -68,9 +75,7 @@ extension Aggregator {
     try options.hint(.flag, "rehash")
     try options.hint(.text, "execution_hint")
     return { (found) throws(SearchFault) in
-      var keys: Set<BucketKey> = []
-      for part in found { try source.forEach(part) { _, key in keys.insert(key) } }
-      return AggregationResult(definition.type, count: keys.count)
+      AggregationResult(definition.type, count: try counts(source, found, nil).count)
     }
   }
 

@@ -9,6 +9,10 @@ extension Aggregator {
     var name: String?
     var from: BucketKey?
     var to: BucketKey?
+
+    func startsAfter(_ value: BucketKey) -> Bool { from.map { value < $0 } ?? false }
+    func endsAfter(_ value: BucketKey) -> Bool { to.map { value < $0 } ?? true }
+    func contains(_ value: BucketKey) -> Bool { !startsAfter(value) && endsAfter(value) }
   }
 
   private func ranges(
@@ -29,7 +33,8 @@ extension Aggregator {
   }
 
   /// - Parameters:
-  ///   - value: converts a document's value to what the bounds measure.
+  ///   - value: converts a document's value to what the bounds measure. Except for points, it
+  ///     keeps the order of values.
   ///   - bound: writes `from` or `to`.
   private func computation(
     _ ranges: [KeyRange], _ source: ValueSource, _ definition: Definition, _ options: Options,
@@ -48,12 +53,27 @@ extension Aggregator {
     return { (found) throws(SearchFault) in
       let groups: [Int: [FoundDocuments]] = try found.grouped {
         (part, groups) throws(SearchFault) in
+        if let column = try source.ordinals(in: part), column.isDense(for: part.documents.count) {
+          for (index, range) in ranges.enumerated() {
+            try PlanRunner.poll(context.budget, taking: 4 * part.documents.count)
+            let first = (0..<column.count).partitionPoint {
+              range.startsAfter(value(column.key($0)))
+            }
+            let end = (first..<column.count).partitionPoint {
+              range.endsAfter(value(column.key($0)))
+            }
+            let includesMissing = source.missing.map(value).map(range.contains) ?? false
+            groups.set(
+              column.filter(part.documents, in: first..<end, includesMissing: includesMissing),
+              for: index)
+          }
+          return
+        }
         try source.forEach(part) { (document, key) throws(SearchFault) in
           if ranges.count > 64 { try PlanRunner.poll(context.budget, taking: 8 * ranges.count) }
           let value = value(key)
-          for (index, range) in ranges.enumerated() {
-            if let from = range.from, value < from { continue }
-            if range.to.map({ value < $0 }) ?? true { groups.add(document, to: index) }
+          for (index, range) in ranges.enumerated() where range.contains(value) {
+            groups.add(document, to: index)
           }
         }
       }

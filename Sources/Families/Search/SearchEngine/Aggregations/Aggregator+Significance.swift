@@ -38,7 +38,8 @@ extension Aggregator {
     let shared = try SignificanceOptions(options, definition.name, self)
     try options.hint(.text, "execution_hint")
     let documents = if let given = shared.background { given } else { try allObjects() }
-    let background = try counts(source, documents, nil)
+    let background = Counts(
+      try counts(source, documents, nil).map { ($0, $1) }, uniquingKeysWith: +)
     return { (found) throws(SearchFault) in
       var buckets = significant(try counts(source, found, selection), found, shared) {
         background[$0] ?? 0
@@ -78,7 +79,7 @@ extension Aggregator {
         ? try analyzedCounts(name, sourceFields, found, removesCopies: removesCopies)
         : termCounts(name, found)
       for key in counts.keys where try selection?.accepts(key) == false { counts[key] = nil }
-      var buckets = significant(counts, found, shared, background: frequency)
+      var buckets = significant(counts.map { ($0, $1) }, found, shared, background: frequency)
       for index in buckets.indices { buckets[index].label(.raw) }
       return try multiple(buckets, definition, type: "sigsterms", members: sizes(found, shared))
     }
@@ -92,7 +93,7 @@ extension Aggregator {
   }
 
   private func significant(
-    _ counts: Counts, _ found: [FoundDocuments], _ shared: SignificanceOptions,
+    _ counts: [TermCount], _ found: [FoundDocuments], _ shared: SignificanceOptions,
     background: (BucketKey) -> Int
   ) -> [Bucket] {
     let (size, total, limits) = (found.documentCount, shared.backgroundSize, shared.limits)

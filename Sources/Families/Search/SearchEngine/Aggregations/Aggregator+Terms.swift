@@ -29,59 +29,55 @@ extension Aggregator {
     }
   }
 
-  /// The number of documents that have each value.
+  typealias TermCount = (key: BucketKey, count: Int)
+
+  /// The number of documents that have each value, in the order of the values.
   func counts(_ source: ValueSource, _ found: [FoundDocuments], _ selection: TermSelection?)
-    throws(SearchFault) -> [BucketKey: Int]
+    throws(SearchFault) -> [TermCount]
   {
-    var counts: [BucketKey: Int] = [:]
-    for part in found {
-      if let quick = countsByOrdinal(source, part) {
-        for (key, count) in quick { counts[key, default: 0] += count }
+    var counts: [TermCount] = []
+    var hashed: [BucketKey: Int] = [:]
+    for part in found where !part.documents.isEmpty {
+      if let column = try source.ordinals(in: part), column.isDense(for: part.documents.count) {
+        counts += column.counts(of: part.documents)
         continue
       }
       var last: (document: UInt32, keys: Set<BucketKey>) = (.max, [])
       try source.forEach(part) { document, key in
-        if document != last.document { last = (document, []) }
-        if last.keys.insert(key).inserted { counts[key, default: 0] += 1 }
+        if document != last.document {
+          last.document = document
+          last.keys.removeAll(keepingCapacity: last.keys.count < 16)
+        }
+        if last.keys.insert(key).inserted { hashed[key, default: 0] += 1 }
       }
     }
+    counts = Self.summed(counts + hashed.map { ($0.key, $0.value) })
     guard let selection else { return counts }
-    for key in counts.keys where try !selection.accepts(key) { counts[key] = nil }
-    return counts
+    return try counts.kept { (entry) throws(SearchFault) in try selection.accepts(entry.key) }
   }
 
-  /// Counts the terms of a field by their ordinals, and copies each term once.
-  /// - Returns: nil if that is impossible, or slower because there are few documents.
-  private func countsByOrdinal(_ source: ValueSource, _ part: FoundDocuments)
-    -> [(BucketKey, Int)]?
-  {
-    guard source.isPlainField, let index = source.column(in: part), let ordinals = index.ordinals,
-      index.numbers == nil, index.terms.count < min(1 << 24, 64 * part.documents.count)
-    else { return nil }
-    // Neighbors often have the same term. Four counters per term let their increments overlap.
-    let count = index.terms.count
-    var counts = [UInt32](repeating: 0, count: count * 4)
-    counts.withUnsafeMutableBufferPointer { counts in
-      var lane = 0
-      ordinals.forEach(of: part.documents) { ordinal in
-        counts[lane + Int(ordinal)] += 1
-        lane = lane == 3 * count ? 0 : lane + count
+  /// Adds up the counts of equal keys. The sort merges the runs that are already in order.
+  private static func summed(_ counts: [TermCount]) -> [TermCount] {
+    var sums: [TermCount] = []
+    sums.reserveCapacity(counts.count)
+    for entry in counts.sorted(by: { $0.key < $1.key }) {
+      if sums.last?.key == entry.key {
+        sums[sums.count - 1].count += entry.count
+      } else {
+        sums.append(entry)
       }
     }
-    return (0..<count).compactMap { term in
-      let sum = (0..<4).reduce(0) { $0 + Int(counts[$1 * count + term]) }
-      return sum > 0 ? (.term(Array(index.terms[term])), sum) : nil
-    }
+    return sums
   }
 
   /// Gives buckets their documents.
   func collect(_ buckets: inout [Bucket], _ source: ValueSource, _ found: [FoundDocuments])
     throws(SearchFault)
   {
-    let keys = Set(buckets.compactMap(\.key))
-    let groups = try source.groups(found) { keys.contains($0) ? $0 : nil }
-    for index in buckets.indices {
-      buckets[index].documents = buckets[index].key.flatMap { groups[$0] } ?? []
+    var positions = [BucketKey: Int](minimumCapacity: buckets.count)
+    for index in buckets.indices { if let key = buckets[index].key { positions[key] = index } }
+    for (index, documents) in try source.groups(found, by: { positions[$0] }) {
+      buckets[index].documents = documents
     }
   }
 
@@ -95,12 +91,13 @@ extension Aggregator {
     let showsError = try options.flag("show_term_doc_count_error") ?? false
     _ = try options.choice("collect_mode", ["depth_first", "breadth_first"])
     try options.hint(.text, "execution_hint")
-    let allKeys = limits.countMin == 0 ? try counts(source, allObjects(), selection).keys : nil
+    let all = limits.countMin == 0 ? try counts(source, allObjects(), selection) : []
+    let zeros: [TermCount] = all.map { ($0.key, 0) }
     let type =
       (source.isNumeric && !source.isUnmapped ? source.isFloating ? "d" : "l" : "s") + "terms"
     return { (found) throws(SearchFault) in
       var counts = try counts(source, found, selection)
-      allKeys?.forEach { counts[$0, default: 0] += 0 }
+      if !zeros.isEmpty { counts = Self.summed(counts + zeros) }
       var buckets = counts.filter { $1 >= limits.shardCountMin }.map { Bucket($0, count: $1) }
       let total = buckets.reduce(0) { $0 + $1.count }
       if order.needsDocuments { try collect(&buckets, source, found) }
@@ -138,7 +135,7 @@ extension Aggregator {
     let type = (source.isUnmapped ? "um" : source.isNumeric ? "l" : "s") + "rareterms"
     return { (found) throws(SearchFault) in
       var buckets = try counts(source, found, selection).filter { $1 <= countMax }
-        .sorted { ($0.value, $0.key) < ($1.value, $1.key) }.map { Bucket($0, count: $1) }
+        .sorted { $0.count < $1.count }.map { Bucket($0, count: $1) }
       if !definition.inner.isEmpty { try collect(&buckets, source, found) }
       for index in buckets.indices { buckets[index].label(source.format) }
       return try multiple(buckets, definition, type: type)

@@ -2,26 +2,31 @@ import EngineAPI
 
 /// The first documents of a bucket in some order.
 extension Aggregator {
-  /// The documents as hits, in the order of `keys`, or by score if there are none.
-  private func hits(_ found: [FoundDocuments], by keys: [SortKey]) throws(SearchFault) -> [Hit] {
-    var hits: [Hit] = []
+  /// The first documents in the order of `keys`, or by score if there are none.
+  /// - Parameter tracksScores: whether scores are needed even if the order does not use them.
+  private func hits(
+    _ found: [FoundDocuments], by keys: [SortKey], countMax: Int, tracksScores: Bool = false
+  ) throws(SearchFault) -> (hits: [Hit], maximumScore: Float?) {
+    var top = TopHits(countMax, by: keys)
+    var best: Float?
     for part in found {
       let segment = part.reader.segment
       let readers = runner.targets[part.target].readers
       guard let reader = readers.firstIndex(where: { $0.segment === segment }) else { continue }
       let sorters = try keys.map { (key) throws(SearchFault) in try SortReader(key, part.index) }
       let scores = try runner.matches(in: part)
-      for document in part.documents {
+      var matches = Matches(part.documents)
+      if keys.isEmpty || tracksScores || sorters.contains(where: { $0.orderKey == nil }) {
         // A nested object has the score of its document.
-        let score = scores.score(of: segment.roots[Int(document)]) ?? 0
-        var hit = Hit(target: part.target, reader: reader, document: document, score: score)
-        hit.sort = try sorters.map { (sorter) throws(SearchFault) in
-          try sorter.value(segment, document, score: score)
+        matches = matches.mapScores { document, _ in
+          scores.score(of: segment.roots[Int(document)]) ?? 0
         }
-        hits.append(hit)
+        if let own = matches.maximumScore { best = max(best ?? own, own) }
       }
+      try HitCollector(target: part.target, sorters, context)
+        .add(matches, in: segment, reader: reader, to: &top)
     }
-    return hits.sorted { SearchRunner.isBefore($0, $1, by: keys) }
+    return (top.sorted, keys.isEmpty || tracksScores ? best : nil)
   }
 
   func topHits(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
@@ -42,11 +47,11 @@ extension Aggregator {
     let fetch = try FetchOptions(options)
     let writer = try HitWriter(runner, fetch, sortedBy: keys)
     return { (found) throws(SearchFault) in
-      let hits = try hits(found, by: keys)
-      let written = try hits.dropFirst(from).prefix(size).map(writer.write)
-      let best = keys.isEmpty || fetch.tracksScores ? hits.map(\.score).max() : nil
+      let (hits, best) = try hits(
+        found, by: keys, countMax: from + size, tracksScores: fetch.tracksScores)
+      let written = try hits.dropFirst(from).map(writer.write)
       let json: JSON = [
-        "total": ["value": .int(hits.count), "relation": "eq"],
+        "total": ["value": .int(found.documentCount), "relation": "eq"],
         "max_score": best.map { .float($0) } ?? .null, "hits": .array(written),
       ]
       return AggregationResult(definition.type, [.init("hits", json)])
@@ -68,7 +73,7 @@ extension Aggregator {
           + "set by changing the [index.top_metrics_max_size] index level setting.")
     }
     return { (found) throws(SearchFault) in
-      let top = try hits(found, by: keys).prefix(size).map { hit -> JSON in
+      let top = try hits(found, by: keys, countMax: size).hits.map { hit -> JSON in
         let target = runner.targets[hit.target]
         let sort = zip(keys, hit.sort).map { key, value -> JSON in
           // Dates are shown in the format of their field.

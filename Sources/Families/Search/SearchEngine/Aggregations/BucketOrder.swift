@@ -65,20 +65,28 @@ struct BucketOrder {
   var isByKey: Bool { if case .key? = criteria.first?.criterion { true } else { false } }
 
   /// The first buckets in this order.
+  /// - Parameter buckets: in the order of their keys.
   func sorted(_ buckets: [Bucket], countMax: Int = .max) throws(SearchFault) -> [Bucket] {
     // An empty column stands for the key.
     let columns = try criteria.map { (entry) throws(SearchFault) in
       (values: try values(entry.criterion, buckets), isDescending: entry.isDescending)
     }
-    let keys = buckets.map { $0.key ?? .int(0) }
-    let order = buckets.indices.sorted { a, b in
+    func precedes(_ a: Int, _ b: Int) -> Bool {
       for (values, isDescending) in columns {
-        if values.isEmpty { return isDescending ? keys[b] < keys[a] : keys[a] < keys[b] }
+        if values.isEmpty { return isDescending ? b < a : a < b }
         if let result = Self.precedes(values[a], values[b], isDescending) { return result }
       }
-      return keys[a] < keys[b]
+      return a < b
     }
-    return order.prefix(countMax).map { buckets[$0] }
+    // Candidates are cut down to the best whenever there are twice as many as wanted.
+    var (order, worst): ([Int], Int?) = ([], nil)
+    for index in buckets.indices where worst.map({ precedes(index, $0) }) ?? true {
+      order.append(index)
+      guard order.count / 2 >= countMax else { continue }
+      order = Array(order.sorted(by: precedes).prefix(countMax))
+      worst = order.last
+    }
+    return order.sorted(by: precedes).prefix(countMax).map { buckets[$0] }
   }
 
   /// NaN comes last in both directions.

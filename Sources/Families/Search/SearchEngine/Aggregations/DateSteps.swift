@@ -64,6 +64,9 @@ struct DateSteps {
     return json.text.flatMap { milliseconds($0.hasPrefix("+") ? String($0.dropFirst()) : $0) }
   }
 
+  /// Whether a later time is never in an earlier interval, as it can be when clocks go back.
+  var isMonotonic: Bool { if case .fixed = zone { true } else { false } }
+
   /// The start of the interval that contains a time.
   func start(of milliseconds: Int64) -> Int64 {
     unshiftedStart(of: Instant.nearest(milliseconds) - offset) + offset

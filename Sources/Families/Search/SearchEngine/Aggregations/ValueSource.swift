@@ -169,14 +169,34 @@ struct ValueSource {
         }
         return
       }
-      for stored in numbers {
-        keys.append(
-          isFloating && kind != .point
-            ? .double(Self.number(stored, column.field))
-            : .int(Self.milliseconds(stored, column.field)))
-      }
+      for stored in numbers { keys.append(key(stored: stored, column.field)) }
     } else if let ordinals = column.ordinals {
       for ordinal in ordinals[document] { keys.append(.term(Array(column.terms[Int(ordinal)]))) }
+    }
+  }
+
+  private func key(stored: Int64, _ field: Field) -> BucketKey {
+    isFloating && kind != .point
+      ? .double(Self.number(stored, field)) : .int(Self.milliseconds(stored, field))
+  }
+
+  /// Nil if the values come from a script, are ranges or points, or have no column in the segment.
+  func ordinals(in part: FoundDocuments) throws(SearchFault) -> OrdinalColumn? {
+    guard script == nil, kind != .range, kind != .point, let column = column(in: part) else {
+      return nil
+    }
+    if let index = try column.numberIndex(runner.context.budget) {
+      let (values, field) = (index.values, column.field)
+      return OrdinalColumn(
+        ordinals: index.ordinals, count: values.count, isNumeric: true,
+        hasRepeats: index.hasSeveralValues,
+        missing: missing, key: { key(stored: values[$0], field) })
+    }
+    let terms = column.terms
+    return column.ordinals.map {
+      OrdinalColumn(
+        ordinals: $0, count: terms.count, isNumeric: false, hasRepeats: false, missing: missing,
+        key: { .term(Array(terms[$0])) })
     }
   }
 
@@ -232,24 +252,34 @@ struct ValueSource {
   /// All values of a numeric source.
   func numbers(_ found: [FoundDocuments]) throws(SearchFault) -> [Double] {
     var numbers: [Double] = []
+    numbers.reserveCapacity(found.documentCount)
     for part in found {
-      guard isPlainField else {
+      guard script == nil, let column = column(in: part), let values = column.numbers else {
         try forEach(part) { _, key in if let number = key.number { numbers.append(number) } }
         continue
       }
-      guard let column = column(in: part) else { continue }
-      let field = column.field
-      column.numbers?.forEach(of: part.documents) { numbers.append(Self.number($0, field)) }
+      let (field, lacking) = (column.field, missing?.number)
+      for document in part.documents {
+        let positions = values.positions(of: document)
+        for position in positions { numbers.append(Self.number(values.values[position], field)) }
+        if positions.isEmpty, let lacking { numbers.append(lacking) }
+      }
     }
     return numbers
   }
 
   /// Groups documents by the buckets of their values.
-  /// - Parameter bucket: returns nil for a value that is in no bucket.
-  func groups<Key: Hashable>(_ found: [FoundDocuments], by bucket: (BucketKey) -> Key?)
-    throws(SearchFault) -> [Key: [FoundDocuments]]
-  {
+  /// - Parameters:
+  ///   - isMonotonic: whether each bucket is one interval of values.
+  ///   - bucket: returns nil for a value that is in no bucket.
+  func groups<Key: Hashable>(
+    _ found: [FoundDocuments], isMonotonic: Bool = false, by bucket: (BucketKey) -> Key?
+  ) throws(SearchFault) -> [Key: [FoundDocuments]] {
     try found.grouped { (part, groups) throws(SearchFault) in
+      if let column = try ordinals(in: part), column.isDense(for: part.documents.count) {
+        groups = column.groups(of: part.documents, isMonotonic: isMonotonic, by: bucket)
+        return
+      }
       try forEach(part) { document, key in
         if let bucket = bucket(key) { groups.add(document, to: bucket) }
       }

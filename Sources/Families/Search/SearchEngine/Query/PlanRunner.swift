@@ -27,6 +27,10 @@ struct PlanRunner {
 
   /// Documents as a whole that are still there.
   func roots(_ plan: Plan) throws(SearchFault) -> Matches {
+    if case .all(let score) = plan {
+      try Self.poll(budget)
+      return Matches(reader.liveRoots, score: score)
+    }
     let matches = try run(plan)
     if reader.isWhole, segment.nested.isEmpty { return matches }
     return matches.filter { reader.live[$0] && segment.roots[Int($0)] == $0 }

@@ -160,13 +160,9 @@ extension QueryCompiler {
   }
 
   func numbers(_ field: Field, _ low: Int64, _ high: Int64, _ boost: Float) -> Plan {
-    filter(boost) { reader in
-      guard let index = reader.segment.fields[field.name], let numbers = index.numbers else {
-        return []
-      }
-      return index.documents.filter { document in
-        numbers[document].contains { $0 >= low && $0 <= high }
-      }
+    let budget = context.budget
+    return filter(boost) { (reader) throws(SearchFault) in
+      try reader.segment.fields[field.name]?.numberIndex(budget)?.documents(in: low...high) ?? []
     }
   }
 

@@ -9,6 +9,8 @@ final class SearchContext {
   let time: any TimeSource
   /// What aggregations take is noted here; nil if nobody asks.
   var profile: AggregationProfile?
+  /// How many hits and composite keys the search has built, which measures its work in tests.
+  var examinedCount = 0
   /// Counts buckets against ``bucketCountMax``.
   private var bucketCount = 0
 

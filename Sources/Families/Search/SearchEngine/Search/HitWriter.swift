@@ -181,7 +181,7 @@ final class HitWriter {
           try sorter.value(target.readers[own.reader].segment, own.document, score: own.score)
         }
       }
-      hits.sort { SearchRunner.isBefore($0, $1, by: request.keys) }
+      hits.sort { $0.precedes($1, by: request.keys) }
       let isScored = (request.keys.isEmpty || request.fetch.tracksScores) && request.size > 0
       let json: JSON = [
         "total": ["value": .int(hits.count), "relation": "eq"],

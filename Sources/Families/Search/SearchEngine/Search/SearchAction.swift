@@ -37,8 +37,8 @@ struct SearchAction {
     let length = try keepAlive(request.transport.scroll)
     var cursor = Cursor(
       request: request, indices: indices, views: views, expiresMilliseconds: call.now + length)
-    let (json, count) = try answer(request, indices, views, isRecorded: true)
-    cursor.offset = count
+    let (json, page) = try answer(request, indices, views, isRecorded: true)
+    (cursor.offset, cursor.lastHit) = (page.count, page.last)
     let id = call.engine.cursors.add(cursor)
     return .object([.init("_scroll_id", .string(id))] + json.members)
   }
@@ -50,9 +50,9 @@ struct SearchAction {
     var cursor = try cursor(id)
     cursor.request.prepareNextPage(showsTotalAsNumber: showsTotalAsNumber)
     if let text { cursor.expiresMilliseconds = call.now + (try keepAlive(text)) }
-    let (json, count) = try answer(
-      cursor.request, cursor.indices, cursor.views, from: cursor.offset)
-    cursor.offset += count
+    let (json, page) = try answer(cursor.request, cursor.indices, cursor.views, resuming: cursor)
+    cursor.offset += page.count
+    cursor.lastHit = page.last ?? cursor.lastHit
     call.engine.cursors[id] = cursor
     return .object([.init("_scroll_id", .string(id))] + json.members)
   }
@@ -89,13 +89,15 @@ struct SearchAction {
 
   private func answer(
     _ request: SearchRequest, _ indices: [ResolvedIndex], _ views: [[SegmentReader]],
-    from offset: Int? = nil, isRecorded: Bool = false
-  ) throws(SearchFault) -> (json: JSON, count: Int) {
+    resuming cursor: Cursor? = nil, isRecorded: Bool = false
+  ) throws(SearchFault) -> (json: JSON, page: ArraySlice<Hit>) {
     let beginning = call.nanoseconds
     let runner = try SearchRunner(request, indices, call.context, views: views)
-    let from = offset ?? request.from
+    // Rank fusion computes its whole list for each page.
+    let last = request.fusion == nil ? cursor?.lastHit : nil
+    let from = last == nil ? cursor?.offset ?? request.from : 0
     let start = call.nanoseconds
-    var (hits, found) = try runner.run(countMax: from + request.size)
+    var (hits, found) = try runner.run(countMax: from + request.size, after: last)
     let length = call.nanoseconds - start
     if let fusion = request.fusion {
       hits = try fusion.hits(request.body, indices, call.context, views: views)
@@ -138,7 +140,7 @@ struct SearchAction {
       answer.append(.init("profile", profile.json(runner, searchNanoseconds: length)))
     }
     answer[0].value = call.milliseconds(since: beginning)
-    return (.object(answer), page.count)
+    return (.object(answer), page)
   }
 
   /// The members before `hits`.

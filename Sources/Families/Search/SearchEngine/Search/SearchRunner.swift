@@ -131,39 +131,24 @@ final class SearchRunner {
   /// Where hits have scores of their own, the first one has the greatest.
   func setMaximumScore(_ score: Float?) { maximumScore = score }
 
-  private func isBefore(_ a: Hit, _ b: Hit) -> Bool { Self.isBefore(a, b, by: keys) }
-
-  static func isBefore(_ a: Hit, _ b: Hit, by keys: [SortKey]) -> Bool {
-    for (index, key) in keys.enumerated() {
-      if let order = a.sort[index].precedes(b.sort[index], isDescending: key.isDescending) {
-        return order
-      }
-    }
-    if keys.isEmpty, a.score != b.score { return a.score > b.score }
-    return (a.target, a.reader, a.document) < (b.target, b.reader, b.document)
-  }
-
-  /// Whether a hit comes behind the place that `search_after` names.
-  private func isAfter(_ values: [SortValue], _ target: Int) -> Bool {
-    guard let after else { return true }
-    for (index, key) in keys.enumerated() {
-      if let order = after[target][index].precedes(values[index], isDescending: key.isDescending) {
-        return order
-      }
-    }
-    return false
-  }
-
   // Running.
 
+  /// - Parameter last: the last hit of a scroll's previous page.
   /// - Returns: the first hits, in order, and all documents for aggregations.
-  func run(countMax: Int) throws(SearchFault) -> (hits: [Hit], found: [FoundDocuments]) {
+  func run(countMax: Int, after last: Hit? = nil) throws(SearchFault) -> (
+    hits: [Hit], found: [FoundDocuments]
+  ) {
     let windows = request.rescorers.map(\.windowSize)
     let collapses = request.collapse != nil
-    var top = TopHits(collapses ? .max : max(countMax, windows.max() ?? 0), isBefore: isBefore)
+    var top = TopHits(collapses ? .max : max(countMax, windows.max() ?? 0), by: keys)
     var found: [FoundDocuments] = []
     for (number, target) in targets.enumerated() {
       var collectedCounts: [Int: Int] = [:]
+      // `search_after` excludes all hits with its values, so it loses every tie.
+      let bound = after.map {
+        Hit(target: .max, reader: 0, document: 0, score: 0, sort: $0[number])
+      }
+      let collector = HitCollector(target: number, sorters[number], after: last ?? bound, context)
       for (place, reader) in target.readers.enumerated() {
         var runner = PlanRunner(reader: reader, budget: context.budget)
         runner.needsScores = countMax > 0 || request.scoreMin != nil || !windows.isEmpty
@@ -183,7 +168,11 @@ final class SearchRunner {
               target: number, reader: reader, index: target.index, documents: all.documents))
         }
         totalCount += matches.count
-        if countMax > 0 { try add(matches, number, place, to: &top) }
+        guard countMax > 0 else { continue }
+        if keys.isEmpty || request.fetch.tracksScores, let best = matches.maximumScore {
+          maximumScore = max(maximumScore ?? best, best)
+        }
+        try collector.add(matches, in: reader.segment, reader: place, to: &top)
       }
     }
     var hits = top.sorted
@@ -224,33 +213,6 @@ final class SearchRunner {
     return (kept, hits.intersection(kept, addsScores: false))
   }
 
-  private func add(_ matches: Matches, _ target: Int, _ reader: Int, to top: inout TopHits)
-    throws(SearchFault)
-  {
-    let segment = targets[target].readers[reader].segment
-    if keys.isEmpty || request.fetch.tracksScores, let best = matches.maximumScore {
-      maximumScore = max(maximumScore ?? best, best)
-    }
-    // Later ones with the same score as the last stand behind it.
-    var scoreToBeat = keys.isEmpty ? top.scoreToBeat : nil
-    for place in 0..<matches.count {
-      // Where all have the same score the first ones are the hits.
-      if let scoreToBeat, matches.scores.isEmpty, matches.sameScore <= scoreToBeat { break }
-      let score = matches.score(at: place)
-      if let scoreToBeat, score <= scoreToBeat { continue }
-      var hit = Hit(
-        target: target, reader: reader, document: matches.documents[place], score: score)
-      if !keys.isEmpty {
-        for sorter in sorters[target] {
-          hit.sort.append(try sorter.value(segment, hit.document, score: score))
-        }
-        guard isAfter(hit.sort, target) else { continue }
-      }
-      top.add(hit)
-      if keys.isEmpty { scoreToBeat = top.scoreToBeat }
-    }
-  }
-
   private func rescore(_ hits: inout [Hit], _ number: Int) throws(SearchFault) {
     let rescorer = request.rescorers[number]
     var known: [[Int]: Matches] = [:]
@@ -267,7 +229,7 @@ final class SearchRunner {
       hits[index].score = rescorer.score(hit.score, second)
       if second != nil { hits[index].rescoredBy.append(number) }
     }
-    hits.sort(by: isBefore)
+    hits.sort { $0.precedes($1, by: keys) }
     maximumScore = hits.first?.score
   }
 

@@ -25,23 +25,47 @@ struct Hit {
   var sort: [SortValue] = []
   /// The rescorers whose queries have changed its score.
   var rescoredBy: [Int] = []
+
+  /// Whether it comes before another hit by some leading sort keys; nil for a tie.
+  func order(_ other: Hit, by keys: ArraySlice<SortKey>) -> Bool? {
+    for index in keys.indices {
+      let isDescending = keys[index].isDescending
+      if let order = sort[index].precedes(other.sort[index], isDescending: isDescending) {
+        return order
+      }
+    }
+    return nil
+  }
+
+  /// Compares by the sort keys, or by score if there are none, and then by index order.
+  func precedes(_ other: Hit, by keys: [SortKey]) -> Bool {
+    guard keys.isEmpty else { return order(other, by: keys[...]) ?? isIndexed(before: other) }
+    return score == other.score ? isIndexed(before: other) : score > other.score
+  }
+
+  private func isIndexed(before other: Hit) -> Bool {
+    (target, reader, document) < (other.target, other.reader, other.document)
+  }
 }
 
 /// Keeps the first hits of all, in order.
 struct TopHits {
   private struct WorstFirst: HeapOrder {
-    let isBefore: (Hit, Hit) -> Bool
+    let keys: [SortKey]
 
-    func precedes(_ a: Hit, _ b: Hit) -> Bool { isBefore(b, a) }
+    func precedes(_ a: Hit, _ b: Hit) -> Bool { b.precedes(a, by: keys) }
   }
 
-  private let countMax: Int
+  let countMax: Int
   private var heap: BinaryHeap<WorstFirst>
 
-  init(_ countMax: Int, isBefore: @escaping (Hit, Hit) -> Bool) {
+  init(_ countMax: Int, by keys: [SortKey]) {
     self.countMax = countMax
-    heap = BinaryHeap(WorstFirst(isBefore: isBefore))
+    heap = BinaryHeap(WorstFirst(keys: keys))
   }
+
+  /// The hit that a new one must precede; nil while there is room.
+  var worst: Hit? { heap.count < countMax ? nil : heap.first }
 
   /// What a later hit must be better than; nil while there is room.
   var scoreToBeat: Float? {
@@ -51,10 +75,10 @@ struct TopHits {
   mutating func add(_ hit: Hit) {
     if heap.count < countMax {
       heap.insert(hit)
-    } else if let worst = heap.first, heap.order.isBefore(hit, worst) {
+    } else if let worst = heap.first, hit.precedes(worst, by: heap.order.keys) {
       heap.replace(at: 0, with: hit)
     }
   }
 
-  var sorted: [Hit] { heap.elements.sorted(by: heap.order.isBefore) }
+  var sorted: [Hit] { heap.elements.sorted { $0.precedes($1, by: heap.order.keys) } }
 }

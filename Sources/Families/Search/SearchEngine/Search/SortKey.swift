@@ -197,7 +197,7 @@ enum SortValue: Equatable {
     }
   }
 
-  private var number: Double? {
+  var number: Double? {
     switch self {
     case .int(let value): Double(value)
     case .double(let value): value

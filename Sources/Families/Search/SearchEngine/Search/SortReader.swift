@@ -152,6 +152,9 @@ struct SortReader {
 
   private func fieldValue(_ segment: Segment, _ document: UInt32) throws(SearchFault) -> SortValue {
     guard let field, let index = segment.fields[field.name] else { return missing }
+    if key.nested.isEmpty, let numbers = index.numbers, mode == .min || mode == .max {
+      return picked(numbers, document).map { typed($0, field) } ?? missing
+    }
     let documents = try sources(segment, document)
     if let numbers = index.numbers {
       let values =
@@ -167,6 +170,13 @@ struct SortReader {
     guard let picked = mode == .max ? ordinals.max() : ordinals.min() else { return missing }
     let term = Array(index.terms[Int(picked)])
     return field.type == .ip ? .address(term) : .text(term)
+  }
+
+  /// A document's lowest or highest value, depending on the mode.
+  private func picked<Value>(_ column: ValueColumn<Value>, _ document: UInt32) -> Value? {
+    let positions = column.positions(of: document)
+    guard !positions.isEmpty else { return nil }
+    return column.values[mode == .max ? positions.upperBound - 1 : positions.lowerBound]
   }
 
   private func floating(_ value: Double) -> SortValue {
@@ -223,5 +233,65 @@ struct SortReader {
   private func unparsable(_ json: JSON) -> SearchFault {
     .illegalArgument(
       "Failed to parse the sort value [\(json.javaText)] for field [\(field?.name ?? "")].")
+  }
+}
+
+/// Sorting all documents of a segment.
+extension SortReader {
+  /// Nil if a document's value depends on more than its own fields.
+  var orderKey: SegmentOrder.Key? {
+    var order = SegmentOrder.Key(
+      isDescending: key.isDescending, mode: mode, numericType: key.numericType, missing: missing)
+    switch key.subject {
+    case .position: break
+    case .field(let name) where key.nested.isEmpty: order.field = field?.name ?? name
+    default: return nil
+    }
+    return order
+  }
+
+  /// For each document, an integer that is lower if the document comes earlier by this key.
+  /// Requires an ``orderKey``.
+  func sortableValues(_ segment: Segment) throws(SearchFault) -> [Int64] {
+    let (documents, flip) = (0..<UInt32(segment.count), Int64(key.isDescending ? -1 : 0))
+    guard let field, let index = segment.fields[field.name] else { return try ranks(segment) }
+    if let numbers = index.numbers, field.type.isNumeric, mode == .min || mode == .max {
+      let isFloating = isFloating
+      func sortable(_ value: SortValue) -> Int64 {
+        if !isFloating, case .int(let number) = value { return number ^ flip }
+        return SortableNumber.bits(value.number ?? 0) ^ flip
+      }
+      let lacking = sortable(missing)
+      return documents.map { picked(numbers, $0).map { sortable(typed($0, field)) } ?? lacking }
+    }
+    guard index.numbers == nil, !field.type.isNumeric, let ordinals = index.ordinals else {
+      return try ranks(segment)
+    }
+    // Terms get odd numbers, which leaves room for a `missing` value between any two of them.
+    var lacking = key.missing == "_first" ? Int64.min : .max
+    switch missing {
+    case .text(let term), .address(let term):
+      lacking =
+        Int64(2 * index.terms.lowerBound(term) + (index.terms.find(term) == nil ? 0 : 1)) ^ flip
+    default: break
+    }
+    return documents.map { picked(ordinals, $0).map { (2 * Int64($0) + 1) ^ flip } ?? lacking }
+  }
+
+  /// The dense rank of each document, by comparing the values.
+  private func ranks(_ segment: Segment) throws(SearchFault) -> [Int64] {
+    try PlanRunner.poll(key.context.budget, taking: 64 * segment.count)
+    let values = try (0..<UInt32(segment.count)).map { (document) throws(SearchFault) in
+      try value(segment, document, score: 0)
+    }
+    func precedes(_ a: Int, _ b: Int) -> Bool {
+      values[a].precedes(values[b], isDescending: key.isDescending) == true
+    }
+    let order = values.indices.sorted(by: precedes)
+    var ranks = [Int64](repeating: 0, count: values.count)
+    for (previous, next) in zip(order, order.dropFirst()) {
+      ranks[next] = ranks[previous] + (precedes(previous, next) ? 1 : 0)
+    }
+    return ranks
   }
 }

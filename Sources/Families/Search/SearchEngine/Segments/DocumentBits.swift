@@ -14,6 +14,11 @@ struct DocumentBits: Equatable, Sendable {
     self.count = 0
   }
 
+  init(_ documents: [UInt32], below count: Int) {
+    self.init(noneOf: count)
+    for document in documents { insert(document) }
+  }
+
   subscript(document: UInt32) -> Bool {
     words[Int(document >> 6)] >> UInt64(document & 63) & 1 == 1
   }

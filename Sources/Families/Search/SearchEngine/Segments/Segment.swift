@@ -39,6 +39,7 @@ struct FieldIndex {
   var norms: [UInt8] = []
   let positionNorms = PositionNorms()
   var numbers: ValueColumn<Int64>?
+  let lazyNumberIndex = LazyNumberIndex()
   /// Terms by their ranks.
   var ordinals: ValueColumn<UInt32>?
   /// Nil for fields of other types.
@@ -87,6 +88,11 @@ final class Segment {
     return numbers
   }()
 
+  private(set) lazy var orders =
+    SegmentCache<[SegmentOrder.Key], SegmentOrder>(documentCount: count)
+  private(set) lazy var composites =
+    SegmentCache<CompositeIndex.Key, CompositeIndex>(documentCount: count)
+
   /// What it takes in memory, about.
   var sizeBytes: Int { indexSizeBytes + sourceSizeBytes }
 
@@ -110,6 +116,12 @@ struct SegmentReader {
   private(set) var lengths: [String: (documentCount: Int, total: Int)] = [:]
   /// Documents as a whole.
   private(set) var rootCount: Int
+  /// Shared by the copies of a reader until one of them deletes a document.
+  private var cache = Cache()
+
+  private final class Cache {
+    var liveRoots: [UInt32]?
+  }
 
   init(_ segment: Segment) {
     self.segment = segment
@@ -142,10 +154,19 @@ struct SegmentReader {
 
   var isWhole: Bool { live.count == segment.count }
 
+  /// The documents that are neither deleted nor nested objects, in order.
+  var liveRoots: [UInt32] {
+    if let known = cache.liveRoots { return known }
+    let found = (0..<UInt32(segment.count)).filter { live[$0] && segment.roots[Int($0)] == $0 }
+    cache.liveRoots = found
+    return found
+  }
+
   /// Takes out a document, with the objects in it.
   mutating func delete(_ document: UInt32) {
     guard live[document] else { return }
     rootCount -= 1
+    cache = Cache()
     var place = document
     repeat {
       live.remove(place)

@@ -6,8 +6,18 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
   /// Whether every document has one value: then its number is the value's place.
   private(set) var isSingle = true
 
-  subscript(document: UInt32) -> ArraySlice<Value> {
-    values[Int(starts[Int(document)])..<Int(starts[Int(document) + 1])]
+  var documentCount: Int { starts.count - 1 }
+
+  subscript(document: UInt32) -> ArraySlice<Value> { values[positions(of: document)] }
+
+  /// Where a document's values are in ``values``.
+  func positions(of document: UInt32) -> Range<Int> {
+    Int(starts[Int(document)])..<Int(starts[Int(document) + 1])
+  }
+
+  /// A column with one value for each value of another one.
+  init<Other>(_ values: [Value], replacing other: ValueColumn<Other>) {
+    (starts, self.values, isSingle) = (other.starts, values, other.isSingle)
   }
 
   /// - Parameter pairs: in the order of documents.
@@ -28,20 +38,19 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
   }
 
   /// Calls `body` with each value of some documents.
+  /// - Parameter missing: the value of a document that has none; nil to skip it.
   @inline(__always)
-  func forEach(of documents: [UInt32], _ body: (Value) -> Void) {
+  func forEach(of documents: [UInt32], missing: Value?, _ body: (UInt32, Value) -> Void) {
     values.withUnsafeBufferPointer { values in
-      documents.withUnsafeBufferPointer { documents in
-        if isSingle {
-          for document in documents { body(values[Int(document)]) }
-          return
-        }
-        starts.withUnsafeBufferPointer { starts in
-          for document in documents {
-            for place in Int(starts[Int(document)])..<Int(starts[Int(document) + 1]) {
-              body(values[place])
-            }
-          }
+      if isSingle {
+        for document in documents { body(document, values[Int(document)]) }
+        return
+      }
+      starts.withUnsafeBufferPointer { starts in
+        for document in documents {
+          let (start, end) = (Int(starts[Int(document)]), Int(starts[Int(document) + 1]))
+          for position in start..<end { body(document, values[position]) }
+          if start == end, let missing { body(document, missing) }
         }
       }
     }
