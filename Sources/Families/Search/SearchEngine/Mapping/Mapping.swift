@@ -22,6 +22,8 @@ struct Mapping {
   private(set) var fielddataFields: [String] = []
   /// The `constant_keyword` fields that have a value.
   private(set) var constantFields: [Field] = []
+  /// The fields with `copy_to`, in their order.
+  private(set) var copyingFields: [String] = []
   private var joinFields: [String] = []
   var settings: MappingSettings
 
@@ -98,7 +100,7 @@ struct Mapping {
     else { return false }
     let listedCount = { (mapping: Mapping) in
       mapping.queryFields.count + mapping.constantFields.count + mapping.joinFields.count
-        + mapping.aliases.count
+        + mapping.copyingFields.count + mapping.aliases.count
     }
     let before = listedCount(self)
     for member in additions["properties"]?.members ?? [] {
@@ -117,7 +119,7 @@ struct Mapping {
   private mutating func rebuild() throws(SearchFault) {
     (fields, ownNames, objects, aliases) = ([:], [], [:], [:])
     (queryFields, fielddataFields, constantFields, joinFields) = ([], [], [], [])
-    hasFlattened = false
+    (copyingFields, hasFlattened) = ([], false)
     let root = ObjectField(
       isNested: false, nestedPath: nil,
       dynamic: description["dynamic"]?.text.flatMap(Dynamic.init(rawValue:)) ?? .added,
@@ -166,6 +168,7 @@ struct Mapping {
         name, try MappingReader.type(of: member.value, name), member.value,
         nestedPath: parent.nestedPath)
       ownNames.insert(name)
+      if !field.copiesTo.isEmpty { copyingFields.append(name) }
       if field.type == .percolator { queryFields.append(name) }
       if field.type == .constantKeyword, field.parameters["value"] != nil, field.nestedPath == nil {
         constantFields.append(field)

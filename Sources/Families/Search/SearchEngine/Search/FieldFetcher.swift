@@ -164,7 +164,7 @@ extension Mapping {
   func sourcePaths(of field: Field) -> [[String]] {
     let own = sourcePath(of: field)
     let name = own.joined(separator: ".")
-    let copied = ownNames.filter { fields[$0]?.copiesTo.contains(name) == true }
+    let copied = copyingFields.filter { fields[$0]?.copiesTo.contains(name) == true }
     return [own] + copied.map { $0.split(separator: ".").map(String.init) }
   }
 }
