@@ -20,6 +20,18 @@ import Testing
     }
   }
 
+  @Test func `a COPY that waits keeps its data when the caller reuses the text`() throws {
+    let harness = try Harness()
+    for line in ["CREATE TABLE t (id int PRIMARY KEY)", "B: BEGIN", "B: INSERT INTO t VALUES (2)"] {
+      _ = harness.run(line)
+    }
+    var text = Array("COPY t FROM STDIN;\n1\n2\n3\n\\.\n".utf8)
+    _ = try harness.session().execute(text.span, parameters: .none)
+    for index in text.indices { text[index] = UInt8(ascii: "x") }
+    _ = harness.run("B: ROLLBACK")
+    #expect(harness.rows("SELECT id FROM t ORDER BY id") == ["1", "2", "3"])
+  }
+
   @Test func `a table that always has a writer is vacuumed all the same`() throws {
     let harness = try Harness()
     for line in [

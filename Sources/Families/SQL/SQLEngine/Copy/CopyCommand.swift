@@ -9,7 +9,7 @@ struct CopyCommand {
   /// The input of the session's current COPY FROM.
   struct Input {
     /// The lines that follow the statement.
-    var data: [UInt8]?
+    var data: CopyData?
     /// Set while the rows are being inserted.
     var source: CopySource?
   }
@@ -112,7 +112,7 @@ struct CopyCommand {
     let relation = try copiedRelation(name, isIntoServer: true)
     let columns = try copiedColumns(relation, names)
     if !session.temporaryTables.contains(relation.id) { try session.requireReadWrite("COPY FROM") }
-    guard let data = session.copyInput.data else {
+    guard var data = session.copyInput.data else {
       throw .sql(
         "0A000", "COPY FROM STDIN found no data",
         hint: "The rows follow the statement line by line, and a line \\. ends them.")
@@ -121,8 +121,8 @@ struct CopyCommand {
       relation.attribute(named: name).map { relation.columns[$0].type }
     }
     let encoding = try format.encoding(default: session.settings.clientEncoding)
-    let source = CopySource(
-      try encoding?.decoded(data.span) ?? data, format, columns, types, table: relation.name)
+    if let encoding { data = try data.decoded(from: encoding) }
+    let source = CopySource(data, format, columns, types, table: relation.name)
     session.copyInput.source = source
     defer { session.copyInput.source = nil }
     let list = columns.map { Deparser.quoted($0) }.joined(separator: ", ")
@@ -195,16 +195,15 @@ enum CopyExtent {
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
 
-  /// Where a statement that reads data ends, and the data behind it; nil for other statements.
-  static func split(_ text: Span<UInt8>) -> (end: Int, data: [UInt8])? {
+  /// Where a statement that reads data ends, and where its data starts; nil for other statements.
+  static func split(_ text: Span<UInt8>) -> (end: Int, dataStart: Int)? {
     guard readsData(text, text.count),
       case .statement(let end) = SQLStatementScanner.extent(of: text, isAtEnd: true),
       end < text.count, readsData(text, end)
     else { return nil }
     var start = end
     while start < text.count, text[start] != 10 { start += 1 }
-    let data = text.extracting(min(start + 1, text.count)..<text.count)
-    return (end, data.withUnsafeBufferPointer { Array($0) })
+    return (end, min(start + 1, text.count))
   }
 
   /// What is behind the line that begins with `\.`.

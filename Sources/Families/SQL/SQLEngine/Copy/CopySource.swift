@@ -14,7 +14,7 @@ final class CopySource {
   /// An error shows so much of a value, as in PostgreSQL.
   private static let shownSizeBytesMax = 100
 
-  private let data: [UInt8]
+  private let data: CopyData
   private let table: String
   private let names: [String]
   private let types: [SQLType]
@@ -23,7 +23,7 @@ final class CopySource {
   private var reader: ExecutionContext?
 
   init(
-    _ data: [UInt8], _ format: CopyText, _ names: [String], _ types: [SQLType], table: String
+    _ data: CopyData, _ format: CopyText, _ names: [String], _ types: [SQLType], table: String
   ) {
     self.data = data
     self.format = format
@@ -88,7 +88,7 @@ final class CopySource {
   private func reading(_ work: (UnsafeBufferPointer<UInt8>) throws(EngineError) -> Void)
     throws(EngineError)
   {
-    let result = data.withUnsafeBufferPointer { bytes -> Result<Void, EngineError> in
+    let result = data.withBytes { bytes -> Result<Void, EngineError> in
       Result { () throws(EngineError) in try work(bytes) }
     }
     try result.get()
@@ -132,7 +132,7 @@ final class CopySource {
   var writtenLine: String? {
     guard let row = reader?.writtenRow else { return nil }
     var scanner = CopyScanner(format, names)
-    return data.withUnsafeBufferPointer { text in
+    return data.withBytes { text in
       for _ in 0...row where (try? scanner.next(text)) != true { return nil }
       return context(of: scanner, in: text)
     }

@@ -48,6 +48,7 @@ struct DatabaseCopy {
     for page in source.pages {
       try context.checkInterrupt()
       var rows = page.content(for: context.visibility).batch(of: attributes)
+        .gathering(nil, firstColumns: attributes.count)
       for attribute in affected {
         let (old, type) = (rows.columns[attribute], original.columns[attribute].type.id)
         var new = ColumnVector(emptyFor: type)

@@ -22,9 +22,9 @@ struct DecodedRow {
   {
     do throws(RecordFault) {
       switch change {
-      case .insert(_, _, let rowCount, let columnCount, let bytes):
-        let values = try Recovery.values(bytes, rowCount * columnCount)
-        return (0..<rowCount).map { row in
+      case .insert(_, _, let rows):
+        let (values, columnCount) = (try rows.values(), rows.columnCount)
+        return (0..<rows.count).map { row in
           DecodedRow(
             operation: .insert, new: Array(values[row * columnCount..<(row + 1) * columnCount]))
         }

@@ -102,7 +102,8 @@ struct PagesSnapshot: Snapshot {
     var nullCount = 0
     for page in pages where page.removedCount < page.count {
       let vector = page.storedColumn(attribute)
-      let kind = vector?.storageName ?? "all NULL"
+      let kind =
+        vector.map { page.packedColumn(attribute)?.storageName ?? $0.storageName } ?? "all NULL"
       nullCount += page.versions.enumerated().count { place, version in
         !version.isRemoved && vector.map { $0.isNull(at: place) } ?? true
       }
@@ -222,6 +223,12 @@ extension ColumnVector {
     case .texts: "text arena"
     case .values: "mixed values"
     }
+  }
+}
+
+extension PackedColumn {
+  fileprivate var storageName: String {
+    if case .dictionary = encoding { "dictionary" } else { "\(8 * codeSizeBytes)-bit offsets" }
   }
 }
 

@@ -111,10 +111,11 @@ struct RecordWords: Equatable, Sendable {
 
   private mutating func describe(_ rows: LogRecord.RowChange, _ table: TableText) {
     switch rows {
-    case .insert(_, _, let rowCount, let columnCount, let bytes):
-      guard let row = Self.values(bytes, columnCount) else { return }
-      if rowCount == 1 { place += table.key(of: row) }
-      change = "→ " + table.text(of: row) + (rowCount > 1 ? " and \(rowCount - 1) more" : "")
+    case .insert(_, _, let inserted):
+      guard let row = try? inserted.firstRow() else { return }
+      let count = inserted.count
+      if count == 1 { place += table.key(of: row) }
+      change = "→ " + table.text(of: row) + (count > 1 ? " and \(count - 1) more" : "")
     case .update(_, _, let new, _, let changes):
       place += table.key(ofVersion: new)
       // Where somebody follows the log, it has all columns.
@@ -128,13 +129,6 @@ struct RecordWords: Equatable, Sendable {
       guard let row = Self.row(bytes) else { return }
       place += table.key(of: row)
       change = table.text(of: row) + " →"
-    }
-  }
-
-  private static func values(_ bytes: [UInt8], _ count: Int) -> [SQLValue]? {
-    bytes.withUnsafeBytes { bytes in
-      var reader = RecordReader(bytes)
-      return try? reader.values(count)
     }
   }
 

@@ -6,6 +6,7 @@ import EngineAPI
 /// | record | first byte | then |
 /// | --- | --- | --- |
 /// | insert | 0x11 | writer, heap, index of the first version, row count, column count, values row by row |
+/// | insert | 0x21 | the same, with packed columns: see ``InsertedRows`` |
 /// | update | 0x12 | writer, heap, index of the old version, index of the new one, column count, changed columns (count; each its number, value before, value after) |
 /// | delete | 0x13 | writer, heap, index, values (with their count) |
 /// | object | 0x14 | writer, number, before, after (each: there or not, size, bytes as ``ObjectCodec`` writes them) |
@@ -24,7 +25,7 @@ import EngineAPI
 /// A writer is the transaction and by how much the number of its part (a statement's or a
 /// savepoint's) is above that. An end is the transaction, the time in microseconds since 2000, the
 /// numbers that end as stretches (their count; each by how much it begins above the last one's end,
-/// and its length), and the counters. The high half of the first byte is the version, 1.
+/// and its length), and the counters. The high half of the first byte is the version.
 enum LogRecord: Equatable {
   case change(RowChange, Writer)
   case object(ObjectImages, Writer)
@@ -44,6 +45,8 @@ enum LogRecord: Equatable {
   case note(DecodingNote)
 
   static let version: UInt8 = 0x10
+  /// The first byte of an insert record of version 2.
+  static let packedInsertHead: UInt8 = 0x21
 
   /// The kinds, as their first byte says without the version.
   enum Kind: UInt8 {
@@ -61,13 +64,13 @@ enum LogRecord: Equatable {
 
   /// A change of rows. Values stay encoded until somebody needs them.
   enum RowChange: Equatable {
-    case insert(heap: ObjectID, first: Int, rowCount: Int, columnCount: Int, values: [UInt8])
+    case insert(heap: ObjectID, first: Int, InsertedRows)
     case update(heap: ObjectID, old: Int, new: Int, columnCount: Int, changes: [ColumnChange])
     case delete(heap: ObjectID, index: Int, values: [UInt8])
 
     var heap: ObjectID {
       switch self {
-      case .insert(let heap, _, _, _, _), .update(let heap, _, _, _, _),
+      case .insert(let heap, _, _), .update(let heap, _, _, _, _),
         .delete(let heap, _, _):
         heap
       }
@@ -133,7 +136,7 @@ extension LogRecord {
   init(_ bytes: UnsafeRawBufferPointer) throws(RecordFault) {
     var reader = RecordReader(bytes)
     let head = try reader.byte()
-    guard head & 0xF0 == Self.version else {
+    guard head & 0xF0 == Self.version || head == Self.packedInsertHead else {
       throw RecordFault(offset: 0, reason: "a record of version \(head >> 4)")
     }
     guard let kind = Kind(rawValue: head & 0x0F) else {
@@ -142,7 +145,7 @@ extension LogRecord {
     switch kind {
     case .insert, .update, .delete:
       let writer = try reader.writer()
-      self = .change(try reader.change(kind), writer)
+      self = .change(try reader.change(kind, isPacked: head == Self.packedInsertHead), writer)
     case .object:
       let writer = try reader.writer()
       let id: ObjectID = try reader.number()
@@ -191,16 +194,16 @@ extension RecordReader {
     return LogRecord.Writer(transaction: transaction, part: part)
   }
 
-  fileprivate mutating func change(_ kind: LogRecord.Kind) throws(RecordFault)
+  fileprivate mutating func change(_ kind: LogRecord.Kind, isPacked: Bool) throws(RecordFault)
     -> LogRecord.RowChange
   {
     let heap: ObjectID = try number()
     let index = try index()
     switch kind {
     case .insert:
-      return .insert(
-        heap: heap, first: index, rowCount: try self.index(), columnCount: try self.index(),
-        values: rest())
+      let rows = InsertedRows(
+        count: try self.index(), columnCount: try self.index(), isPacked: isPacked, bytes: rest())
+      return .insert(heap: heap, first: index, rows)
     case .update:
       let new = try self.index()
       let columnCount = try self.index()

@@ -159,9 +159,9 @@ final class Recovery {
   func redo(_ change: LogRecord.RowChange, _ writer: LogRecord.Writer) throws(RecordFault) {
     let heap = heap(change.heap)
     switch change {
-    case .insert(_, let first, let rowCount, let columnCount, let bytes):
-      let values = try Self.values(bytes, rowCount * columnCount)
-      for row in 0..<rowCount {
+    case .insert(_, let first, let rows):
+      let (values, columnCount) = (try rows.values(), rows.columnCount)
+      for row in 0..<rows.count {
         let values = Array(values[row * columnCount..<(row + 1) * columnCount])
         try put(values, at: first + row, of: heap, by: writer.part)
       }

@@ -2,6 +2,9 @@ import EngineAPI
 
 /// Records of rows: on the path of every INSERT, so nothing here allocates but the buffer.
 extension TransactionLog {
+  /// Packing fewer rows saves too little.
+  private static let packedRowCountMin = 64
+
   func insert(heap: ObjectID, index: Int, row: [SQLValue], by writer: LogRecord.Writer) {
     begin(.insert, writer)
     appendPlace(heap, index)
@@ -21,10 +24,16 @@ extension TransactionLog {
     while start < rows.upperBound {
       let end = min(start + 512, rows.upperBound)
       begin(.insert, writer)
-      appendPlace(heap, first + start - rows.lowerBound)
+      let index = first + start - rows.lowerBound
+      appendPlace(heap, index)
       scratch.append(count: end - start)
       scratch.append(count: columns.count)
-      ValueCodec.append(rows: start..<end, of: columns, to: &scratch)
+      if index >= Heap.firstPackedVersion, end - start >= Self.packedRowCountMin, !columns.isEmpty {
+        scratch[0] = LogRecord.packedInsertHead
+        InsertedRows.appendPacked(start..<end, of: columns, to: &scratch)
+      } else {
+        ValueCodec.append(rows: start..<end, of: columns, to: &scratch)
+      }
       loadedSizeBytes[heap, default: 0] += scratch.count
       self.end()
       start = end

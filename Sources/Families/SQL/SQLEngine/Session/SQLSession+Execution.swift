@@ -86,6 +86,8 @@ extension SQLSession {
         begun.keepSource(statement)
         return launch(begun, statement)
       }
+      // The data of a COPY points into the text, so only a statement that waits needs a copy.
+      defer { copyInput.data = run == nil ? nil : copyInput.data?.copied }
       guard let parsed = try parse(statement) else { return .success(.tag("", notices: [])) }
       let begun = StatementRun(parsed, try SQLText.values(parameters), of: self)
       begun.keepSource(statement)
@@ -136,8 +138,8 @@ extension SQLSession {
   /// The statement of a text; what follows COPY … FROM STDIN is kept beside.
   private func parse(_ text: Span<UInt8>) throws(EngineError) -> Statement? {
     if let known = text.withUnsafeBufferPointer({ plans.control($0) }) { return known }
-    if let (end, data) = CopyExtent.split(text) {
-      copyInput.data = data
+    if let (end, dataStart) = CopyExtent.split(text) {
+      copyInput.data = .borrowing(text.extracting(dataStart..<text.count))
       return try SQLText.parse(text.extracting(0..<end), for: self)?.statement
     }
     guard let statement = try SQLText.parse(text, for: self)?.statement else { return nil }

@@ -27,7 +27,7 @@ final class StatementSample {
     case .query(let query): isUtility = query.intoClause != nil
     case .insert, .update, .delete, .merge: break
     case .copy:
-      text.removeLast(CopyExtent.split(source)?.data.count ?? 0)
+      text.removeSubrange((CopyExtent.split(source)?.dataStart ?? text.count)...)
       isUtility = true
     default: isUtility = true
     }

@@ -48,7 +48,7 @@ struct TableSampler {
       let chosen = Swift.stride(from: 0, to: places.count, by: stride).map { places[$0] }
       batch.append(
         Batch(
-          columns: attributes.map { page.column($0).gathering(chosen) }, count: chosen.count))
+          columns: attributes.map { page.column($0, at: chosen) }, count: chosen.count))
     }
     let rowCount =
       pagesRead == 0 ? 0 : Double(seen) * Double(pageCount) / Double(pagesRead)

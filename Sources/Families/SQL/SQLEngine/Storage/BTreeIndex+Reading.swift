@@ -29,7 +29,7 @@ extension BTreeIndex {
   func isBelow(_ key: TreeKey) -> Bool {
     var node = root
     while let child = node.children.last { node = child }
-    guard let last = node.entries.last else { return true }
+    guard let last = node.last else { return true }
     return last < key.sameVersion(as: last)
   }
 
@@ -95,7 +95,13 @@ extension BTreeIndex {
     from lower: TreeKey, to upper: TreeKey, below node: Node,
     within separators: UnsafePointer<TreeKey>? = nil, into found: inout [Int]
   ) {
-    node.entries.withUnsafeBufferPointer { entries in
+    if node.isPacked {
+      let places = node.packed.places(from: lower, to: upper, within: separators)
+      for place in places { found.append(node.packed.version(at: place)) }
+      lastLeaf = nil
+      return
+    }
+    node.keys.withUnsafeBufferPointer { entries in
       // An inner node that has given back all children but one has no entry.
       var (first, end) = (0, 0)
       if let base = entries.baseAddress {
@@ -128,18 +134,16 @@ extension BTreeIndex {
     var next: TreeKey?
     var node = root
     while !node.isLeaf {
-      let place = Self.upperBound(node.entries, lower)
+      let place = Self.upperBound(node.keys, lower)
       // The next leaf begins with the nearest separator to the right.
-      if place < node.entries.count { next = node.entries[place] }
+      if place < node.keys.count { next = node.keys[place] }
       node = node.children[place]
     }
-    var place = Self.lowerBound(node.entries, lower)
-    while place < node.entries.count {
-      let entry = node.entries[place]
+    for place in node.lowerBound(lower)..<node.count {
+      let entry = node[place]
       guard entry < upper else { return nil }
       guard found.count < limit else { return entry }
       found.append(item(entry))
-      place += 1
     }
     guard let next, next < upper else { return nil }
     return next
@@ -169,16 +173,16 @@ extension BTreeIndex {
     var next: TreeKey?
     var node = root
     while !node.isLeaf {
-      let place = Self.lowerBound(node.entries, upper)
+      let place = Self.lowerBound(node.keys, upper)
       // What is left of this child is below its separator.
-      if place > 0 { next = node.entries[place - 1] }
+      if place > 0 { next = node.keys[place - 1] }
       node = node.children[place]
     }
-    var place = Self.lowerBound(node.entries, upper)
+    var place = node.lowerBound(upper)
     while place > 0 {
-      let entry = node.entries[place - 1]
+      let entry = node[place - 1]
       guard !(entry < lower) else { return nil }
-      guard found.count < limit else { return node.entries[place] }
+      guard found.count < limit else { return node[place] }
       found.append(item(entry))
       place -= 1
     }
@@ -191,7 +195,7 @@ extension BTreeIndex {
     var path: [Int] = []
     var node = root
     while !node.isLeaf {
-      let place = Self.upperBound(node.entries, key)
+      let place = Self.upperBound(node.keys, key)
       path.append(place)
       node = node.children[place]
     }
@@ -212,7 +216,7 @@ extension BTreeIndex {
     func check(_ node: Node, _ depth: Int) -> String? {
       if node.isLeaf {
         if depth != height { return "a leaf at depth \(depth) of \(height)" }
-        if node.entries.isEmpty, entryCount > 0 { return "an empty leaf" }
+        if node.count == 0, entryCount > 0 { return "an empty leaf" }
         for entry in node.entries {
           if let last, !(last < entry) { return "entry \(count) is not above the one before it" }
           last = entry
@@ -220,11 +224,11 @@ extension BTreeIndex {
         }
         return nil
       }
-      guard node.entries.count == node.children.count - 1 else {
-        return "\(node.children.count) children, \(node.entries.count) separators"
+      guard node.keys.count == node.children.count - 1 else {
+        return "\(node.children.count) children, \(node.keys.count) separators"
       }
       for (place, child) in node.children.enumerated() {
-        if place > 0, let last, !(last < node.entries[place - 1]) {
+        if place > 0, let last, !(last < node.keys[place - 1]) {
           return "an entry left of a separator is not below it"
         }
         let before = count

@@ -17,19 +17,9 @@
 final class BTreeIndex {
   /// A leaf holds as many entries, an inner node as many children.
   static let fanOut = 128
-
-  final class Node {
-    /// Of a leaf: its entries. Of an inner node: the first entry of every child but the first.
-    var entries: [TreeKey]
-    var children: [Node]
-
-    init(_ entries: [TreeKey], _ children: [Node] = []) {
-      self.entries = entries
-      self.children = children
-    }
-
-    var isLeaf: Bool { children.isEmpty }
-  }
+  /// From this size on, the leaves that a build or ascending inserts fill are packed
+  /// (``PackedKeys``). An insert unpacks its leaf.
+  static let packedEntryCountMin = 1 << 16
 
   /// Compares keys by the order of the index.
   let order: KeyOrder
@@ -98,16 +88,16 @@ final class BTreeIndex {
   }
 
   /// Has the entries fetched from memory that an entry at ``lastPlace`` would move.
-  func prefetchForInsert() { lastLeaf?.entries.prefetch(from: lastPlace) }
+  func prefetchForInsert() { lastLeaf?.keys.prefetch(from: lastPlace) }
 
   /// - Returns: false unless the key belongs at ``lastPlace``, between two entries of a leaf that
   ///   has room.
   private func insertInLastLeaf(_ key: TreeKey) -> Bool {
-    guard let leaf = lastLeaf.take(), leaf.entries.count < Self.fanOut, lastPlace > 0,
-      lastPlace < leaf.entries.count, leaf.entries[lastPlace - 1] < key,
-      key < leaf.entries[lastPlace]
+    guard let leaf = lastLeaf.take(), leaf.keys.count < Self.fanOut, lastPlace > 0,
+      lastPlace < leaf.keys.count, leaf.keys[lastPlace - 1] < key,
+      key < leaf.keys[lastPlace]
     else { return false }
-    leaf.entries.insert(key, at: lastPlace)
+    leaf.keys.insert(key, at: lastPlace)
     return true
   }
 
@@ -115,45 +105,47 @@ final class BTreeIndex {
   private func appendAtEdge(_ key: TreeKey) -> Bool {
     var edge = root
     while let child = edge.children.last { edge = child }
-    guard edge.entries.count < Self.fanOut, let last = edge.entries.last, last < key else {
+    guard edge.keys.count < Self.fanOut, let last = edge.keys.last, last < key else {
       return false
     }
-    edge.entries.append(key)
+    edge.keys.append(key)
     return true
   }
 
   /// - Returns: the new right neighbour if the node was split.
   private func insert(_ key: TreeKey, into node: Node, isRightmost: Bool) -> Node? {
-    let place = Self.lowerBound(node.entries, key)
+    if node.isLeaf { node.unpack() }
+    let place = Self.lowerBound(node.keys, key)
     if node.isLeaf {
-      guard node.entries.count >= Self.fanOut else {
-        node.entries.insert(key, at: place)
+      guard node.keys.count >= Self.fanOut else {
+        node.keys.insert(key, at: place)
         return nil
       }
       splitCount += 1
       let full = PageSplit.Page(node)
-      let right = Self.split(
-        node, for: key, at: place, isAtEnd: isRightmost && place == Self.fanOut)
+      let isAtEnd = isRightmost && place == Self.fanOut
+      let right = Self.split(node, for: key, at: place, isAtEnd: isAtEnd)
       lastSplit = PageSplit(version: key.version)
       noteSplit(of: full, into: node, right)
+      if isAtEnd, entryCount >= Self.packedEntryCountMin { node.pack() }
       return right
     }
     // Equal entries don't exist, so what equals a separator is below its right child.
-    let child = place < node.entries.count && node.entries[place] == key ? place + 1 : place
+    let child = place < node.keys.count && node.keys[place] == key ? place + 1 : place
     let isLast = child == node.children.count - 1
     guard
       let right = insert(key, into: node.children[child], isRightmost: isRightmost && isLast)
     else { return nil }
     lastSplit?.noteParent(node, ofChild: child)
-    node.entries.insert(Self.first(of: right), at: child)
+    node.keys.insert(Self.first(of: right), at: child)
     node.children.insert(right, at: child + 1)
     guard node.children.count > Self.fanOut else { return nil }
     splitCount += 1
     let full = PageSplit.Page(node)
     let middle = isRightmost && isLast ? Self.fanOut - 1 : Self.fanOut / 2
     let neighbour = Node(
-      Array(node.entries[(middle + 1)...]), Array(node.children[(middle + 1)...]))
-    node.entries.removeSubrange(middle...)
+      Array(node.keys[(middle + 1)...]), Array(node.children[(middle + 1)...]))
+    node.keys.removeSubrange(middle...)
     node.children.removeSubrange((middle + 1)...)
     noteSplit(of: full, into: node, neighbour)
     return neighbour
@@ -172,13 +164,13 @@ final class BTreeIndex {
     let middle = isAtEnd ? fanOut : fanOut / 2
     let cut = place < middle ? middle - 1 : middle
     let right = Node([])
-    right.entries.reserveCapacity(fanOut)
-    right.entries += leaf.entries[cut...]
-    leaf.entries.removeSubrange(cut...)
+    right.keys.reserveCapacity(fanOut)
+    right.keys += leaf.keys[cut...]
+    leaf.keys.removeSubrange(cut...)
     if place < middle {
-      leaf.entries.insert(key, at: place)
+      leaf.keys.insert(key, at: place)
     } else {
-      right.entries.insert(key, at: place - cut)
+      right.keys.insert(key, at: place - cut)
     }
     return right
   }
@@ -186,7 +178,7 @@ final class BTreeIndex {
   private static func first(of node: Node) -> TreeKey {
     var node = node
     while let child = node.children.first { node = child }
-    return node.entries[0]
+    return node[0]
   }
 
   /// Takes an entry out.
@@ -202,10 +194,10 @@ final class BTreeIndex {
   }
 
   private func remove(_ key: TreeKey, from node: Node) -> Bool {
-    let place = Self.lowerBound(node.entries, key)
-    let isHere = place < node.entries.count && node.entries[place] == key
+    let place = node.lowerBound(key)
+    let isHere = place < node.count && node[place] == key
     if node.isLeaf {
-      if isHere { node.entries.remove(at: place) }
+      if isHere { node.remove(at: place) }
       return isHere
     }
     let child = isHere ? place + 1 : place
@@ -224,9 +216,9 @@ final class BTreeIndex {
 
   private func removeEntries(below node: Node, _ isGone: (Int) -> Bool) {
     guard !node.isLeaf else {
-      let before = node.entries.count
-      node.entries.removeAll { isGone($0.version) }
-      entryCount -= before - node.entries.count
+      let before = node.count
+      node.removeAll(where: isGone)
+      entryCount -= before - node.count
       return
     }
     for child in node.children.indices.reversed() {
@@ -237,9 +229,9 @@ final class BTreeIndex {
 
   /// Takes a child out if nothing is left in it.
   private static func giveBack(_ child: Int, of node: Node) {
-    guard node.children[child].isLeaf, node.children[child].entries.isEmpty else { return }
+    guard node.children[child].isLeaf, node.children[child].count == 0 else { return }
     node.children.remove(at: child)
-    if !node.entries.isEmpty { node.entries.remove(at: max(child - 1, 0)) }
+    if !node.keys.isEmpty { node.keys.remove(at: max(child - 1, 0)) }
   }
 
   private func lowerRoot() {
@@ -274,7 +266,8 @@ final class BTreeIndex {
     // Nine tenths full, so that the first insertions do not split every node.
     let fill = Self.fanOut * 9 / 10
     var level = stride(from: 0, to: sorted.count, by: fill).map { start in
-      Node(Array(sorted[start..<min(start + fill, sorted.count)]))
+      let leaf = sorted[start..<min(start + fill, sorted.count)]
+      return sorted.count < Self.packedEntryCountMin ? Node(Array(leaf)) : Node(packing: leaf)
     }
     height = 1
     while level.count > 1 {
@@ -287,7 +280,7 @@ final class BTreeIndex {
       if level.count > 1, let last = level.last, last.children.count == 1 {
         level.removeLast()
         let neighbour = level[level.count - 1]
-        neighbour.entries.append(Self.first(of: last))
+        neighbour.keys.append(Self.first(of: last))
         neighbour.children += last.children
       }
     }
@@ -314,10 +307,19 @@ final class BTreeIndex {
     in entries: UnsafeBufferPointer<TreeKey>, near key: TreeKey,
     within separators: UnsafePointer<TreeKey>?, where holds: (Int) -> Bool
   ) -> Int {
-    var (low, high) = (0, entries.count)
-    if high > 8, let base = entries.baseAddress {
-      let (first, last) = separators.map { ($0, $0 + 1) } ?? (base, base + (high &- 1))
-      let guess = key.place(from: first, to: last, count: high)
+    var guess: Int?
+    if entries.count > 8, let base = entries.baseAddress {
+      let (first, last) = separators.map { ($0, $0 + 1) } ?? (base, base + (entries.count &- 1))
+      guess = key.place(from: first, to: last, count: entries.count)
+    }
+    return firstPlace(count: entries.count, guess: guess, where: holds)
+  }
+
+  /// A binary search that first looks around a likely position, which is below `count`.
+  @inline(__always)
+  static func firstPlace(count: Int, guess: Int?, where holds: (Int) -> Bool) -> Int {
+    var (low, high) = (0, count)
+    if let guess {
       if holds(guess) {
         high = guess
         if guess >= 2 { if holds(guess &- 2) { high = guess &- 2 } else { low = guess &- 1 } }

@@ -5,6 +5,10 @@
 ///    behind. So every page but the last is full, and an index says where its version lies.
 /// 2. ``RowVersion/next`` points forward only, so following it ends.
 final class Heap {
+  /// The versions from this index on are packed, in their pages and in the WAL. A smaller table
+  /// fits in the processor's cache, where unpacking would only add work.
+  static let firstPackedVersion = 64 * HeapPage.rowCountMax
+
   let id: ObjectID
   private(set) var pages: [HeapPage] = []
   private(set) var versionCount = 0
@@ -68,7 +72,7 @@ final class Heap {
   func skip(to count: Int) {
     while versionCount < count {
       if versionCount % HeapPage.rowCountMax == 0, count - versionCount >= HeapPage.rowCountMax {
-        pages.append(vacantPage)
+        add(vacantPage)
         versionCount += HeapPage.rowCountMax
       } else {
         openPage().appendRemoved(next: versionCount)
@@ -80,8 +84,14 @@ final class Heap {
   private func openPage() -> HeapPage {
     if let last = pages.last, last.count < HeapPage.rowCountMax { return last }
     let page = HeapPage()
-    pages.append(page)
+    add(page)
     return page
+  }
+
+  /// Adds a page after a full one.
+  private func add(_ page: HeapPage) {
+    if versionCount > Self.firstPackedVersion { pages.last?.pack() }
+    pages.append(page)
   }
 
   @inline(__always)

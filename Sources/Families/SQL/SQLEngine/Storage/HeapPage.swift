@@ -6,20 +6,23 @@
 /// A column has the storage that suits the values it has met, whatever its type is called; a value
 /// that does not fit turns it into ``ColumnVector/Storage/values(_:)``. Columns of a page may be
 /// fewer than those of the table: what was added later is NULL here.
+///
+/// A full page can be packed: see ``PackedColumn`` and ``PageVersions``. A column is then in
+/// ``columns`` or in ``packed``, never in both.
 final class HeapPage {
   static let rowCountMax = ColumnVector.batchRowCountMax
 
-  private(set) var versions: [RowVersion] = []
-  /// Of ``versions``. A scan asks for it, and the array lies elsewhere in memory.
-  private(set) var count = 0
+  private(set) var versions = PageVersions()
   private var columns: [ColumnVector?] = []
+  /// Empty unless the page has been packed.
+  private var packed: [PackedColumn?] = []
   /// All versions are there for every view that includes all transactions below this number; 0 if
   /// that is not known, or not so. Worked out by a scan, forgotten with the next change.
   private var settledBelow: TransactionID = 0
   /// Versions that have been removed for good.
   private(set) var removedCount = 0
 
-  init() { versions.reserveCapacity(Self.rowCountMax) }
+  var count: Int { versions.endIndex }
 
   /// A full page of which nothing is left.
   static func vacant() -> HeapPage {
@@ -32,10 +35,9 @@ final class HeapPage {
   var width: Int { columns.count }
 
   func append(_ row: [SQLValue], _ version: RowVersion) {
-    let place = versions.count
+    let place = count
     while columns.count < row.count { columns.append(nil) }
     versions.append(version)
-    count += 1
     for index in columns.indices {
       let value = index < row.count ? row[index] : .null
       if columns[index] != nil {
@@ -51,7 +53,6 @@ final class HeapPage {
   func appendRemoved(next: Int) {
     for index in columns.indices where columns[index] != nil { columns[index]?.append(.null) }
     versions.append(RowVersion(xmin: TransactionManager.none, cmin: 0, next: next))
-    count += 1
     removedCount += 1
     settledBelow = 0
   }
@@ -59,10 +60,9 @@ final class HeapPage {
   /// Adds rows that one statement made, column by column.
   /// - Parameter rows: places in the batch.
   func append(_ batch: [ColumnVector], rows: Range<Int>, _ make: (Int) -> RowVersion) {
-    let place = versions.count
+    let place = count
     while columns.count < batch.count { columns.append(nil) }
     for index in rows { versions.append(make(index)) }
-    count = versions.count
     for (index, source) in batch.enumerated() {
       let part = source.slice(rows)
       if place == 0, !part.isMixed {
@@ -90,11 +90,40 @@ final class HeapPage {
     }
   }
 
+  /// Stores the page in less memory.
+  /// - Precondition: it is full.
+  func pack() {
+    guard packed.isEmpty, removedCount < count else { return }
+    versions.pack()
+    packed = columns.map { $0.flatMap(PackedColumn.init) }
+    for index in columns.indices {
+      if packed[index] != nil {
+        columns[index] = nil
+      } else if var column = columns[index], case .texts(var arena) = column.storage,
+        arena.bytes.capacity > arena.bytes.count + arena.bytes.count / 8
+      {
+        arena.bytes = arena.bytes.withUnsafeBufferPointer { Array($0) }
+        column.storage = .texts(arena)
+        columns[index] = column
+      }
+    }
+  }
+
+  @inline(__always)
+  func packedColumn(_ attribute: Int) -> PackedColumn? {
+    attribute < packed.count ? packed[attribute] : nil
+  }
+
+  private func clear(_ attribute: Int) {
+    columns[attribute] = nil
+    if attribute < packed.count { packed[attribute] = nil }
+  }
+
   func end(_ place: Int, by writer: TransactionID, command: UInt32, next: Int) {
-    if versions[place].isRemoved { return }
-    versions[place].xmax = writer
-    versions[place].cmax = command
-    versions[place].next = next
+    var version = versions[place]
+    if version.isRemoved { return }
+    (version.xmax, version.cmax, version.next) = (writer, command, next)
+    versions[place] = version
     settledBelow = 0
   }
 
@@ -105,31 +134,59 @@ final class HeapPage {
   }
 
   func value(_ place: Int, _ attribute: Int) -> SQLValue {
-    attribute < columns.count ? columns[attribute]?[place] ?? .null : .null
+    if attribute < packed.count, let value = packed[attribute]?[place] { return value }
+    return attribute < columns.count ? columns[attribute]?[place] ?? .null : .null
   }
 
   func row(_ place: Int) -> [SQLValue] {
-    columns.indices.map { columns[$0]?[place] ?? .null }
+    columns.indices.map { value(place, $0) }
   }
 
   func prefetch(_ place: Int, _ attributes: [Int]) {
     versions.prefetch(place)
     for attribute in attributes where attribute < columns.count {
       columns[attribute]?.prefetch(place)
+      if attribute < packed.count { packed[attribute]?.prefetch(place) }
     }
   }
 
-  /// A column as a whole; nil if all of it is NULL.
-  func columnIfAny(_ attribute: Int) -> ColumnVector? {
-    attribute < columns.count ? columns[attribute] : nil
+  /// An integer, or the coefficient and scale of a numeric.
+  /// - Returns: nil if the column has NULLs or another storage.
+  @inline(__always)
+  func number(_ place: Int, _ attribute: Int) -> (value: Int64, scale: Int16?)? {
+    if let column = packedColumn(attribute) {
+      guard column.nulls.isEmpty, case .offsets(let base, let scale) = column.encoding else {
+        return nil
+      }
+      return (base &+ column.code(at: place), scale)
+    }
+    guard attribute < columns.count, let column = columns[attribute], !column.hasNulls else {
+      return nil
+    }
+    switch column.storage {
+    case .ints(let values): return (values[place], nil)
+    case .decimals(let values, let scale): return (values[place], scale)
+    default: return nil
+    }
   }
 
   /// A column as a whole, NULLs where the page has none.
   func column(_ attribute: Int) -> ColumnVector {
     guard attribute < columns.count, let column = columns[attribute] else {
-      return ColumnVector(nullCount: count)
+      return packedColumn(attribute)?.unpacked ?? ColumnVector(nullCount: count)
     }
     return column
+  }
+
+  /// Some rows of a column.
+  func column(_ attribute: Int, at places: [Int]) -> ColumnVector {
+    packedColumn(attribute)?.gathering(places) ?? column(attribute).gathering(places)
+  }
+
+  /// Adds some rows of a column to a vector.
+  func append(_ attribute: Int, at places: [Int], to target: inout ColumnVector) {
+    if let column = packedColumn(attribute) { return column.append(places, to: &target) }
+    target.append(column(attribute), at: places)
   }
 
   func rewrite(_ place: Int, _ row: [SQLValue]) {
@@ -147,7 +204,7 @@ final class HeapPage {
 
   private func rebuild(_ attribute: Int, replacing place: Int, with value: SQLValue) {
     let before = column(attribute)
-    columns[attribute] = nil
+    clear(attribute)
     for index in 0..<count {
       let value = index == place ? value : before[index]
       if columns[attribute] != nil {
@@ -163,7 +220,7 @@ final class HeapPage {
     // Nothing reads what is gone, and a vacant page is there more than once.
     guard removedCount < count else { return }
     while columns.count <= attribute { columns.append(nil) }
-    columns[attribute] = nil
+    clear(attribute)
     guard !value.isNull, count > 0 else { return }
     var column = ColumnVector(after: 0, nullsThen: value)
     for _ in 1..<count { column.append(value) }
@@ -176,7 +233,7 @@ final class HeapPage {
     versions[place] = RowVersion(xmin: TransactionManager.none, cmin: 0, next: versions[place].next)
     removedCount += 1
     settledBelow = 0
-    if removedCount == count { columns = [] }
+    if removedCount == count { (columns, packed) = ([], []) }
   }
 
   /// The places of the versions that a statement may see; nil for all of them.
@@ -193,21 +250,29 @@ final class HeapPage {
   /// A page as one statement sees it. Later changes to the page leave it as it is.
   struct Content: Sendable {
     fileprivate let columns: [ColumnVector?]
+    fileprivate let packed: [PackedColumn?]
     fileprivate let count: Int
     /// Nil for all.
     let visiblePlaces: [Int]?
 
     /// Some columns of the visible rows.
-    func batch(of attributes: [Int]) -> Batch {
-      let whole = attributes.map { attribute in
-        (attribute < columns.count ? columns[attribute] : nil) ?? ColumnVector(nullCount: count)
+    func batch(of attributes: [Int]) -> PageBatch {
+      let chosen: [PackedColumn?] =
+        packed.isEmpty ? [] : attributes.map { $0 < packed.count ? packed[$0] : nil }
+      let plain = attributes.enumerated().map { place, attribute in
+        if !chosen.isEmpty, chosen[place] != nil { return ColumnVector(.values([])) }
+        return (attribute < columns.count ? columns[attribute] : nil)
+          ?? ColumnVector(nullCount: count)
       }
-      return Batch(columns: whole, count: count).gathering(visiblePlaces, firstColumns: whole.count)
+      let whole = PageBatch(Batch(columns: plain, count: count), packed: chosen)
+      guard let visiblePlaces else { return whole }
+      return PageBatch(whole.gathering(visiblePlaces, firstColumns: attributes.count))
     }
   }
 
   func content(for visibility: Visibility) -> Content {
-    Content(columns: columns, count: count, visiblePlaces: visiblePlaces(visibility))
+    Content(
+      columns: columns, packed: packed, count: count, visiblePlaces: visiblePlaces(visibility))
   }
 
   /// Whether a scan has found that all versions are there, and that holds for a statement, too.
@@ -236,8 +301,9 @@ final class HeapPage {
 
   /// What must hold between two calls; for tests.
   func checkInvariants(firstIndex: Int) -> String? {
-    for (index, column) in columns.enumerated() {
-      guard let column else { continue }
+    for (index, plain) in columns.enumerated() {
+      if plain != nil, packedColumn(index) != nil { return "column \(index) is stored twice" }
+      guard let column = plain ?? packedColumn(index)?.unpacked else { continue }
       if column.count != count, removedCount != count {
         return "column \(index) has \(column.count) places for \(count) versions"
       }

@@ -9,9 +9,9 @@ extension [TreeKey] {
   /// **Source:** Knuth, The Art of Computer Programming 3, section 5.2.5.
   mutating func sortEntries(polling budget: StatementBudget) throws(EngineError) {
     guard let places = differingBytes else { return try sort(polling: budget, by: <) }
-    try budget.check(taking: count * (MemoryLayout<TreeKey>.stride + 32))
+    try budget.check(taking: count * 32)
     var items = withUnsafeBufferPointer { entries in
-      entries.indices.map { (word: entries[$0].packed(places), place: $0) }
+      entries.indices.map { (word: entries[$0].packed(places), version: entries[$0].version) }
     }
     if items.indices.dropFirst().allSatisfy({ items[$0 - 1].word <= items[$0].word }) { return }
     var spare = items
@@ -27,7 +27,11 @@ extension [TreeKey] {
       }
       swap(&items, &spare)
     }
-    self = items.map { self[$0.place] }
+    // The keys are restored from their words, which needs no second array of entries.
+    let shared = self[0].words
+    for (index, item) in items.enumerated() {
+      self[index] = TreeKey(shared, replacing: places, with: item.word, version: item.version)
+    }
   }
 
   /// Which of the words' bytes are not the same in all; nil if one word can't hold what differs.
@@ -51,6 +55,23 @@ extension TreeKey {
   @inline(__always)
   fileprivate static func byte(_ place: Int, of words: Words) -> UInt64 {
     words[place >> 3] &>> UInt64(truncatingIfNeeded: 56 &- 8 &* (place & 7)) & 0xFF
+  }
+
+  /// The inverse of ``packed(_:)``, given the words of any entry.
+  @inline(__always)
+  fileprivate init(_ words: Words, replacing places: [Int], with packed: UInt64, version: Int) {
+    var (high, middle, low, packed) = (words.x, words.y, words.z, packed)
+    for place in places.reversed() {
+      let shift = UInt64(truncatingIfNeeded: 56 &- 8 &* (place & 7))
+      let (kept, byte) = (~(0xFF &<< shift), (packed & 0xFF) &<< shift)
+      switch place >> 3 {
+      case 0: high = high & kept | byte
+      case 1: middle = middle & kept | byte
+      default: low = low & kept | byte
+      }
+      packed &>>= 8
+    }
+    self.init(high: high, middle: middle, low: low, version: version)
   }
 
   @inline(__always)

@@ -51,6 +51,12 @@ struct TreeKey: Comparable {
     self.version = version
   }
 
+  init(high: UInt64, middle: UInt64, low: UInt64, version: Int) {
+    (self.high, self.middle, self.low) = (high, middle, low)
+    rest = []
+    self.version = version
+  }
+
   /// More ff than a key has behind any of its parts: a NULL is one, and 32 parts are the most.
   private static let top = [UInt8](repeating: 0xFF, count: 40)
 

@@ -17,7 +17,7 @@ struct Visibility {
   var oldestUnsettled: TransactionID { view.running.first.map { min($0, view.end) } ?? view.end }
 
   /// Adds the places of the versions that are there for the statement.
-  func collect(_ versions: [RowVersion], into places: inout [Int]) {
+  func collect(_ versions: PageVersions, into places: inout [Int]) {
     // Neighbours are mostly of one writer: what was found out about it holds for them, too.
     var lastMin: TransactionID = 0
     var lastCommand: UInt32 = 0

@@ -76,7 +76,7 @@ extension SQLSession: Preparing {
 
   /// A statement in UTF-8. A driver's is converted already, and COPY converts its own data.
   func decoded(statement text: Span<UInt8>) throws(EngineError) -> [UInt8] {
-    let dataStart = text.count - (CopyExtent.split(text)?.data.count ?? 0)
+    let dataStart = CopyExtent.split(text)?.dataStart ?? text.count
     let data = text.extracting(dataStart..<text.count).withUnsafeBufferPointer { Array($0) }
     let statement = text.extracting(0..<dataStart)
     guard isDriver else { return try decoded(statement) + data }

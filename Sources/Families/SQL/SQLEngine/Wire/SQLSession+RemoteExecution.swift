@@ -7,7 +7,7 @@ extension SQLSession: RemoteExecution {
   {
     guard case .none = parameters else { throw .onlyHere("a statement with parameters") }
     let text = statement.withUnsafeBufferPointer { Array($0) }
-    guard let (end, data) = CopyExtent.split(statement) else { return try server.ask([text]) }
-    return try server.ask([Array(text[..<end]), data])
+    guard let (end, start) = CopyExtent.split(statement) else { return try server.ask([text]) }
+    return try server.ask([Array(text[..<end]), Array(text[start...])])
   }
 }

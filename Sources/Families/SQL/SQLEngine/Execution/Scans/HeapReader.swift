@@ -11,14 +11,18 @@ struct HeapReader {
   }
 
   /// A page as it is: its columns are shared and not copied.
-  func batch(ofPage number: Int) -> Batch {
+  func batch(ofPage number: Int) -> PageBatch {
     let page = heap.pages[number]
-    return Batch(
-      columns: outputs.map { output in
-        output.attribute >= 0
-          ? page.column(output.attribute)
-          : systemColumn(output.attribute, page, number, 0..<page.count)
-      }, count: page.count)
+    var packed: [PackedColumn?] = []
+    let columns = outputs.enumerated().map { place, output in
+      let attribute = output.attribute
+      guard attribute >= 0 else { return systemColumn(attribute, page, number, 0..<page.count) }
+      guard let column = page.packedColumn(attribute) else { return page.column(attribute) }
+      if packed.isEmpty { packed = Array(repeating: nil, count: outputs.count) }
+      packed[place] = column
+      return ColumnVector(.values([]))
+    }
+    return PageBatch(Batch(columns: columns, count: page.count), packed: packed)
   }
 
   /// Some rows of a page.
@@ -27,7 +31,7 @@ struct HeapReader {
     return Batch(
       columns: outputs.map { output in
         output.attribute >= 0
-          ? page.column(output.attribute).gathering(places)
+          ? page.column(output.attribute, at: places)
           : systemColumn(output.attribute, page, number, places)
       }, count: places.count)
   }
@@ -80,23 +84,24 @@ struct HeapReader {
   /// The column from pages that all keep it in the same way; nil if they do not.
   private func typedColumn(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
     guard versions.count > 4 else { return nil }
-    var result: ColumnVector?
+    var result = ColumnVector(.values([]))
     var places: [Int] = []
     var start = 0
     // Neighbours are mostly of one page: what is of one page is gathered at once.
     while start < versions.count {
       let number = versions[start] / HeapPage.rowCountMax
+      let isFirst = start == 0
       places.removeAll(keepingCapacity: true)
       while start < versions.count, versions[start] / HeapPage.rowCountMax == number {
         places.append(versions[start] % HeapPage.rowCountMax)
         start += 1
       }
-      if result != nil {
-        result?.append(heap.pages[number].column(attribute), at: places)
+      if !isFirst {
+        heap.pages[number].append(attribute, at: places, to: &result)
       } else if start == 1, versions.count >= 16 {
         return scattered(attribute, versions)
       } else {
-        result = heap.pages[number].column(attribute).gathering(places)
+        result = heap.pages[number].column(attribute, at: places)
       }
     }
     return result
@@ -108,18 +113,14 @@ struct HeapReader {
     var scale: Int16?
     integers.reserveCapacity(versions.count)
     for version in versions {
-      let place = version % HeapPage.rowCountMax
-      let column = heap.pages[version / HeapPage.rowCountMax].columnIfAny(attribute)
-      guard let column, !column.hasNulls else { return nil }
-      switch column.storage {
-      case .ints(let values) where scale == nil: integers.append(values[place])
-      case .decimals(let values, let own) where scale == own || integers.isEmpty:
-        scale = own
-        integers.append(values[place])
-      default: return nil
-      }
+      let page = heap.pages[version / HeapPage.rowCountMax]
+      guard let number = page.number(version % HeapPage.rowCountMax, attribute),
+        number.scale == scale || integers.isEmpty
+      else { return nil }
+      scale = number.scale
+      integers.append(number.value)
     }
-    return ColumnVector(scale.map { .decimals(integers, scale: $0) } ?? .ints(integers))
+    return ColumnVector(.numbers(integers, scale: scale))
   }
 
   private func systemColumn(

@@ -23,6 +23,8 @@ struct PageRuns {
     let keptCount: Int
     let sieves: ScanRuntimeFilters
     let test: RowTest?
+    /// The positions of the columns that the test reads.
+    let testedColumns: [Int]
   }
 
   /// What has come of a run.
@@ -63,16 +65,17 @@ struct PageRuns {
   private static func read(_ contents: [HeapPage.Content], _ task: Task) -> Yield? {
     var (yield, sieves) = (Yield(), task.sieves)
     for content in contents where content.visiblePlaces?.isEmpty != true {
-      let page = content.batch(of: task.attributes)
-      var rows = sieves.rows(of: page, &yield.work)
+      var page = content.batch(of: task.attributes)
+      var rows = sieves.rows(of: &page, &yield.work)
       if let test = task.test, rows?.isEmpty != true {
-        guard let passing = test.rows(page, rows) else { return nil }
+        for place in task.testedColumns { page.unpack(place) }
+        guard let passing = test.rows(page.batch, rows) else { return nil }
         yield.work.filtered += (rows?.count ?? page.count) - passing.count
         rows = passing.count == page.count ? nil : passing
       }
       guard rows?.isEmpty != true else { continue }
       if let last = yield.batches.indices.last, yield.batches[last].isThin {
-        yield.batches[last].append(page, at: rows ?? Array(0..<page.count))
+        page.append(rows, to: &yield.batches[last])
       } else {
         yield.batches.append(page.gathering(rows, firstColumns: task.keptCount))
       }

@@ -21,7 +21,7 @@ struct RowFilter {
   /// - Returns: nil if no row is left.
   func apply(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> Batch? {
     let rows = try rows(of: batch, among: nil, context)
-    return rows?.count ?? batch.count > 0 ? kept(batch, rows) : nil
+    return rows?.count ?? batch.count > 0 ? batch.gathering(rows, firstColumns: keptCount) : nil
   }
 
   /// Those of some rows that fulfil the conditions. Nil stands for all, here and there.
@@ -37,10 +37,5 @@ struct RowFilter {
       }
     context.work.filtered += (rows?.count ?? batch.count) - passing.count
     return passing.count == batch.count ? nil : passing
-  }
-
-  /// Some rows, or all, with the columns that are wanted.
-  func kept(_ batch: Batch, _ rows: [Int]?) -> Batch {
-    batch.gathering(rows, firstColumns: keptCount)
   }
 }

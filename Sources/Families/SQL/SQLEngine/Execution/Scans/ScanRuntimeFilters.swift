@@ -30,11 +30,14 @@ struct ScanRuntimeFilters: Sendable {
   }
 
   /// The rows whose keys joins may have; nil for all.
-  mutating func rows(of page: Batch, _ work: inout WorkCounts) -> [Int]? {
+  mutating func rows(of page: inout PageBatch, _ work: inout WorkCounts) -> [Int]? {
     pageCount += 1
     var rows: [Int]?
     for index in sieves.indices where sieves[index].restsUntil <= pageCount {
-      guard case .ints(let values) = page.columns[sieves[index].place].storage else { continue }
+      page.unpack(sieves[index].place)
+      guard case .ints(let values) = page.batch.columns[sieves[index].place].storage else {
+        continue
+      }
       let (before, kept) = (
         rows?.count ?? page.count, sieves[index].bits.rows(in: values, among: rows)
       )

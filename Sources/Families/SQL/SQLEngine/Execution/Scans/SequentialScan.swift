@@ -59,7 +59,9 @@ private final class SequentialScanRun {
         continue
       }
       runs = nil
-      if let (page, rows) = try readPage() { return try filled(filter.kept(page, rows)) }
+      if let (page, rows) = try readPage() {
+        return try filled(page.gathering(rows, firstColumns: scan.reading.keptCount))
+      }
     }
     return ready.popLast()
   }
@@ -70,13 +72,14 @@ private final class SequentialScanRun {
     let attributes = scan.reading.outputs.map(\.attribute)
     guard scan.mayReadAhead, attributes.allSatisfy({ $0 >= 0 }) else { return }
     // Of wide rows, the runs that are read ahead would hold much memory.
-    guard reader.batch(ofPage: nextPage).sizeBytes <= StatementBudget.batchSizeBytes else { return }
+    let page = reader.batch(ofPage: nextPage).gathering(nil, firstColumns: attributes.count)
+    guard page.sizeBytes <= StatementBudget.batchSizeBytes else { return }
     // A constant that fails is an error only if a row comes to it.
     let test = try? filter.condition?.evaluator.test(context)
     guard test != nil || filter.condition == nil && !sieves.isEmpty else { return }
     let task = PageRuns.Task(
       attributes: attributes, keptCount: scan.reading.keptCount,
-      sieves: sieves.rested, test: test)
+      sieves: sieves.rested, test: test, testedColumns: filter.condition?.columns ?? [])
     runs = PageRuns(task, of: pages, from: nextPage)
   }
 
@@ -89,7 +92,7 @@ private final class SequentialScanRun {
     do throws(EngineError) {
       while result.isThin, nextPage < end {
         guard let (page, rows) = try readPage() else { continue }
-        result.append(page, at: rows ?? Array(0..<page.count))
+        page.append(rows, to: &result)
       }
     } catch {
       // A cursor must not keep it for a later statement.
@@ -101,19 +104,22 @@ private final class SequentialScanRun {
 
   /// The next page, and which of its rows are wanted: nil for all.
   /// - Returns: nil if none is.
-  private func readPage() throws(EngineError) -> (Batch, [Int]?)? {
+  private func readPage() throws(EngineError) -> (PageBatch, [Int]?)? {
     try context.checkInterrupt()
     let number = nextPage
     nextPage += 1
     context.work.notePage(pages[number], of: heap)
-    let page: Batch
+    var page: PageBatch
     if let places = pages[number].visiblePlaces(context.visibility) {
       if places.isEmpty { return nil }
-      page = reader.batch(ofPage: number, places: places)
+      page = PageBatch(reader.batch(ofPage: number, places: places))
     } else {
       page = reader.batch(ofPage: number)
     }
-    let rows = try filter.rows(of: page, among: sieves.rows(of: page, &context.work), context)
+    let candidates = sieves.rows(of: &page, &context.work)
+    if candidates?.isEmpty == true { return nil }
+    for place in filter.condition?.columns ?? [] { page.unpack(place) }
+    let rows = try filter.rows(of: page.batch, among: candidates, context)
     return rows?.count ?? page.count > 0 ? (page, rows) : nil
   }
 }

@@ -5,6 +5,8 @@ import SQLSyntax
 struct IndexKeys {
   let definition: IndexDefinition
   private let columnCount: Int
+  /// The columns that the keys and the predicate read.
+  private let attributes: [Int]
   private let keys: [any Evaluator]
   private let predicate: (any Evaluator)?
   private let order: KeyOrder
@@ -18,6 +20,10 @@ struct IndexKeys {
     keys = try compiler.compile(definition.keys.map(\.bound))
     predicate = try compiler.compile(ifAny: definition.predicate?.bound)
     order = definition.order
+    var named: Set<ColumnID> = []
+    for key in definition.keys { key.bound.collectDeep(into: &named) }
+    definition.predicate?.bound.collectDeep(into: &named)
+    attributes = relation.columns.indices.filter(named.contains)
   }
 
   /// The key of one row; nil if the index does not hold it.
@@ -39,14 +45,16 @@ struct IndexKeys {
     let page = heap.pages[number]
     var places = places
     let isWhole = places.count == page.count
-    var batch = Batch(
-      columns: (0..<columnCount).map { attribute in
-        isWhole ? page.column(attribute) : page.column(attribute).gathering(places)
-      }, count: places.count)
+    var batch = Batch.empty(columnCount: columnCount)
+    batch.count = places.count
+    for attribute in attributes {
+      batch.columns[attribute] =
+        isWhole ? page.column(attribute) : page.column(attribute, at: places)
+    }
     if let predicate {
       let isIn = try predicate.evaluate(batch, context)
       let kept = places.indices.filter { isIn.isTrue(at: $0) }
-      batch = batch.gathering(kept)
+      batch = batch.gathering(kept, only: attributes)
       places = kept.map { places[$0] }
     }
     guard !places.isEmpty else { return }

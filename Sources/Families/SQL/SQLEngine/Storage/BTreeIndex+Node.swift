@@ -1,0 +1,62 @@
+extension BTreeIndex {
+  /// A page of the tree. A leaf holds its entries either in ``keys`` or in ``packed``.
+  final class Node {
+    /// Of a leaf: its entries, unless they are packed. Of an inner node: the first entry of every
+    /// child but the first.
+    var keys: [TreeKey]
+    var children: [Node]
+    private(set) var packed = PackedKeys()
+
+    init(_ keys: [TreeKey], _ children: [Node] = []) {
+      self.keys = keys
+      self.children = children
+    }
+
+    /// A leaf that is packed if its entries allow it.
+    convenience init(packing entries: ArraySlice<TreeKey>) {
+      let packed = entries.withUnsafeBufferPointer { PackedKeys($0) }
+      self.init(packed == nil ? Array(entries) : [])
+      if let packed { self.packed = packed }
+    }
+
+    var isLeaf: Bool { children.isEmpty }
+    var isPacked: Bool { keys.isEmpty && packed.count > 0 }
+    var count: Int { keys.count &+ packed.count }
+    var last: TreeKey? { count > 0 ? self[count - 1] : nil }
+
+    /// - Complexity: O(count) for a packed leaf.
+    var entries: [TreeKey] { isPacked ? (0..<count).map { packed[$0] } : keys }
+
+    subscript(place: Int) -> TreeKey {
+      @inline(__always) get { keys.isEmpty ? packed[place] : keys[place] }
+    }
+
+    /// The position of the first entry that is not below a key.
+    @inline(__always)
+    func lowerBound(_ key: TreeKey) -> Int {
+      isPacked ? packed.lowerBound(key) : BTreeIndex.lowerBound(keys, key)
+    }
+
+    /// Packs a leaf if its entries allow it.
+    func pack() {
+      guard let entries = keys.withUnsafeBufferPointer({ PackedKeys($0) }) else { return }
+      (packed, keys) = (entries, [])
+    }
+
+    /// Prepares a leaf for an insert.
+    func unpack() {
+      guard isPacked else { return }
+      keys.reserveCapacity(BTreeIndex.fanOut)
+      for place in 0..<packed.count { keys.append(packed[place]) }
+      packed = PackedKeys()
+    }
+
+    func remove(at place: Int) {
+      if isPacked { packed.remove(at: place) } else { keys.remove(at: place) }
+    }
+
+    func removeAll(where isGone: (_ version: Int) -> Bool) {
+      if isPacked { packed.removeAll(where: isGone) } else { keys.removeAll { isGone($0.version) } }
+    }
+  }
+}

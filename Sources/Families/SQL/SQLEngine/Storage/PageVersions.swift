@@ -1,0 +1,50 @@
+/// The version headers of a page.
+///
+/// The rows of a bulk insert have the same header but for ``RowVersion/next``, which is their own
+/// index. A packed page stores only the first of these, until one of them changes.
+struct PageVersions: RandomAccessCollection {
+  /// Empty while the headers are packed.
+  private var stored: [RowVersion] = []
+  /// Of packed headers: the first one.
+  private var shared = RowVersion(xmin: TransactionManager.none, cmin: 0, next: 0)
+  private(set) var endIndex = 0
+
+  init() { stored.reserveCapacity(HeapPage.rowCountMax) }
+
+  var startIndex: Int { 0 }
+
+  subscript(place: Int) -> RowVersion {
+    @inline(__always) get {
+      guard stored.isEmpty else { return stored[place] }
+      precondition(place >= 0 && place < endIndex)
+      var version = shared
+      version.next &+= place
+      return version
+    }
+    @inline(__always) set {
+      if stored.isEmpty { unpack() }
+      stored[place] = newValue
+    }
+  }
+
+  /// - Precondition: the headers are not packed.
+  mutating func append(_ version: RowVersion) {
+    stored.append(version)
+    endIndex += 1
+  }
+
+  func prefetch(_ place: Int) { if !stored.isEmpty { stored.prefetch(place) } }
+
+  /// Does nothing unless all headers follow from the first.
+  mutating func pack() {
+    guard let first = stored.first else { return }
+    var expected = first
+    for version in stored {
+      guard version == expected else { return }
+      expected.next &+= 1
+    }
+    (shared, stored) = (first, [])
+  }
+
+  private mutating func unpack() { stored = Array(self) }
+}
