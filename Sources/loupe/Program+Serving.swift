@@ -25,7 +25,10 @@ extension Program {
       let files = DirectoryFiles(interrupt: Signals.interrupt, readsStandardInput: false)
       return makeConsole(workbench, options, output: output, errors: errors, files: files)
     }
-    let gateway = Gateway(workbench, host: address, tls: tls, control: control, errors: errors)
+    let gateway = Gateway(
+      workbench, host: address, tls: tls, control: control,
+      fibers: Fibers(callDepthMax: StackLimit.callDepthMax(), timer: statementTimer), errors: errors
+    )
     try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
     errors.write("loupe: \(Gateway.passwordNotice)\n")
     errors.flush()
@@ -46,6 +49,7 @@ extension Program {
       console.familyHints = nil
       console.progress = nil
     }
+    gateway.startTurns()
     gateway.openControlSocket()
     gateway.startClusterTime()
   }
@@ -77,6 +81,8 @@ extension Program {
     Signals.wakeWhenChildEnds()
     var status: Int32?
     gateway.run(until: {
+      guard status == nil, Signals.childChanged.isSet else { return status != nil }
+      Signals.childChanged.clear()
       status = child.endStatus()
       return status != nil
     })

@@ -18,6 +18,7 @@ struct Program {
   let arguments: [String]
   let output = DescriptorOutput(STDOUT_FILENO, interrupt: Signals.interrupt)
   let errors = DescriptorOutput(STDERR_FILENO)
+  let statementTimer = IntervalTimer()
 
   init(arguments: [String]) { self.arguments = arguments }
 
@@ -172,7 +173,7 @@ struct Program {
       clock: clock,
       budget: StatementBudget(
         interrupt: Signals.interrupt, memory: ProcessMemory(wishedBytes: options.memoryBytes),
-        timer: IntervalTimer(), secondCore: SecondThread()),
+        timer: statementTimer, secondCore: SecondThread()),
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),
         keepsJournal: keepsJournal, callDepthMax: StackLimit.callDepthMax()))

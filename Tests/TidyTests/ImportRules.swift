@@ -19,7 +19,7 @@ enum ImportRules {
     "LineEditor": system + ["CEdit", "Synchronization"],
     // Another thread than the engines' may ask to stop a statement.
     "Server": ["Synchronization"], "Sockets": system + ["CSockets", "Synchronization"],
-    "loupe": system + ["CAllocator"], "TestKit": ["Foundation", "Testing"],
+    "loupe": system + ["CAllocator", "CFibers"], "TestKit": ["Foundation", "Testing"],
   ]
 
   /// Whether a file may import a Swift module of the project, which is in the folder `group`.

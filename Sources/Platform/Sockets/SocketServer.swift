@@ -15,21 +15,24 @@ import TLS
 ///     deputy:  asleep ─────────────────────────────────────────────────── look ─► wake
 ///
 /// So a request is handed from thread to thread only where that is needed: to hear that a client
-/// has gone, or asks for the end of its statement.
+/// has gone, or asks for the end of its statement. The deputy also asks a long statement to pause.
 public final class SocketServer: Sendable {
   /// Stands for the Unix socket where an event names a port.
   public static let localPort = -1
   /// The deputy takes over when the owner has not looked for so long.
-  private static let absenceMicroseconds: UInt32 = 20_000
+  private static let absenceMicroseconds: UInt32 = 10_000
+  /// How long a statement may run between two pauses.
+  private static let sliceMilliseconds: Int32 = 5
+  /// The deputy waits this long while no statement takes its requests.
+  private static let idleMilliseconds: Int32 = 20
   private static let readyCountMax = 256
-  /// After an answer the owner looks so often before it sleeps.
-  /// The next request mostly comes sooner, and waking a core takes as long as a short statement.
-  private static let lingeringTurnCount = 150
 
   /// Is readable while something can be done.
   public let descriptor = loupe_new_poller()
   private let table: Mutex<SocketTable>
   private let wake: @Sendable () -> Void
+  private let interrupt: InterruptFlag
+  private let lingering = Mutex(Lingering())
   private let lookCount = Atomic<Int>(0)
   private let isAwaited = Atomic<Bool>(false)
   private let wasAsked = Atomic<Bool>(false)
@@ -40,13 +43,14 @@ public final class SocketServer: Sendable {
   ///   - glance: looks at the first bytes of a connection while the owner may be busy. What it
   ///     gives is sent at once, and the bytes are done with; if that is nothing, the connection
   ///     ends. Nil leaves them to the owner.
+  ///   - interrupt: receives the requests to pause.
   ///   - wake: is called by the deputy when there are events.
   public init(
     tls: TLSContext?, handleEarly: @escaping @Sendable ([UInt8]) -> [UInt8]?,
-    wake: @escaping @Sendable () -> Void
+    interrupt: InterruptFlag, wake: @escaping @Sendable () -> Void
   ) {
     table = Mutex(SocketTable(poller: descriptor, tls: tls, handleEarly: handleEarly))
-    self.wake = wake
+    (self.interrupt, self.wake) = (interrupt, wake)
     _ = QuietThread { [self] in deputize() }
   }
 
@@ -71,18 +75,40 @@ public final class SocketServer: Sendable {
   public func look(after wait: () -> Void) {
     isAwaited.store(true, ordering: .relaxed)
     lookCount.add(1, ordering: .relaxed)
-    var turnCount = wasAsked.load(ordering: .relaxed) ? Self.lingeringTurnCount : 0
-    while !attend(waitingMilliseconds: 0) {
-      guard turnCount > 0 else {
-        wait()
-        attend(waitingMilliseconds: 0)
-        break
-      }
-      turnCount -= 1
-      sched_yield()
+    if table.withLock({ $0.events.isEmpty }), !linger() {
+      wait()
+      attend(waitingMilliseconds: 0)
     }
     lookCount.add(1, ordering: .relaxed)
     isAwaited.store(false, ordering: .relaxed)
+  }
+
+  /// Reads what comes within a time, while the deputy stays on duty.
+  /// - Returns: whether there are events.
+  public func glance(waitingMilliseconds: Int32) -> Bool {
+    attend(waitingMilliseconds: waitingMilliseconds)
+  }
+
+  /// Polls for a moment after a request, if that has paid recently.
+  /// - Returns: whether there are events.
+  private func linger() -> Bool {
+    guard wasAsked.load(ordering: .relaxed), lingering.withLock({ $0.isWorthTrying() }) else {
+      return false
+    }
+    let end = Self.nowNanoseconds + Lingering.nanosecondsMax
+    var isFound = attend(waitingMilliseconds: 0)
+    while !isFound, Self.nowNanoseconds < end {
+      sched_yield()
+      isFound = attend(waitingMilliseconds: 0)
+    }
+    lingering.withLock { $0.note(foundRequest: isFound) }
+    return isFound
+  }
+
+  private static var nowNanoseconds: UInt64 {
+    var time = timespec()
+    clock_gettime(CLOCK_MONOTONIC, &time)
+    return UInt64(time.tv_sec) * 1_000_000_000 + UInt64(time.tv_nsec)
   }
 
   /// What came since it was asked last, in order.
@@ -141,7 +167,13 @@ public final class SocketServer: Sendable {
       while lookCount.load(ordering: .relaxed) == count, !isAwaited.load(ordering: .relaxed),
         !isClosed.load(ordering: .relaxed)
       {
-        if attend(waitingMilliseconds: 1000) { wake() }
+        let isIdle = interrupt.isPauseRequested
+        interrupt.isPauseRequested = true
+        let milliseconds = isIdle ? Self.idleMilliseconds : Self.sliceMilliseconds
+        guard attend(waitingMilliseconds: milliseconds) else { continue }
+        wake()
+        // Otherwise a stream of requests would leave a statement no time between two pauses.
+        usleep(1_000)
       }
     }
   }

@@ -45,6 +45,7 @@ extension EngineHost {
   /// - Parameter cause: what was done without being recorded, so that only an image tells of it.
   public func takeImage(after cause: UndoHistory.Cause? = nil) {
     guard recipe.journalRefusal == nil, journal.isRecording, !journal.isPaused else { return }
+    guard !isBusy else { return isImageDue = true }
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
       if journal.isOverfull || cause != nil {
         let isOpen = hostedSessions.contains { $0.session.preamble == nil }
@@ -55,6 +56,7 @@ extension EngineHost {
       }
       return
     }
+    isImageDue = false
     if !recipe.hasCheapImages, cause == nil, isImageTooDear { return }
     // Short statements take memory without saying so; an image stands for many of them.
     _ = recipe.budget.poll(taking: StatementBudget.readingIntervalBytes)

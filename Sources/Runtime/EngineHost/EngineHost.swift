@@ -3,7 +3,7 @@ import EngineAPI
 /// One running engine with its disk, its clock, its sessions and its journal.
 ///
 /// Whatever acts on an engine passes here, so that the journal knows of it: a statement is recorded
-/// with the clock's reading before it runs.
+/// when it ends, with the clock's reading at its start.
 public final class EngineHost {
   /// The configuration of a host, shared by a family's forks.
   public struct Recipe {
@@ -50,6 +50,13 @@ public final class EngineHost {
   var imageCount: UInt64 = 0
   /// ``StatementBudget/memoryStopCount`` when the last statement began.
   private var memoryStopCount = 0
+  /// The sessions whose statement is paused, oldest first.
+  var pausedSessions: [HostedSession] = []
+  /// Whether a statement has changed data since ``settle()``.
+  private(set) var hasUnsettledChanges = false
+  /// Data has changed during a paused statement. A replay runs the two one after the other, which
+  /// gives the same data but may store it differently.
+  var isImageDue = false
 
   public var family: Family { recipe.family }
 
@@ -195,31 +202,33 @@ public final class EngineHost {
     conversation.interrupt.begin()
     recipe.budget.statement.set(statement)
     memoryStopCount = recipe.budget.memoryStopCount
-    try engine.advance()
-    let origin = origin(conversation.journalNumber, isStep: true)
-    if let json = parameters.json { journal.record(parameters: json, by: origin) }
-    journal.record(statement: statement, by: origin)
-    let changes = engine.changeCount
+    if !isBusy { try engine.advance() }
+    let changes = ownChangeCount(of: conversation)
     do throws(EngineError) {
-      let outcome = try measure(statement, parameters, in: conversation.session)
-      finish(conversation, engine, changes, outcome)
+      let outcome = try executeAndRecord(statement, parameters, in: conversation)
+      finish(conversation, changes, outcome)
       guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
       return .rows(HostedRows(rows, of: self))
     } catch {
-      finish(changes, error)
+      finish(conversation, changes, error)
       throw error
     }
   }
 
-  /// Runs a statement that may read the elapsed time, and records those readings.
-  private func measure(_ statement: Span<UInt8>, _ parameters: Parameters, in session: any Session)
-    throws(EngineError) -> Outcome
-  {
+  /// Runs a statement, and records it with its readings of the elapsed time.
+  private func executeAndRecord(
+    _ statement: Span<UInt8>, _ parameters: Parameters, in conversation: HostedSession
+  ) throws(EngineError) -> Outcome {
     if !recipe.clock.isVirtual {
       clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
     }
-    defer { if let elapsed = clock.endStatement() { journal.record(elapsed) } }
-    return try session.execute(statement, parameters: parameters)
+    defer {
+      let origin = origin(conversation.journalNumber, isStep: true)
+      if let json = parameters.json { journal.record(parameters: json, by: origin) }
+      journal.record(statement: statement, by: origin)
+      if let elapsed = clock.endStatement() { journal.record(elapsed) }
+    }
+    return try conversation.session.execute(statement, parameters: parameters)
   }
 
   public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
@@ -245,41 +254,40 @@ public final class EngineHost {
     let peeked =
       if let request { try session.peek(request: request) } else { try session.peek(words: words) }
     if let peeked { return peeked }
-    try engine.advance()
-    journal.record(words: words, by: origin(conversation.journalNumber, isStep: true))
-    let changes = engine.changeCount
+    if !isBusy { try engine.advance() }
+    let changes = ownChangeCount(of: conversation)
+    let outcome: Outcome
     do throws(EngineError) {
-      let outcome =
+      defer { journal.record(words: words, by: origin(conversation.journalNumber, isStep: true)) }
+      outcome =
         if let request {
           try session.execute(request: request)
         } else {
           try session.execute(words: words)
         }
-      finish(conversation, engine, changes, outcome)
-      return outcome
     } catch {
-      finish(changes, error)
+      finish(conversation, changes, error)
       throw error
     }
+    finish(conversation, changes, outcome)
+    return outcome
   }
 
   /// After a statement: whether it waits, whether it changed anything, whether an image is due.
-  private func finish(
-    _ conversation: HostedSession, _ engine: any Engine, _ changes: Int?, _ outcome: Outcome
-  ) {
+  private func finish(_ conversation: HostedSession, _ changes: Int?, _ outcome: Outcome) {
     if case .blocked = outcome {
       conversation.waitCount += 1
     }
-    noteChange(since: changes)
-    if journal.wantsImage || wasShortOfMemory { takeImage() }
+    noteChange(by: conversation, since: changes)
+    if journal.wantsImage || isImageDue || wasShortOfMemory { takeImage() }
   }
 
   private var wasShortOfMemory: Bool { recipe.budget.memoryStopCount != memoryStopCount }
 
   /// Finishes a failed statement. A failure with an external cause cannot be replayed, so an image
   /// is due immediately.
-  private func finish(_ changes: Int?, _ error: EngineError) {
-    noteChange(since: changes)
+  private func finish(_ conversation: HostedSession, _ changes: Int?, _ error: EngineError) {
+    noteChange(by: conversation, since: changes)
     switch wasShortOfMemory ? .interrupted : error.category {
     case .interrupted:
       journal.markLastInterrupted()
@@ -293,8 +301,14 @@ public final class EngineHost {
     }
   }
 
-  private func noteChange(since changes: Int?) {
-    if let changes, changes == engine.changeCount { return journal.markLastIdle() }
+  /// The engine's change count, without what others did while the session was paused.
+  private func ownChangeCount(of conversation: HostedSession) -> Int? {
+    engine.changeCount.map { $0 - conversation.othersChangeCount }
+  }
+
+  private func noteChange(by conversation: HostedSession, since changes: Int?) {
+    if let changes, changes == ownChangeCount(of: conversation) { return journal.markLastIdle() }
+    hasUnsettledChanges = true
     if !undone.isEmpty { undone.removeAll() }
     if !journal.isRecording { journal.noteUnrecorded(recipe.steps.last) }
   }
@@ -322,6 +336,7 @@ public final class EngineHost {
 
   /// Lets time act up to the clock's present reading.
   public func advance() throws(EngineError) {
+    guard !isBusy else { return }
     recipe.clock.set(clock)
     journal.record(.advance, isStep: false, by: origin(0, isStep: false))
     try engine.advance()
@@ -330,7 +345,16 @@ public final class EngineHost {
   }
 
   /// Writes the engine's buffers to the disk when no more input is pending.
-  public func settle() throws(EngineError) { try engine.settle() }
+  public func settle() throws(EngineError) {
+    if isBusy {
+      guard case .run = admission(of: .settle) else { return }
+    }
+    hasUnsettledChanges = false
+    try engine.settle()
+  }
+
+  /// When ``advance()`` next has something to do; nil if never, and while a statement is paused.
+  public var nextDeadlineMilliseconds: Int64? { isBusy ? nil : engine.nextDeadlineMilliseconds }
 
   public func cancelWait(of conversation: HostedSession) {
     recipe.clock.set(clock)

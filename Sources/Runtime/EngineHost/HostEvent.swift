@@ -9,9 +9,12 @@ public enum HostEvent {
 }
 
 extension EngineHost {
+  /// Events stay in the engine while one of its statements is paused.
+  private var hasEvents: Bool { !isBusy && !engine.events.isEmpty }
+
   /// Delivers events to the sessions that have a listener.
   public func notifyListeners() {
-    if engine.events.isEmpty { return }
+    if !hasEvents { return }
     let events = engine.events.take { existingSession(named: $0.session)?.listener != nil }
     for event in events { _ = hosted(event) }
   }
@@ -19,12 +22,12 @@ extension EngineHost {
   /// The events since the last call, in order, except those of closed sessions and those that go to
   /// a listener.
   public func takeEvents() -> [HostEvent] {
-    engine.events.isEmpty ? [] : engine.events.take().compactMap(hosted)
+    hasEvents ? engine.events.take().compactMap(hosted) : []
   }
 
   /// The messages pushed to one session.
   public func takePushes(of conversation: HostedSession) -> [HostEvent] {
-    if engine.events.isEmpty { return [] }
+    if !hasEvents { return [] }
     return engine.events.take { event in
       if case .finished = event { return false }
       return event.session == conversation.name
@@ -34,7 +37,7 @@ extension EngineHost {
 
   /// Waits that ended; messages stay.
   public func takeFinishedWaits() -> [HostEvent] {
-    if engine.events.isEmpty { return [] }
+    if !hasEvents { return [] }
     return engine.events.take { if case .finished = $0 { true } else { false } }
       .compactMap(hosted)
   }

@@ -14,6 +14,12 @@ public final class HostedSession {
   public internal(set) var isOpen = true
   /// The number of this session's statements that are still waiting.
   var waitCount = 0
+  /// The real time since its running statement was first paused; nil if it has not been.
+  package var pausedMilliseconds: Int?
+  /// Whether another session has asked its paused statement to stop.
+  package var isStopRequested = false
+  /// What others have added to the engine's change count while its statements were paused.
+  var othersChangeCount = 0
   /// Its number in the host's journal.
   let journalNumber: Int
   /// Stops the statement that this session runs, and none of another. Any thread may hold it.

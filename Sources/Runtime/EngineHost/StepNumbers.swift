@@ -7,6 +7,8 @@ public final class StepNumbers {
 
   public init() {}
 
+  package var isHeld: Bool { holdCount > 0 }
+
   /// The number of the current step, which is new unless the numbers are held.
   package func next() -> UInt64 {
     if holdCount == 0 { last += 1 }

@@ -28,7 +28,8 @@ public final class Connection {
   private var dialogue: (any ProtocolHandler)?
   private var input: [UInt8] = []
   private var start = 0
-  private var isReceiving = false
+  /// Its handler is in a call. Another stack sees this only while that call is suspended.
+  private(set) var isInCall = false
   /// The bytes to send to the client.
   public var output: [UInt8] = []
   /// Nothing more is taken from it, and when it has its output the socket is closed.
@@ -65,7 +66,7 @@ public final class Connection {
   }
 
   /// Whether there are bytes to send, or the connection must be closed.
-  var hasOutput: Bool { !output.isEmpty || isEnding }
+  var hasOutput: Bool { !isInCall && (!output.isEmpty || isEnding) }
 
   /// Whether the client keeps up with its output. After a false result, the caller is resumed once
   /// there is room.
@@ -91,14 +92,27 @@ public final class Connection {
       input += bytes
     }
     start = 0
+    isReady = true
     proceed()
   }
 
   /// Processes buffered input until a request has to wait.
   func proceed() {
-    guard !isReceiving, !isFrozen, let dialogue else { return }
-    isReceiving = true
-    defer { isReceiving = false }
+    guard !isFrozen else { return }
+    call { proceed($0) }
+  }
+
+  /// Calls the handler, unless it is in a call already.
+  private func call(_ work: (any ProtocolHandler) -> Void) {
+    guard !isInCall, let dialogue else { return }
+    isInCall = true
+    work(dialogue)
+    (isInCall, client.isCancelRequested) = (false, false)
+    // Other stacks may have run meanwhile, and have taken it off the list or seen its socket close.
+    if client.hasLeft { leave() } else if !isStirred { markReady(self) }
+  }
+
+  private func proceed(_ dialogue: any ProtocolHandler) {
     isReady = false
     // It was given away with the last delivery, and would grow by doubling from a few bytes.
     if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
@@ -118,8 +132,8 @@ public final class Connection {
 
   /// Lets the protocol handler check whether a delayed response can be sent now.
   func pollPending() {
-    guard client.wakeMilliseconds != nil, !isEnding, !isFrozen else { return }
-    dialogue?.pollPending()
+    guard client.wakeMilliseconds != nil, !isEnding, !isFrozen, !isInCall else { return }
+    call { $0.pollPending() }
     if client.wakeMilliseconds == nil { isReady = true }
   }
 
@@ -127,7 +141,7 @@ public final class Connection {
 
   /// How long its output is still held back, or its dialogue has nothing to look at; nil for ever.
   var millisecondsToDeadline: Int? {
-    guard !isFrozen else { return nil }
+    guard !isFrozen, !isInCall else { return nil }
     if let end = heldUntilNanoseconds {
       let now = now
       return end <= now ? 0 : Int((end - now + 999_999) / 1_000_000)
@@ -136,9 +150,10 @@ public final class Connection {
     return max(0, Int(wake - client.nowMilliseconds))
   }
 
-  /// Whether a paused node or `\fault` is delaying the client's output.
+  /// Whether a paused node, a paused statement or `\fault` is delaying the client's output.
   func isHeld() -> Bool {
     guard !isFrozen else { return true }
+    if client.workbench.hasPausedStatements, client.holdsResponses { return true }
     if let milliseconds = client.delayMilliseconds {
       heldUntilNanoseconds = now + UInt64(milliseconds) * 1_000_000
       client.delayMilliseconds = nil
@@ -148,7 +163,9 @@ public final class Connection {
     return now < heldUntilNanoseconds
   }
 
-  func interrupt() { dialogue?.interrupt() }
+  func interrupt() {
+    if isInCall { client.isCancelRequested = true } else { call { $0.interrupt() } }
+  }
 
   /// Closes the connection when the output has been sent.
   public func end() { isEnding = true }
@@ -159,9 +176,11 @@ public final class Connection {
     (isEnding, isFrozen, heldUntilNanoseconds) = (true, false, nil)
   }
 
-  /// Called when the socket has closed or is about to.
+  /// Called when the socket has closed or is about to. A suspended call ends first.
   func leave() {
-    isEnding = true
+    client.hasLeft = true
+    guard !isInCall else { return }
+    (isEnding, isInCall) = (true, true)
     client.leave()
     dialogue = nil
   }

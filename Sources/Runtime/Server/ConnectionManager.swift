@@ -14,6 +14,8 @@ public final class ConnectionManager {
   /// The connections that may have work or output, in the order in which they became active. Idle
   /// connections are not visited.
   private var stirred: [Connection] = []
+  /// The connections whose last output has been handed out, and which are still to be closed.
+  private var ended: [Int] = []
   /// Receives a connection's interrupt handle, which any thread may use.
   public var noteInterrupt: (_ id: Int, InterruptFlag.Holder) -> Void = { _, _ in }
 
@@ -126,6 +128,7 @@ public final class ConnectionManager {
   /// Processes due timers, resumes waiting clients, and returns the output to send.
   public func takeDeliveries() -> [Delivery] {
     isBusy = false
+    closeEnded()
     try? workbench.advanceDue()
     for number in cancellations.takeMissed() {
       guard let asker = connections.values.first(where: { $0.client.number == number }) else {
@@ -150,12 +153,16 @@ public final class ConnectionManager {
     }
     stirred.removeAll { !$0.isStirred }
     for delivery in deliveries where delivery.isLast {
-      close(delivery.id)
+      ended.append(delivery.id)
       // Others may have waited for what it held.
       isBusy = true
     }
+    // Closing a session may wait for a busy engine, which must not delay the deliveries.
+    if !workbench.hasPausedStatements { closeEnded() }
     return deliveries
   }
+
+  private func closeEnded() { while !ended.isEmpty { close(ended.removeFirst()) } }
 
   /// Delivers events and resumes finished waits until no more work results.
   private func tellAll() {
@@ -165,7 +172,7 @@ public final class ConnectionManager {
       isGoingOn = false
       for connection in stirred {
         connection.pollPending()
-        guard connection.isReady, !connection.isFrozen else { continue }
+        guard connection.isReady, !connection.isFrozen, !connection.isInCall else { continue }
         connection.proceed()
         isGoingOn = true
       }

@@ -42,6 +42,7 @@ extension Workbench {
   /// - Parameter host: is asked next. What is written to a source moves on when somebody looks
   ///   elsewhere, so a long script is not held up.
   package func advanceFlows(before host: EngineHost? = nil) {
+    guard !hasPausedStatements else { return }
     for index in flows.indices where !flows[index].isPaused {
       let family = flows[index].flow.sourceFamily
       if host?.family.name == family || sight(of: family) == flows[index].seen { continue }

@@ -4,7 +4,7 @@ import EngineHost
 extension Workbench {
   /// When the next engine has something to do, by the workbench's clock; nil if none ever has.
   public var nextDeadlineMilliseconds: Int64? {
-    (liveHosts + servers.map(\.host)).compactMap(\.engine.nextDeadlineMilliseconds).min()
+    (liveHosts + servers.map(\.host)).compactMap(\.nextDeadlineMilliseconds).min()
   }
 
   /// How long a caller may sleep before ``advanceDue()`` has something to do; nil for as long as it
@@ -18,7 +18,7 @@ extension Workbench {
   public func advanceDue() throws(EngineError) {
     let now = clock.nowMilliseconds
     for host in liveHosts + servers.map(\.host) {
-      guard let deadline = host.engine.nextDeadlineMilliseconds, deadline <= now else { continue }
+      guard let deadline = host.nextDeadlineMilliseconds, deadline <= now else { continue }
       try host.advance()
     }
   }

@@ -78,6 +78,10 @@ public final class Workbench {
   package var recordClient: ((_ label: String, _ line: String?) -> Void)?
   /// The faults configured for clients.
   package var clientFaults: [ClientFault] = []
+  /// Pauses long statements; nil unless clients are served.
+  public internal(set) var turns: Turns?
+  /// The last ``servedCluster(of:)`` of each family, which stands while its statement is paused.
+  var servedClusters: [Int: ServedCluster] = [:]
   /// The copies of a family's data that some clients use.
   var copies: [ClientCopy] = []
   /// Real servers that families are connected to.
@@ -145,12 +149,23 @@ public final class Workbench {
 
   /// Where a family's statements go: to a real server, or to its engine.
   package func spokenHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    if let server = chosenServer(of: familyIndex) { return server.host }
-    return try ownHost(familyIndex)
+    let host =
+      if let server = chosenServer(of: familyIndex) { server.host } else {
+        try openedHost(familyIndex)
+      }
+    guard !host.areSessionsReadable else { return host }
+    try waitForSessions(of: host)
+    return try spokenHost(familyIndex)
   }
 
-  /// The family's current engine in this process, opened if need be.
+  /// The family's current engine in this process, once none of its statements is paused.
   package func ownHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+    try turns?.wait { slots[familyIndex].current?.isBusy != true }
+    return try openedHost(familyIndex)
+  }
+
+  /// The family's current engine in this process, opened if need be. It may be busy.
+  func openedHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     if let host = slots[familyIndex].current { return host }
     let family = families[familyIndex]
     do throws(EngineError) {
@@ -164,7 +179,7 @@ public final class Workbench {
     {
       reportRepair?(engine.recovery.claim?.words ?? "")
     }
-    return try ownHost(familyIndex)
+    return try openedHost(familyIndex)
   }
 
   func openDisk(of family: Family, on disks: DiskProvider) throws(EngineError) -> any Disk {
@@ -203,14 +218,14 @@ public final class Workbench {
   public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
-    try spokenHost(familyIndex).hostedSession(named: session)
+    try hostedSession(named: session, at: try spokenHost(familyIndex))
   }
 
   /// The session that a line without a family's name goes to.
   public func currentSession() throws(EngineError) -> HostedSession {
-    if let found = currentFound, found.isOpen { return found }
+    if let found = currentFound, found.isOpen, !found.host.isBusy { return found }
     guard !families.isEmpty else { throw .noFamilies() }
-    let found = try spokenHost(currentFamilyIndex).hostedSession(named: currentSessionName)
+    let found = try hostedSession(family: currentFamilyIndex, session: currentSessionName)
     currentFound = found
     return found
   }
@@ -219,7 +234,8 @@ public final class Workbench {
   public var currentSessionIfOpen: HostedSession? {
     guard !families.isEmpty else { return nil }
     let host = chosenServer(of: currentFamilyIndex)?.host ?? slots[currentFamilyIndex].current
-    return host?.existingSession(named: currentSessionName)
+    guard let host, host.areSessionsReadable else { return nil }
+    return host.existingSession(named: currentSessionName)
   }
 
   /// Makes a session of a family the one that lines without a route go to.
@@ -251,7 +267,15 @@ public final class Workbench {
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
     do throws(EngineError) {
-      return try conversation.host.execute(statement, parameters: parameters, in: conversation)
+      if conversation.host.isBusy {
+        let text = statement.withUnsafeBufferPointer { Array($0) }
+        if let answer = try admit(.text(text, conversation.session), in: conversation) {
+          return answer
+        }
+      }
+      return try pausable(conversation) { () throws(EngineError) in
+        try conversation.host.execute(statement, parameters: parameters, in: conversation)
+      }
     } catch {
       lastFailure = FailureSnapshot(statement.withUnsafeBufferPointer { Array($0) }, error)
       throw error
@@ -265,12 +289,17 @@ public final class Workbench {
     lastSession = conversation
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
+    if conversation.host.isBusy,
+      let answer = try admit(.words(words, conversation.session), in: conversation)
+    {
+      return answer
+    }
     return try conversation.host.execute(words: words, in: conversation)
   }
 
   /// The explanation of the last statement; nil if there was none.
   package func why() -> (any Snapshot)? {
-    guard let lastSession, lastSession.isOpen else { return lastFailure }
+    guard let lastSession, lastSession.isOpen, !lastSession.host.isBusy else { return lastFailure }
     let session = lastSession.session
     guard let lastFailure else { return session.why() }
     return session.whyRefused() ?? lastFailure
@@ -284,12 +313,19 @@ public final class Workbench {
 
   /// Gives up the wait of a session.
   public func cancelWait(of conversation: HostedSession) {
-    conversation.host.cancelWait(of: conversation)
+    turns?.waitUninterrupted { !conversation.host.isBusy }
+    if conversation.isOpen { conversation.host.cancelWait(of: conversation) }
   }
 
   /// Closes a session: it rolls back, unsubscribes, and frees its name.
   package func closeHostedSession(_ conversation: HostedSession) {
-    conversation.host.close(conversation)
+    turns?.waitUninterrupted {
+      guard conversation.isOpen,
+        case .wait = conversation.host.admission(of: .close(conversation.session))
+      else { return true }
+      return false
+    }
+    if conversation.isOpen { conversation.host.close(conversation) }
   }
 
   /// Closes the engines. In-memory data is left for process exit to free, which is faster.

@@ -99,6 +99,7 @@ struct Interactive {
       terminal?.repaintIfDue()
       sleep(milliseconds)
     }
+    console.workbench.turns?.mayWait = false
     while !console.isQuitting, !console.output.isClosed {
       Signals.interrupt.clear()
       console.flushBeforeWaiting()
@@ -193,7 +194,9 @@ struct Interactive {
       console.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
     }
     // Of a pasted block every statement runs, as if each had been typed.
+    console.workbench.turns?.mayWait = true
     runningLine.accompany { _ = console.runText(text, keepsGoing: true) }
+    console.workbench.turns?.mayWait = false
     if let problem = console.statementLog?.takeProblem() {
       console.errors.write(problem + "\n")
       console.errors.flush()

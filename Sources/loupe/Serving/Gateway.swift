@@ -25,30 +25,34 @@ final class Gateway {
   /// Whether cluster time follows the wall clock.
   var runsClusterTime = false
   private let control: ControlServer
+  let fibers: Fibers
+  /// The events that have been taken from the sockets and not yet handled, last first.
+  private var events: [SocketEvent] = []
   private var controlSocket: ControlSocket?
   private let errors: DescriptorOutput
   private var lastWarning = ""
   /// There is no prompt, so Ctrl-C ends the process.
-  private var ownsMainLoop = false
+  var ownsMainLoop = false
 
   /// - Parameter tls: nil if there is no certificate.
   init(
     _ workbench: Workbench, host: String, tls: TLSContext?, control: ControlServer,
-    errors: DescriptorOutput
+    fibers: Fibers, errors: DescriptorOutput
   ) {
     reception = ConnectionManager(
       workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
       offersTLS: tls != nil)
     (self.workbench, self.host, self.control, self.errors) = (workbench, host, control, errors)
+    self.fibers = fibers
     let cancellations = reception.cancellations
     TerminalSignals.install()
     server = SocketServer(
       tls: tls, handleEarly: { cancellations.handleEarly(at: $0, for: services) },
-      wake: { TerminalSignals.wake() })
+      interrupt: workbench.interrupt, wake: { TerminalSignals.wake() })
     reception.noteInterrupt = { [server] id, interrupt in server.set(interrupt, for: id) }
     workbench.didChangeCluster = { [weak self] in _ = self?.followClusters() }
     control.serveClients = { [unowned self] milliseconds in
-      serveOnce(waitingAtMost: min(milliseconds, millisecondsToDeadline ?? milliseconds))
+      serve(waitingAtMost: milliseconds)
       if ownsMainLoop, Signals.farewell.isSet { workbench.interrupt.set() }
     }
   }
@@ -129,9 +133,11 @@ final class Gateway {
 
   /// Processes all input and sends all output. A control request is answered last, when its effect
   /// on ports and connections is complete.
-  func serve() {
+  func serveArrived() {
     followClusters()
-    for event in server.takeEvents() { handle(event) }
+    // A suspended stack may have left some, and they come first.
+    events.insert(contentsOf: server.takeEvents().reversed(), at: 0)
+    while let event = events.popLast() { handle(event) }
     var hasChanged = true
     while hasChanged {
       let deliveries = reception.takeDeliveries()
@@ -169,23 +175,8 @@ final class Gateway {
     }
   }
 
-  /// How long nothing has to be done unless something comes in; nil for ever.
-  var millisecondsToDeadline: Int? { reception.isBusy ? 0 : reception.millisecondsToDeadline }
-
-  /// Serves until the process is asked to end, or `isDone` says so.
-  func run(until isDone: () -> Bool = { false }) {
-    ownsMainLoop = true
-    while !Signals.farewell.isSet, !Signals.interrupt.isFinal, !isDone() {
-      serveOnce(waitingAtMost: millisecondsToDeadline)
-    }
-  }
-
-  private func serveOnce(waitingAtMost milliseconds: @autoclosure () -> Int?) {
-    server.look { TerminalSignals.rest(milliseconds: milliseconds(), or: server.descriptor) }
-    serve()
-  }
-
   func close() {
+    endTurns()
     workbench.didChangeCluster = nil
     controlSocket.take()?.remove()
     control.finish()

@@ -39,6 +39,24 @@ final class IntervalTimer: StatementTimer {
     #endif
   }
 
+  /// Stops the timer.
+  /// - Returns: the milliseconds that were left; nil if it was not running.
+  func suspend() -> Int64? {
+    #if canImport(Glibc)
+      var left = itimerspec()
+      guard isMade, timer_gettime(timer, &left) == 0 else { return nil }
+      let nanoseconds = Int64(left.it_value.tv_sec) * 1_000_000_000 + Int64(left.it_value.tv_nsec)
+    #else
+      var left = itimerval()
+      getitimer(ITIMER_VIRTUAL, &left)
+      let nanoseconds =
+        Int64(left.it_value.tv_sec) * 1_000_000_000 + Int64(left.it_value.tv_usec) * 1_000
+    #endif
+    guard nanoseconds > 0 else { return nil }
+    stop()
+    return (nanoseconds + 999_999) / 1_000_000
+  }
+
   func stop() {
     #if canImport(Glibc)
       set(itimerspec())

@@ -26,6 +26,8 @@ enum Signals {
   static let farewell = InterruptFlag()
   /// Set when the time given by `--timeout` is over.
   static let timeLimit = InterruptFlag()
+  /// Set when a child process may have ended.
+  static let childChanged = InterruptFlag()
   private static let termination = InterruptFlag()
   private static let hangUp = InterruptFlag()
 
@@ -65,7 +67,23 @@ enum Signals {
   }
 
   /// The end of a program that was started ends a rest.
-  static func wakeWhenChildEnds() { handle(SIGCHLD) { _ in TerminalSignals.wake() } }
+  static func wakeWhenChildEnds() {
+    childChanged.set()
+    handle(SIGCHLD) { _ in
+      Signals.childChanged.set()
+      TerminalSignals.wake()
+    }
+  }
+
+  /// Delays Ctrl-C until `work` has ended.
+  static func withCtrlCBlocked(_ work: () -> Void) {
+    var (blocked, before) = (sigset_t(), sigset_t())
+    sigemptyset(&blocked)
+    sigaddset(&blocked, SIGINT)
+    sigprocmask(SIG_BLOCK, &blocked, &before)
+    work()
+    sigprocmask(SIG_SETMASK, &before, nil)
+  }
 
   private static func end(_ asked: InterruptFlag) {
     if let status = endingStatus {

@@ -34,7 +34,7 @@ extension Console {
     text += HostedSession.suffix(of: workbench.currentSessionName)
     if let conversation = workbench.currentSessionIfOpen {
       text += conversation.session.prompting?.promptMark ?? ""
-      let unsafeCount = conversation.host.engine.exposure.recordCount
+      let unsafeCount = conversation.host.isBusy ? 0 : conversation.host.engine.exposure.recordCount
       if unsafeCount > 0 { text += "*\(unsafeCount)" }
       if conversation.isWaiting { text += "…" }
     }

@@ -138,29 +138,29 @@ public final class ControlServer {
     return hasRun
   }
 
-  /// Lends the console to a request. The prompt keeps its own family and session.
+  /// Lends the console to a request.
   private func withConsole(of call: Call, _ work: () -> Void) {
-    let prompt = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
     running = call
     call.presentation.isRedirected = console.redirection != nil
     (console.presentation, console.keepsGoing) = (
       call.presentation, call.request?.keepsGoing == true
     )
-    workbench.returnTo(family: call.route.family, session: call.route.session)
-    workbench.interrupt.clear()
-    work()
-    workbench.interrupt.clear()
-    console.flushBeforeWaiting()
+    var route = call.route
+    workbench.lendShell(to: &route, isAbandoned: { [unowned self] in !owns(call.id) }) {
+      workbench.interrupt.clear()
+      work()
+      workbench.interrupt.clear()
+      console.flushBeforeWaiting()
+    }
     if output.isClosed {
       output.bytes = []
       fail(call, "the result is larger than 128 MB", hint: "`\\o FILE` writes results to a file.")
     }
-    call.route = (workbench.currentFamilyIndex, workbench.currentSessionName)
+    call.route = route
     call.presentation = console.presentation
     call.response.output += output.bytes
     call.response.errors += errors.bytes
     (output.bytes, errors.bytes, running) = ([], [], nil)
-    workbench.returnTo(family: prompt.family, session: prompt.session)
   }
 
   private func step(_ call: Call) {

@@ -74,6 +74,17 @@ struct MetaCommand: Sendable {
   var argument: ArgumentKind = .none
   var run: @Sendable (MetaCall) throws(EngineError) -> Outcome?
 
+  /// Whether it may start while a client's statement is paused. Such a command uses no engine, or
+  /// waits for the one that it uses. All others wait for every engine.
+  var runsBesideStatements: Bool {
+    [.results, .engine, .faults].contains(group) || Self.independentNames.contains(name)
+  }
+
+  private static let independentNames: Set = [
+    "clients", "echo", "families", "help", "history", "pane", "panes", "qecho", "quit", "session",
+    "set", "unset", "view", "warn", "watch",
+  ]
+
   /// Every command, in the order in which `\help` shows them.
   static let all: [MetaCommand] =
     sessionCommands + serverCommands + clientCommands + [guideCommand] + folderCommands + [
@@ -132,6 +143,7 @@ struct MetaCall {
     if console?.restriction != nil, command.name != "unrestrict" {
       throw .usage("commands are restricted; only \\unrestrict KEY is allowed")
     }
+    if !command.runsBesideStatements { try workbench.waitForStatements() }
     workbench.budget.statement.set(Array("\\\(command.name) \(rest)".utf8).span)
     return try command.run(self)
   }

@@ -61,7 +61,7 @@ private enum ClientList {
       batch.append(workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""))
       batch.append(client.address)
       batch.append(client.program.isEmpty ? nil : client.program)
-      batch.append(client.isWaiting ? "waits" : nil)
+      batch.append(client.isWaiting ? "waits" : client.isRunning ? "runs" : nil)
       batch.append("\(client.statementCount)")
       batch.append(client.lastStatementText)
     }
@@ -76,7 +76,9 @@ private enum ClientList {
       throw EngineError(
         "reference", .reference, "there is no client '\(word)'", hint: "\\clients lists them")
     }
-    guard let why = client.why() else { return .said("client \(word) has not run anything yet") }
+    guard let why = try client.why() else {
+      return .said("client \(word) has not run anything yet")
+    }
     return .view(name: "why", why)
   }
 }

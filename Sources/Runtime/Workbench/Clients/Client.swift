@@ -27,6 +27,10 @@ public final class Client {
   public var wakeMilliseconds: Int64?
   /// The engine is not the one that it spoke to: a real server would have closed the connection.
   public var isLost = false
+  /// Set by a cancel request while the client's statement is paused or waits for a busy engine.
+  public var isCancelRequested = false
+  /// The connection has closed, so a paused statement is interrupted.
+  public var hasLeft = false
   /// The delay for the client's next response. The connection consumes it.
   public var delayMilliseconds: Int?
   /// Receives the messages pushed to a session.
@@ -94,6 +98,12 @@ public final class Client {
 
   public var isWaiting: Bool { sessions.contains { $0.isWaiting } }
 
+  /// Whether its statement is paused.
+  package var isRunning: Bool { sessions.contains { $0.isRunning } }
+
+  /// Whether its responses must wait until a busy engine has written its log.
+  package var holdsResponses: Bool { sessions.contains { $0.host.holdsResponses } }
+
   /// Chooses the copy, or the data itself, that sessions are asked for from here on. A copy is made
   /// if need be, of the data as it is now, and goes with its last client.
   public func useCopy(named name: String?) throws(EngineError) {
@@ -127,8 +137,8 @@ public final class Client {
   /// Whether the family's own data, rather than a copy, has a database of exactly this name.
   public func hasDatabase(named name: String) throws(EngineError) -> Bool {
     let host = try workbench.host(of: familyIndex, copy: nil)
-    let conversation = try host.hostedSession(named: sessionName(".lookup"))
-    defer { host.close(conversation) }
+    let conversation = try workbench.hostedSession(named: sessionName(".lookup"), at: host)
+    defer { workbench.closeHostedSession(conversation) }
     let words = ["has", "database", name].map { Array($0.utf8) }
     guard case .value(.boolean(true))? = try conversation.session.peek(words: words) else {
       return false
@@ -182,7 +192,10 @@ public final class Client {
   }
 
   /// The path that the last statement of the first session took.
-  package func why() -> (any Snapshot)? { sessions.first?.session.why() }
+  package func why() throws(EngineError) -> (any Snapshot)? {
+    try workbench.turns?.wait { sessions.first?.host.isBusy != true }
+    return sessions.first?.session.why()
+  }
 
   /// The `\fault` action for the statement that was just noted.
   func takeFault() -> ClientFault.Action? {

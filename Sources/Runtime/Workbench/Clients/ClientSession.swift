@@ -13,14 +13,14 @@ public final class ClientSession {
   /// The copy that it works with; nil for the data itself.
   let copyName: String?
   private let client: Client
-  private let host: EngineHost
+  let host: EngineHost
   private var conversation: HostedSession
   private var takeAnswer: ((Answer) -> Void)?
 
   init(named name: String, of client: Client, at host: EngineHost) throws(EngineError) {
     (self.name, self.client, self.host) = (name, client, host)
     copyName = client.copyName
-    conversation = try host.hostedSession(named: name)
+    conversation = try client.workbench.hostedSession(named: name, at: host)
     listen()
   }
 
@@ -29,13 +29,20 @@ public final class ClientSession {
   /// A statement of it waits.
   public var isWaiting: Bool { takeAnswer != nil }
 
+  var isRunning: Bool { conversation.pausedMilliseconds != nil }
+
   /// Stops the statement that it runs. Any thread may.
   public var interrupt: InterruptFlag.Holder { conversation.interrupt }
 
   /// The engine's session, for information that needs no execution.
   public var session: any Session {
+    waitForSessions()
     _ = try? present()
     return conversation.session
+  }
+
+  private func waitForSessions() {
+    if host.isBusy { client.workbench.turns?.waitUninterrupted { host.areSessionsReadable } }
   }
 
   /// Runs one statement as typed.
@@ -45,7 +52,8 @@ public final class ClientSession {
   ) {
     client.note(statement)
     record { ClientRecording.line(of: statement.withUnsafeBufferPointer { Array($0) }) }
-    answer(take) { (conversation) throws(EngineError) in
+    let text = host.isBusy ? statement.withUnsafeBufferPointer { Array($0) } : []
+    answer(take, asking: { .text(text, $0) }) { (conversation) throws(EngineError) in
       try host.execute(statement, parameters: parameters, in: conversation)
     }
   }
@@ -65,7 +73,7 @@ public final class ClientSession {
   ) {
     client.note(words)
     record(form, words: words)
-    answer(take) { (conversation) throws(EngineError) in
+    answer(take, asking: { .words(words, $0) }) { (conversation) throws(EngineError) in
       try host.execute(words: words, in: conversation)
     }
   }
@@ -78,7 +86,7 @@ public final class ClientSession {
   ) {
     client.note(request.summary)
     if client.workbench.recordClient != nil { record(form(), words: request.storedWords) }
-    answer(take) { (conversation) throws(EngineError) in
+    answer(take, asking: { .request(request, $0) }) { (conversation) throws(EngineError) in
       try host.execute(request: request, in: conversation)
     }
   }
@@ -94,15 +102,27 @@ public final class ClientSession {
   /// Runs a command that the protocol needs and the client did not send, and that never waits.
   /// It is not counted, recorded, or subject to `\fault`.
   public func runUnlisted(words: [String]) throws(EngineError) -> Outcome {
-    let conversation = try present()
+    let words = words.map { Array($0.utf8) }
     client.workbench.interrupt.clear()
+    if host.isBusy, let answer = try admit({ .words(words, $0) }) { return answer }
+    let conversation = try present()
     defer { conversation.interrupt.end() }
-    return try host.execute(words: words.map { Array($0.utf8) }, in: conversation)
+    return try host.execute(words: words, in: conversation)
+  }
+
+  /// Waits until the busy engine admits some work of this session.
+  /// - Returns: the result that the engine gives in place of running it, if any.
+  private func admit(_ work: (any Session) -> PendingWork) throws(EngineError) -> Outcome? {
+    let workbench = client.workbench
+    workbench.turns?.context.client = client
+    defer { workbench.turns?.context.client = nil }
+    return try workbench.admit({ () throws(EngineError) in work(try present().session) }, to: host)
   }
 
   /// Writes a request down where `\record` is on.
   private func record(_ line: () -> String?) {
     guard let record = client.workbench.recordClient else { return }
+    waitForSessions()
     let label = host.family.name + HostedSession.suffix(of: name)
     record(label, line().map(closed))
   }
@@ -119,10 +139,13 @@ public final class ClientSession {
   }
 
   private func answer(
-    _ take: @escaping (Answer) -> Void,
+    _ take: @escaping (Answer) -> Void, asking pending: (any Session) -> PendingWork,
     _ work: (HostedSession) throws(EngineError) -> Outcome
   ) {
+    let workbench = client.workbench
     do throws(EngineError) {
+      workbench.interrupt.clear()
+      if host.isBusy, let answer = try admit(pending) { return take(.success(answer)) }
       let conversation = try present()
       switch client.takeFault() {
       case .drop?:
@@ -132,10 +155,11 @@ public final class ClientSession {
       case .error(let code, let message)?: try fail(conversation, code, message)
       case nil: break
       }
-      client.workbench.interrupt.clear()
-      if !client.workbench.flows.isEmpty { client.workbench.advanceFlows(before: host) }
+      if !workbench.flows.isEmpty { workbench.advanceFlows(before: host) }
       defer { conversation.interrupt.end() }
-      let outcome = try work(conversation)
+      let outcome = try workbench.pausable(conversation, for: client) { () throws(EngineError) in
+        try work(conversation)
+      }
       guard case .blocked = outcome else { return take(.success(outcome)) }
       takeAnswer = take
     } catch {
@@ -152,6 +176,7 @@ public final class ClientSession {
   private func fail(_ conversation: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
+    client.workbench.turns?.waitUninterrupted { !host.isBusy }
     let injected = EngineError(code, .conflict, message)
     let support = host.family.support(FaultSupport.self)
     if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
@@ -177,7 +202,10 @@ public final class ClientSession {
   }
 
   /// The family's change counter, for detecting new changes; nil if it has none.
-  public var changeCount: Int? { host.engine.changeCount }
+  public var changeCount: Int? {
+    waitForSessions()
+    return host.engine.changeCount
+  }
 
   /// Reattaches the session after time travel, so that pushed messages and the end of any remaining
   /// wait arrive here.
@@ -230,9 +258,10 @@ public final class ClientSession {
   public func next(of rows: any RowSource) throws(EngineError) -> RowBatch? {
     guard rows.isStreaming else { return try rows.nextBatch() }
     client.workbench.interrupt.clear()
+    if host.isBusy { _ = try admit { .read($0) } }
     conversation.interrupt.begin()
     defer { conversation.interrupt.end() }
-    return try rows.nextBatch()
+    return try client.workbench.pausable(conversation, for: client, rows.nextBatch)
   }
 
   /// Cancels the wait and responds with an error.
@@ -247,12 +276,12 @@ public final class ClientSession {
   public func cancelWait() {
     guard takeAnswer != nil else { return }
     takeAnswer = nil
-    if conversation.isOpen { host.cancelWait(of: conversation) }
+    if conversation.isOpen { client.workbench.cancelWait(of: conversation) }
   }
 
   /// Rolls back, unsubscribes, and frees the name.
   public func close() {
     cancelWait()
-    if conversation.isOpen { host.close(conversation) }
+    if conversation.isOpen { client.workbench.closeHostedSession(conversation) }
   }
 }

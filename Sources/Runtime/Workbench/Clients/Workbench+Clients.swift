@@ -16,6 +16,11 @@ extension Workbench {
       copies[index].clientCount += 1
       return
     }
+    guard slots[familyIndex].current?.isBusy != true else {
+      _ = try ownHost(familyIndex)
+      // Another client may have made the copy during that wait.
+      return try joinCopy(named: name, of: familyIndex)
+    }
     let host = try copyOfHost(familyIndex)
     // The sessions of others came along with what they have locked, and nobody would end them.
     for conversation in host.hostedSessions { host.close(conversation) }
@@ -37,7 +42,7 @@ extension Workbench {
   /// The engine of a copy, or the family's current one.
   func host(of familyIndex: Int, copy name: String?) throws(EngineError) -> EngineHost {
     if let name, let index = copyIndex(name, familyIndex) { return copies[index].host }
-    return try ownHost(familyIndex)
+    return try openedHost(familyIndex)
   }
 
   /// Every engine that may have pending work or events.
@@ -48,7 +53,7 @@ extension Workbench {
   ///   sessions open for now.
   public func notifyClients(lastNumber: Int? = nil) {
     for client in clients { client.keepUp() }
-    for host in liveHosts {
+    for host in liveHosts where !host.isBusy {
       if let lastNumber { closeAbandonedSessions(at: host, lastNumber) }
       host.notifyListeners()
     }

@@ -6,10 +6,12 @@ extension Workbench {
   /// The cluster that a family's clients reach, and its host; nil for a single node.
   package func servedCluster(of familyIndex: Int) -> (host: EngineHost, cluster: ServedCluster)? {
     // This runs for every batch of requests. A cluster is never a family's only fork.
-    guard slots[familyIndex].forks.count > 1, let host = slots[familyIndex].current,
-      let cluster = ServedCluster(host.engine)
-    else { return nil }
-    return (host, cluster)
+    guard slots[familyIndex].forks.count > 1, let host = slots[familyIndex].current else {
+      if !servedClusters.isEmpty { servedClusters[familyIndex] = nil }
+      return nil
+    }
+    if !host.isBusy { servedClusters[familyIndex] = ServedCluster(host.engine) }
+    return servedClusters[familyIndex].map { (host, $0) }
   }
 
   /// Gives a cluster its nodes' ports, and lets its time follow the clock or not. The command joins
@@ -17,6 +19,7 @@ extension Workbench {
   package func announce(
     address: String, ports: [Int], followsClock: Bool, to host: EngineHost
   ) throws(EngineError) {
+    guard !host.isBusy else { return }
     let command = ServedCluster.command(host: address, ports: ports, followsClock: followsClock)
     let conversation = try host.hostedSession(named: ClusterCommand.sessionName)
     _ = try host.continueStep(with: Array("\\\(command)".utf8).span, in: conversation)

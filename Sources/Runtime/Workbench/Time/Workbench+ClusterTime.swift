@@ -5,7 +5,7 @@ import Topologies
 extension Workbench {
   /// The simulated time of the cluster that commands are for; nil if none is open.
   package var clusterTime: ClusterTime? {
-    let hosts = openHostsByFamily.filter { isReplicated($0.familyIndex) }
+    let hosts = openHostsByFamily.filter { isReplicated($0.familyIndex) && !$0.host.isBusy }
     let current = hosts.first { $0.familyIndex == currentFamilyIndex }
     return (current ?? (hosts.count == 1 ? hosts[0] : nil)).flatMap { ClusterTime($0.host.engine) }
   }

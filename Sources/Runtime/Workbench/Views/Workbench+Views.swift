@@ -92,7 +92,8 @@ extension Workbench {
 
   /// The names of the nodes of a family's cluster; none if it runs on one node.
   package func nodeNames(of familyIndex: Int) -> [String] {
-    slots[familyIndex].current.map { NodeViews.nodeNames(of: $0.engine) } ?? []
+    guard let host = slots[familyIndex].current, !host.isBusy else { return [] }
+    return NodeViews.nodeNames(of: host.engine)
   }
 
   /// - Throws: `usage` unless the family's cluster has the node.

@@ -65,6 +65,9 @@ final class PulledRows: RowSource {
   /// Whether a session's query still has rows to produce.
   func isRunning(in session: SQLSession) -> Bool { run != nil && self.session === session }
 
+  /// The plan, if it is this session's and still running.
+  func plan(of session: SQLSession) -> StatementPlan? { isRunning(in: session) ? plan : nil }
+
   /// What VACUUM must leave alone.
   var view: ReadView? { run?.context.visibility.view }
 
@@ -120,24 +123,29 @@ final class PulledRows: RowSource {
 extension LogicalPlan {
   /// Whether nothing but the answer tells that the plan has run: no row is written or locked, no
   /// function draws from a sequence or from randomness, or runs statements of its own.
-  var canBePulled: Bool {
+  var canBePulled: Bool { onlyReads(orCalls: []) }
+
+  /// Like ``canBePulled``, but allows calls of some built-in functions.
+  func onlyReads(orCalls names: Set<String>) -> Bool {
     switch self {
     case .modify, .lockRows: return false
     default: break
     }
-    return expressions.allSatisfy(\.onlyReads) && inputs.allSatisfy(\.canBePulled)
+    return expressions.allSatisfy { $0.onlyReads(orCalls: names) }
+      && inputs.allSatisfy { $0.onlyReads(orCalls: names) }
   }
 }
 
 extension BoundExpression {
-  fileprivate var onlyReads: Bool {
+  fileprivate func onlyReads(orCalls names: Set<String>) -> Bool {
     switch self {
     case .call(let call):
       if case .routine = call.body { return false }
-      guard call.volatility != .volatile else { return false }
-    case .subquery(let subquery): guard subquery.plan.plan.canBePulled else { return false }
+      guard call.volatility != .volatile || names.contains(call.name) else { return false }
+    case .subquery(let subquery):
+      guard subquery.plan.plan.onlyReads(orCalls: names) else { return false }
     default: break
     }
-    return children.allSatisfy(\.onlyReads)
+    return children.allSatisfy { $0.onlyReads(orCalls: names) }
   }
 }

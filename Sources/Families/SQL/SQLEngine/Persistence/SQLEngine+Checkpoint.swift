@@ -50,7 +50,7 @@ extension SQLEngine {
     if database.log.log?.segmentSizeBytes ?? 0 >= DiskReserve.sizeBytes {
       database.log.reserve.keep(on: environment.disk)
     }
-    guard database.log.wantsCheckpoint(database.heaps) else { return }
+    guard pausedRuns.isEmpty, database.log.wantsCheckpoint(database.heaps) else { return }
     do throws(EngineError) { try checkpoint(usesReserve: false) } catch {
       session.notices.append("the automatic checkpoint failed: \(error.message)")
       database.log.log?.postponeCheckpoint()

@@ -122,6 +122,7 @@ final class StatementPlan {
     var count = found ?? 0
     if found == nil {
       let pulls = canBePulled && session.pullsRows
+      if canBePulled, session.run?.statement.isQuery == true { session.run?.readingPlan = self }
       let stream = try node.open(context)
       while let batch = try stream.next() {
         try appendCells(of: batch, to: &rows, session, forms)

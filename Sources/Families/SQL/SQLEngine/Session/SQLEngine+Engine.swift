@@ -4,6 +4,7 @@ import Storage
 /// What the shell asks of the engine between statements.
 extension SQLEngine {
   func advance() throws(EngineError) {
+    if hasPostponedWaits { settleWaits() }
     terminateIdleSessions()
     endOverdueWaits()
     guard failure == nil, let due = database.log.nextSyncMilliseconds,
@@ -16,6 +17,7 @@ extension SQLEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
+    if hasPostponedWaits { return environment.time.nowMilliseconds }
     let sync = failure == nil ? database.log.nextSyncMilliseconds : nil
     return [nextWaitDeadline, idleCheckMilliseconds, sync].compactMap { $0 }.min()
   }

@@ -17,6 +17,8 @@ extension SQLEngine {
 
   /// Runs all statements whose wait is over, oldest first, until none is left.
   func settleWaits() {
+    hasPostponedWaits = !pausedRuns.isEmpty
+    guard !hasPostponedWaits else { return }
     if !pendingSignals.isEmpty { deliverSignals() }
     var index = 0
     while index < waiting.count {

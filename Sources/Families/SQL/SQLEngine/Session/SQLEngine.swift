@@ -45,6 +45,9 @@ final class SQLEngine: Engine {
   var waiting: [SQLSession] = []
   /// The rows of the last query, if they are still being made and read.
   weak var pulledRows: PulledRows?
+  var pausedRuns: [PausedRun] = []
+  /// ``settleWaits()`` has been skipped because a statement was paused.
+  var hasPostponedWaits = false
   var events = EventQueue()
   /// Sent by the statement that runs. See ``SessionSignals``.
   var pendingSignals: [(signal: SessionSignals.Signal, target: SQLSession)] = []

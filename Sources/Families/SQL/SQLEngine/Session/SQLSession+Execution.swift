@@ -227,7 +227,8 @@ extension SQLSession {
     transaction.commandID = start.commandID
     try takeView(for: run.statement, transaction)
     // A serializable transaction must know what is read before it ends.
-    pullsRows = run.statement.givesRowsOfQuery && transaction.serializable == nil
+    pullsRows =
+      run.statement.givesRowsOfQuery && transaction.serializable == nil && engine.pausedRuns.isEmpty
     defer { pullsRows = false }
     let outcome = try answer(run)
     try catalogEditor.readBackDefinitions(from: start.undo.catalogCount)

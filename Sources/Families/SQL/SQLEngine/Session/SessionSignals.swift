@@ -3,7 +3,8 @@ import EngineAPI
 /// Runs `pg_cancel_backend` and `pg_terminate_backend`.
 ///
 /// A signal takes effect when the statement that sent it ends or starts to wait, because it can
-/// wake other statements, and only one statement runs at a time.
+/// wake other statements, and only one statement runs at a time. A paused statement is
+/// interrupted at once.
 ///
 /// **Source:** PostgreSQL 15, manual, "Server Signaling Functions".
 struct SessionSignals {
@@ -18,6 +19,7 @@ struct SessionSignals {
       else { return .refused }
       try requirePermission(to: signal, target)
       if target === session, signal == .cancel { throw .canceled }
+      session.engine.pausedRuns.first { $0.session === target }?.interrupt?()
       session.engine.pendingSignals.append((signal, target))
       if target === session { throw .terminated }
       return .done

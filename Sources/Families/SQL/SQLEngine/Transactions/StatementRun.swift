@@ -24,6 +24,8 @@ final class StatementRun {
   var waitsInGuardedBlock = false
   /// Nil unless `pg_stat_statements` counts the statement.
   var sample: StatementSample?
+  /// The plan that it runs, if it is a query without effects.
+  var readingPlan: StatementPlan?
   /// It has been stopped by a wait, and is run anew.
   var isRepeated = false
   /// What the statement sees, if its transaction does not keep one view for all.

@@ -175,6 +175,7 @@ extension SQLEngine {
   /// transaction has written to wait for its end: only then is it known what is dead. Where several
   /// write at once that end may never come, so such a table waits for twice as many only.
   func vacuumWhereDue() {
+    guard pausedRuns.isEmpty else { return }
     forgetOldTransactions()
     guard !database.vacuumDue.isEmpty else { return }
     for id in database.vacuumDue.sorted() {

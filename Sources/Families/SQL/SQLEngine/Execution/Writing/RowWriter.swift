@@ -40,6 +40,7 @@ final class RowWriter {
     guard let transaction = session.transaction else {
       throw .internalError("a change without a transaction")
     }
+    try session.waitForPausedReaders(of: plan.relation.id)
     self.plan = plan
     self.context = context
     heap = plan.heap

@@ -1,0 +1,52 @@
+import EngineAPI
+
+/// Statements that are paused in a poll of their budget, and what may use the engine meanwhile.
+extension EngineHost {
+  /// Whether a statement is paused. The engine may then be called only as ``admission(of:)`` says.
+  public var isBusy: Bool { !pausedSessions.isEmpty }
+
+  /// False inside ``runStep(named:sizeBytes:_:)``, where no other statement would be journaled.
+  package var allowsPauses: Bool { !journal.isPaused }
+
+  /// Whether sessions that are not paused may be read, as wire protocols and the prompt do.
+  public var areSessionsReadable: Bool { !isBusy || engine is any InterleavingEngine }
+
+  /// Whether responses must be held back, because changes are not yet written to the disk.
+  public var holdsResponses: Bool { isBusy && hasUnsettledChanges }
+
+  /// The engine's decision about work that arrives now.
+  public func admission(of work: PendingWork) -> Admission {
+    var others = pausedSessions
+    if case .resume(let session) = work { others.removeAll { $0.session === session } }
+    guard !others.isEmpty else { return .run }
+    guard let engine = engine as? any InterleavingEngine else { return .wait }
+    let paused = others.map { other in
+      PausedStatement(
+        session: other.session,
+        elapsedMilliseconds: other.pausedMilliseconds ?? 0,
+        interrupt: { other.isStopRequested = true })
+    }
+    return engine.admission(of: work, beside: paused)
+  }
+
+  /// Marks a session's running statement as paused.
+  /// - Returns: a function that must be called before the statement continues.
+  package func pause(_ conversation: HostedSession) -> () -> Void {
+    let age = conversation.pausedMilliseconds ?? 0
+    conversation.pausedMilliseconds = age
+    let place = pausedSessions.firstIndex { $0.pausedMilliseconds ?? 0 < age }
+    pausedSessions.insert(conversation, at: place ?? pausedSessions.count)
+    let restoreClock = clock.setAside()
+    let interleaving = engine as? any InterleavingEngine
+    let restoreEngine = interleaving?.setAsideStatement(of: conversation.session)
+    let changeCount = interleaving?.changeCount ?? 0
+    return { [self] in
+      pausedSessions.removeAll { $0 === conversation }
+      let othersChangeCount = (interleaving?.changeCount ?? 0) - changeCount
+      conversation.othersChangeCount += othersChangeCount
+      if othersChangeCount != 0 { isImageDue = true }
+      restoreClock()
+      restoreEngine?()
+    }
+  }
+}

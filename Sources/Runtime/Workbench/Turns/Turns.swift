@@ -1,0 +1,152 @@
+import EngineAPI
+import EngineHost
+
+/// What a serving process provides so that its one thread can switch between stacks.
+public protocol TurnSource: AnyObject {
+  /// Lets the others run once, and returns.
+  func yield()
+  /// Real time, even if the workbench's clock is virtual.
+  var nowMilliseconds: Int64 { get }
+  /// Stops the statement timer.
+  /// - Returns: the milliseconds that it had left; nil if it was not running.
+  func suspendTimer() -> Int64?
+}
+
+/// Shares one thread among long statements, clients and the prompt.
+///
+///     statement ─► poll ─► pause() ─► yield ─► others run ─► the statement continues
+///     work for a busy engine ─► wait(until:) ─► yield … ─► the work runs
+///
+/// Invariants:
+/// 1. Only one stack runs at a time, and control passes only in ``pause()`` and in a wait.
+/// 2. A statement is paused at the second request that it sees, so a short one never is.
+/// 3. A statement is not paused inside a command that is one step of `\undo`, such as `\import`.
+public final class Turns: StatementScheduler {
+  /// What belongs to the stack that is running.
+  struct Context {
+    /// The session whose statement may be paused.
+    var running: HostedSession?
+    /// When that statement saw its first request to pause.
+    var firstRequestMilliseconds: Int64?
+    /// Whose request is being served; nil for a line of the shell.
+    var client: Client?
+    var loan: Loan?
+    var mayWait = true
+  }
+
+  /// The shell, while a request of `loupe control` uses it in place of the prompt.
+  struct Loan {
+    var prompt: (family: Int, session: String)
+    var isAbandoned: () -> Bool
+  }
+
+  var context = Context()
+  /// The number of paused statements, in all families.
+  private(set) var pausedCount = 0
+  /// Set when the process ends: every paused statement is interrupted.
+  public var isEnding = false
+  private unowned let workbench: Workbench
+  private let source: any TurnSource
+
+  /// Installs itself in a workbench and its budget.
+  public init(_ workbench: Workbench, source: any TurnSource) {
+    (self.workbench, self.source) = (workbench, source)
+    workbench.turns = self
+    workbench.budget.scheduler = self
+  }
+
+  /// Keeps the caller's context while `work` runs another stack.
+  public func switching(_ work: () -> Void) {
+    let saved = context
+    context = Context()
+    work()
+    context = saved
+  }
+
+  /// False while the prompt edits a line or draws. A busy engine is then an error.
+  public var mayWait: Bool {
+    get { context.mayWait }
+    set { context.mayWait = newValue }
+  }
+
+  public func pause() {
+    let interrupt = workbench.interrupt
+    interrupt.isPauseRequested = false
+    guard let conversation = context.running else { return }
+    guard let start = context.firstRequestMilliseconds else {
+      return context.firstRequestMilliseconds = nowMilliseconds
+    }
+    let deadline = source.suspendTimer().map { nowMilliseconds + $0 }
+    defer { if let deadline { resumeTimer(until: deadline) } }
+    guard conversation.interrupt.suspend() else { return }
+    let statement = Array(workbench.budget.statement.bytes)
+    let resume = conversation.host.pause(conversation)
+    pausedCount += 1
+    func isStopped() -> Bool {
+      conversation.isStopRequested || isCancelled || context.client?.hasLeft == true
+    }
+    repeat {
+      yield()
+      conversation.pausedMilliseconds = Int(nowMilliseconds - start)
+    } while !isStopped() && nowMilliseconds < deadline ?? .max && !mayResume(conversation)
+    pausedCount -= 1
+    resume()
+    workbench.budget.statement.set(statement.span)
+    conversation.interrupt.begin()
+    if isStopped() { interrupt.set() }
+    conversation.isStopRequested = false
+    context.client?.isCancelRequested = false
+  }
+
+  private func mayResume(_ conversation: HostedSession) -> Bool {
+    if case .wait = conversation.host.admission(of: .resume(conversation.session)) { return false }
+    return true
+  }
+
+  private func resumeTimer(until deadline: Int64) {
+    guard nowMilliseconds < deadline else { return workbench.interrupt.set(.statementTimeout) }
+    workbench.budget.startTimer(milliseconds: deadline - nowMilliseconds)
+  }
+
+  private var nowMilliseconds: Int64 { source.nowMilliseconds }
+
+  /// By Ctrl-C, a cancel request or the end of the process. A client that has only disconnected
+  /// still gets its earlier requests executed.
+  private var isCancelled: Bool {
+    isEnding || workbench.interrupt.isSet || context.client?.isCancelRequested == true
+      || context.loan?.isAbandoned() == true
+  }
+
+  /// Lets the others run until a condition holds.
+  /// - Throws: `interrupted`; `busy` if the caller may not wait.
+  func wait(until isReady: () throws(EngineError) -> Bool) throws(EngineError) {
+    while try !isReady() {
+      guard context.mayWait else {
+        throw EngineError("busy", .conflict, "a client's statement is running")
+      }
+      guard !isCancelled else {
+        context.client?.isCancelRequested = false
+        throw .interrupted()
+      }
+      yield()
+    }
+  }
+
+  /// Like ``wait(until:)``, for work that cannot fail.
+  func waitUninterrupted(until isReady: () -> Bool) { while !isReady() { yield() } }
+
+  private func yield() {
+    var saved = context
+    let own = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
+    if let prompt = saved.loan?.prompt {
+      workbench.returnTo(family: prompt.family, session: prompt.session)
+    }
+    source.yield()
+    if saved.loan != nil {
+      saved.loan?.prompt = (workbench.currentFamilyIndex, workbench.currentSessionName)
+      workbench.returnTo(family: own.family, session: own.session)
+    }
+    context = saved
+    workbench.interrupt.isPauseRequested = false
+  }
+}
