@@ -12,14 +12,15 @@ import Testing
     let bases: [Int64] = [.min, .max - 255, -7, 0]
     let base = bases[random.below(bases.count)]
     let (kind, hasNulls) = (random.below(3), random.chance(1, in: 4))
-    let length = [1, 8, 9, 32, 33, 70][random.below(6)]
+    let (length, spread) = ([1, 8, 9, 32, 33, 70][random.below(6)], 1 + random.below(4))
     let values: [SQLValue] = (0..<count).map { row in
       if hasNulls, random.chance(1, in: 5) { return .null }
       let offset = Int64(bitPattern: row < 2 ? span &* UInt64(row) : random.next() & span)
       switch kind {
       case 0: return .int(base &+ offset)
       case 1: return .numeric(.small(offset % (1 << 40) - 9, scale: 2))
-      default: return .text(String(repeating: "x", count: max(0, length - random.below(4))))
+      default:
+        return .text(String(repeating: "\(row % 2)", count: max(0, length - random.below(spread))))
       }
     }
     return ColumnVector(values, type: .int8)
@@ -138,6 +139,8 @@ import Testing
   private static let queries = [
     "SELECT sum(id), sum(v), count(k), max(c), min(u), sum(d) FROM TABLE_",
     "SELECT * FROM TABLE_ WHERE c = 'c3' AND v < 2",
+    "SELECT id, f FROM TABLE_ WHERE w <> 'w' AND (c IN ('c1', 'x') OR k IS NULL) AND k < id",
+    "SELECT f, w, count(*) FROM TABLE_ WHERE w NOT LIKE 'www%' OR f = 'B' GROUP BY 1, 2",
     "SELECT * FROM TABLE_ WHERE (id + k) % 301 = 0",
     "SELECT t.* FROM TABLE_ t JOIN (VALUES (7), (1500), (2100)) AS f (id) USING (id)",
     "SELECT * FROM TABLE_ WHERE id = 1030", "SELECT * FROM TABLE_ WHERE id BETWEEN 1020 AND 1040",
@@ -163,10 +166,13 @@ import Testing
     func packedHeap() throws -> Heap {
       try #require(harness.engine.database.heaps.values.max { $0.id < $1.id })
     }
-    run("CREATE TABLE TABLE_ (id int, k int, v numeric(9, 2), c char(4), u text, d float8)")
+    run(
+      "CREATE TABLE TABLE_ (id int, k int, v numeric(9, 2), c char(4), u text, d float8,"
+        + " f char(1), w text)")
     try packedHeap().skip(to: Heap.firstPackedVersion)
     run(
       "INSERT INTO TABLE_ SELECT i, nullif(i % 300, 5), i % 100, 'c' || i % 7, 'u' || i, i"
+        + ", chr(65 + i % 3), nullif(repeat('w', i % 4), 'ww')"
         + " FROM generate_series(1, 2200) AS i")
     for change in [nil, Self.changes] {
       for statement in (change ?? []) + Self.queries { run(statement) }

@@ -12,6 +12,9 @@
 final class HeapPage {
   static let rowCountMax = ColumnVector.batchRowCountMax
 
+  /// The ``ColumnVector/TextArena/ends`` that all packed pages share for texts of one byte.
+  private static let singleByteEnds = Array(1...Int32(rowCountMax))
+
   private(set) var versions = PageVersions()
   private var columns: [ColumnVector?] = []
   /// Empty unless the page has been packed.
@@ -95,17 +98,16 @@ final class HeapPage {
   func pack() {
     guard packed.isEmpty, removedCount < count else { return }
     versions.pack()
-    packed = columns.map { $0.flatMap(PackedColumn.init) }
-    for index in columns.indices {
-      if packed[index] != nil {
-        columns[index] = nil
-      } else if var column = columns[index], case .texts(var arena) = column.storage,
-        arena.bytes.capacity > arena.bytes.count + arena.bytes.count / 8
-      {
-        arena.bytes = arena.bytes.withUnsafeBufferPointer { Array($0) }
+    packed = Array(repeating: nil, count: columns.count)
+    for case (let index, var column?) in columns.enumerated() {
+      if case .texts(var arena) = column.storage, arena.ends == Self.singleByteEnds {
+        // One byte per row is as small as a dictionary, and needs no unpacking.
+        arena.ends = Self.singleByteEnds
         column.storage = .texts(arena)
-        columns[index] = column
+      } else {
+        packed[index] = PackedColumn(column)
       }
+      columns[index] = packed[index] == nil ? column.withoutSpareCapacity : nil
     }
   }
 
@@ -316,5 +318,16 @@ final class HeapPage {
     }
     let removed = versions.count(where: \.isRemoved)
     return removed == removedCount ? nil : "\(removed) removed versions, \(removedCount) counted"
+  }
+}
+
+extension ColumnVector {
+  /// An arena that grew by appending can have twice the memory that it needs.
+  fileprivate var withoutSpareCapacity: ColumnVector {
+    guard case .texts(var arena) = storage,
+      arena.bytes.capacity > arena.bytes.count + arena.bytes.count / 8
+    else { return self }
+    arena.bytes = arena.bytes.withUnsafeBufferPointer { Array($0) }
+    return ColumnVector(.texts(arena), nulls: nulls)
   }
 }

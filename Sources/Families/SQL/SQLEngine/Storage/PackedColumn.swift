@@ -8,7 +8,7 @@
 /// 2. The codes of a dictionary have one byte, and each is the index of an entry.
 ///
 /// **Source:** frame-of-reference and dictionary encoding; Lang et al., "Data Blocks", 2016.
-/// **Differs:** filters run on unpacked values.
+/// **Differs:** only filters on a dictionary work on the codes; all others unpack the column.
 struct PackedColumn: Sendable {
   enum Encoding: Sendable {
     /// A value is the base plus its code. With a scale, it is the coefficient of a numeric.

@@ -13,6 +13,8 @@ struct TextDictionary: Sendable {
   /// Where each text starts, and where the last one ends.
   private let starts: [Int32]
   private let lengthMax: Int
+  /// Whether all texts have one length, as those of a `char(n)` column usually do.
+  private let isFixedLength: Bool
 
   init(_ texts: ColumnVector.TextArena) {
     var bytes: [UInt8] = []
@@ -22,11 +24,18 @@ struct TextDictionary: Sendable {
     self.bytes = bytes
     starts = [0] + texts.ends
     lengthMax = (0..<texts.count).reduce(0) { max($0, texts.range(at: $1).count) }
+    isFixedLength = texts.bytes.count == lengthMax * texts.count
   }
 
   var count: Int { starts.count - 1 }
 
   subscript(code: Int) -> [UInt8] { Array(bytes[Int(starts[code])..<Int(starts[code + 1])]) }
+
+  /// One row for each code.
+  var column: ColumnVector {
+    let texts = Array(bytes.dropLast(Self.blockSizeBytes))
+    return ColumnVector(.texts(ColumnVector.TextArena(bytes: texts, ends: Array(starts[1...]))))
+  }
 
   /// - Returns: nil if there are too many distinct texts.
   static func encode(_ arena: ColumnVector.TextArena) -> (TextDictionary, codes: [UInt8])? {
@@ -60,18 +69,7 @@ struct TextDictionary: Sendable {
   /// The texts of some codes. If they exceed an arena, they are returned as values.
   /// - Precondition: every code is below ``count``.
   func decode(_ codes: [UInt8]) -> ColumnVector.Storage {
-    var total = 0
-    let ends = starts.withUnsafeBufferPointer { starts in
-      [Int32](unsafeUninitializedCapacity: codes.count) { buffer, count in
-        let target = buffer
-        var size = 0
-        for (row, code) in codes.enumerated() {
-          size &+= Int(starts[Int(code) &+ 1] &- starts[Int(code)])
-          target[row] = Int32(truncatingIfNeeded: size)
-        }
-        (count, total) = (codes.count, size)
-      }
-    }
+    let (ends, total) = ends(of: codes)
     guard total < Int(Int32.max) else { return .values(codes.map { .text(self[Int($0)]) }) }
     let texts = [UInt8](unsafeUninitializedCapacity: total + Self.blockSizeBytes) { buffer, count in
       guard let target = UnsafeMutableRawPointer(buffer.baseAddress) else { return }
@@ -91,6 +89,28 @@ struct TextDictionary: Sendable {
     return .texts(ColumnVector.TextArena(bytes: texts, ends: ends))
   }
 
+  private func ends(of codes: [UInt8]) -> (ends: [Int32], total: Int) {
+    var total = 0
+    let ends = [Int32](unsafeUninitializedCapacity: codes.count) { buffer, count in
+      let (target, length) = (buffer, Int32(lengthMax))
+      count = codes.count
+      if isFixedLength {
+        for row in 0..<codes.count { target[row] = Int32(truncatingIfNeeded: row &+ 1) &* length }
+        total = codes.count * lengthMax
+        return
+      }
+      total = starts.withUnsafeBufferPointer { starts in
+        var size = 0
+        for (row, code) in codes.enumerated() {
+          size &+= Int(starts[Int(code) &+ 1] &- starts[Int(code)])
+          target[row] = Int32(truncatingIfNeeded: size)
+        }
+        return size
+      }
+    }
+    return (ends, total)
+  }
+
   @inline(__always)
   private func copy(
     _ codes: [UInt8], to target: UnsafeMutableRawPointer,
@@ -100,6 +120,14 @@ struct TextDictionary: Sendable {
       starts.withUnsafeBufferPointer { starts in
         guard let source = bytes.baseAddress else { return }
         var target = target
+        if isFixedLength {
+          let length = lengthMax
+          for code in codes {
+            copyText(source + Int(code) &* length, target, length)
+            target += length
+          }
+          return
+        }
         for code in codes {
           let start = Int(starts[Int(code)])
           let length = Int(starts[Int(code) &+ 1]) &- start

@@ -13,7 +13,7 @@ final class ColumnComparison: Evaluator {
       let left = general.arguments[0].place, let right = general.arguments[1].place
     else { return nil }
     self.general = general
-    rowTest = RowTest { Self.rows(test, $0.columns[left], $0.columns[right], among: $1) }
+    rowTest = RowTest { Self.rows(test, $0.column(left), $0.column(right), among: $1) }
   }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector {

@@ -173,9 +173,9 @@ final class TestEvaluator: Evaluator {
     guard case .isNull(let isNegated) = kind, !isRecord, let place = operand.place else {
       return nil
     }
-    return RowTest { batch, rows in
-      let column = batch.columns[place]
-      return SelectionVector.rows(among: rows ?? Array(0..<batch.count)) {
+    return RowTest { page, rows in
+      let column = page.column(place)
+      return SelectionVector.rows(among: rows ?? Array(0..<page.count)) {
         column.isNull(at: $0) != isNegated
       }
     }

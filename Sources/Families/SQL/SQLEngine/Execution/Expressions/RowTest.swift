@@ -3,24 +3,32 @@
 struct RowTest: Sendable {
   /// Those of some rows for which the condition is true; nil among them stands for all rows.
   /// - Returns: nil if a column is kept in a way that the test has no loop for.
-  let rows: @Sendable (_ batch: Batch, _ among: [Int]?) -> [Int]?
+  let rowsOfPage: @Sendable (_ page: inout PageBatch, _ among: [Int]?) -> [Int]?
+
+  func rows(_ batch: Batch, _ among: [Int]?) -> [Int]? {
+    var page = PageBatch(batch)
+    return rowsOfPage(&page, among)
+  }
 }
 
 extension RowTest {
-  /// A test of one column, which no NULL passes.
+  /// A test of one column, which no NULL passes. Of a dictionary, it tests each text once.
   init(ofColumnAt place: Int, _ rows: @escaping @Sendable (ColumnVector, [Int]?) -> [Int]?) {
-    self.init { batch, among in
-      let column = batch.columns[place]
+    self.init { page, among in
+      if let packed = page.packedColumn(place), case .dictionary(let texts) = packed.encoding {
+        return rows(texts.column, nil).map { packed.rows(among: among, withCodeIn: $0) }
+      }
+      let column = page.column(place)
       return rows(column, column.rowsWithValues(among: among))
     }
   }
 
   /// AND.
   init(all parts: [RowTest]) {
-    self.init { batch, among in
+    self.init { page, among in
       var rows = among
       for part in parts where rows?.isEmpty != true {
-        guard let passing = part.rows(batch, rows) else { return nil }
+        guard let passing = part.rowsOfPage(&page, rows) else { return nil }
         rows = passing
       }
       return rows
@@ -29,9 +37,9 @@ extension RowTest {
 
   /// OR.
   init(any parts: [RowTest]) {
-    self.init { batch, among in
-      Self.rows(among: among ?? Array(0..<batch.count), of: batch.count, trueForAny: parts) {
-        $0.rows(batch, $1)
+    self.init { page, among in
+      Self.rows(among: among ?? Array(0..<page.count), of: page.count, trueForAny: parts) {
+        $0.rowsOfPage(&page, $1)
       }
     }
   }
@@ -51,6 +59,22 @@ extension RowTest {
       open = SelectionVector.rows(among: open) { !isTrue[$0] }
     }
     return SelectionVector.rows(among: rows) { isTrue[$0] }
+  }
+}
+
+extension PackedColumn {
+  /// Those of some rows that are not NULL and have one of some dictionary codes.
+  fileprivate func rows(among rows: [Int]?, withCodeIn wanted: [Int]) -> [Int] {
+    guard !wanted.isEmpty else { return [] }
+    var isWanted = [Bool](repeating: false, count: TextDictionary.countMax)
+    for code in wanted { isWanted[code] = true }
+    let found = isWanted.withUnsafeBufferPointer { isWanted in
+      codes.withUnsafeBufferPointer { codes in
+        if let rows { return SelectionVector.rows(among: rows) { isWanted[Int(codes[$0])] } }
+        return SelectionVector.rows(below: codes.count) { isWanted[Int(codes[$0])] }
+      }
+    }
+    return nulls.isEmpty ? found : SelectionVector.rows(among: found) { !nulls[$0] }
   }
 }
 

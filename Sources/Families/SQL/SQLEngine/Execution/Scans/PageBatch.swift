@@ -18,6 +18,15 @@ struct PageBatch {
     batch.columns[place] = column.unpacked
   }
 
+  /// A whole column, which stays unpacked.
+  mutating func column(_ place: Int) -> ColumnVector {
+    unpack(place)
+    return batch.columns[place]
+  }
+
+  /// Nil unless the column is still packed.
+  func packedColumn(_ place: Int) -> PackedColumn? { place < packed.count ? packed[place] : nil }
+
   /// Some rows, or all for nil, of the first columns.
   func gathering(_ rows: [Int]?, firstColumns keptCount: Int) -> Batch {
     guard !packed.isEmpty else { return batch.gathering(rows, firstColumns: keptCount) }

@@ -23,8 +23,6 @@ struct PageRuns {
     let keptCount: Int
     let sieves: ScanRuntimeFilters
     let test: RowTest?
-    /// The positions of the columns that the test reads.
-    let testedColumns: [Int]
   }
 
   /// What has come of a run.
@@ -68,8 +66,7 @@ struct PageRuns {
       var page = content.batch(of: task.attributes)
       var rows = sieves.rows(of: &page, &yield.work)
       if let test = task.test, rows?.isEmpty != true {
-        for place in task.testedColumns { page.unpack(place) }
-        guard let passing = test.rows(page.batch, rows) else { return nil }
+        guard let passing = test.rowsOfPage(&page, rows) else { return nil }
         yield.work.filtered += (rows?.count ?? page.count) - passing.count
         rows = passing.count == page.count ? nil : passing
       }

@@ -34,8 +34,7 @@ struct ScanRuntimeFilters: Sendable {
     pageCount += 1
     var rows: [Int]?
     for index in sieves.indices where sieves[index].restsUntil <= pageCount {
-      page.unpack(sieves[index].place)
-      guard case .ints(let values) = page.batch.columns[sieves[index].place].storage else {
+      guard case .ints(let values) = page.column(sieves[index].place).storage else {
         continue
       }
       let (before, kept) = (

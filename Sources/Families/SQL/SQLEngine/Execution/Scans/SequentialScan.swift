@@ -79,7 +79,7 @@ private final class SequentialScanRun {
     guard test != nil || filter.condition == nil && !sieves.isEmpty else { return }
     let task = PageRuns.Task(
       attributes: attributes, keptCount: scan.reading.keptCount,
-      sieves: sieves.rested, test: test, testedColumns: filter.condition?.columns ?? [])
+      sieves: sieves.rested, test: test)
     runs = PageRuns(task, of: pages, from: nextPage)
   }
 
