@@ -56,6 +56,25 @@ import Testing
     #expect(!results[0].isEmpty)
   }
 
+  @Test(arguments: [
+    "UNWIND [0, 3, 4, 99] AS k MATCH (h)-[r]-(p:P {k: k}) RETURN id(r), id(p);",
+    "UNWIND [0, 3, 4, 99] AS k OPTIONAL MATCH (h)<-[r]-(p:P {k: k}) RETURN id(r), id(p);",
+    "UNWIND [0, 3, 99, 99] AS k MERGE (h)-[r:R]-(p:P {k: k}) RETURN id(r), id(p);",
+    "MATCH (p:P) WHERE p.k < 1 MERGE (h)-[r:R]-(p) RETURN id(r), id(p);",
+  ])
+  func `an expansion from a hub gives the same rows from either end`(query: String) throws {
+    let results = try [true, false].map { usesIndexes in
+      let session = try Self.session(
+        "CREATE INDEX FOR (p:P) ON (p.k);",
+        "CREATE (h:H:P {k: 0})-[:R]->(h) WITH h UNWIND range(1, 70) AS i "
+          + "CREATE (h)-[:R]->(:P {k: i % 35})-[:R]->(h);")
+      session.database.choices.usesIndexes = usesIndexes
+      return try Rows.all("MATCH (h:H) " + query, in: session)
+    }
+    #expect(results[0] == results[1])
+    #expect(results[0].count > 4)
+  }
+
   @Test(arguments: ["", " + [null]", " + [[1, null], {a: null}]"])
   func `IN agrees with a comparison of each element`(more: String) throws {
     let query = """

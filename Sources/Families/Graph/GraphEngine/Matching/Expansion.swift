@@ -65,26 +65,37 @@ struct Expansion {
         target = id.number
       }
       let (outgoing, incoming) = (frame.store.outgoing, frame.store.incoming)
-      if goesOut {
-        let (links, neighbor) = outgoing.links(of: from.number, to: target, reverse: incoming)
-        guard try follow(links, to: neighbor, frame, skippingLoopsOf: nil, next) else {
-          return false
-        }
+      if goesOut,
+        !(try follow(outgoing, incoming, from: from.number, to: target, skipping: nil, frame, next))
+      {
+        return false
       }
       // A loop is in both lists.
-      if goesIn, !goesOut || target != from.number {
-        let (links, neighbor) = incoming.links(of: from.number, to: target, reverse: outgoing)
-        let loop = goesOut && !isInto ? from.number : nil
-        return try follow(links, to: neighbor, frame, skippingLoopsOf: loop, next)
-      }
-      return true
+      guard goesIn, !goesOut || target != from.number else { return true }
+      let loop = goesOut && !isInto ? from.number : nil
+      return try follow(
+        incoming, outgoing, from: from.number, to: target, skipping: loop, frame, next)
     }
   }
 
   private func follow(
+    _ near: AdjacencyColumn, _ reverse: AdjacencyColumn, from: UInt32, to target: UInt32?,
+    skipping loop: UInt32?, _ frame: Frame, _ next: (Frame) throws(EngineError) -> Bool
+  ) throws(EngineError) -> Bool {
+    if near.degree(of: Int(from)) >= IndexSeek.hubDegreeMin,
+      let found = edge.farSeek?.links(of: from, in: near, reverse: reverse, frame)
+    {
+      return try found.withUnsafeBufferPointer { (links) throws(EngineError) in
+        try follow(links, to: nil, frame, skippingLoopsOf: loop, next)
+      }
+    }
+    let (links, neighbor) = near.links(of: from, to: target, reverse: reverse)
+    return try follow(links, to: neighbor, frame, skippingLoopsOf: loop, next)
+  }
+
+  private func follow(
     _ links: UnsafeBufferPointer<AdjacencyList.Link>, to target: UInt32?, _ frame: Frame,
-    skippingLoopsOf node: UInt32?,
-    _ next: (Frame) throws(EngineError) -> Bool
+    skippingLoopsOf node: UInt32?, _ next: (Frame) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
     for link in links {
       guard types.takes(link.type, frame.store), target == nil || link.neighbour == target,

@@ -68,6 +68,29 @@ struct IndexSeek {
     }
   }
 
+  /// A node with fewer links is expanded without a look at the index.
+  static var hubDegreeMin: Int { 64 }
+
+  /// The links of a hub that lead to the nodes that this seek finds, in the order of the hub's list.
+  /// They are read from the other end.
+  /// - Returns: nil if reading the hub's list is about as fast, or if the seek's value is an error,
+  ///   which the filter then reports.
+  func links(of hub: UInt32, in near: AdjacencyColumn, reverse: AdjacencyColumn, _ frame: Frame)
+    -> [AdjacencyList.Link]?
+  {
+    var allowance = near.degree(of: Int(hub)) / 4
+    var links: [AdjacencyList.Link] = []
+    let isComplete = try? run(frame) { node in
+      allowance -= 1 + reverse.degree(of: Int(node))
+      guard allowance >= 0 else { return false }
+      for link in reverse[Int(node)].links where link.neighbour == hub {
+        links.append(.init(relationship: link.relationship, type: link.type, neighbour: node))
+      }
+      return true
+    }
+    return isComplete == true ? links.sorted { $0.relationship < $1.relationship } : nil
+  }
+
   /// The keys that an ordered seek reads; nil if no value can match.
   func keyRange(_ frame: Frame) throws(EngineError) -> OrderedEntries.KeyRange? {
     switch bounds {

@@ -7,7 +7,7 @@ import EngineAPI
 /// there the edge that is expected to multiply the rows least is always next. The plan that passes
 /// the fewest rows in all is taken.
 struct MatchPlanner {
-  let graph: PatternGraph
+  private(set) var graph: PatternGraph
   let store: GraphStore
   let statistics: PlanStatistics
   let choices: PlannerChoices
@@ -47,7 +47,7 @@ struct MatchPlanner {
     while knownNodes.count < graph.nodes.count || doneEdges.count < graph.edges.count {
       if budget.interrupt.isSet { throw .interrupted() }
       if let edge = nextEdge(from: knownNodes, done: doneEdges) {
-        take(edge)
+        try take(edge)
       } else {
         try start(at: bestStart())
       }
@@ -81,7 +81,7 @@ struct MatchPlanner {
     }
   }
 
-  private mutating func take(_ index: Int) {
+  private mutating func take(_ index: Int) throws(EngineError) {
     let edge = graph.edges[index]
     doneEdges.insert(index)
     if edge.selector != .all {
@@ -95,6 +95,13 @@ struct MatchPlanner {
     var from = knownNodes.contains(edge.start) ? edge.start : edge.end
     if bothKnown, degree(of: index, from: edge.end) < degree(of: index, from: edge.start) {
       from = edge.end
+    }
+    let far = from == edge.start ? edge.end : edge.start
+    if !bothKnown, edge.pattern.length == nil, let found = seek(for: far),
+      case .equal = found.operation, found.value.isRepeatable
+    {
+      let seek = try bounds(of: found, on: far)
+      graph.edges[index].farSeek = seek
     }
     rows *= bothKnown ? min(1, degree(of: index, from: from) / 10) : degree(of: index, from: from)
     knownNodes.formUnion([edge.start, edge.end])

@@ -30,6 +30,8 @@ struct PatternGraph {
     var groupVariables: [(name: String, slot: Int)] = []
     /// Of a repeated pattern: its predicates that use other variables of the clause.
     var nonLocal: [Expression] = []
+    /// Finds the candidates for the node that the plan expands to, if an index can.
+    var farSeek: IndexSeek?
   }
 
   struct Path {

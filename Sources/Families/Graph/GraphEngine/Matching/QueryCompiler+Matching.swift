@@ -19,13 +19,14 @@ extension QueryCompiler {
         return (try warnings(about: hints, in: next) + stages, next, newSlots)
       }
     }
-    let graph = try patternGraph(patterns, condition, in: scope)
+    var graph = try patternGraph(patterns, condition, in: scope)
     var planner = MatchPlanner(graph, store, statistics, choices, hints: hints) {
       (expression, scope) throws(EngineError) in
       try self.compile(expression, in: scope).evaluate
     }
     planner.incomingRows = plan.suffix(16).map(\.estimatedRows).max() ?? 1
     try planner.plan(budget)
+    graph = planner.graph
     var stages = try warnings(about: planner.unusedHints, in: graph.scope)
     var used: [PatternGraph.Edge] = []
     var ordered: OrderedScan?

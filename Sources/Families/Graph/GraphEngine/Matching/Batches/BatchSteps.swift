@@ -42,6 +42,7 @@ final class BatchExpansion: BatchTarget {
     var types: TypeFilter
     /// Relationships that may not come again.
     var used: [Int]
+    var farSeek: IndexSeek?
   }
 
   /// What links must be like.
@@ -76,18 +77,37 @@ final class BatchExpansion: BatchTarget {
     for row in 0..<input.count {
       let node = from[row]
       let target = way.target.map { input[$0][row] }
-      if way.goesOut {
-        let (links, neighbor) = outgoing.links(of: node, to: target, reverse: incoming)
-        guard try follow(links, Wish(target: neighbor), input, row, frame) else { return false }
+      if way.goesOut,
+        !(try follow(outgoing, incoming, from: node, Wish(target: target), input, row, frame))
+      {
+        return false
       }
       // A loop is in both lists.
       if way.goesIn, !way.goesOut || target != node {
-        let (links, neighbor) = incoming.links(of: node, to: target, reverse: outgoing)
-        let wish = Wish(target: neighbor, loop: way.goesOut && target == nil ? node : nil)
-        guard try follow(links, wish, input, row, frame) else { return false }
+        let wish = Wish(target: target, loop: way.goesOut && target == nil ? node : nil)
+        guard try follow(incoming, outgoing, from: node, wish, input, row, frame) else {
+          return false
+        }
       }
     }
     return true
+  }
+
+  @inline(__always)
+  private func follow(
+    _ near: AdjacencyColumn, _ reverse: AdjacencyColumn, from node: UInt32, _ wish: Wish,
+    _ input: MatchBatch, _ row: Int, _ frame: Frame
+  ) throws(EngineError) -> Bool {
+    if near.degree(of: Int(node)) >= IndexSeek.hubDegreeMin, let seek = way.farSeek {
+      input.load(row, into: frame)
+      if let found = seek.links(of: node, in: near, reverse: reverse, frame) {
+        return try found.withUnsafeBufferPointer { (links) throws(EngineError) in
+          try follow(links, wish, input, row, frame)
+        }
+      }
+    }
+    let (links, neighbor) = near.links(of: node, to: wish.target, reverse: reverse)
+    return try follow(links, Wish(target: neighbor, loop: wish.loop), input, row, frame)
   }
 
   private func follow(

@@ -159,7 +159,8 @@ extension QueryCompiler {
       from: place(of: graph.nodes[from].slot) ?? 0, target: isInto ? place(of: far) : nil,
       goesOut: direction != .left, goesIn: direction != .right,
       types: TypeFilter(edge.pattern.types, store),
-      used: used.filter(edge.mayShareRelationships(with:)).compactMap { place(of: $0.slot) })
+      used: used.filter(edge.mayShareRelationships(with:)).compactMap { place(of: $0.slot) },
+      farSeek: edge.farSeek)
     return {
       BatchExpansion(
         way, BatchOutput(columns, from: input, to: $0), link: edge.slot, node: far)
