@@ -16,6 +16,7 @@ struct ClientMessage {
   /// As in MongoDB.
   static let sizeBytesMax = 48_000_000
   static let headSizeBytes = 16
+  private static let emptyRequest = DocumentRequest([:])
 
   /// What is wrong with a message; the connection ends with it.
   struct Fault: Error {
@@ -40,7 +41,7 @@ struct ClientMessage {
   var id: Int32
   var form: Form
   /// Invalid BSON fails the request, but does not end the connection.
-  var request: Result<DocumentRequest, EngineError> = .success(DocumentRequest([:]))
+  var request: Result<DocumentRequest, EngineError> = .success(Self.emptyRequest)
   var wantsAnswer = true
 
   /// Takes the first message.
@@ -48,18 +49,19 @@ struct ClientMessage {
   static func read(_ input: Span<UInt8>) throws(Fault) -> (message: ClientMessage, sizeBytes: Int)?
   {
     guard input.count >= headSizeBytes else { return nil }
-    let head = (0..<headSizeBytes).map { input[$0] }[...]
-    let numbers = (0..<4).map { Int32(head.int32(at: 4 * $0) ?? 0) }
-    let (size, id) = (Int(numbers[0]), numbers[1])
+    let (size, id, operation) = input.withUnsafeBufferPointer { buffer in
+      let head = UnsafeRawBufferPointer(buffer)
+      return (Int(head.int32(at: 0)), head.int32(at: 4), head.int32(at: 12))
+    }
     guard size >= headSizeBytes, size <= sizeBytesMax else {
       throw Fault(
         id: id,
         reason: "message length \(size) is not between \(headSizeBytes) and \(sizeBytesMax) bytes"
       )
     }
-    guard let form = Form(rawValue: numbers[3]) else {
+    guard let form = Form(rawValue: operation) else {
       throw Fault(
-        id: id, reason: "operation \(numbers[3]) is not supported: use OP_MSG")
+        id: id, reason: "operation \(operation) is not supported: use OP_MSG")
     }
     guard input.count >= size else { return nil }
     let bytes = input.extracting(0..<size).withUnsafeBufferPointer { Array($0) }
@@ -159,6 +161,12 @@ extension ArraySlice<UInt8> {
   /// The little-endian 32-bit integer at an index; nil if it is out of bounds.
   func int32(at start: Int) -> Int? {
     guard start >= startIndex, start + 4 <= endIndex else { return nil }
-    return Int(self[start..<start + 4].reversed().reduce(Int32(0)) { $0 << 8 | Int32($1) })
+    return withUnsafeBytes { Int($0.int32(at: start - startIndex)) }
+  }
+}
+
+extension UnsafeRawBufferPointer {
+  fileprivate func int32(at offset: Int) -> Int32 {
+    Int32(littleEndian: loadUnaligned(fromByteOffset: offset, as: Int32.self))
   }
 }

@@ -139,7 +139,7 @@ final class MessageHandler: ProtocolHandler {
   private func openSession(for request: DocumentRequest) throws(EngineError) -> ClientSession {
     let text = request.database ?? ""
     if text != database.text { database = try DatabaseName(text, for: client) }
-    let id = request.command["lsid"]?.document?["id"]?.binary
+    let id = request.sessionID
     var copy = database.copy
     if copy == nil, Self.serverDatabases.contains(database.name) {
       // A transaction is committed in `admin`, wherever it has written.

@@ -21,7 +21,8 @@ enum ServerMessage {
     output.append(littleEndian: isMessage ? Operation.message : Operation.reply)
     if isMessage {
       // No flags, and a section that is a document.
-      output += [0, 0, 0, 0, 0]
+      output.append(littleEndian: Int32(0))
+      output.append(0)
     } else {
       // The server knows how to wait; there is no cursor; from 0 on comes one document.
       output.append(littleEndian: Int32(8))

@@ -70,7 +70,7 @@ final class Command {
 struct CommandTrace {
   var command = ""
   var namespace = ""
-  var filter = BSONDocument()
+  var filter = BSONDocument.empty
   var parsedFilter: Filter?
   /// The chosen plan; nil for an insert.
   var way: QueryPlan?

@@ -96,7 +96,8 @@ extension Command {
     _ batch: [BSONDocument], _ field: String, _ id: Int64, _ namespace: Namespace,
     _ resumeToken: BSONDocument? = nil
   ) -> BSONDocument {
-    var writer = BSONWriter(capacity: 64 + batch.reduce(0) { $0 + $1.sizeBytes + 8 })
+    // The capacity leaves room for the fields that every reply gets at its end.
+    var writer = BSONWriter(capacity: 192 + batch.reduce(0) { $0 + $1.sizeBytes + 8 })
     writer.begin("cursor", .document)
     writer.begin(field, .array)
     for (index, document) in batch.enumerated() {

@@ -38,6 +38,12 @@ struct FindRequest {
     }
   }
 
+  /// Whether it wants the first match as it is stored.
+  var isPlain: Bool {
+    sort.isEmpty && projection.isEmpty && lets.isEmpty && hint == nil && skip == 0
+      && batchSize != 0 && !showsRecordID && !returnsKey && minimum == nil && maximum == nil
+  }
+
   private mutating func read(_ options: Options) throws(EngineError) {
     filter = try options.document("filter") ?? .empty
     sort = try options.document("sort") ?? .empty

@@ -11,6 +11,10 @@ enum Reading {
       return try command.reply(
         try TailSource(collection, request, command), namespace, batchSize: request.batchSize)
     }
+    if request.isPlain, let collection, let record = command.lookUp(request.filter, collection) {
+      let batch = record.flatMap(collection.records.document).map { [BSONDocument(copying: $0)] }
+      return command.cursorReply(batch ?? [], "firstBatch", 0, namespace, nil)
+    }
     let prepared = try prepareFind(request, command, namespace)
     let reply = try command.reply(
       prepared.stream, namespace, batchSize: request.batchSize, isSingle: request.isSingleBatch)

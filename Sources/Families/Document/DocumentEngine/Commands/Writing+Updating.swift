@@ -23,9 +23,11 @@ extension Writing {
       }
       return result
     }
-    var reply: BSONDocument = ["n": .integer(matched)]
-    if !upserted.isEmpty { reply.append("upserted", .array(upserted)) }
-    reply.append("nModified", .integer(modified))
+    var writer = BSONWriter(capacity: 96)
+    writer.append("n", .integer(matched))
+    if !upserted.isEmpty { writer.append("upserted", .array(upserted)) }
+    writer.append("nModified", .integer(modified))
+    var reply = writer.finish()
     errors.append(to: &reply)
     return reply
   }
@@ -66,7 +68,7 @@ extension Writing {
     var isMulti = false
     var isUpsert = false
     var hint: BSONValue?
-    var lets: BSONDocument = [:]
+    var lets = BSONDocument.empty
   }
 
   static func update(_ update: Update, _ collection: Collection?, _ command: Command)

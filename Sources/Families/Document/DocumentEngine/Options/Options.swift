@@ -23,8 +23,8 @@ package final class Options {
   private var consumed: UInt64 = 0
   /// The bits of all fields.
   private var all: UInt64 = 0
-  /// One bit per length of a field name, so that most absent fields need no search.
-  private var nameLengths: UInt64 = 0
+  /// A Bloom filter of the field names, so that most absent fields need no search.
+  private var nameBits: UInt64 = 0
   private var takesRemainder = false
   /// For the spelling hint and for telling a duplicate from an unknown field.
   private var knownNames: [String] = []
@@ -39,9 +39,14 @@ package final class Options {
       var elements = view.elements
       while let element = elements.next() {
         all = all << 1 | 1
-        nameLengths |= 1 &<< UInt64(element.nameCount)
+        nameBits |= Self.bit(of: element.nameBytes)
       }
     }
+  }
+
+  @inline(__always)
+  private static func bit(of name: UnsafeRawBufferPointer) -> UInt64 {
+    1 &<< UInt64(name.count &* 7 &+ (name.isEmpty ? 0 : Int(name[0])))
   }
 
   /// - Parameter isStored: an earlier release may have stored this document. Unknown fields and
@@ -74,17 +79,17 @@ package final class Options {
 
   /// Consumes a field and passes it to `body` without decoding it.
   package func withField<Result>(_ name: String, _ body: (BSONView) -> Result) -> Result? {
-    if knownNames.isEmpty { knownNames.reserveCapacity(16) }
+    if knownNames.isEmpty { knownNames.reserveCapacity(24) }
     knownNames.append(name)
-    guard nameLengths &>> UInt64(name.utf8.count) & 1 == 1 else { return nil }
     var name = name
-    return name.withUTF8 { wanted in
-      source.withView { view in
+    return name.withUTF8 { bytes in
+      let wanted = UnsafeRawBufferPointer(bytes)
+      guard nameBits & Self.bit(of: wanted) != 0 else { return nil }
+      return source.withView { view in
         var position = 0
         var elements = view.elements
         while let element = elements.next() {
-          let found = UnsafeRawBufferPointer(start: element.nameStart, count: element.nameCount)
-          if found.count == wanted.count, found.elementsEqual(wanted) {
+          if element.nameCount == wanted.count, BSONOrder.compare(element.nameBytes, wanted) == 0 {
             consumed |= 1 << position
             return body(element.view)
           }

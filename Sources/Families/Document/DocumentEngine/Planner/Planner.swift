@@ -29,14 +29,14 @@ struct Planner {
   let expressionBounds: [ExpressionBound]
 
   init(
-    collection: Collection, context: CommandContext, filter: Filter, sort: BSONDocument = [:],
+    collection: Collection, context: CommandContext, filter: Filter, sort: BSONDocument = .empty,
     hint: BSONValue? = nil, neededPaths: [String]? = nil, options: PlanOptions = PlanOptions()
   ) {
     self.collection = collection
     self.context = context
     self.filter = filter
     self.sort = sort
-    self.hint = hint == [:] ? nil : hint
+    self.hint = hint?.document?.isEmpty == true ? nil : hint
     self.neededPaths = neededPaths
     self.options = options
     conjuncts = filter.conjuncts

@@ -21,9 +21,12 @@ package struct DocumentRequest: Request {
   package let name: String
   /// The `$db` field, which the engine requires.
   package let database: String?
+  /// The ID of the driver's logical session.
+  package let sessionID: [UInt8]?
 
   package init(_ command: BSONDocument) {
     (self.command, name, database) = (command, command.firstName ?? "", command["$db"]?.text)
+    sessionID = command.sessionID
   }
 
   /// Joins the sections of a message and validates the result.

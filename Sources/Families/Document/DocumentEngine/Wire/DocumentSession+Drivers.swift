@@ -52,7 +52,7 @@ extension DocumentSession {
       throw .server(40571, "OP_MSG requests require a $db argument")
     }
     let (command, name, client) = (request.command, request.name, shell.connection.client)
-    if ["endSessions", "killSessions"].contains(name) {
+    if name == "endSessions" || name == "killSessions" {
       // MongoDB accepts unknown fields in `killSessions`.
       if name == "endSessions" {
         let context = engine.context(for: database, engine.catalog)
@@ -61,7 +61,7 @@ extension DocumentSession {
       for id in try Self.sessionIDs(in: request) { engine.endLogicalSession(id) }
       return ["ok": 1.0]
     }
-    let logical = Self.sessionID(command["lsid"]).map {
+    let logical = request.sessionID.map {
       engine.logicalSession($0, over: self.name)
     }
     if engine.isClusterClient {
@@ -153,9 +153,8 @@ extension DocumentEngine {
   func run(forDriver command: BSONDocument, in database: String, _ client: ClientSession)
     throws(EngineError) -> BSONDocument
   {
-    let at = database.dropLast().lastIndex(of: "@").flatMap {
-      catalog.databases.contains(database) ? nil : $0
-    }
+    let isCopy = database.utf8.contains(UInt8(ascii: "@")) && !catalog.databases.contains(database)
+    let at = isCopy ? database.dropLast().lastIndex(of: "@") : nil
     let asked = at.map { command.setting("$db", .string(String(database[..<$0]))) } ?? command
     let reply = try run(asked, in: database, session: client)
     let snapshot = Self.wantsSnapshot(command) ? client.snapshot : nil
