@@ -40,6 +40,7 @@ final class DocumentEngine {
   var profiler = Profiler()
   var events = EventQueue()
   var waits: [TransactionWait] = []
+  var pausedCommands: [PausedCommand] = []
   /// The open transaction that made the last command fail, if that command can wait for it.
   var blockingTransaction: Transaction?
   /// Changes to documents and definitions.

@@ -28,6 +28,8 @@ final class SearchEngine {
   var lastSearch: SearchRecord?
   /// The search or count that the current request ran, for its session to take.
   var requestSearch: SearchRecord?
+  var runningRequest: RunningRequest?
+  var pausedRequests: [PausedRequest] = []
   /// The index and the field that were used last. Views show them by default.
   var lastIndexUUID: String?
   var lastFieldName: String?
@@ -48,7 +50,12 @@ final class SearchEngine {
   /// Answers a request.
   /// - Throws: what is no answer: Ctrl-C, or a disk that refuses.
   func answer(_ request: RESTRequest) throws(EngineError) -> Response {
-    if !request.namesDocuments { catalog.refreshDue(now: now, isAsked: true, environment.budget) }
+    // The host omits this beside a paused statement, but not in a replay. No policy is due then.
+    if !pausedRequests.isEmpty { try advance() }
+    let refreshed =
+      request.namesDocuments ? [] : catalog.refreshDue(now: now, isAsked: true, environment.budget)
+    runningRequest = RunningRequest(request: request, refreshedNames: refreshed)
+    defer { runningRequest = nil }
     let own = catalog.access == nil ? nil : Router.clustered.find(request)
     guard let (handler, arguments) = own ?? Router.shared.find(request) else {
       if let fault = Router.missing(request) {

@@ -7,13 +7,14 @@ struct CursorTable {
     let namespace: Namespace
     let client: ClientSession
     let stream: any BatchSource
+    /// The command that opened it.
+    let command: BSONDocument
 
-    init(
-      id: Int64, _ namespace: Namespace, _ client: ClientSession, _ stream: any BatchSource
-    ) {
+    init(id: Int64, _ namespace: Namespace, _ command: Command, _ stream: any BatchSource) {
       self.id = id
       self.namespace = namespace
-      self.client = client
+      client = command.client
+      self.command = command.document
       self.stream = stream
     }
   }
@@ -71,10 +72,22 @@ extension Command {
     let batch = wanted == 0 ? [] : try stream.next(countMax: wanted)
     var id: Int64 = 0
     if !isSingle, !stream.isExhausted {
-      id = Int64(bitPattern: context.random.next() >> 2) | 1
-      engine.cursors.add(CursorTable.Cursor(id: id, namespace, client, stream))
+      id = makeCursorID()
+      engine.cursors.add(CursorTable.Cursor(id: id, namespace, self, stream))
     }
     return cursorReply(batch, "firstBatch", id, namespace, stream.resumeToken)
+  }
+
+  /// A driver's ID is computed from its command, so that a replay in another order gives the same.
+  private func makeCursorID() -> Int64 {
+    var bits = context.random.next()
+    if document["$db"] != nil {
+      bits = StableHash.hash(
+        document.bytes, seed: UInt64(truncatingIfNeeded: context.nowMilliseconds))
+    }
+    var id = Int64(bitPattern: bits >> 2) | 1
+    while engine.cursors[id] != nil { id += 2 }
+    return id
   }
 
   /// Gives documents to the client, in the reply unless it takes them as they are.

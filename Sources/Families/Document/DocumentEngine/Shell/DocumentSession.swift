@@ -11,6 +11,8 @@ final class DocumentSession: Session {
   let shell: Shell
   /// The client that ran the last command of the last statement.
   private var explainedClient: ClientSession?
+  /// Nil for a script, and between statements.
+  var running: RunningStatement?
 
   init(name: String, engine: DocumentEngine) {
     self.name = name
@@ -19,8 +21,10 @@ final class DocumentSession: Session {
   }
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
-    text.withUnsafeBufferPointer { text in
-      shell.statement.extent(of: text, isAtEnd: isAtEnd)
+    // A paused statement still uses the shell's reader.
+    let reader = engine.isPaused(self) ? StatementReader() : shell.statement
+    return text.withUnsafeBufferPointer { text in
+      reader.extent(of: text, isAtEnd: isAtEnd)
         ?? ScriptExtent.extent(of: text, isAtEnd: isAtEnd)
     }
   }
@@ -70,7 +74,11 @@ final class DocumentSession: Session {
   {
     let reader = shell.statement
     if statement.withUnsafeBufferPointer({ reader.holds($0) }) {
-      defer { reader.forget() }
+      running = .call
+      defer {
+        running = nil
+        reader.forget()
+      }
       if case .none = parameters, let outcome = try shell.calls.run(reader) { return outcome }
       return try evaluate(reader.text, parameters)
     }

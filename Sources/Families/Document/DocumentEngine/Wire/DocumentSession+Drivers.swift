@@ -26,6 +26,8 @@ extension DocumentSession {
       .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
     }
     engine.blockingTransaction = nil
+    running = .request(request)
+    defer { running = nil }
     do throws(EngineError) { return .reply(.bulk(try answer(request).bytes)) } catch {
       if error.category == .interrupted || error.category == .device { throw error }
       guard let holder = engine.blockingTransaction else { return refusal(error) }

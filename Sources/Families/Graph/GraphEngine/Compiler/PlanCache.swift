@@ -76,6 +76,8 @@ final class PlanCache {
     return plan
   }
 
+  func remove(_ text: [UInt8]) { (plans[text], last) = (nil, nil) }
+
   func keep(_ plan: Plan, for text: [UInt8]) {
     guard text.count <= Self.textSizeBytesMax else { return }
     if plans.count >= Self.countMax {

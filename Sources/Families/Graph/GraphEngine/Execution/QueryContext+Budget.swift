@@ -10,7 +10,7 @@ extension QueryContext {
   private static let smallSizeBytes = 256
 
   func checkInterrupt() throws(EngineError) {
-    if budget.interrupt.isSet { try poll(taking: 0) }
+    if budget.interrupt.isSet || budget.interrupt.isPauseRequested { try poll(taking: 0) }
   }
 
   /// Announces that about so many bytes will be allocated.

@@ -21,6 +21,7 @@ final class GraphDatabase {
   /// How the planner goes; set by tests.
   var choices = PlannerChoices()
   let plans = PlanCache()
+  var pausedQueries: [PausedQuery] = []
   /// The node that a query changed or started from last. Views show it by default.
   var lastNode: NodeID?
   /// Nil unless this is one server's copy of a cluster's database.

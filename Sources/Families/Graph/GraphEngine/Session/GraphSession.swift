@@ -32,6 +32,8 @@ final class GraphSession: Session {
   var hiddenNotifications: [String] = []
   /// The error for the next statement, after the transaction was rolled back from outside.
   var pendingError: EngineError?
+  /// The text of the running query, if it does not write to the graph.
+  private(set) var readingQuery: [UInt8]?
   /// For `\why`.
   private(set) var last: LastStatement?
 
@@ -207,7 +209,11 @@ final class GraphSession: Session {
     let answer: GraphAnswer
     work = []
     let remarks = packedForm == nil ? [] : plan.remarks.filter { $0.applies(to: database.store) }
-    defer { database.terminateMarkedSessions() }
+    readingQuery = plan.query.isWriting ? nil : text
+    defer {
+      readingQuery = nil
+      database.terminateMarkedSessions()
+    }
     answer = try database.asOthersSee(self) { () throws(EngineError) in
       try perform(plan, parameters)
     }
@@ -266,9 +272,12 @@ final class GraphSession: Session {
     let transaction =
       transaction ?? GraphTransaction(database.store, committingTo: database)
     transaction.beginStatement()
-    if !database.store.virtual.isEmpty { database.store.virtual = VirtualGraph() }
-    database.store.retainMemory()
-    defer { database.store.reclaimMemory() }
+    // Overlapping readers share this state: the first one resets it, and the last one frees it.
+    if database.pausedQueries.isEmpty {
+      if !database.store.virtual.isEmpty { database.store.virtual = VirtualGraph() }
+      database.store.retainMemory()
+    }
+    defer { if database.pausedQueries.isEmpty { database.store.reclaimMemory() } }
     let context = makeContext(parameters, transaction)
     if plan.readsServers { context.servers = database.replication?.servers }
     defer { (work, scans) = (context.work, context.scans) }

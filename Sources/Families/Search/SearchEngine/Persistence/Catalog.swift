@@ -165,10 +165,13 @@ final class Catalog {
 
   /// Makes found whatever is due.
   /// - Parameter isAsked: whether somebody is about to look.
-  func refreshDue(now: Int64, isAsked: Bool, _ budget: StatementBudget) {
+  /// - Returns: the names of the refreshed indices.
+  @discardableResult
+  func refreshDue(now: Int64, isAsked: Bool, _ budget: StatementBudget) -> [String] {
     updateSchedules()
     let due = isAsked ? askedRefreshes.removeDue(now: now) : unaskedRefreshes.removeDue(now: now)
     for name in due { indices[name]?.refresh(now: now, budget) }
+    return due
   }
 
   /// When the next index is refreshed without a request.

@@ -112,7 +112,7 @@ final class RowProducer {
   func next() throws(EngineError) -> RowView? {
     if limitsRows, resultCount >= plan.limit { finish() }
     while true {
-      if engine.environment.interrupt.isSet { throw .interrupted() }
+      try checkInterrupt()
       if case .virtual = source { return try nextVirtual() }
       guard current != nil else {
         guard try enterNextPartition() else {
@@ -128,6 +128,13 @@ final class RowProducer {
       }
       leavePartition()
     }
+  }
+
+  /// Also lets the clients of other families run during a long scan.
+  private func checkInterrupt() throws(EngineError) {
+    let budget = engine.environment.budget
+    if budget.interrupt.isPauseRequested { budget.scheduler?.pause() }
+    if budget.interrupt.isSet { throw .interrupted() }
   }
 
   private func leavePartition() {
@@ -151,7 +158,7 @@ final class RowProducer {
 
   private func nextInPartition() throws(EngineError) -> RowView? {
     while let now = current, now.resultCount < limitPerPartition {
-      if engine.environment.interrupt.isSet { throw .interrupted() }
+      try checkInterrupt()
       guard let row = try now.reader.next() else { return try lonelyStaticRow() }
       current?.rowCount += 1
       trace.rowCount += 1
@@ -198,7 +205,7 @@ final class RowProducer {
       return true
     case .index(let reader):
       while let hit = try reader.next() {
-        if engine.environment.interrupt.isSet { throw .interrupted() }
+        try checkInterrupt()
         guard plan.restrictions.allows(hit.partition) else { continue }
         let allowed = try plan.restrictions.rowRanges(in: hit.partition.prefix)
         let ranges = KeyRange.intersection([hit.rows], allowed)

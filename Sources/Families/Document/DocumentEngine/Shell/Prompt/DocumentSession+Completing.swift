@@ -14,7 +14,9 @@ extension DocumentSession {
     }
     let typed = String(decoding: before[start...], as: UTF8.self)
     let head = String(decoding: before[..<start], as: UTF8.self)
-    let candidates = candidates(behind: head, typed).filter {
+    // Finding candidates runs commands, which a paused statement may not allow.
+    let found = engine.pausedCommands.isEmpty ? candidates(behind: head, typed) : []
+    let candidates = found.filter {
       $0.text.hasPrefix(typed) && $0.text != typed
     }
     return CompletionList(

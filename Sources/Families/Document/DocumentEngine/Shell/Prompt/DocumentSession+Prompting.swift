@@ -56,7 +56,7 @@ extension DocumentSession: Prompting {
 
   /// The arguments of the method whose parenthesis has just been opened.
   func hint(after text: String) -> String? {
-    guard text.last == "(" else { return nil }
+    guard text.last == "(", !engine.isPaused(self) else { return nil }
     let word = text.dropLast().reversed().prefix { $0.isLetter || $0.isNumber || $0 == "_" }
     let name = String(word.reversed())
     guard !name.isEmpty else { return nil }

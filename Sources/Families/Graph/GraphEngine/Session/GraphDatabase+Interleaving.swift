@@ -1,0 +1,149 @@
+import EngineAPI
+import Storage
+
+/// A statement that is paused in a poll of its budget.
+struct PausedQuery {
+  let session: GraphSession
+  let access: QueryAccess
+}
+
+/// What a statement does, for the decision about what may run beside it.
+enum QueryAccess {
+  case reading
+  /// It also calls procedures without lasting effects, which may use the store's virtual graph.
+  case calling
+  case exclusive
+
+  /// Longer statements are not examined, because that is repeated while they wait.
+  static let textSizeBytesMax = 64 << 10
+
+  /// - Parameter text: a query that does not write to the graph.
+  init(readingQuery text: [UInt8]) {
+    guard text.count <= Self.textSizeBytesMax else {
+      self = .exclusive
+      return
+    }
+    let words = Self.words(in: text)
+    let procedures = zip(words, words.dropFirst())
+      .filter { $0 == "call" && $1 != "{" && $1 != "(" }.map(\.1)
+    if words.contains(where: Self.hasEffects) || !procedures.allSatisfy(Self.isPureProcedure) {
+      self = .exclusive
+    } else {
+      self = procedures.isEmpty ? .reading : .calling
+    }
+  }
+
+  private static func isPureProcedure(_ name: String) -> Bool {
+    name.hasSuffix(".stream") || name.hasPrefix("apoc.path.")
+      || name.hasPrefix("db.index.") && name.contains(".query")
+      || ["db.labels", "db.relationshiptypes", "db.propertykeys"].contains(name)
+  }
+
+  private static func hasEffects(_ word: String) -> Bool {
+    ["show", "terminate", "load"].contains(word) || word.hasPrefix("apoc.create.")
+      || word.hasPrefix("gds.") && !word.hasSuffix(".stream") && !word.hasPrefix("gds.util.")
+  }
+
+  /// The tokens in lowercase, with a dotted name as one word.
+  static func words(in text: [UInt8]) -> [String] {
+    var words: [String] = []
+    for token in CypherLexer.tokensSoFar(of: text) where token.kind != .end {
+      let bytes = text[token.start..<token.end].filter { $0 != UInt8(ascii: "`") }
+      let word = String(decoding: bytes, as: UTF8.self).lowercased()
+      let isName = token.kind == .name || token.kind == .quotedName
+      if let last = words.last, word == "." || isName && last.hasSuffix(".") {
+        words[words.count - 1] += word
+      } else {
+        words.append(word)
+      }
+    }
+    return words
+  }
+}
+
+/// What other sessions may do while a statement is paused.
+///
+/// | Paused | Others may |
+/// | --- | --- |
+/// | A query without effects | Read, unless a transaction has uncommitted changes |
+/// | Any statement | Connect, begin and end transactions without changes, and run `RETURN 1` |
+///
+/// Writes always wait, because a paused query holds pointers into the store. What a reader builds
+/// lazily (ordered indexes, adjacency lists) is safe: a subquery may build it during a scan, too.
+extension GraphDatabase: InterleavingEngine {
+  func setAsideStatement(of session: any Session) -> () -> Void {
+    guard let session = session as? GraphSession else { return {} }
+    var access = QueryAccess.exclusive
+    if let text = session.readingQuery {
+      // A compiled plan has state of its own while it runs.
+      plans.remove(text)
+      access = QueryAccess(readingQuery: text)
+    }
+    pausedQueries.append(PausedQuery(session: session, access: access))
+    return { [self] in pausedQueries.removeAll { $0.session === session } }
+  }
+
+  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+    switch work {
+    case .open, .settle, .resume: .run
+    case .close(let session as GraphSession): isFree(session) ? .run : .wait
+    case .text(let text, let session as GraphSession):
+      admission(of: text, in: session) { (scratch) throws(EngineError) in
+        try scratch.execute(text.span, parameters: .none)
+      }
+    case .request(let request as CypherRequest, let session as GraphSession):
+      admission(of: request.query, in: session) { (scratch) throws(EngineError) in
+        try scratch.execute(request: request)
+      }
+    default: .wait
+    }
+  }
+
+  /// - Parameter execute: runs the statement in a session of an empty database.
+  private func admission(
+    of text: [UInt8], in session: GraphSession,
+    execute: (any Session) throws(EngineError) -> Outcome
+  ) -> Admission {
+    guard isFree(session), text.count <= QueryAccess.textSizeBytesMax,
+      var parser = try? CypherParser(text, StackMeter(sizeBytes: environment.stackSizeBytes)),
+      let statement = try? parser.statement()
+    else { return .wait }
+    switch statement {
+    case .begin, .commit, .rollBack: return .run
+    case .query(let query, _) where !query.isWriting:
+      if admits(QueryAccess(readingQuery: text)) { return .run }
+      // The query is not journaled, so that it cannot shift a paused write's random numbers.
+      guard Self.isConstant(text), session.pendingError == nil,
+        let scratch = try? GraphDatabase(
+          Environment(
+            time: environment.time, disk: MemoryDisk(), budget: environment.budget, seed: 0))
+      else { return .wait }
+      return .answer(
+        Result { () throws(EngineError) in try execute(scratch.openSession(named: session.name)) })
+    case .query, .schema: return .wait
+    }
+  }
+
+  /// Whether the end of a session's statement or transaction would cause no other work.
+  private func isFree(_ session: GraphSession) -> Bool {
+    guard replication == nil, !pausedQueries.contains(where: { $0.session === session }) else {
+      return false
+    }
+    if let writer { return writer !== session }
+    return !log.needsCheckpoint && !activeSessions.contains(where: isWaiting)
+  }
+
+  /// With a writer, each reader swaps its changes out of the store and back, which cannot overlap.
+  private func admits(_ access: QueryAccess) -> Bool {
+    writer == nil && access != .exclusive
+      && pausedQueries.allSatisfy {
+        $0.access == .reading || $0.access == .calling && access == .reading
+      }
+  }
+
+  /// `RETURN 1 AS n`, without functions, collections or parameters.
+  private static func isConstant(_ text: [UInt8]) -> Bool {
+    text.count <= 256 && QueryAccess.words(in: text).first == "return"
+      && !text.contains { "([{$~".utf8.contains($0) }
+  }
+}

@@ -1,0 +1,127 @@
+import EngineAPI
+
+/// A request whose handler is running.
+struct RunningRequest {
+  let request: RESTRequest
+  /// The indices that were refreshed for it.
+  let refreshedNames: [String]
+}
+
+/// A statement that is paused in a poll of its budget.
+struct PausedRequest {
+  let session: any Session
+  /// Nil unless it only reads.
+  let reading: RunningRequest?
+  let startMilliseconds: Int64
+}
+
+/// What other sessions may do while a statement is paused.
+///
+/// | Paused | Others may |
+/// | --- | --- |
+/// | A search or another read | Read anything, and write single documents to other indices |
+/// | Any other request | Connect, disconnect and `GET /` |
+///
+/// A search keeps its own segment readers, as a scroll does, so a refresh does not disturb it.
+extension SearchEngine: InterleavingEngine {
+  func setAsideStatement(of session: any Session) -> () -> Void {
+    let saved = (runningRequest, requestSearch)
+    // The leniency for stored definitions belongs to the thread, so others would inherit it.
+    let isReading = runningRequest?.request.onlyReads == true && !Options.isLenient
+    pausedRequests.append(
+      PausedRequest(
+        session: session, reading: isReading ? runningRequest : nil, startMilliseconds: now))
+    runningRequest = nil
+    return { [self] in
+      pausedRequests.removeAll { $0.session === session }
+      (runningRequest, requestSearch) = saved
+    }
+  }
+
+  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+    switch work {
+    case .open, .close, .settle: return .run
+    case .resume(let session):
+      let isReading = pausedRequests.contains { $0.session === session && $0.reading != nil }
+      return isReading && pausedRequests.contains { $0.reading == nil } ? .wait : .run
+    case .request(let request as RESTRequest, _): return admission(of: request, beside: paused)
+    case .text(let text, let session as SearchSession):
+      guard let request = try? session.request(in: text.span) else { return .wait }
+      return admission(of: request, beside: paused)
+    default: return .wait
+    }
+  }
+
+  private func admission(of request: RESTRequest, beside paused: [PausedStatement]) -> Admission {
+    guard catalog.access == nil else { return .wait }
+    if request.path.isEmpty, let (handler, arguments) = Router.shared.find(request),
+      request.parameters["filter_path"] == nil,
+      let response = try? Call(self, request, arguments).run(handler)
+    {
+      let isHead = request.method == "HEAD"
+      return .answer(
+        .success(.response(isHead ? Response(status: response.status, body: []) : response)))
+    }
+    let readers = pausedRequests.compactMap(\.reading)
+    guard readers.count == pausedRequests.count, !isLifecycleDue(paused) else { return .wait }
+    if request.onlyReads { return .run }
+    guard let name = writtenIndex(of: request) else { return .wait }
+    // A replay refreshes for the paused request after this write, which would make it visible.
+    let isUnused = readers.allSatisfy {
+      !$0.refreshedNames.contains(name) && readIndices(of: $0.request)?.contains(name) == false
+    }
+    return isUnused ? .run : .wait
+  }
+
+  /// Lifecycle policies do not run while a statement is paused, but a replay would run them.
+  private func isLifecycleDue(_ paused: [PausedStatement]) -> Bool {
+    guard let due = lifecycleDueMilliseconds else { return false }
+    return paused.contains { statement in
+      let start = pausedRequests.first { $0.session === statement.session }?.startMilliseconds
+      return (start ?? 0) + Int64(statement.elapsedMilliseconds) + 1000 >= due
+    }
+  }
+
+  /// Nil unless the request names its indices without aliases or wildcards.
+  private func readIndices(of request: RESTRequest) -> [String]? {
+    guard request.path.count == 2, ["_search", "_count"].contains(request.path[1]) else {
+      return nil
+    }
+    let names = request.path[0].split(separator: ",").map(String.init)
+    return names.allSatisfy { catalog.indices[$0] != nil } && !names.isEmpty ? names : nil
+  }
+
+  /// Nil unless it writes one document to an existing index, without a pipeline that may reroute it.
+  private func writtenIndex(of request: RESTRequest) -> String? {
+    guard (2...3).contains(request.path.count), request.namesDocuments,
+      ["_doc", "_create", "_update"].contains(request.path[1]),
+      request.path.dropFirst(2).first?.hasPrefix("_") != true,
+      let index = catalog.indices[request.path[0]], request.parameters["pipeline"] == nil
+    else { return nil }
+    let hasPipeline = ["index.default_pipeline", "index.final_pipeline"].contains {
+      index.settings[$0]?.text ?? "_none" != "_none"
+    }
+    return hasPipeline ? nil : index.name
+  }
+}
+
+extension RESTRequest {
+  private static let searchEndpoints: Set = [
+    "_search", "_count", "_msearch", "_mget", "_field_caps", "_query", "_sql",
+  ]
+
+  /// Whether it changes nothing, and opens no scroll, whose ID depends on the order of requests.
+  fileprivate var onlyReads: Bool {
+    guard parameters["scroll"] == nil, parameters["refresh"] == nil, let first = path.first else {
+      return false
+    }
+    let isGet = method == "GET" || method == "HEAD"
+    if isGet, first == "_cat" || path.starts(with: ["_cluster", "health"]) { return true }
+    let hasIndex = !first.hasPrefix("_") || first == "_all"
+    let rest = Array(path.dropFirst(hasIndex ? 1 : 0))
+    if rest.count == 1, Self.searchEndpoints.contains(rest[0]) { return isGet || method == "POST" }
+    return isGet
+      && (rest.isEmpty || rest == ["_mapping"] || rest == ["_settings"]
+        || rest.count == 2 && ["_doc", "_source"].contains(rest[0]))
+  }
+}
