@@ -76,6 +76,14 @@ final class ValueTable {
     }
   }
 
+  /// Whether a row of one column is there.
+  func contains(_ value: GraphValue) -> Bool {
+    if slots.isEmpty { return false }
+    var stored = StoredValue(value)
+    defer { if stored.kind == .boxed { stored.release() } }
+    return slots[slot(of: &stored, hash(of: &stored))] != 0
+  }
+
   /// Adds a row of one column.
   /// - Returns: whether it is new.
   func insert(_ value: GraphValue) -> Bool {
