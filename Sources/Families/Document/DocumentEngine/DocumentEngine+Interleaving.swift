@@ -189,9 +189,9 @@ extension DocumentEngine: InterleavingEngine {
       let object = try? shell.realm.get(database, names[1]),
       let collection = object.object?.host as? CollectionObject,
       collection.database.connection === shell.connection,
-      let method = (try? shell.realm.get(object, names[2]))?.object
+      case .function(let method)? = (try? shell.realm.get(object, names[2]))?.object?.content,
+      method.source == "function \(names[2])() { [native code] }"
     else { return nil }
-    if case .function = method.content { return nil }
     let arguments = command == "insert" ? [] : reader.literals.map { reader.view($0).value }
     return access(of: command, on: collection.name, arguments)
   }

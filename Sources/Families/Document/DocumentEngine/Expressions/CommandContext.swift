@@ -57,7 +57,10 @@ final class CommandContext {
   @inline(__always)
   func spend(bytes: Int = 0) throws(EngineError) {
     spentBytes &+= bytes &+ 32
-    guard spentBytes >= StatementBudget.batchSizeBytes || budget.interrupt.isSet else { return }
+    let interrupt = budget.interrupt
+    guard
+      spentBytes >= StatementBudget.batchSizeBytes || interrupt.isSet || interrupt.isPauseRequested
+    else { return }
     defer { spentBytes = 0 }
     try poll(taking: spentBytes)
   }
