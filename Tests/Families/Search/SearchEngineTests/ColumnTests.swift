@@ -88,6 +88,19 @@ import Testing
     }
   }
 
+  @Test func `collapse finds groups far down the list of hits`() throws {
+    let asking = try Asking()
+    let lines = (0..<60).map { "{\"index\": {}}\n{\"n\": \($0), \"g\": \($0 / 50)}\n" }
+    asking.ask("POST /a/_bulk?refresh\n" + lines.joined())
+    let members = #""sort": "n", "collapse": {"field": "g"}, "size": "#
+    for size in ["2", "3"] {
+      let hits = Self.hits(try Self.search(asking, members + size))
+      #expect(hits.map { $0["_source"]?["n"]?.int } == [0, 50])
+    }
+    asking.ask(#"PUT /a/_doc/1?refresh {"n": 99, "g": [1, 2]}"#)
+    #expect(try Self.search(asking, members + "1").serialized().contains("must be single valued"))
+  }
+
   /// `@` marks where a script that changes no value forces the path without ordinals.
   @Test(arguments: [
     #""terms": {"field": "k", "size": 3, "missing": "k2"@}"#,

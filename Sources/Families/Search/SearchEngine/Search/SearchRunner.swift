@@ -6,6 +6,8 @@ import RegularExpressions
 ///     query ─► matches of each segment ─┬─► first hits in order ─► rescore ─► collapse ─► shown
 ///                                       └─► aggregations
 final class SearchRunner {
+  private typealias SegmentMatches = (target: Int, reader: Int, matches: Matches)
+
   let request: SearchRequest
   let context: SearchContext
   let targets: [SearchTarget]
@@ -139,16 +141,10 @@ final class SearchRunner {
     hits: [Hit], found: [FoundDocuments]
   ) {
     let windows = request.rescorers.map(\.windowSize)
-    let collapses = request.collapse != nil
-    var top = TopHits(collapses ? .max : max(countMax, windows.max() ?? 0), by: keys)
+    var candidates: [SegmentMatches] = []
     var found: [FoundDocuments] = []
     for (number, target) in targets.enumerated() {
       var collectedCounts: [Int: Int] = [:]
-      // `search_after` excludes all hits with its values, so it loses every tie.
-      let bound = after.map {
-        Hit(target: .max, reader: 0, document: 0, score: 0, sort: $0[number])
-      }
-      let collector = HitCollector(target: number, sorters[number], after: last ?? bound, context)
       for (place, reader) in target.readers.enumerated() {
         var runner = PlanRunner(reader: reader, budget: context.budget)
         runner.needsScores = countMax > 0 || request.scoreMin != nil || !windows.isEmpty
@@ -172,13 +168,30 @@ final class SearchRunner {
         if keys.isEmpty || request.fetch.tracksScores, let best = matches.maximumScore {
           maximumScore = max(maximumScore ?? best, best)
         }
-        try collector.add(matches, in: reader.segment, reader: place, to: &top)
+        candidates.append((number, place, matches))
       }
     }
-    var hits = top.sorted
+    if let name = request.collapse?.field {
+      return (try groupLeaders(candidates, by: name, countMin: countMax), found)
+    }
+    var hits = try topHits(candidates, countMax: max(countMax, windows.max() ?? 0), after: last)
     for index in request.rescorers.indices { try rescore(&hits, index) }
-    if let name = request.collapse?.field { hits = try collapsed(hits, name) }
     return (hits, found)
+  }
+
+  private func topHits(_ candidates: [SegmentMatches], countMax: Int, after last: Hit? = nil)
+    throws(SearchFault) -> [Hit]
+  {
+    var top = TopHits(countMax, by: keys)
+    for (target, reader, matches) in candidates {
+      // `search_after` excludes all hits with its values, so it loses every tie.
+      let bound = after.map {
+        Hit(target: .max, reader: 0, document: 0, score: 0, sort: $0[target])
+      }
+      try HitCollector(target: target, sorters[target], after: last ?? bound, context)
+        .add(matches, in: targets[target].readers[reader].segment, reader: reader, to: &top)
+    }
+    return top.sorted
   }
 
   /// Applies `min_score`, `routing` and `slice`.
@@ -256,6 +269,26 @@ final class SearchRunner {
   }
 
   func groupValue(_ hit: Hit, _ name: String) -> JSON { groupValues(hit, name).first ?? .null }
+
+  /// The first hit of each group, for at least `countMin` groups if there are that many.
+  private func groupLeaders(_ candidates: [SegmentMatches], by name: String, countMin: Int)
+    throws(SearchFault) -> [Hit]
+  {
+    // A hit with several values is an error, however far down the list it is.
+    let hasSeveral = candidates.contains { target, reader, matches in
+      let own = targets[target].index.mapping.field(name)?.name ?? name
+      let column = targets[target].readers[reader].segment.fields[own]
+      return column?.numbers?.hasSeveralValues(in: matches.documents)
+        ?? column?.ordinals?.hasSeveralValues(in: matches.documents) ?? false
+    }
+    var count = hasSeveral ? totalCount : min(countMin, totalCount)
+    while true {
+      count *= 8
+      let hits = try topHits(candidates, countMax: count)
+      let leaders = try collapsed(hits, name)
+      if leaders.count >= countMin || hits.count < count || hits.isEmpty { return leaders }
+    }
+  }
 
   private func collapsed(_ hits: [Hit], _ name: String) throws(SearchFault) -> [Hit] {
     var seen: Set<String?> = []

@@ -15,6 +15,10 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
     Int(starts[Int(document)])..<Int(starts[Int(document) + 1])
   }
 
+  func hasSeveralValues(in documents: [UInt32]) -> Bool {
+    !isSingle && documents.contains { positions(of: $0).count > 1 }
+  }
+
   /// A column with one value for each value of another one.
   init<Other>(_ values: [Value], replacing other: ValueColumn<Other>) {
     (starts, self.values, isSingle) = (other.starts, values, other.isSingle)
