@@ -49,7 +49,7 @@ struct SQLTable {
       WITH RECURSIVE tree (id) AS (
         SELECT \(Self.literal(name))::regclass::oid
         UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = id)
-      SELECT id, relfilenode FROM tree JOIN pg_class ON oid = id ORDER BY id
+      SELECT id, coalesce(pg_relation_filenode(id), 0) FROM tree ORDER BY id
       """, in: "sql")
     let definition = JSON.array((rows + files).joined().map { .string($0 ?? "") }).serialized()
     let version = String(StableHash.hash(definition, seed: 0), radix: 16)
