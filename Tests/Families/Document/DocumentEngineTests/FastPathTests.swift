@@ -53,6 +53,7 @@ import Testing
     "{'$eq': ['$a', '$$b']}", "{'$and': [{'$eq': ['$$b', '$a.b']}, {'$eq': ['$c', '$$c']}]}",
     "{'$in': ['$a', ['$$b', '$$c']]}", "{'$eq': ['$_id', {'$add': ['$$id', 1]}]}",
     "{'$and': [{'$isArray': '$a'}, {'$in': ['$$b', '$a']}]}",
+    "{'$and': [{'$isNumber': '$a'}, {'$eq': [{'$abs': '$a'}, '$$b']}]}",
   ])
   func `a correlated lookup finds what a scan finds`(condition: String) throws {
     try insertRandom(count: 30, index: ["c": 1])
@@ -64,6 +65,16 @@ import Testing
     for rest in ["", ", {'$sort': {'_id': -1}}, {'$limit': 2}"] {
       #expect(try lookup(condition, rest) == lookup("{'$or': [\(condition)]}", rest))
     }
+  }
+
+  @Test(arguments: [1, -1])
+  func `a lookup through an index finds equal values only`(direction: Int) throws {
+    let values: [BSONValue] = ["x", "x\0y", 1, 1.0, [1, 2], .int64(1 << 60), .int64(1 << 60 + 1)]
+    try insert(values.map { ["k": $0] }, index: ["k": .integer(direction)])
+    let found = try aggregate(
+      "{'$lookup': {'from': 'c', 'localField': 'k', 'foreignField': 'k', 'as': 'x'}},"
+        + "{'$project': {'n': {'$size': '$x'}}}")
+    #expect(found.map { $0.document?["n"]?.integer } == [1, 1, 3, 3, 3, 1, 1])
   }
 
   @Test func `a repeated scan reads only the candidates of its hash table`() throws {

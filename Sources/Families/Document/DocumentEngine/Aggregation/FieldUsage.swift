@@ -14,12 +14,20 @@ struct FieldUsage {
   /// nil if any field may be read.
   private(set) var names: [String]? = []
   private var isVolatile = false
+  private var readsVariables = false
 
   /// Whether an expression has the same value for all documents.
   static func isIndependent(_ expression: BSONValue) -> Bool {
     var usage = FieldUsage()
     usage.add(expression: expression)
     return usage.names?.isEmpty == true && !usage.isVolatile
+  }
+
+  /// Whether an expression's value depends on fields of the document, and on nothing else.
+  static func readsOnlyFields(_ expression: BSONValue) -> Bool {
+    var usage = FieldUsage()
+    usage.add(expression: expression)
+    return usage.names?.isEmpty == false && !usage.isVolatile && !usage.readsVariables
   }
 
   /// The fields that can affect the results of a pipeline; nil if whole documents can.
@@ -89,7 +97,7 @@ struct FieldUsage {
     switch expression {
     case .string(let text) where text.hasPrefix("$$"):
       let parts = text.split(separator: ".", maxSplits: 1)
-      guard parts[0] == "$$ROOT" || parts[0] == "$$CURRENT" else { return }
+      guard parts[0] == "$$ROOT" || parts[0] == "$$CURRENT" else { return readsVariables = true }
       if parts.count == 2 { add(path: String(parts[1])) } else { names = nil }
     case .string(let text) where text.hasPrefix("$"): add(path: String(text.dropFirst()))
     case .document(let document):

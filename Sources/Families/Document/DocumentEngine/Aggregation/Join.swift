@@ -15,6 +15,8 @@ final class Join {
   private let local: FieldPath
   private let foreign: MatchPath
   private let index: Int?
+  /// A sparse or descending index on the field alone. It serves only scalars other than null.
+  private let scalarIndex: Int?
   private var lookupCount = 0
   private var encoder = KeyEncoder()
   /// Memory for documents that are handed on.
@@ -40,13 +42,13 @@ final class Join {
     encoder.collation = parser.context.collation
     let found = parser.context.catalog.collection(namespace)
     collection = found.flatMap { $0.isView || !leading.isEmpty ? nil : $0 }
-    index = collection?.indexes.firstIndex { index in
-      let definition = index.definition
-      return parser.context.collation == nil && definition.isPlain
-        && definition.fields[0].path == foreign
-        && !definition.fields[0].isDescending && !definition.isSparse
+    let definitions = collection?.indexes.map(\.definition) ?? []
+    let usable = definitions.enumerated().filter { _, definition in
+      parser.context.collation == nil && definition.isPlain && definition.fields[0].path == foreign
         && definition.partialFilter == nil && definition.collation == nil && !definition.isHidden
     }
+    index = usable.first { !$1.fields[0].isDescending && !$1.isSparse }?.offset
+    scalarIndex = usable.first { $1.fields.count == 1 }?.offset
   }
 
   // MARK: - The table
@@ -62,8 +64,9 @@ final class Join {
     let context = parser.context
     if let collection {
       let keys = JoinTableCache.Keys.matches(path: Array(foreign.text.utf8))
-      table = try context.joinTables.entry(keys, of: collection, encoder.collation)
-        .table(of: collection, context, add)
+      let entry = context.joinTables.entry(keys, of: collection, encoder.collation)
+      table = entry.table
+      if table == nil { table = try entry.build(of: collection, context, add) }
       return
     }
     let built = JoinTable()
@@ -87,6 +90,8 @@ final class Join {
   private func visitMatches(_ visit: (UnsafeRawPointer) -> Void) throws(EngineError) {
     lookupCount += 1
     if table == nil {
+      let isScalar = ![BSONType.null, .array].contains { $0.order == encoder.bytes.first }
+      let index = index ?? (isScalar ? scalarIndex : nil)
       let isSmall =
         lookupCount < Self.tableMin
         || lookupCount < (collection?.records.count ?? 0) / 8
@@ -94,7 +99,8 @@ final class Join {
         collection.indexes[index].definition.useCount += 1
       }
       if let collection, let index, isSmall {
-        let range = KeyRange(prefix: encoder.bytes)
+        let isDescending = collection.indexes[index].definition.fields[0].isDescending
+        let range = KeyInterval.stored(point: encoder.bytes, isDescending: isDescending)
         var cursor = KeyCursor(collection.indexes[index].tree, from: range.lower)
         range.upper.withUnsafeBytes { upper in
           let end = KeyEntry(upper, record: 0)

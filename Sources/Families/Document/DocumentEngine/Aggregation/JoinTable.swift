@@ -24,17 +24,17 @@ final class JoinTableCache {
   enum Keys: Hashable {
     /// Each value that a query on the path tests.
     case matches(path: [UInt8])
-    /// The values of expressions that are field paths, together.
-    case values(paths: [[UInt8]])
-    /// Each element of the array that a field path evaluates to.
-    case elements(path: [UInt8])
+    /// The values of a list of expressions, together.
+    case values(BSONDocument)
+    /// Each element of the array that an expression evaluates to.
+    case elements(BSONDocument)
   }
 
   /// A table, which is valid for one version of its collection and one collation.
   final class Entry {
     fileprivate let version: Int
     fileprivate let collation: Collation?
-    private var table: JoinTable?
+    private(set) var table: JoinTable?
     /// How many times it has been requested.
     fileprivate(set) var requestCount = 0
 
@@ -42,12 +42,11 @@ final class JoinTableCache {
       (self.version, self.collation) = (version, collation)
     }
 
-    /// - Parameter add: adds the keys of a record, if the table must still be built.
-    func table(
+    /// - Parameter add: adds the keys of a record.
+    func build(
       of collection: Collection, _ context: CommandContext,
       _ add: (JoinTable, _ record: Int, _ document: UnsafeRawPointer) throws(EngineError) -> Void
     ) throws(EngineError) -> JoinTable {
-      if let table { return table }
       let built = JoinTable()
       var next = 0
       while let (record, document) = collection.records.next(from: next) {

@@ -8,7 +8,8 @@ import EngineAPI
 struct HashProbe {
   /// Building a table costs about as much as this many scans.
   private static let scanCountMax = 3
-  /// The key of documents for which `$in` fails. No value has this encoding.
+  /// The key of documents for which an expression fails. They are always candidates, so that
+  /// the filter can report the error. No value has this encoding.
   private static let invalidKey: [UInt8] = [0xFF]
 
   let collection: Collection
@@ -46,16 +47,20 @@ struct HashProbe {
   private func candidates(_ bounds: [ExpressionBound]) throws(EngineError) -> [Int]? {
     var lists: [[Int]] = []
     let equalities = bounds.filter { $0.relation == .compares(.equal) }
-    if !equalities.isEmpty, let table = try table(ofValuesAt: equalities.map(\.path)) {
-      lists.append(table[equalities.flatMap { key($0.value) }])
+    func add(_ records: [Int], of table: JoinTable) {
+      let invalid = table[Self.invalidKey]
+      lists.append(invalid.isEmpty ? records : (records + invalid).sorted())
+    }
+    if !equalities.isEmpty, let table = try table(ofValues: equalities.map(\.key)) {
+      add(table[equalities.flatMap { key($0.value) }], of: table)
     }
     for bound in bounds {
       if bound.relation == .isElement, let values = bound.value.array,
-        let table = try table(ofValuesAt: [bound.path])
+        let table = try table(ofValues: [bound.key])
       {
-        lists.append(Set(Set(values.map(key)).flatMap { table[$0] }).sorted())
-      } else if bound.relation == .hasElement, let table = try table(ofElementsAt: bound.path) {
-        lists.append((table[key(bound.value)] + table[Self.invalidKey]).sorted())
+        add(Set(values.map(key)).flatMap { table[$0] }.sorted(), of: table)
+      } else if bound.relation == .hasElement, let table = try table(ofElements: bound.key) {
+        add(table[key(bound.value)], of: table)
       }
     }
     return lists.min { $0.count < $1.count }
@@ -63,29 +68,38 @@ struct HashProbe {
 
   private func key(_ value: BSONValue) -> [UInt8] { KeyInterval.key(value, context.collation) }
 
-  /// - Returns: nil while scanning has cost less than a table would.
-  private func entry(_ keys: JoinTableCache.Keys) -> JoinTableCache.Entry? {
-    let entry = context.joinTables.entry(keys, of: collection, context.collation)
-    return entry.requestCount > Self.scanCountMax ? entry : nil
+  private func table(ofValues expressions: [BSONValue]) throws(EngineError) -> JoinTable? {
+    try table(.values(["": .array(expressions)]), expressions) { [$0.flatMap(key)] }
   }
 
-  private func table(ofValuesAt texts: [String]) throws(EngineError) -> JoinTable? {
-    guard let entry = entry(.values(paths: texts.map { Array($0.utf8) })) else { return nil }
-    let paths = try texts.map(FieldPath.init)
-    var encoder = KeyEncoder(collation: context.collation)
-    return try entry.table(of: collection, context) { table, record, document in
-      encoder.clear()
-      for path in paths { encoder.append(path.value(in: document) ?? .undefined) }
-      table.add(record, for: encoder.bytes)
+  private func table(ofElements expression: BSONValue) throws(EngineError) -> JoinTable? {
+    try table(.elements(["": expression]), [expression]) {
+      $0[0].array?.map(key) ?? [Self.invalidKey]
     }
   }
 
-  private func table(ofElementsAt text: String) throws(EngineError) -> JoinTable? {
-    guard let entry = entry(.elements(path: Array(text.utf8))) else { return nil }
-    let path = try FieldPath(text)
-    return try entry.table(of: collection, context) { table, record, document in
-      let keys = path.value(in: document)?.array?.map(key) ?? [Self.invalidKey]
-      for key in keys { table.add(record, for: key) }
+  /// - Parameter keys: makes a document's keys from the values of the expressions.
+  /// - Returns: nil while scanning has cost less than a table would.
+  private func table(
+    _ kind: JoinTableCache.Keys, _ expressions: [BSONValue], keys: ([BSONValue]) -> [[UInt8]]
+  ) throws(EngineError) -> JoinTable? {
+    let entry = context.joinTables.entry(kind, of: collection, context.collation)
+    guard entry.requestCount > Self.scanCountMax else { return nil }
+    if let table = entry.table { return table }
+    let (parts, scope) = (
+      try ExpressionParser(context).operands(.array(expressions)), ExpressionScope(context)
+    )
+    return try entry.build(of: collection, context) {
+      (table, record, document) throws(EngineError) in
+      scope.enter(document)
+      var values: [BSONValue] = []
+      do throws(EngineError) {
+        for part in parts { values.append(try part.evaluate(scope) ?? .undefined) }
+      } catch {
+        if error.category == .interrupted { throw error }
+        return table.add(record, for: Self.invalidKey)
+      }
+      for key in keys(values) { table.add(record, for: key) }
     }
   }
 }

@@ -5,7 +5,7 @@ import EngineAPI
 final class MembershipTest {
   private static let countMin = 16
   /// Building the set costs about as much as this many searches.
-  private static let searchCountMax = 8
+  private static let searchCountMax = 32
 
   private let collation: Collation?
   /// Holding the array keeps its address from being reused, and its elements from changing.

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What an `$expr` requires of one field: `{$gt: ["$a", 5]}`, `{$eq: ["$a", "$$key"]}`.
+/// What an `$expr` requires of a document's value: `{$gt: ["$a", 5]}`, `{$eq: ["$a", "$$key"]}`.
 ///
 /// Expressions compare values of all types, and arrays as a whole. An index interval therefore
 /// extends to the ends of the index, and a multikey field cannot be used.
@@ -9,13 +9,16 @@ import EngineAPI
 struct ExpressionBound {
   enum Relation: Equatable {
     case compares(Condition.Comparison)
-    /// The field is an element of the value.
+    /// The key is an element of the value.
     case isElement
-    /// The value is an element of the field.
+    /// The value is an element of the key.
     case hasElement
   }
 
-  let path: String
+  /// The operand that reads the document.
+  let key: BSONValue
+  /// Set if the key is a field that an index can have.
+  let path: String?
   let relation: Relation
   /// A missing value is `undefined`, to which it compares equal.
   let value: BSONValue
@@ -23,7 +26,7 @@ struct ExpressionBound {
   /// The comparison, if index keys can decide it. A missing field has the key of null, which is
   /// less than all these types.
   var indexComparison: Condition.Comparison? {
-    guard case .compares(let comparison) = relation else { return nil }
+    guard path != nil, case .compares(let comparison) = relation else { return nil }
     switch value {
     case .int32, .int64, .double, .decimal128, .bool, .date, .objectID, .string: return comparison
     default: return nil
@@ -42,12 +45,13 @@ struct ExpressionBound {
     for part in operands where name == "$and" { bounds += try all(in: part, parser, scope) }
     guard operands.count == 2, let relations = relations[name] else { return bounds }
     for (side, relation) in relations.enumerated() {
-      guard let path = path(operands[side]), FieldUsage.isIndependent(operands[1 - side]) else {
-        continue
-      }
+      let (key, other) = (operands[side], operands[1 - side])
+      guard FieldUsage.readsOnlyFields(key), FieldUsage.isIndependent(other) else { continue }
       do throws(EngineError) {
-        let value = try parser.parse(operands[1 - side]).evaluate(scope)
-        bounds.append(ExpressionBound(path: path, relation: relation, value: value ?? .undefined))
+        let value = try parser.parse(other).evaluate(scope)
+        bounds.append(
+          ExpressionBound(key: key, path: path(key), relation: relation, value: value ?? .undefined)
+        )
       } catch {
         // The filter reports any other error, if a document gets as far as this operand.
         if error.category == .interrupted { throw error }
@@ -56,7 +60,7 @@ struct ExpressionBound {
     return bounds
   }
 
-  /// For a field as the first operand, and as the second.
+  /// For the key as the first operand, and as the second.
   private static let relations: [String: [Relation]] = [
     "$eq": [.compares(.equal), .compares(.equal)],
     "$gt": [.compares(.greater), .compares(.less)],

@@ -69,6 +69,13 @@ struct KeyInterval {
       lower: KeyRange.successor(of: upper.map(~)), upper: KeyRange.successor(of: lower.map(~)))
   }
 
+  /// The same for a single encoded value.
+  static func stored(point key: [UInt8], isDescending: Bool) -> KeyRange {
+    var point = all
+    (point.lower, point.upper) = (key, key + [afterValue])
+    return point.stored(isDescending: isDescending)
+  }
+
   static func key(_ value: BSONValue, _ collation: Collation?) -> [UInt8] {
     var encoder = KeyEncoder(collation: collation)
     encoder.append(value)
