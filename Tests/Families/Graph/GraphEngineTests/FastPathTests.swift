@@ -25,7 +25,8 @@ import Testing
     "MATCH (p:P) WHERE p.i < 14 OPTIONAL MATCH (q:P {m: p.v, g: p.g}) RETURN p.i, q.i;",
     "UNWIND range(0, 12) AS x MATCH (q:P) WHERE q.i > 0 AND 60 / q.i = x RETURN x, q.i;",
     "UNWIND range(50, 90) AS x MERGE (q:P {i: x % 25 + 55}) RETURN id(q);",
-    "UNWIND range(0, 30) AS x CALL (x) { MATCH (q:P {i: x}) SET q.i = x + 2 RETURN q } RETURN id(q);",
+    "UNWIND range(0, 30) AS x CALL (x) { MATCH (q:P {i: x}) SET q.i = x + 2 RETURN q } "
+      + "RETURN id(q);",
     "MATCH (p:P) RETURN p.i ORDER BY p.v DESC LIMIT 30;",
     "MATCH (p:P) RETURN p.i ORDER BY p.v SKIP 55 LIMIT 12;",
     "MATCH (p:P) RETURN p.i ORDER BY p.m LIMIT 9;",
@@ -78,8 +79,10 @@ import Testing
   @Test(arguments: ["", " + [null]", " + [[1, null], {a: null}]"])
   func `IN agrees with a comparison of each element`(more: String) throws {
     let query = """
-      WITH range(5, 70) + [x IN \(Self.values) WHERE x IS NOT NULL] + [[1, 2], {a: 1}]\(more) AS list
-      UNWIND range(1, 9) + \(Self.values) + [[1, 2.0], [1, 3], [2, 3], [1, null], {a: 1}, {a: 2}] AS x
+      WITH range(5, 70) + [x IN \(Self.values) WHERE x IS NOT NULL]
+        + [[1, 2], {a: 1}]\(more) AS list
+      UNWIND range(1, 9) + \(Self.values)
+        + [[1, 2.0], [1, 3], [2, 3], [1, null], {a: 1}, {a: 2}] AS x
       WITH x, x IN list AS found, any(y IN list WHERE x = y) AS expected
       WHERE coalesce(toString(found), 'null') <> coalesce(toString(expected), 'null') RETURN x;
       """

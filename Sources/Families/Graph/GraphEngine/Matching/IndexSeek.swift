@@ -71,8 +71,8 @@ struct IndexSeek {
   /// A node with fewer links is expanded without a look at the index.
   static var hubDegreeMin: Int { 64 }
 
-  /// The links of a hub that lead to the nodes that this seek finds, in the order of the hub's list.
-  /// They are read from the other end.
+  /// The links of a hub that lead to the nodes that this seek finds, in the order of the hub's
+  /// list. They are read from the other end.
   /// - Returns: nil if reading the hub's list is about as fast, or if the seek's value is an error,
   ///   which the filter then reports.
   func links(of hub: UInt32, in near: AdjacencyColumn, reverse: AdjacencyColumn, _ frame: Frame)

@@ -49,9 +49,9 @@ struct WantedOrder {
   }
 }
 
-/// Reads the first node of a MATCH in index order, and stops when the MATCH has produced enough rows
-/// for a ``WantedOrder``. The next clause still sorts or aggregates these rows. Nodes with equal
-/// values come in the order of their IDs, as in a scan, so the result is the same.
+/// Reads the first node of a MATCH in index order, and stops when the MATCH has produced enough
+/// rows for a ``WantedOrder``. The next clause still sorts or aggregates these rows. Nodes with
+/// equal values come in the order of their IDs, as in a scan, so the result is the same.
 struct OrderedScan {
   /// For a label with more nodes, the first queries scan, because sorting the index costs more.
   private static let nodeCountMax = 10_000

@@ -6,8 +6,8 @@ import EngineAPI
 ///                              └─── inner ───┘   outer
 ///
 /// Once the scan has read its nodes several times, the statement builds a ``JoinTable``, and later
-/// rows read only the nodes with a matching hash. These come in the scan's order, and the equalities
-/// remain as filters, so the result is the same.
+/// rows read only the nodes with a matching hash. These come in the scan's order, and the
+/// equalities remain as filters, so the result is the same.
 struct ValueJoin {
   /// Fewer nodes are always scanned.
   static let nodeCountMin = 64
@@ -67,7 +67,7 @@ struct ValueJoin {
       _ = try scan.run(frame, add)
       if store.writtenNodes == nil { store.writtenNodes = [] }
     }
-    table.writtenCount = store.writtenNodes?.count
+    table.writtenCount = store.writtenNodes?.count ?? 0
   }
 
   /// - Returns: nil if a value is null, which equals nothing.

@@ -354,8 +354,8 @@ final class GraphStore {
     while countOfType.count < other.countOfType.count { countOfType.append(0) }
   }
 
-  /// Exchanges nodes, relationships and indexes with a copy. The name tables stay, so compiled plans
-  /// remain valid.
+  /// Exchanges nodes, relationships and indexes with a copy. The name tables stay, so compiled
+  /// plans remain valid.
   /// - Precondition: no index has been created or dropped since the copy was made.
   func swapContents(with copy: GraphStore) {
     version &+= 1

@@ -6,8 +6,8 @@ import EngineAPI
 /// back is putting back, and a commit writes down how each of them is now.
 ///
 /// One transaction at a time may write. While others read, it is set aside: what it has changed is
-/// put back for the time of their statement. Once that has cost as much as copying the graph, readers
-/// get a copy of the committed graph instead.
+/// put back for the time of their statement. Once that has cost as much as copying the graph,
+/// readers get a copy of the committed graph instead.
 final class GraphTransaction {
   struct NodeState {
     var labelSet: UInt32
