@@ -149,8 +149,8 @@ import Testing
   private static let changes = [
     "CREATE INDEX ON TABLE_ (id) WHERE v >= 0", "CREATE INDEX ON TABLE_ (id)",
     "UPDATE TABLE_ SET c = 'new', v = 1.25 WHERE id % 515 = 0",
-    "DELETE FROM TABLE_ WHERE id % 343 = 0", "VACUUM TABLE_", "ALTER TABLE TABLE_ DROP k",
-    "ALTER TABLE TABLE_ ADD k int DEFAULT 5",
+    "DELETE FROM TABLE_ WHERE id % 343 = 0", "VACUUM TABLE_",
+    "ALTER TABLE TABLE_ ADD n int",
   ]
 
   @Test func `a table with packed pages is read, changed and reopened like a plain one`() throws {
@@ -179,8 +179,16 @@ import Testing
       try harness.reopen()
       for query in Self.queries { run(query) }
       #expect(try packedHeap().checkInvariants() == nil)
-      #expect(try packedHeap().pages[65].packedColumn(3)?.codes.count == HeapPage.rowCountMax)
+      #expect(try packedHeap().pages.count { $0.packedColumn(3) != nil } == 2)
     }
-    #expect(harness.rows("SELECT count(*), sum(k) FROM packed") == ["2194|10970"])
+    #expect(harness.rows("SELECT count(*), count(n) FROM packed") == ["2194|0"])
+    // Recovery changes values in place.
+    let (heap, first) = (try packedHeap(), Heap.firstPackedVersion)
+    try #require(heap.versionCount > first + 1)
+    heap.rewrite(first, [.int(-1)])
+    heap.fill(1, with: .int(9))
+    let values = [(0, 0), (1, 0), (1, 1), (0, 3)].map { heap.value(first + $0.0, $0.1) }
+    #expect(Self.bytes(values) == Self.bytes([.int(-1), .int(2), .int(9), .null]))
+    #expect(heap.checkInvariants() == nil)
   }
 }
