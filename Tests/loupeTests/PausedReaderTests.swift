@@ -27,7 +27,7 @@ import Testing
         control 'doc db.c.countDocuments({})'
         control '\undo' >/dev/null
         control 'doc [db.c.countDocuments({}), db.u.countDocuments({})].join()'
-        """#, output: "1\n1\n2\n1,1\n"),
+        """#, output: "1\n1\n2\n\"1,1\"\n"),
     ServingProgramTests.Case(
       rule: "cypher: a paused read admits reads, and a paused write only constants",
       script: #"""

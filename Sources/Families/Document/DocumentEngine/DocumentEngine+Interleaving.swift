@@ -101,7 +101,8 @@ extension DocumentEngine: InterleavingEngine {
       case .resume(let session):
         onlyReads || !pausedCommands.contains { $0.session === session && $0.isReading }
       case .close(let session): isFree(session) && openTransactions.isEmpty
-      case .request(let request as DocumentRequest, let session) where request.name == "endSessions":
+      case .request(let request as DocumentRequest, let session)
+      where request.name == "endSessions":
         isFree(session) && openTransactions.isEmpty && !isExpiryDue(paused)
       case .request(let request as DocumentRequest, let session):
         onlyReads && isFree(session) && !isExpiryDue(paused) && admits(access(of: request.command))

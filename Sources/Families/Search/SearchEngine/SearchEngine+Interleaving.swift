@@ -91,7 +91,7 @@ extension SearchEngine: InterleavingEngine {
     return names.allSatisfy { catalog.indices[$0] != nil } && !names.isEmpty ? names : nil
   }
 
-  /// Nil unless it writes one document to an existing index, without a pipeline that may reroute it.
+  /// Nil unless it writes one document to an existing index, and no pipeline may reroute it.
   private func writtenIndex(of request: RESTRequest) -> String? {
     guard (2...3).contains(request.path.count), request.namesDocuments,
       ["_doc", "_create", "_update"].contains(request.path[1]),
