@@ -32,6 +32,11 @@ extension EngineHost {
   /// Marks a session's running statement as paused.
   /// - Returns: a function that must be called before the statement continues.
   package func pause(_ conversation: HostedSession) -> () -> Void {
+    // The timers that ran before this statement must also precede the others in a replay.
+    if !conversation.isOverlapping {
+      journal.record(.advance, isStep: false, by: origin(0, isStep: false))
+    }
+    conversation.isOverlapping = true
     let age = conversation.pausedMilliseconds ?? 0
     conversation.pausedMilliseconds = age
     let place = pausedSessions.firstIndex { $0.pausedMilliseconds ?? 0 < age }

@@ -202,6 +202,7 @@ public final class EngineHost {
     conversation.interrupt.begin()
     recipe.budget.statement.set(statement)
     memoryStopCount = recipe.budget.memoryStopCount
+    conversation.isOverlapping = isBusy
     if !isBusy { try engine.advance() }
     let changes = ownChangeCount(of: conversation)
     do throws(EngineError) {
@@ -254,6 +255,7 @@ public final class EngineHost {
     let peeked =
       if let request { try session.peek(request: request) } else { try session.peek(words: words) }
     if let peeked { return peeked }
+    conversation.isOverlapping = isBusy
     if !isBusy { try engine.advance() }
     let changes = ownChangeCount(of: conversation)
     let outcome: Outcome
@@ -307,6 +309,7 @@ public final class EngineHost {
   }
 
   private func noteChange(by conversation: HostedSession, since changes: Int?) {
+    if conversation.isOverlapping { journal.markLastOverlapping() }
     if let changes, changes == ownChangeCount(of: conversation) { return journal.markLastIdle() }
     hasUnsettledChanges = true
     if !undone.isEmpty { undone.removeAll() }
@@ -314,7 +317,7 @@ public final class EngineHost {
   }
 
   /// Whose doing the next event is.
-  private func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
+  func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
     UndoHistory.Origin(
       session: session, step: isStep ? recipe.steps.next() : recipe.steps.last, clock: clock)
   }

@@ -18,6 +18,8 @@ public final class HostedSession {
   package var pausedMilliseconds: Int?
   /// Whether another session has asked its paused statement to stop.
   package var isStopRequested = false
+  /// Whether its last statement was paused, or started while another one was.
+  var isOverlapping = false
   /// What others have added to the engine's change count while its statements were paused.
   var othersChangeCount = 0
   /// Its number in the host's journal.

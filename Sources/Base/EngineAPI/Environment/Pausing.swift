@@ -12,7 +12,7 @@ public protocol StatementScheduler: AnyObject {
 /// protocol is asked about each piece of work instead. Its wire module keeps running, and may read
 /// the properties of sessions that are not paused.
 ///
-/// Whatever the engine admits must leave the same state as if it had run after the paused
+/// Whatever the engine admits must leave the same state as if it had run before the paused
 /// statements, because the undo journal replays it in that order. `advance()` is not called first.
 public protocol InterleavingEngine: Engine {
   /// Asked again every few milliseconds for as long as the result is ``Admission/wait``.

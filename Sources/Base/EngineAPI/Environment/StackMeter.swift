@@ -14,10 +14,11 @@ public struct StackMeter: Sendable {
     self.sizeBytes = UInt(sizeBytes)
   }
 
-  /// Stacks grow downwards; a caller above the base has all of it left.
+  /// Stacks grow downwards; a caller above the base has all of it left. The server's stacks start
+  /// at multiples of 256 MiB from each other, so a meter that a cursor keeps is valid on all.
   public var isExhausted: Bool {
-    let place = Self.place()
-    return place < base && base - place > sizeBytes
+    let depth = (base &- Self.place()) % (256 << 20)
+    return depth > sizeBytes && depth < 128 << 20
   }
 
   @inline(never)

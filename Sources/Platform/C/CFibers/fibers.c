@@ -13,6 +13,8 @@
 
 // An overflow faults here instead of writing to other memory.
 enum { GUARD_SIZE = 1 << 20 };
+// StackMeter compares addresses modulo this distance.
+enum { STACK_SPACING = 256 << 20 };
 
 struct loupe_fiber {
   ucontext_t own;
@@ -29,20 +31,36 @@ static void start(unsigned high, unsigned low) {
   fiber->function(fiber->argument);
 }
 
+// Maps a stack whose top is a multiple of STACK_SPACING away from the main stack's.
+static void *map_stack(size_t size) {
+  static uintptr_t main_top;
+  if (!main_top) main_top = (uintptr_t)__builtin_frame_address(0) & ~(uintptr_t)0xFFFF;
+  char *area = mmap(NULL, size + STACK_SPACING, PROT_NONE,
+                    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (area == MAP_FAILED) return NULL;
+  size_t before = (main_top - ((uintptr_t)area + size)) % STACK_SPACING;
+  if (before > 0) munmap(area, before);
+  munmap(area + before + size, STACK_SPACING - before);
+  char *mapping = area + before;
+  if (mprotect(mapping + GUARD_SIZE, size - GUARD_SIZE, PROT_READ | PROT_WRITE) != 0) {
+    munmap(mapping, size);
+    return NULL;
+  }
+#ifdef MADV_NOHUGEPAGE
+  madvise(mapping, size, MADV_NOHUGEPAGE);
+#endif
+  return mapping;
+}
+
 loupe_fiber *loupe_fiber_new(size_t stack_size, void (*function)(void *), void *argument) {
   loupe_fiber *fiber = calloc(1, sizeof *fiber);
   if (!fiber) return NULL;
   fiber->mapping_size = stack_size + GUARD_SIZE;
-  fiber->mapping = mmap(NULL, fiber->mapping_size, PROT_READ | PROT_WRITE,
-                        MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (fiber->mapping == MAP_FAILED) {
+  fiber->mapping = map_stack(fiber->mapping_size);
+  if (!fiber->mapping) {
     free(fiber);
     return NULL;
   }
-  mprotect(fiber->mapping, GUARD_SIZE, PROT_NONE);
-#ifdef MADV_NOHUGEPAGE
-  madvise(fiber->mapping, fiber->mapping_size, MADV_NOHUGEPAGE);
-#endif
   fiber->function = function;
   fiber->argument = argument;
   getcontext(&fiber->own);

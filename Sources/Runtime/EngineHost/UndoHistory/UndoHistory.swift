@@ -61,7 +61,9 @@ public struct UndoHistory {
   static let idleFlag: UInt8 = 0x40
   /// The statement was cut short by an interrupt, and so it is when it is replayed.
   static let interruptedFlag: UInt8 = 0x20
-  static let flags = stepFlag | idleFlag | interruptedFlag
+  /// The engine's timers do not run before the statement, because it overlapped another one.
+  static let overlappingFlag: UInt8 = 0x10
+  static let flags = stepFlag | idleFlag | interruptedFlag | overlappingFlag
 
   /// Whose doing an event is, and when.
   struct Origin {
@@ -188,6 +190,8 @@ public struct UndoHistory {
 
   /// Says of the last event that it was cut short.
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
+
+  mutating func markLastOverlapping() { markLast(Self.overlappingFlag) }
 
   /// Makes the last event a part of the step before it.
   mutating func markLastAsContinuation() {

@@ -8,7 +8,8 @@
 
 typedef struct loupe_fiber loupe_fiber;
 
-// Returns NULL if there is no memory for the stack. The function starts at the first resume.
+// Returns NULL if there is no memory for the stack, whose size must be a multiple of 64 KiB. The
+// function starts at the first resume. The first call must come from the main stack.
 loupe_fiber *loupe_fiber_new(size_t stack_size, void (*function)(void *), void *argument);
 // The fiber continues with the caller's signal mask.
 void loupe_fiber_resume(loupe_fiber *fiber);
