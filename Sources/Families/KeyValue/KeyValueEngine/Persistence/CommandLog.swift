@@ -94,8 +94,8 @@ final class CommandLog {
     }
   }
 
-  /// Whether the log has reached the share of the last snapshot's size that is set by `auto-aof-rewrite-percentage`. The cost of
-  /// snapshots is then proportional to the writes, however large the data grows.
+  /// Whether the log has reached `auto-aof-rewrite-percentage` of the last snapshot's size. The
+  /// cost of snapshots is then proportional to the writes, however large the data grows.
   func needsRewrite(_ settings: UnsafePointer<Settings>) -> Bool {
     let percentage = settings.pointee.logRewritePercentage
     guard let log, percentage > 0 else { return false }

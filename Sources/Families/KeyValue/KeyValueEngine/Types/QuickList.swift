@@ -4,8 +4,8 @@
 ///                 │      │      │
 ///              [a b c] [d e] [f g h i]      a node is full at 8 KiB (`list-max-listpack-size` -2)
 ///
-/// Both ends are O(1): a node has free room on either side of its bytes. An index is found by walking nodes from
-/// the nearer end.
+/// Both ends are O(1): a node has free room on either side of its bytes. An index is found by
+/// walking nodes from the nearer end.
 ///
 /// Invariants:
 /// 1. No node is empty; the header's counts are the sums over the nodes.
