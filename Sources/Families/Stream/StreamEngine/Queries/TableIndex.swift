@@ -39,21 +39,25 @@ final class TableIndex {
   }
 
   /// The newest records of some keys.
-  /// - Returns: nil if a key is in several partitions, where only a scan finds the newest record.
+  /// - Returns: nil if a row is in several partitions, where only a scan finds the newest record.
   func records(of keys: [[String]], in logs: [PartitionLog], _ budget: StatementBudget)
     throws(EngineError) -> [SourceReader.Item]?
   {
     partitions.removeLast(max(0, partitions.count - logs.count))
     for (number, log) in logs.enumerated() { try update(number, log, budget) }
+    let limit = PartitionLog.FetchLimit(recordCount: 1, sizeBytes: 0, budget: budget)
     var items: [SourceReader.Item] = []
     for key in keys {
-      let holders = partitions.filter { $0.offsets[key] != nil }
-      guard holders.count <= 1 else { return nil }
-      guard let log = holders.first?.log, let rows = holders.first?.offsets[key] else { continue }
-      for offset in rows.values.sorted() {
-        let limit = PartitionLog.FetchLimit(recordCount: 1, sizeBytes: 0, budget: budget)
-        items += try log.fetch(from: offset, isCommittedOnly: true, limit: limit).messages.map {
-          SourceReader.Item(message: $0, partition: log.place.partition, input: 0)
+      var seen: Set<RowID> = []
+      for partition in partitions {
+        guard let rows = partition.offsets[key] else { continue }
+        guard seen.isDisjoint(with: rows.keys) else { return nil }
+        seen.formUnion(rows.keys)
+        let log = partition.log
+        for offset in rows.values.sorted() {
+          items += try log.fetch(from: offset, isCommittedOnly: true, limit: limit).messages.map {
+            SourceReader.Item(message: $0, partition: log.place.partition, input: 0)
+          }
         }
       }
     }
