@@ -97,9 +97,8 @@ struct IndexSeek {
     case .equal, .oneOf: return nil
     case .prefix(let prefix):
       guard case .text(let prefix) = try prefix(frame) else { return nil }
-      // Without its terminator, the key of a text is a prefix of the keys of its extensions.
-      var start = GraphValue.text(prefix).key
-      while start.last == 0 { start.removeLast() }
+      // Without its two-byte terminator, a text's key is a prefix of the keys of its extensions.
+      let start = Array(GraphValue.text(prefix).key.dropLast(2))
       var end = start
       while end.last == 0xFF { end.removeLast() }
       end[end.count - 1] += 1

@@ -59,9 +59,7 @@ extension GraphValue {
     case .point(let point):
       bytes.append(Tag.point.rawValue)
       bytes.append(UInt8(point.system.rawValue % 251))
-      for coordinate in point.coordinates {
-        OrderedEncoding.append(coordinate == 0 ? 0 : coordinate, to: &bytes)
-      }
+      for coordinate in point.coordinates { OrderedEncoding.append(coordinate, to: &bytes) }
     }
   }
 
