@@ -1,6 +1,12 @@
 /// A map of a script, with strings as keys.
 final class ScriptMap {
-  var entries: [(name: String, value: ScriptValue)]
+  /// Building ``places`` costs about as much as this many scans.
+  private static let scanCountMax = 16
+
+  private var storage: [(name: String, value: ScriptValue)]
+  /// The position of each key; nil while lookups scan the entries.
+  private var places: [String: Int]?
+  private var scanCount = 0
   /// A `TreeMap`: keys are in order. In other maps they stay as they were added.
   var isSorted = false
   /// Finds what is not there yet, when it is asked for: scripts read few fields of a document.
@@ -9,8 +15,13 @@ final class ScriptMap {
   init(
     _ entries: [(name: String, value: ScriptValue)] = [], find: ((String) -> ScriptValue?)? = nil
   ) {
-    self.entries = entries
+    storage = entries
     self.find = find
+  }
+
+  var entries: [(name: String, value: ScriptValue)] {
+    get { storage }
+    set { (storage, places, scanCount) = (newValue, nil, 0) }
   }
 
   deinit {
@@ -27,25 +38,40 @@ final class ScriptMap {
 
   subscript(name: String) -> ScriptValue? {
     get {
-      if let entry = entries.first(where: { $0.name == name }) { return entry.value }
+      if let place = place(of: name) { return storage[place].value }
       guard let found = find?(name) else { return nil }
-      entries.append((name, found))
+      insert(name, found, at: storage.count)
       return found
     }
     set {
-      let place = entries.firstIndex { $0.name == name }
-      if let newValue {
-        if let place {
-          entries[place].value = newValue
-        } else {
-          let next =
-            isSorted
-            ? entries.firstIndex { name.utf16.lexicographicallyPrecedes($0.name.utf16) } : nil
-          entries.insert((name, newValue), at: next ?? entries.count)
-        }
-      } else if let place {
-        entries.remove(at: place)
+      switch (place(of: name), newValue) {
+      case (let place?, let value?): storage[place].value = value
+      case (nil, let value?):
+        let next =
+          isSorted
+          ? storage.firstIndex { name.utf16.lexicographicallyPrecedes($0.name.utf16) } : nil
+        insert(name, value, at: next ?? storage.count)
+      case (let place?, nil):
+        storage.remove(at: place)
+        (places, scanCount) = (nil, 0)
+      case (nil, nil): break
       }
     }
+  }
+
+  private func place(of name: String) -> Int? {
+    if places == nil, storage.count > 16 {
+      scanCount += 1
+      if scanCount > Self.scanCountMax {
+        places = Dictionary(zip(storage.map(\.name), 0...)) { first, _ in first }
+      }
+    }
+    guard let places else { return storage.firstIndex { $0.name == name } }
+    return places[name]
+  }
+
+  private func insert(_ name: String, _ value: ScriptValue, at place: Int) {
+    if place == storage.count { places?[name] = place } else { (places, scanCount) = (nil, 0) }
+    storage.insert((name, value), at: place)
   }
 }
