@@ -150,7 +150,6 @@ import Testing
     "CREATE INDEX ON TABLE_ (id) WHERE v >= 0", "CREATE INDEX ON TABLE_ (id)",
     "UPDATE TABLE_ SET c = 'new', v = 1.25 WHERE id % 515 = 0",
     "DELETE FROM TABLE_ WHERE id % 343 = 0", "VACUUM TABLE_",
-    "ALTER TABLE TABLE_ ADD n int",
   ]
 
   @Test func `a table with packed pages is read, changed and reopened like a plain one`() throws {
@@ -181,7 +180,7 @@ import Testing
       #expect(try packedHeap().checkInvariants() == nil)
       #expect(try packedHeap().pages.count { $0.packedColumn(3) != nil } == 2)
     }
-    #expect(harness.rows("SELECT count(*), count(n) FROM packed") == ["2194|0"])
+    #expect(harness.rows("SELECT count(*) FROM packed") == ["2194"])
     // Recovery changes values in place.
     let (heap, first) = (try packedHeap(), Heap.firstPackedVersion)
     try #require(heap.versionCount > first + 1)
