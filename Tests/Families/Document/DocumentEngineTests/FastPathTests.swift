@@ -97,7 +97,8 @@ import Testing
     "{'$unwind': {'path': '$a.b', 'includeArrayIndex': 'c'}}, {'$project': {'c': 1, 'a': 1}}",
     "{'$sort': {'b': 1}}, {'$match': {'$or': [{'c': 1}, {'a': null}]}}, {'$count': 'n'}",
     "{'$set': {'b.c': '$a'}}, {'$project': {'a': 0}}, {'$sortByCount': '$b'}",
-    "{'$sort': {'a': 1}}, {'$group': {'_id': 0, 't': {'$top': {'sortBy': {'c': 1}, 'output': '$b'}}}}",
+    "{'$sort': {'a': 1}},"
+      + "{'$group': {'_id': 0, 't': {'$top': {'sortBy': {'c': 1}, 'output': '$b'}}}}",
     "{'$lookup': {'from': 'c', 'localField': 'b', 'foreignField': 'c', 'as': 'a'}},"
       + "{'$unwind': '$a'}, {'$project': {'c': 1, 'a.b': 1}}",
   ])
