@@ -108,7 +108,7 @@ final class TableIndex {
     return keys
   }
 
-  /// The values of a column, as text, for which a condition can be true; nil if it has no such list.
+  /// The values of a column, as text, for which a condition can be true; nil if it lists none.
   private static func values(of slot: Int, _ type: QueryType, in condition: QueryExpression)
     -> Set<String>?
   {
