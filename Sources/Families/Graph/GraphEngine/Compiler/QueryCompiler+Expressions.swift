@@ -61,10 +61,7 @@ extension QueryCompiler {
     case .countAll:
       throw .syntax(
         "Invalid use of aggregating function count(...) in this context", at: expression.place)
-    case .choice(let choice):
-      return try self.choice(choice, in: scope) { (result) throws(EngineError) in
-        try compile(result, in: scope)
-      }
+    case .choice(let choice): return try self.choice(choice, in: scope)
     case .comprehension(let list): return container(try comprehension(list, in: scope))
     case .quantified(let quantifier, let variable, let list, let condition):
       return try quantified(quantifier, variable, list, condition, in: scope)

@@ -2,8 +2,14 @@ import EngineAPI
 
 /// CASE, and what runs once for each element of a list.
 extension QueryCompiler {
+  func choice(_ choice: Choice, in scope: Scope) throws(EngineError) -> CompiledExpression {
+    try self.choice(choice, in: scope) { (result) throws(EngineError) in
+      try compile(result, in: scope)
+    }
+  }
+
   /// - Parameter result: compiles the result of a branch.
-  func choice(
+  private func choice(
     _ choice: Choice, in scope: Scope,
     result: (Expression) throws(EngineError) -> CompiledExpression
   ) throws(EngineError) -> CompiledExpression {
