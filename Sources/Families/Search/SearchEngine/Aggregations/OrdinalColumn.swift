@@ -5,7 +5,7 @@ import EngineAPI
 /// Aggregations loop over these small integers, and compute a key or a bucket once for each
 /// distinct value instead of once for each document.
 ///
-/// 1. Keys ascend with their ordinals. Neighbors can be equal, as nanoseconds in one millisecond are.
+/// 1. Keys ascend with their ordinals. Neighbors can be equal, as times in one millisecond are.
 /// 2. The ordinal ``count`` stands for the lack of a value.
 struct OrdinalColumn {
   let ordinals: ValueColumn<UInt32>

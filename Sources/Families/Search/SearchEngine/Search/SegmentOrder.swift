@@ -3,8 +3,8 @@
 /// A sorted search finds its starting point by binary search, reads matches from there, and stops
 /// at the first one that is not among the top hits.
 ///
-/// **Source:** early termination on Lucene's sorted indices. Differs: the order is derived in memory
-/// for any sort that is requested, and cached (``SegmentCache``).
+/// **Source:** early termination on Lucene's sorted indices. Differs: the order is derived in
+/// memory for any sort that is requested, and cached (``SegmentCache``).
 struct SegmentOrder {
   /// Everything that the order of one sort key depends on.
   struct Key: Equatable {
