@@ -25,12 +25,7 @@ extension Screen {
     if followsClients { followClients() }
     if mode != currentMode { (mode, focus, isZoomed) = (currentMode, nil, false) }
     fitPresentation()
-    let old = slots
-    slots = figures().map { name, title, figure, familyIndex in
-      let known = old.first { $0.name == name }?.pane
-      known?.update(figure, title: title, startsStep: startsStep)
-      return Slot(name: name, pane: known ?? Pane(figure, title: title), familyIndex: familyIndex)
-    }
+    if !showsBusyFamily { refreshSlots() }
     if mode == .comparison, let figure = console.comparison?.verdictPanel {
       verdict?.update(figure, title: "verdict", startsStep: false)
       verdict = verdict ?? Pane(figure, title: "verdict")
@@ -43,6 +38,31 @@ extension Screen {
     (timeline, clock, heading) = (timed.timeline, Self.clockState(of: timed), currentHeading)
     columns = sessionColumns
     scrollback.sessions = columns.map(\.label)
+  }
+
+  private func refreshSlots() {
+    let old = slots
+    slots = figures().map { name, title, figure, familyIndex in
+      let known = old.first { $0.name == name }?.pane
+      known?.update(figure, title: title, startsStep: startsStep)
+      return Slot(name: name, pane: known ?? Pane(figure, title: title), familyIndex: familyIndex)
+    }
+  }
+
+  /// Whether a pane's engine has a paused statement. The panes then keep their last picture.
+  private var showsBusyFamily: Bool {
+    guard console.workbench.hasPausedStatements, console.playback == nil, console.comparison == nil
+    else { return false }
+    guard console.watch.views.isEmpty else {
+      return console.watch.views.contains { isBusy($0.familyIndex) }
+    }
+    return isBusy(
+      sessions?.familyIndex ?? followedFamilyIndex ?? console.workbench.currentFamilyIndex)
+  }
+
+  private func isBusy(_ familyIndex: Int?) -> Bool {
+    let name = familyIndex.map { console.workbench.families[$0].name }
+    return console.workbench.openHosts.contains { $0.isBusy && $0.family.name == name }
   }
 
   /// Everything that can have the focus.
@@ -100,8 +120,9 @@ extension Screen {
 
   private func followClients() {
     let workbench = console.workbench
-    let counts = workbench.families.indices.map { index in
-      workbench.isOpen(index) ? (try? workbench.ownHost(index))?.engine.changeCount : nil
+    let counts = workbench.families.indices.map { index -> Int? in
+      if isBusy(index) { return index < changeCounts.count ? changeCounts[index] : nil }
+      return workbench.isOpen(index) ? (try? workbench.ownHost(index))?.engine.changeCount : nil
     }
     defer { changeCounts = counts }
     guard !startsStep, counts.count == changeCounts.count else { return }
@@ -132,6 +153,7 @@ extension Screen {
       if fork != Workbench.mainFork { parts.append("fork \(fork)") }
     }
     if followsClients { parts.append(FigureText(counted(workbench.clients.count, "client"))) }
+    if showsBusyFamily { parts.append(FigureText("panes wait for a statement", .warning)) }
     return FigureText(joining: parts, separator: " · ")
   }
 
