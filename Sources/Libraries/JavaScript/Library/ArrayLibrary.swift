@@ -176,7 +176,7 @@ extension Realm {
         for argument in call.arguments {
           if case .object(let object) = argument, object.isArray {
             try call.realm.take(bytes: 24 * (elements.count + object.elements.count))
-            elements += object.elements
+            elements += object.elements.array
           } else {
             elements.append(argument)
           }
@@ -382,7 +382,7 @@ extension Realm {
         try each(call) { _, value throws(ScriptFault) in
           if case .object(let object) = value, object.isArray {
             try call.realm.take(bytes: 24 * object.elements.count)
-            result += object.elements
+            result += object.elements.array
           } else {
             result.append(value)
           }

@@ -72,7 +72,7 @@ extension Realm {
   public func values(of subject: ScriptValue) throws(ScriptFault) -> [ScriptValue] {
     if case .object(let object) = subject, case .array = object.content {
       try take(bytes: 24 * object.elements.count)
-      return object.elements.map(\.present)
+      return object.elements.array.map(\.present)
     }
     var result: [ScriptValue] = []
     try forEach(of: subject) { value throws(ScriptFault) in

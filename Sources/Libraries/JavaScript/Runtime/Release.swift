@@ -31,7 +31,7 @@ struct Release {
   private mutating func take(from object: ScriptObject) {
     guard object.deferred == nil else { return }
     take(&object.values)
-    for case .object(let child) in object.elements { objects.append(child) }
+    for case .object(let child) in object.elements.array { objects.append(child) }
     object.elements = ElementList()
     if let prototype = object.prototype, prototype.prototype?.prototype != nil {
       objects.append(prototype)
