@@ -21,7 +21,8 @@ extension LSMTree {
       }
     }
     let scope = ResolvingCursor.Scope(
-      rule: self.options.mergeRule, sequence: view.sequence, nowMilliseconds: nowMilliseconds,
+      rule: self.options.mergeRule, sequence: view.sequence,
+      ascendingSequence: memtable.ascendingSequence, nowMilliseconds: nowMilliseconds,
       lowerBound: lower, upperBound: upper, includesTombstones: options.includesTombstones,
       rangeTombstones: rangeTombstones(from: lower, to: upper), interrupt: interrupt)
     return LSMIterator(

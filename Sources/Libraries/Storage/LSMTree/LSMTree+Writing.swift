@@ -159,7 +159,7 @@ extension LSMTree {
   private func insert(_ entry: BatchReader.Entry, _ sequence: UInt64) {
     var isTombstone = entry.kind == .delete
     if options.mergeRule == .cell, let header = StoredCell.Header(entry.value) {
-      memtable.note(timestamp: header.timestamp)
+      memtable.note(timestamp: header.timestamp, sequence: sequence)
       if case .tombstone = header.kind { isTombstone = true }
     }
     memtable.insert(

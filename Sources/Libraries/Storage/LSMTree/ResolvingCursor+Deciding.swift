@@ -14,6 +14,14 @@ extension ResolvingCursor {
       valueBuffer.count) > (isForward ? 0 : -1)
   }
 
+  /// Under ``MergeRule/cell``: whether a cell has a lower timestamp than the winner.
+  func isOlderThanWinner(_ entry: UnsafeMutablePointer<SourceCursor.Entry>) -> Bool {
+    let cell = UnsafeRawBufferPointer(start: entry.pointee.value, count: entry.pointee.valueCount)
+    guard let header = StoredCell.Header(cell), let winner = StoredCell.Header(valueBuffer.bytes)
+    else { return false }
+    return header.timestamp < winner.timestamp
+  }
+
   mutating func showBuffered() -> Bool {
     let isShown = settle(
       winner.trailer, UnsafeRawPointer(keyBuffer.base), keyBuffer.count,

@@ -14,6 +14,8 @@ struct ResolvingCursor {
   struct Scope {
     var rule: MergeRule
     var sequence: UInt64
+    /// See ``Memtable/ascendingSequence``.
+    var ascendingSequence: UInt64
     var nowMilliseconds: Int64
     var lowerBound: [UInt8]?
     var upperBound: [UInt8]?
@@ -25,6 +27,9 @@ struct ResolvingCursor {
 
   /// Entries that are stepped over between two looks at the interrupt.
   static let pollEntryCount: UInt32 = 1024
+
+  /// After this many versions of one key, a seek past the others is cheaper than reading them.
+  private static let sequentialSkipCountMax = 16
 
   enum Standing {
     case nowhere
@@ -249,16 +254,43 @@ struct ResolvingCursor {
   private mutating func collectForward() throws(StorageError) -> Bool {
     keyBuffer.removeAll()
     keyBuffer.append(merge.entry.pointee.key, merge.entry.pointee.keyCount)
+    try collectWinner()
+    return showBuffered()
+  }
+
+  /// Reads the versions of the buffered key, from a visible one that the merge stands on.
+  private mutating func collectWinner() throws(StorageError) {
     takeWinner()
     try merge.next()
+    var count = 0
     while merge.isValid, isCurrentKey(merge.entry) {
-      if merge.entry.pointee.trailer >> 8 <= scope.sequence {
+      let sequence = merge.entry.pointee.trailer >> 8
+      if sequence <= scope.sequence {
         meter.counters.pointee.versionsSteppedOver &+= 1
         if isGreaterThanWinner(merge.entry) { takeWinner() }
+        count &+= 1
+        if count >= Self.sequentialSkipCountMax, sequence > scope.ascendingSequence,
+          isOlderThanWinner(merge.entry)
+        {
+          // The versions down to that sequence number are no newer than this one.
+          let trailer = (scope.ascendingSequence << 8) &- 1
+          try merge.seek(MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: trailer))
+          continue
+        }
       }
       try merge.next()
     }
-    return showBuffered()
+  }
+
+  /// Finds the winner of the buffered key by reading its versions newest first, which can skip most
+  /// of them. The merge then stands before the key.
+  private mutating func collectWinnerFromNewest() throws(StorageError) {
+    let newest = scope.sequence << 8 | 0xFF
+    try merge.seek(MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: newest))
+    isForward = true
+    defer { isForward = false }
+    try collectWinner()
+    try merge.seek(before: MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: .max))
   }
 
   private mutating func findBackward() throws(StorageError) {
@@ -267,7 +299,7 @@ struct ResolvingCursor {
       if isBeyondLower(entry) { return }
       keyBuffer.removeAll()
       keyBuffer.append(entry.pointee.key, entry.pointee.keyCount)
-      var hasWinner = false
+      var (hasWinner, count) = (false, 0)
       // Versions come oldest first.
       while merge.isValid, isCurrentKey(merge.entry) {
         if merge.entry.pointee.trailer >> 8 <= scope.sequence {
@@ -275,7 +307,11 @@ struct ResolvingCursor {
           if !hasWinner || scope.rule == .newest || isGreaterThanWinner(merge.entry) {
             takeWinner()
           }
-          hasWinner = true
+          (hasWinner, count) = (true, count &+ 1)
+          if count > Self.sequentialSkipCountMax, scope.rule == .cell {
+            try collectWinnerFromNewest()
+            break
+          }
         }
         try merge.previous()
       }

@@ -30,6 +30,9 @@ final class Memtable {
   private(set) var tombstoneCount = 0
   /// Of cells: see ``TableProperties/timestampMax``.
   private(set) var timestampMin = Int64.max
+  private var lastTimestamp = Int64.min
+  /// No cell from this sequence number on has a lower timestamp than an earlier one of them.
+  private(set) var ascendingSequence: UInt64 = .max
   /// How many entries were overwritten by another in the same memtable is only known when it is
   /// flushed.
   init(sizeBytesMax: Int) {
@@ -72,6 +75,13 @@ final class Memtable {
   /// Keeps the lowest timestamp of the cells, for deciding what a purged tombstone could still
   /// hide.
   func note(timestamp: Int64) { timestampMin = min(timestampMin, timestamp) }
+
+  /// Notes the timestamp of a cell that is about to be inserted.
+  func note(timestamp: Int64, sequence: UInt64) {
+    note(timestamp: timestamp)
+    if timestamp < lastTimestamp || ascendingSequence == .max { ascendingSequence = sequence }
+    lastTimestamp = timestamp
+  }
 
   @inline(__always)
   private func count(_ sequence: UInt64, sizeBytes size: Int, _ isTombstone: Bool) {
