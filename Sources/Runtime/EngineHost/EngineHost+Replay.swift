@@ -85,7 +85,7 @@ extension EngineHost {
     in conversation: HostedSession
   ) throws(EngineError) {
     do throws(EngineError) {
-      if !event.isOverlapping { try engine.advance() }
+      if !event.skipsTimers { try engine.advance() }
       if event.wasInterrupted { recipe.budget.interrupt.set() }
       defer { if event.wasInterrupted { recipe.budget.interrupt.clear() } }
       var outcome: Outcome?

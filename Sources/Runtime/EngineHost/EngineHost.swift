@@ -40,7 +40,11 @@ public final class EngineHost {
   let recipe: Recipe
   private(set) var disk: any Disk
   private(set) var clock: StatementClock
-  public private(set) var engine: any Engine
+  public private(set) var engine: any Engine {
+    didSet { engineNumber = recipe.steps.nextEngineNumber() }
+  }
+  /// Identifies the engine among all that the workbench has had.
+  package private(set) var engineNumber: Int
   public private(set) var hostedSessions: [HostedSession] = []
   public internal(set) var journal: UndoHistory
   /// Futures that were left, the last one at the end; empty again after the next change.
@@ -49,11 +53,11 @@ public final class EngineHost {
   /// The number of images taken, from which each image's seed is derived.
   var imageCount: UInt64 = 0
   /// ``StatementBudget/memoryStopCount`` when the last statement began.
-  private var memoryStopCount = 0
+  var memoryStopCount = 0
   /// The sessions whose statement is paused, oldest first.
   var pausedSessions: [HostedSession] = []
   /// Whether a statement has changed data since ``settle()``.
-  private(set) var hasUnsettledChanges = false
+  var hasUnsettledChanges = false
   /// Data has changed during a paused statement. A replay runs the two one after the other, which
   /// gives the same data but may store it differently.
   var isImageDue = false
@@ -71,6 +75,7 @@ public final class EngineHost {
   {
     self.recipe = recipe
     self.disk = disk
+    engineNumber = recipe.steps.nextEngineNumber()
     clock = StatementClock(stopwatch: recipe.clock.stopwatch)
     recipe.clock.set(clock)
     journal = recipe.journalRefusal.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
@@ -85,6 +90,7 @@ public final class EngineHost {
   ) throws(EngineError) {
     self.recipe = recipe
     self.disk = disk
+    engineNumber = recipe.steps.nextEngineNumber()
     self.journal = UndoHistory()
     let (first, image) = journal.beginning(before: end)
     let segment = journal.segments[first]
@@ -192,129 +198,7 @@ public final class EngineHost {
     byName.removeAll()
   }
 
-  // Statements.
-
-  public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
-  ) throws(EngineError) -> Outcome {
-    let engine = engine
-    recipe.clock.set(clock)
-    conversation.interrupt.begin()
-    recipe.budget.statement.set(statement)
-    memoryStopCount = recipe.budget.memoryStopCount
-    conversation.isOverlapping = isBusy
-    if !isBusy { try engine.advance() }
-    let changes = ownChangeCount(of: conversation)
-    do throws(EngineError) {
-      let outcome = try executeAndRecord(statement, parameters, in: conversation)
-      finish(conversation, changes, outcome)
-      guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
-      return .rows(HostedRows(rows, of: self))
-    } catch {
-      finish(conversation, changes, error)
-      throw error
-    }
-  }
-
-  /// Runs a statement, and records it with its readings of the elapsed time.
-  private func executeAndRecord(
-    _ statement: Span<UInt8>, _ parameters: Parameters, in conversation: HostedSession
-  ) throws(EngineError) -> Outcome {
-    if !recipe.clock.isVirtual {
-      clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
-    }
-    defer {
-      let origin = origin(conversation.journalNumber, isStep: true)
-      if let json = parameters.json { journal.record(parameters: json, by: origin) }
-      journal.record(statement: statement, by: origin)
-      if let elapsed = clock.endStatement() { journal.record(elapsed) }
-    }
-    return try conversation.session.execute(statement, parameters: parameters)
-  }
-
-  public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
-    -> Outcome
-  {
-    try execute(nil, storedAs: words, in: conversation)
-  }
-
-  public func execute(request: any Request, in conversation: HostedSession) throws(EngineError)
-    -> Outcome
-  {
-    try execute(request, storedAs: request.storedWords, in: conversation)
-  }
-
-  private func execute(
-    _ request: (any Request)?, storedAs words: [[UInt8]], in conversation: HostedSession
-  ) throws(EngineError) -> Outcome {
-    let (engine, session) = (engine, conversation.session)
-    recipe.clock.set(clock)
-    conversation.interrupt.begin()
-    recipe.budget.statement.set(words: words)
-    memoryStopCount = recipe.budget.memoryStopCount
-    let peeked =
-      if let request { try session.peek(request: request) } else { try session.peek(words: words) }
-    if let peeked { return peeked }
-    conversation.isOverlapping = isBusy
-    if !isBusy { try engine.advance() }
-    let changes = ownChangeCount(of: conversation)
-    let outcome: Outcome
-    do throws(EngineError) {
-      defer { journal.record(words: words, by: origin(conversation.journalNumber, isStep: true)) }
-      outcome =
-        if let request {
-          try session.execute(request: request)
-        } else {
-          try session.execute(words: words)
-        }
-    } catch {
-      finish(conversation, changes, error)
-      throw error
-    }
-    finish(conversation, changes, outcome)
-    return outcome
-  }
-
-  /// After a statement: whether it waits, whether it changed anything, whether an image is due.
-  private func finish(_ conversation: HostedSession, _ changes: Int?, _ outcome: Outcome) {
-    if case .blocked = outcome {
-      conversation.waitCount += 1
-    }
-    noteChange(by: conversation, since: changes)
-    if journal.wantsImage || isImageDue || wasShortOfMemory { takeImage() }
-  }
-
-  private var wasShortOfMemory: Bool { recipe.budget.memoryStopCount != memoryStopCount }
-
-  /// Finishes a failed statement. A failure with an external cause cannot be replayed, so an image
-  /// is due immediately.
-  private func finish(_ conversation: HostedSession, _ changes: Int?, _ error: EngineError) {
-    noteChange(by: conversation, since: changes)
-    switch wasShortOfMemory ? .interrupted : error.category {
-    case .interrupted:
-      journal.markLastInterrupted()
-      takeImage()
-    case .device:
-      takeImage()
-      if journal.isRecording, !journal.isAtImage, !journal.isPaused {
-        journal.giveUp("a statement failed with a disk error: \(error.message)")
-      }
-    default: break
-    }
-  }
-
-  /// The engine's change count, without what others did while the session was paused.
-  private func ownChangeCount(of conversation: HostedSession) -> Int? {
-    engine.changeCount.map { $0 - conversation.othersChangeCount }
-  }
-
-  private func noteChange(by conversation: HostedSession, since changes: Int?) {
-    if conversation.isOverlapping { journal.markLastOverlapping() }
-    if let changes, changes == ownChangeCount(of: conversation) { return journal.markLastIdle() }
-    hasUnsettledChanges = true
-    if !undone.isEmpty { undone.removeAll() }
-    if !journal.isRecording { journal.noteUnrecorded(recipe.steps.last) }
-  }
+  // Other events.
 
   /// Whose doing the next event is.
   func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {

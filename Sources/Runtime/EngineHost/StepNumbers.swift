@@ -3,6 +3,7 @@
 public final class StepNumbers {
   package private(set) var last: UInt64 = 0
   private var holdCount = 0
+  private var engineCount = 0
   private var names: [UInt64: String] = [:]
 
   public init() {}
@@ -13,6 +14,12 @@ public final class StepNumbers {
   package func next() -> UInt64 {
     if holdCount == 0 { last += 1 }
     return last
+  }
+
+  /// A number that no other engine of these hosts has had.
+  func nextEngineNumber() -> Int {
+    engineCount += 1
+    return engineCount
   }
 
   /// Everything until the matching ``release()`` is one step, of this name.

@@ -36,7 +36,11 @@ public struct BlockedBytes: Sendable, Equatable {
       let (block, start) = position.quotientAndRemainder(dividingBy: Self.blockSizeBytes)
       let length = min(Self.blockSizeBytes - start, bytes.count - taken)
       let part = UnsafeRawBufferPointer(rebasing: bytes[taken..<taken + length])
-      if block == blocks.count { blocks.append([]) }
+      if block == blocks.count {
+        blocks.append([])
+        // A string that has filled one block is likely to fill the next.
+        if block > 0 { blocks[block].reserveCapacity(Self.blockSizeBytes) }
+      }
       let present = blocks[block].count - start
       if present <= 0 {
         blocks[block].append(contentsOf: part)

@@ -50,7 +50,7 @@ public final class VirtualClock: TimeSource {
 public final class StatementClock: TimeSource {
   public var nowMilliseconds: Int64
   /// What measures durations; without one, everything takes no time.
-  public var stopwatch: (any TimeSource)?
+  public let stopwatch: (any TimeSource)?
 
   public init(nowMilliseconds: Int64 = 0, stopwatch: (any TimeSource)? = nil) {
     self.nowMilliseconds = nowMilliseconds

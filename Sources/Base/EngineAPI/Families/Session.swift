@@ -24,6 +24,11 @@ public protocol Session: AnyObject {
   /// stream ask for records all the time.
   /// - Returns: nil for all others; they are to be executed.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome?
+  /// Runs complete statements from the start of a client's input, after one ``Engine/advance()``.
+  /// It stops after an error, and before a statement that could wait or pause, so it may run none.
+  /// - Throws: only if advancing the engine fails.
+  func execute(pipeline input: Span<UInt8>, into results: inout PipelineResults)
+    throws(EngineError)
   /// Hears of statements that are to be run next, and may fetch what they need into the processor's
   /// caches. Nothing changes.
   /// - Returns: how many bytes it has looked at, or need not hear of again.
@@ -73,6 +78,8 @@ extension Session {
   }
 
   public func peek(request: any Request) throws(EngineError) -> Outcome? { nil }
+
+  public func execute(pipeline input: Span<UInt8>, into results: inout PipelineResults) {}
 
   public func prefetch(_ text: Span<UInt8>) -> Int { text.count }
 

@@ -13,25 +13,43 @@ extension KeyValueEngine {
       postpone(words, for: session)
       return .blocked(waitsFor: nil)
     }
-    session.lastTrace.begin()
     let reply: Reply
     do throws(EngineError) {
-      reply = try run(words, for: session)
+      reply = try respond(
+        to: words, commandIndex: CommandTable.shared.index(of: words[0]), for: session)
     } catch {
-      keyspace.statistics.pointee.noteError(error.code)
       if session.isSilent() { return .written("", then: nil) }
       throw error
     }
-    if keyspace.waits.hasReadyKeys, !isInStep { try serveWaits() }
     if session.wait != nil { return .blocked(waitsFor: nil) }
     // What a subscription confirms is a message, and no answer that could be left out.
     let isSilent = session.isSilent() && !words[0].text.lowercased().hasSuffix("subscribe")
     return isSilent ? .written("", then: nil) : .reply(session.inProtocol(reply))
   }
 
-  private func run(_ words: Words, for session: KeyValueSession) throws(EngineError) -> Reply {
+  /// Runs a command, and then serves the clients that waited for its keys.
+  /// - Parameter commandIndex: in the ``CommandTable``; nil for an unknown command.
+  @inline(__always)
+  func respond(to words: Words, commandIndex: Int?, for session: KeyValueSession)
+    throws(EngineError) -> Reply
+  {
+    session.lastTrace.begin()
+    let reply: Reply
+    do throws(EngineError) {
+      reply = try run(words, commandIndex, for: session)
+    } catch {
+      keyspace.statistics.pointee.noteError(error.code)
+      throw error
+    }
+    if keyspace.waits.hasReadyKeys, !isInStep { try serveWaits() }
+    return reply
+  }
+
+  private func run(_ words: Words, _ index: Int?, for session: KeyValueSession) throws(EngineError)
+    -> Reply
+  {
     let table = CommandTable.shared
-    guard let index = table.index(of: words[0]) else {
+    guard let index else {
       // SENTINEL is not in the table, because a standalone server does not have it.
       if session.queuedCommands == nil,
         let reply = try Call(keyspace: keyspace, client: session, words: words, now: 0)

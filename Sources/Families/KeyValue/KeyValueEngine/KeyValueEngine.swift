@@ -16,6 +16,7 @@ final class KeyValueEngine: Engine {
   private(set) var sessions: [KeyValueSession] = []
   private var nextSessionID: Int64 = 1
   var events = EventQueue()
+  let pipelineReader = PipelineReader()
   /// What opening found.
   var recoveryReport = RecoverySnapshot()
   /// Commands of the running EXEC that changed something, to be logged as one record.

@@ -13,8 +13,7 @@ final class RESPHandler: ProtocolHandler {
   private var session: ClientSession?
   private var request = RESPRequest()
   private var isQuitting = false
-  /// Bytes of the input that the session has heard of ahead of their time.
-  private var foreseenCount = 0
+  private var pipeline = PipelineResults()
   /// Made once: a closure for each request would cost an allocation.
   private lazy var takeAnswer: (ClientSession.Answer) -> Void = { [unowned self] in take($0) }
 
@@ -23,9 +22,8 @@ final class RESPHandler: ProtocolHandler {
   func receive(_ input: Span<UInt8>) -> Int {
     do throws(EngineError) {
       let session = try openSession()
+      if !request.isStarted, let count = runPipeline(input, in: session) { return count }
       guard let count = try extent(of: input, in: session) else { return 0 }
-      if foreseenCount <= 0, count < input.count { foreseenCount = session.session.prefetch(input) }
-      foreseenCount = max(0, foreseenCount - count)
       if !request.isEmpty { run(input.extracting(0..<count), in: session) }
       request = RESPRequest()
       return count
@@ -34,6 +32,17 @@ final class RESPHandler: ProtocolHandler {
       connection.end()
       return input.count
     }
+  }
+
+  /// Runs the leading commands that the engine can take in one call.
+  /// - Returns: their size; nil if there are none.
+  private func runPipeline(_ input: Span<UInt8>, in session: ClientSession) -> Int? {
+    session.run(pipeline: input, into: &pipeline)
+    guard let count = pipeline.statements.last?.end else { return nil }
+    RESPWriter.write(pipeline.replies, to: &connection.output)
+    if let error = pipeline.error { take(.failure(error)) }
+    pipeline.removeAll()
+    return count
   }
 
   /// How long the first request is; nil if it is not whole.

@@ -14,6 +14,9 @@ struct RESPRequest {
   /// It has no words, which Redis passes over.
   private(set) var isEmpty = false
 
+  /// Whether a part of the request has been read.
+  var isStarted: Bool { wordsLeft != nil }
+
   /// - Parameter input: what was there before, with more behind it.
   /// - Returns: the request's size; nil if it is not whole.
   mutating func extent(in input: Span<UInt8>) throws(EngineError) -> Int? {

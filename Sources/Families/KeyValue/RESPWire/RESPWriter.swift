@@ -25,6 +25,10 @@ enum RESPWriter {
     }
   }
 
+  static func write(_ replies: [Reply], to output: inout [UInt8]) {
+    for index in replies.indices { write(replies[index], to: &output) }
+  }
+
   private static func line(_ type: Unicode.Scalar, _ text: String, _ output: inout [UInt8]) {
     var text = text
     text.withUTF8 { text in
@@ -58,7 +62,7 @@ enum RESPWriter {
     _ type: Unicode.Scalar, _ count: Int, _ elements: [Reply], _ output: inout [UInt8]
   ) {
     line(type, number: count, &output)
-    for element in elements { write(element, to: &output) }
+    write(elements, to: &output)
   }
 }
 

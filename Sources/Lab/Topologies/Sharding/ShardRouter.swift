@@ -98,8 +98,9 @@ extension ShardedEngine {
   package var nowMilliseconds: Int64 { environment.time.nowMilliseconds + leadMilliseconds }
 
   /// The environment of an engine that belongs to the router and stores nothing.
-  package func routerEnvironment(_ clock: StatementClock) -> Environment {
-    (clock.nowMilliseconds, clock.stopwatch) = (nowMilliseconds, environment.time)
+  /// - Parameter clock: is replaced by the environment's clock.
+  package func routerEnvironment(_ clock: inout StatementClock) -> Environment {
+    clock = StatementClock(nowMilliseconds: nowMilliseconds, stopwatch: environment.time)
     return Environment(
       time: clock, disk: MemoryDisk(), budget: environment.budget,
       seed: StableHash.hash("router", seed: environment.seed),

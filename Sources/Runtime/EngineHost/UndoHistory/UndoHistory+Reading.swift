@@ -16,7 +16,7 @@ extension UndoHistory {
     /// It changed nothing.
     public var isIdle: Bool
     public var wasInterrupted: Bool
-    var isOverlapping: Bool
+    var skipsTimers: Bool
     public var session: Int
     public var step: UInt64
     public var millisecondsPassed: Int64
@@ -70,7 +70,7 @@ extension UndoHistory {
     }
     return Event(
       kind: kind, isStep: head & stepFlag != 0, isIdle: head & idleFlag != 0,
-      wasInterrupted: head & interruptedFlag != 0, isOverlapping: head & overlappingFlag != 0,
+      wasInterrupted: head & interruptedFlag != 0, skipsTimers: head & skipsTimersFlag != 0,
       session: Int(session), step: step,
       millisecondsPassed: milliseconds, payload: payload)
   }

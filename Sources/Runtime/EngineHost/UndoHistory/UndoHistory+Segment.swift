@@ -34,6 +34,8 @@ extension UndoHistory {
 }
 
 extension UndoHistory.Segment {
+  private static let headSizeBytesMax = 1 + 4 * Varint.sizeBytesMax
+
   /// Appends the head of an event, which is all that many have.
   /// - Parameter count: of the bytes or words that follow.
   mutating func begin(
@@ -42,11 +44,10 @@ extension UndoHistory.Segment {
     count: Int? = nil
   ) {
     offsets.append(UInt32(bytes.count))
-    bytes.append(atMost: 1 + 4 * Varint.sizeBytesMax) { head in
-      head.put(kind.rawValue | (isStep ? UndoHistory.stepFlag : 0))
-      head.put(varint: UInt64(origin.session))
-      head.put(varint: origin.step)
-      head.put(signed: millisecondsPassed)
+    bytes.append(atMost: Self.headSizeBytesMax) { head in
+      head.put(
+        head: kind.rawValue | (isStep ? UndoHistory.stepFlag : 0), session: origin.session,
+        step: origin.step, millisecondsPassed: millisecondsPassed)
       if let count { head.put(varint: UInt64(count)) }
     }
     newestStep = origin.step
@@ -59,6 +60,33 @@ extension UndoHistory.Segment {
       .statement, isStep: true, by: origin, millisecondsPassed: millisecondsPassed,
       count: statement.count)
     statement.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
+  }
+
+  mutating func append(
+    _ statements: [PipelineResults.Statement], of input: Span<UInt8>, session: Int,
+    _ steps: StepNumbers, millisecondsPassed: Int64
+  ) {
+    let room = statements.count * Self.headSizeBytesMax + (statements.last?.end ?? 0)
+    let base = bytes.count
+    input.withUnsafeBytes { input in
+      ByteWriter.with(room: room) { events in
+        var start = 0
+        for statement in statements {
+          offsets.append(UInt32(base + events.written.count))
+          let flags =
+            (start == 0 ? 0 : UndoHistory.skipsTimersFlag)
+            | (statement.hasChangedData ? 0 : UndoHistory.idleFlag)
+          events.put(
+            head: UndoHistory.Kind.statement.rawValue | UndoHistory.stepFlag | flags,
+            session: session, step: steps.next(),
+            millisecondsPassed: start == 0 ? millisecondsPassed : 0)
+          events.put(sized: UnsafeRawBufferPointer(rebasing: input[start..<statement.end]))
+          start = statement.end
+        }
+        bytes.append(contentsOf: events.written)
+      }
+    }
+    newestStep = steps.last
   }
 
   mutating func append(words: [[UInt8]], by origin: UndoHistory.Origin, millisecondsPassed: Int64) {
@@ -77,5 +105,16 @@ extension UndoHistory.Segment {
   private mutating func append(text: [UInt8]) {
     Varint.append(UInt64(text.count), to: &bytes)
     bytes.append(contentsOf: text)
+  }
+}
+
+extension ByteWriter {
+  @inline(__always)
+  fileprivate mutating func put(head: UInt8, session: Int, step: UInt64, millisecondsPassed: Int64)
+  {
+    put(head)
+    put(varint: UInt64(session))
+    put(varint: step)
+    put(signed: millisecondsPassed)
   }
 }

@@ -61,9 +61,10 @@ public struct UndoHistory {
   static let idleFlag: UInt8 = 0x40
   /// The statement was cut short by an interrupt, and so it is when it is replayed.
   static let interruptedFlag: UInt8 = 0x20
-  /// The engine's timers do not run before the statement, because it overlapped another one.
-  static let overlappingFlag: UInt8 = 0x10
-  static let flags = stepFlag | idleFlag | interruptedFlag | overlappingFlag
+  /// The engine's timers do not run before the statement, because it overlapped another one or
+  /// followed another one in a pipeline.
+  static let skipsTimersFlag: UInt8 = 0x10
+  static let flags = stepFlag | idleFlag | interruptedFlag | skipsTimersFlag
 
   /// Whose doing an event is, and when.
   struct Origin {
@@ -153,6 +154,18 @@ public struct UndoHistory {
     segments[last].append(statement: statement, by: origin, millisecondsPassed: passed)
   }
 
+  /// Records the statements of a pipeline, each as a step.
+  mutating func record(
+    _ statements: [PipelineResults.Statement], of input: Span<UInt8>, session: Int,
+    _ steps: StepNumbers, _ clock: StatementClock
+  ) {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused else { return statements.forEach { _ in _ = steps.next() } }
+    let passed = pass(to: clock)
+    segments[last].append(
+      statements, of: input, session: session, steps, millisecondsPassed: passed)
+  }
+
   mutating func record(words: [[UInt8]], by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
@@ -191,7 +204,7 @@ public struct UndoHistory {
   /// Says of the last event that it was cut short.
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
 
-  mutating func markLastOverlapping() { markLast(Self.overlappingFlag) }
+  mutating func markLastSkippingTimers() { markLast(Self.skipsTimersFlag) }
 
   /// Makes the last event a part of the step before it.
   mutating func markLastAsContinuation() {

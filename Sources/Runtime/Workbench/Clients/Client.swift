@@ -163,8 +163,9 @@ public final class Client {
   /// Going back in time may have put other sessions in the place of its own.
   func keepUp() { for session in sessions { session.keepUp() } }
 
-  func note(_ statement: Span<UInt8>) {
-    statementCount += 1
+  /// - Parameter count: the number of statements, of which this was the last.
+  func note(_ statement: Span<UInt8>, count: Int = 1) {
+    statementCount += count
     let size = min(statement.count, Self.statementSizeMax)
     lastStatement.removeAll(keepingCapacity: true)
     statement.extracting(0..<size).withUnsafeBufferPointer { lastStatement.append(contentsOf: $0) }

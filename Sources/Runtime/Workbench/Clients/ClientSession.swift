@@ -58,6 +58,21 @@ public final class ClientSession {
     }
   }
 
+  /// Runs the leading statements of a client's input in one call, if the engine supports that and
+  /// nothing needs to see each statement first. Otherwise `results` stays empty.
+  public func run(pipeline input: Span<UInt8>, into results: inout PipelineResults) {
+    let workbench = client.workbench
+    guard conversation.isOpen, !host.isBusy, workbench.flows.isEmpty,
+      workbench.clientFaults.isEmpty, workbench.recordClient == nil
+    else { return }
+    workbench.interrupt.clear()
+    host.execute(pipeline: input, in: conversation, into: &results)
+    let count = results.statements.count
+    guard count > 0 else { return }
+    let start = count > 1 ? results.statements[count - 2].end : 0
+    client.note(input.extracting(start..<results.statements[count - 1].end), count: count)
+  }
+
   /// How `\record` writes a command down whose words are already split.
   public enum RecordedForm {
     case words

@@ -23,7 +23,7 @@ final class DocumentRouter: ShardRouter {
   private static let insertCountMax = 10_000
 
   private let keys: [Sharding.Column]
-  private let clock = StatementClock()
+  private var clock = StatementClock()
   private var engine: (any Engine)?
   /// The client whose statement is running. It is nil for completion, and for the callbacks of a
   /// cursor that is read after its statement.
@@ -44,7 +44,7 @@ final class DocumentRouter: ShardRouter {
     -> (any Session)?
   {
     if engine == nil {
-      engine = try InterceptedCommand.openEngine(cluster.routerEnvironment(clock)) {
+      engine = try InterceptedCommand.openEngine(cluster.routerEnvironment(&clock)) {
         [weak self, weak cluster] (command) throws(EngineError) in
         guard let self, let cluster else { throw .cluster("the cluster has been shut down") }
         let shards = SingleNodeShards(router: self, cluster: cluster, client: client)

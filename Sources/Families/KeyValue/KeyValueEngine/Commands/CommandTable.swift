@@ -12,6 +12,8 @@ final class CommandTable: Sendable {
   ]
 
   let commands: [Command]
+  /// By command: whether a ``PipelineReader`` accepts it.
+  let isPipelined: [Bool]
   /// Open addressing over lower-case names.
   private let slots: [Slot]
   private let mask: Int
@@ -25,6 +27,10 @@ final class CommandTable: Sendable {
 
   init(_ commands: [Command]) {
     self.commands = commands
+    isPipelined = commands.map {
+      !$0.flags.isDisjoint(with: [.write, .readOnly])
+        && $0.flags.isDisjoint(with: [.blocking, .step, .notQueued, .admin])
+    }
     var slotCount = 64
     while slotCount < commands.count * 3 { slotCount *= 2 }
     mask = slotCount - 1

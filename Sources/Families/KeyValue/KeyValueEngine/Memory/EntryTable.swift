@@ -88,6 +88,9 @@ struct EntryTable {
     return Self.slot(of: key, hash: hash, in: old).map { Self.entry(old.memory[$0]) }
   }
 
+  /// This many keys stay in the processor's caches without prefetching.
+  static let cachedKeyCountMax = 4096
+
   /// Begins to fetch the slot at which the search for a key starts.
   func prefetchSlot(hash: UInt64) {
     prefetch_memory(main.memory + Int(truncatingIfNeeded: hash >> main.shift))

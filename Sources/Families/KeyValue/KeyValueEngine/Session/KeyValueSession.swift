@@ -91,11 +91,19 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     return try engine.execute(splitter.copy(parts), for: self)
   }
 
+  func execute(pipeline input: Span<UInt8>, into results: inout PipelineResults)
+    throws(EngineError)
+  {
+    try input.withUnsafeBytes { (text) throws(EngineError) in
+      try engine.execute(pipeline: text, for: self, into: &results)
+    }
+  }
+
   /// A key is found by two reads from far away, its slot and its entry. Those of the next
   /// commands are begun together, so that they are waited for once.
   func prefetch(_ text: Span<UInt8>) -> Int {
     let table = engine.keyspace.databases[databaseIndex].pointee.table
-    guard table.count > Self.cachedKeyCountMax else { return text.count }
+    guard table.count > EntryTable.cachedKeyCountMax else { return text.count }
     return withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 32) { hashes in
       text.withUnsafeBytes { text in
         var (offset, count) = (0, 0)
@@ -134,9 +142,6 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     let end = ByteSearch.firstIndex(of: 0x20, in: line, from: first) ?? lineEnd
     return (Word(rebasing: line[first..<end]), start + lineEnd + 1)
   }
-
-  /// So many keys stay in the processor's nearest caches by themselves.
-  private static let cachedKeyCountMax = 4096
 
   func cancelWait() { engine.keyspace.waits.remove(self) }
 

@@ -15,6 +15,13 @@ struct ProtocolReader {
   @inline(__always)
   mutating func header(_ type: UInt8) -> Int? {
     guard offset &+ 1 < text.count, text[offset] == type else { return nil }
+    // Most counts and sizes have one digit.
+    if offset &+ 3 < text.count, text[offset &+ 1] &- 0x30 < 10, text[offset &+ 2] == 0x0D,
+      text[offset &+ 3] == 0x0A
+    {
+      offset &+= 4
+      return Int(text[offset &- 3] &- 0x30)
+    }
     let isNegative = text[offset &+ 1] == UInt8(ascii: "-")
     let first = offset &+ 1 &+ Int(counting: isNegative)
     var (place, number) = (first, 0)
@@ -33,15 +40,15 @@ struct ProtocolReader {
 
   /// A bulk string with its line end.
   @inline(__always)
-  mutating func bulk() -> Word? {
-    guard let size = header(UInt8(ascii: "$")), size >= 0, offset + size <= text.count else {
-      return nil
-    }
-    let word = Word(rebasing: text[offset..<offset + size])
-    var end = offset + size
-    if end < text.count, text[end] == 0x0D { end += 1 }
+  mutating func bulk(requiresCRLF: Bool = false) -> Word? {
+    guard let size = header(UInt8(ascii: "$")), size >= 0, size < text.count &- offset,
+      let base = text.baseAddress
+    else { return nil }
+    let word = Word(start: base + offset, count: size)
+    var end = offset &+ size
+    if text[end] == 0x0D { end &+= 1 } else if requiresCRLF { return nil }
     guard end < text.count, text[end] == 0x0A else { return nil }
-    offset = end + 1
+    offset = end &+ 1
     return word
   }
 

@@ -1,0 +1,36 @@
+import EngineAPI
+
+/// Several commands of a client in one call, which saves the server's work for each of them.
+extension KeyValueEngine {
+  /// The commands of one call share a clock reading, so a call ends once they have taken this long.
+  private static let pipelineNanosecondsMax: UInt64 = 1_000_000
+
+  func execute(
+    pipeline input: Word, for session: KeyValueSession, into results: inout PipelineResults
+  )
+    throws(EngineError)
+  {
+    guard pause == nil, session.wait == nil, session.silence == .none else { return }
+    let requests = pipelineReader.read(input)
+    guard !requests.isEmpty else { return }
+    try advance()
+    pipelineReader.prefetch(requests, in: keyspace.databases[session.databaseIndex].pointee.table)
+    var nanoseconds: UInt64 = 0
+    for request in requests {
+      let changeCount = keyspace.changeCount
+      defer {
+        results.statements.append(
+          .init(end: request.end, hasChangedData: keyspace.changeCount != changeCount))
+      }
+      do throws(EngineError) {
+        let reply = try respond(to: request.words, commandIndex: request.commandIndex, for: session)
+        results.replies.append(session.inProtocol(reply))
+      } catch {
+        results.error = error
+        return
+      }
+      nanoseconds &+= session.lastTrace.nanoseconds
+      if nanoseconds >= Self.pipelineNanosecondsMax { return }
+    }
+  }
+}

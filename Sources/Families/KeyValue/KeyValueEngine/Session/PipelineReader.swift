@@ -1,0 +1,64 @@
+import EngineAPI
+
+/// Splits the leading commands of a client's input into words, and prefetches their keys.
+///
+/// It accepts only RESP arrays that read or write keys and that cannot block, run a script or
+/// change the session. The words point into the input, and are valid until the next call.
+final class PipelineReader {
+  struct Request {
+    /// In the ``CommandTable``.
+    let commandIndex: Int
+    let words: Words
+    /// The offset in the input at which it ends.
+    let end: Int
+  }
+
+  private static let requestCountMax = 32
+  private static let wordCountMax = 512
+
+  private let requests = UnsafeMutablePointer<Request>.allocate(capacity: requestCountMax)
+  private let words = UnsafeMutablePointer<Word>.allocate(capacity: wordCountMax)
+  private let hashes = UnsafeMutablePointer<UInt64>.allocate(capacity: requestCountMax)
+
+  deinit {
+    requests.deallocate()
+    words.deallocate()
+    hashes.deallocate()
+  }
+
+  func read(_ input: Word) -> UnsafeBufferPointer<Request> {
+    let table = CommandTable.shared
+    var reader = ProtocolReader(input)
+    var (requestCount, usedWordCount) = (0, 0)
+    reading: while requestCount < Self.requestCountMax,
+      let count = reader.header(UInt8(ascii: "*")), count > 0,
+      count <= Self.wordCountMax - usedWordCount
+    {
+      let start = words + usedWordCount
+      for index in 0..<count {
+        guard let word = reader.bulk(requiresCRLF: true) else { break reading }
+        start[index] = word
+      }
+      guard let index = table.index(of: start[0]), table.isPipelined[index] else { break }
+      requests[requestCount] = Request(
+        commandIndex: index, words: Words(start: start, count: count), end: reader.offset)
+      (requestCount, usedWordCount) = (requestCount + 1, usedWordCount + count)
+    }
+    return UnsafeBufferPointer(start: requests, count: requestCount)
+  }
+
+  /// A lookup has two cache misses, the slot and the entry. This overlaps those of all requests.
+  /// It takes the second word as the key, because a wrong guess only fetches unneeded memory.
+  func prefetch(_ requests: UnsafeBufferPointer<Request>, in table: EntryTable) {
+    guard requests.count > 1, table.count > EntryTable.cachedKeyCountMax else { return }
+    var count = 0
+    for request in requests where request.words.count > 1 {
+      hashes[count] = table.hash(request.words[1])
+      // Commands that keep using one key, such as a queue's, find it in the cache.
+      if count == 2, hashes[0] == hashes[1], hashes[1] == hashes[2] { return }
+      table.prefetchSlot(hash: hashes[count])
+      count += 1
+    }
+    for index in 0..<count { table.prefetchEntry(hash: hashes[index]) }
+  }
+}

@@ -1,0 +1,156 @@
+import EngineAPI
+
+/// Running statements, and recording them in the undo journal.
+extension EngineHost {
+  public func execute(
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
+  ) throws(EngineError) -> Outcome {
+    let engine = engine
+    recipe.clock.set(clock)
+    conversation.interrupt.begin()
+    recipe.budget.statement.set(statement)
+    memoryStopCount = recipe.budget.memoryStopCount
+    conversation.isOverlapping = isBusy
+    if !isBusy { try engine.advance() }
+    let changes = ownChangeCount(of: conversation)
+    do throws(EngineError) {
+      let outcome = try executeAndRecord(statement, parameters, in: conversation)
+      finish(conversation, changes, outcome)
+      guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
+      return .rows(HostedRows(rows, of: self))
+    } catch {
+      finish(conversation, changes, error)
+      throw error
+    }
+  }
+
+  /// Runs a statement, and records it with its readings of the elapsed time.
+  private func executeAndRecord(
+    _ statement: Span<UInt8>, _ parameters: Parameters, in conversation: HostedSession
+  ) throws(EngineError) -> Outcome {
+    if !recipe.clock.isVirtual {
+      clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
+    }
+    defer {
+      let origin = origin(conversation.journalNumber, isStep: true)
+      if let json = parameters.json { journal.record(parameters: json, by: origin) }
+      journal.record(statement: statement, by: origin)
+      if let elapsed = clock.endStatement() { journal.record(elapsed) }
+    }
+    return try conversation.session.execute(statement, parameters: parameters)
+  }
+
+  /// Runs the leading statements of a client's input; see ``Session/execute(pipeline:into:)``. Each
+  /// becomes a step of its own. The engine must not be busy.
+  package func execute(
+    pipeline input: Span<UInt8>, in conversation: HostedSession, into results: inout PipelineResults
+  ) {
+    recipe.clock.set(clock)
+    conversation.interrupt.begin()
+    defer { conversation.interrupt.end() }
+    recipe.budget.statement.set(input)
+    memoryStopCount = recipe.budget.memoryStopCount
+    // If the engine cannot advance, the first statement reports that when it runs by itself.
+    try? conversation.session.execute(pipeline: input, into: &results)
+    guard !results.statements.isEmpty else { return }
+    journal.record(
+      results.statements, of: input, session: conversation.journalNumber, recipe.steps, clock)
+    if results.statements.contains(where: \.hasChangedData) { noteChange() }
+    if let error = results.error { noteFailure(error) } else { takeImageIfDue() }
+  }
+
+  public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
+    -> Outcome
+  {
+    try execute(nil, storedAs: words, in: conversation)
+  }
+
+  public func execute(request: any Request, in conversation: HostedSession) throws(EngineError)
+    -> Outcome
+  {
+    try execute(request, storedAs: request.storedWords, in: conversation)
+  }
+
+  private func execute(
+    _ request: (any Request)?, storedAs words: [[UInt8]], in conversation: HostedSession
+  ) throws(EngineError) -> Outcome {
+    let (engine, session) = (engine, conversation.session)
+    recipe.clock.set(clock)
+    conversation.interrupt.begin()
+    recipe.budget.statement.set(words: words)
+    memoryStopCount = recipe.budget.memoryStopCount
+    let peeked =
+      if let request { try session.peek(request: request) } else { try session.peek(words: words) }
+    if let peeked { return peeked }
+    conversation.isOverlapping = isBusy
+    if !isBusy { try engine.advance() }
+    let changes = ownChangeCount(of: conversation)
+    let outcome: Outcome
+    do throws(EngineError) {
+      defer { journal.record(words: words, by: origin(conversation.journalNumber, isStep: true)) }
+      outcome =
+        if let request {
+          try session.execute(request: request)
+        } else {
+          try session.execute(words: words)
+        }
+    } catch {
+      finish(conversation, changes, error)
+      throw error
+    }
+    finish(conversation, changes, outcome)
+    return outcome
+  }
+
+  /// After a statement: whether it waits, whether it changed anything, whether an image is due.
+  private func finish(_ conversation: HostedSession, _ changes: Int?, _ outcome: Outcome) {
+    if case .blocked = outcome {
+      conversation.waitCount += 1
+    }
+    noteChange(by: conversation, since: changes)
+    takeImageIfDue()
+  }
+
+  private func takeImageIfDue() {
+    if journal.wantsImage || isImageDue || wasShortOfMemory { takeImage() }
+  }
+
+  private var wasShortOfMemory: Bool { recipe.budget.memoryStopCount != memoryStopCount }
+
+  private func finish(_ conversation: HostedSession, _ changes: Int?, _ error: EngineError) {
+    noteChange(by: conversation, since: changes)
+    noteFailure(error)
+  }
+
+  /// A failure with an external cause cannot be replayed, so an image is due immediately.
+  private func noteFailure(_ error: EngineError) {
+    switch wasShortOfMemory ? .interrupted : error.category {
+    case .interrupted:
+      journal.markLastInterrupted()
+      takeImage()
+    case .device:
+      takeImage()
+      if journal.isRecording, !journal.isAtImage, !journal.isPaused {
+        journal.giveUp("a statement failed with a disk error: \(error.message)")
+      }
+    default: break
+    }
+  }
+
+  /// The engine's change count, without what others did while the session was paused.
+  private func ownChangeCount(of conversation: HostedSession) -> Int? {
+    engine.changeCount.map { $0 - conversation.othersChangeCount }
+  }
+
+  private func noteChange(by conversation: HostedSession, since changes: Int?) {
+    if conversation.isOverlapping { journal.markLastSkippingTimers() }
+    if let changes, changes == ownChangeCount(of: conversation) { return journal.markLastIdle() }
+    noteChange()
+  }
+
+  private func noteChange() {
+    hasUnsettledChanges = true
+    if !undone.isEmpty { undone.removeAll() }
+    if !journal.isRecording { journal.noteUnrecorded(recipe.steps.last) }
+  }
+}
