@@ -44,6 +44,10 @@ public struct ChangeFlow: Sendable {
   private var reached: [Int]
   /// By target: the shape that it was last opened for.
   private var opened: [FlowShape?]
+  /// By target: its stored offset, which is valid while its database has that version.
+  private var offsets: [(offset: Int, version: DatabaseVersion)?]
+  /// The version of the source in which ``shape`` was last confirmed.
+  private var shapeVersion: DatabaseVersion?
 
   /// The family that it begins in.
   public var sourceFamily: String { source.family }
@@ -81,6 +85,7 @@ public struct ChangeFlow: Sendable {
     }
     topic = log
     opened = targets.map { _ in nil }
+    offsets = targets.map { _ in nil }
     (sourceStation, streamStation) = (Station(family: family), Station(family: log.family))
     targetStations = targets.map { Station(family: $0.family) }
     reached = targets.map { _ in 0 }
@@ -125,25 +130,24 @@ public struct ChangeFlow: Sendable {
   }
 
   /// Moves all waiting changes to the targets.
-  /// - Returns: whether any has moved.
+  /// - Returns: whether all of them have arrived.
   @discardableResult
   public mutating func advance(_ databases: any Databases) -> Bool {
-    var hasMoved = false
-    while relay(databases) { hasMoved = true }
-    if followAlteration(databases) {
-      while relay(databases) { hasMoved = true }
-    }
-    for place in targets.indices {
-      while deliver(to: place, databases) { hasMoved = true }
-    }
-    return hasMoved
+    relay(databases)
+    if followAlteration(databases) { relay(databases) }
+    var reader = ChangeLogReader(topic)
+    for index in targets.indices { deliver(to: index, from: &reader, databases) }
+    return sourceStation.fault == nil && targetStations.allSatisfy { $0.fault == nil }
   }
 
   /// Starts a new snapshot if the table has been altered.
   /// - Returns: whether it has been.
   private mutating func followAlteration(_ databases: any Databases) -> Bool {
+    let version = databases.version(of: source.family)
+    if version?.hasDefinitions(of: shapeVersion) == true { return false }
     do throws(EngineError) {
       let current = try source.shape(databases)
+      shapeVersion = current == shape ? version : nil
       guard current != shape else { return false }
       // After `\undo`, the topic has gone back together with the table.
       if try topic.newest(databases)?.change?.schema != current.version {
@@ -162,56 +166,75 @@ public struct ChangeFlow: Sendable {
   public func end(_ databases: any Databases) throws(EngineError) { try source.end(databases) }
 
   /// From the source into the stream.
-  private mutating func relay(_ databases: any Databases) -> Bool {
+  private mutating func relay(_ databases: any Databases) {
+    let countMax = type(of: topic).batchCount
     do throws(EngineError) {
-      let changes = try source.waiting(type(of: topic).batchCount, databases)
-      sourceStation.fault = nil
-      if changes.isEmpty { return false }
-      for var change in changes {
-        (change.key, change.schema) = (shape.ordered(change.key), shape.version)
-        if change.name.isEmpty { change.name = RowName.of(change.key, in: shape) }
-        try topic.append(change, databases)
-        streamStation.changeCount += 1
-        if !sent.insert("\(change.number) \(change.name)").inserted {
-          streamStation.repeatedCount += 1
-        }
+      while true {
+        let changes = try source.waiting(countMax, databases)
+        sourceStation.fault = nil
+        if changes.isEmpty { return }
+        for change in changes { try send(change, databases) }
+        try source.take(changes, databases)
+        sent = []
+        if source.isComplete(changes, countMax: countMax) { return }
       }
-      try source.take(changes, databases)
-      sent = []
-      return true
     } catch {
       sourceStation.fault = error.message
-      return false
     }
   }
 
+  private mutating func send(_ change: Change, _ databases: any Databases) throws(EngineError) {
+    var change = change
+    (change.key, change.schema) = (shape.ordered(change.key), shape.version)
+    if change.name.isEmpty { change.name = RowName.of(change.key, in: shape) }
+    try topic.append(change, databases)
+    streamStation.changeCount += 1
+    if !sent.insert("\(change.number) \(change.name)").inserted { streamStation.repeatedCount += 1 }
+  }
+
   /// From the stream into a target.
-  private mutating func deliver(to index: Int, _ databases: any Databases) -> Bool {
+  private mutating func deliver(
+    to index: Int, from reader: inout ChangeLogReader, _ databases: any Databases
+  ) {
     let target = targets[index]
     do throws(EngineError) {
-      let stored = try target.place(shape, databases)
-      // A crash may have taken what was created for it.
-      if stored == nil || targetStations[index].fault != nil || opened[index] != shape {
-        try open(index, databases)
+      var offset = try resume(index, databases)
+      while true {
+        let records = try reader.records(from: offset, databases)
+        targetStations[index].fault = nil
+        guard let last = records.last else { break }
+        for record in records {
+          guard let change = record.change else { continue }
+          try apply(change, at: record.offset, to: target, databases)
+          targetStations[index].changeCount += 1
+          if record.offset < reached[index] { targetStations[index].repeatedCount += 1 }
+          reached[index] = max(reached[index], record.offset + 1)
+        }
+        offset = last.offset + 1
+        try target.run(target.saving(place: offset, shape), databases)
       }
-      // An offset marks the destination as the flow's own, so it is written before any row.
-      if stored == nil { try target.run(target.saving(place: 0, shape), databases) }
-      let records = try topic.records(from: stored ?? 0, databases)
-      targetStations[index].fault = nil
-      guard let last = records.last else { return false }
-      for record in records {
-        guard let change = record.change else { continue }
-        try apply(change, at: record.offset, to: target, databases)
-        targetStations[index].changeCount += 1
-        if record.offset < reached[index] { targetStations[index].repeatedCount += 1 }
-        reached[index] = max(reached[index], record.offset + 1)
-      }
-      try target.run(target.saving(place: last.offset + 1, shape), databases)
-      return true
+      offsets[index] = databases.version(of: target.family).map { (offset, $0) }
     } catch {
       targetStations[index].fault = error.message
-      return false
     }
+  }
+
+  /// Prepares a target for changes.
+  /// - Returns: the offset of the next change that it needs.
+  private mutating func resume(_ index: Int, _ databases: any Databases) throws(EngineError) -> Int
+  {
+    let target = targets[index]
+    let known = offsets[index].take().flatMap {
+      $0.version == databases.version(of: target.family) ? $0.offset : nil
+    }
+    let stored: Int? = if let known { known } else { try target.place(shape, databases) }
+    // A crash may have taken what was created for it.
+    if stored == nil || targetStations[index].fault != nil || opened[index] != shape {
+      try open(index, databases)
+    }
+    // An offset marks the destination as the flow's own, so it is written before any row.
+    if stored == nil { try target.run(target.saving(place: 0, shape), databases) }
+    return stored ?? 0
   }
 
   private func apply(
@@ -228,9 +251,16 @@ public struct ChangeFlow: Sendable {
     }
   }
 
+  /// The state right after an ``advance(_:)`` in which all changes arrived.
+  package var completeSnapshot: FlowSnapshot {
+    FlowSnapshot(
+      table: shape.table, way: source.way,
+      stations: [sourceStation, streamStation] + targetStations)
+  }
+
   /// Where everything stands.
   public func snapshot(_ databases: any Databases) -> FlowSnapshot {
-    var stations = [sourceStation, streamStation] + targetStations
+    var stations = completeSnapshot.stations
     do throws(EngineError) {
       stations[0].waitingCount = try source.waitingCount(databases)
       if try source.shape(databases) != shape { stations[0].waitingCount += 1 }

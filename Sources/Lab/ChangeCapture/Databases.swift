@@ -4,9 +4,31 @@ import EngineAPI
 public protocol Databases: AnyObject {
   /// Runs a statement in a session that belongs to the pattern.
   func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome
+  /// - Returns: nil if changes to that database cannot be detected.
+  func version(of family: String) -> DatabaseVersion?
+}
+
+/// Identifies a state of a database, so that a flow need not read again what cannot have changed.
+public struct DatabaseVersion: Equatable, Sendable {
+  /// Differs after a restart or `\undo`.
+  let engine: Int
+  /// Differs after any change.
+  let data: Int
+  /// Differs after a change to a table's definition.
+  let definitions: Int
+
+  package init(engine: Int, data: Int, definitions: Int) {
+    (self.engine, self.data, self.definitions) = (engine, data, definitions)
+  }
+
+  func hasDefinitions(of other: DatabaseVersion?) -> Bool {
+    engine == other?.engine && definitions == other?.definitions
+  }
 }
 
 extension Databases {
+  public func version(of family: String) -> DatabaseVersion? { nil }
+
   package func run(_ statement: String, in family: String) throws(EngineError) -> Outcome {
     try run(.text(statement), in: family)
   }

@@ -8,7 +8,7 @@ package struct LiveFlow {
   package struct Sight: Equatable {
     var changeCount: Int?
     /// A reopened engine may have lost data.
-    var engines: [ObjectIdentifier?]
+    var engines: [Int?]
   }
 
   package var flow: ChangeFlow
@@ -46,18 +46,24 @@ extension Workbench {
     for index in flows.indices where !flows[index].isPaused {
       let family = flows[index].flow.sourceFamily
       if host?.family.name == family || sight(of: family) == flows[index].seen { continue }
-      steps.holdLast()
-      flows[index].flow.advance(HostedDatabases(self))
-      steps.release()
-      flows[index].seen = sight(of: family)
+      _ = advanceFlow(index)
     }
+  }
+
+  /// - Returns: whether all changes have arrived.
+  private func advanceFlow(_ index: Int) -> Bool {
+    steps.holdLast()
+    let isComplete = flows[index].flow.advance(HostedDatabases(self))
+    steps.release()
+    flows[index].seen = sight(of: flows[index].flow.sourceFamily)
+    return isComplete
   }
 
   private func sight(of family: String) -> LiveFlow.Sight {
     let index = families.firstIndex { $0.name == family }
     return LiveFlow.Sight(
       changeCount: index.flatMap { slots[$0].current?.engine.changeCount },
-      engines: slots.map { $0.current.map { ObjectIdentifier($0.engine) } })
+      engines: slots.map { $0.current?.engineNumber })
   }
 
   package func end(_ flow: ChangeFlow) throws(EngineError) {
@@ -66,8 +72,14 @@ extension Workbench {
     try flow.end(HostedDatabases(self))
   }
 
-  /// How far each of them has come.
-  package func flowsSnapshot() -> any Snapshot {
+  /// Advances all flows, including those that were refused before, and reports their state.
+  package func retryFlows() -> any Snapshot {
+    for index in flows.indices { flows[index].seen = nil }
+    let isComplete = flows.indices.map {
+      !hasPausedStatements && !flows[$0].isPaused && advanceFlow($0)
+    }
+    // The target of one flow may be the source of another.
+    if isComplete == [true] { return FlowsSnapshot(flows: [flows[0].flow.completeSnapshot]) }
     steps.holdLast()
     defer { steps.release() }
     return FlowsSnapshot(flows: flows.map { $0.flow.snapshot(HostedDatabases(self)) })
@@ -76,6 +88,8 @@ extension Workbench {
 
 /// The databases that people work with, in sessions of their own.
 private final class HostedDatabases: Databases {
+  private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
+
   private let workbench: Workbench
 
   init(_ workbench: Workbench) { self.workbench = workbench }
@@ -94,6 +108,20 @@ private final class HostedDatabases: Databases {
     throw EngineError(
       "waits", .conflict,
       "\(family) would have to wait" + (holder.map { " for session \($0)" } ?? ""))
+  }
+
+  func version(of family: String) -> DatabaseVersion? {
+    // A family with forks may be a cluster, whose failover changes data without a statement.
+    guard let index = try? workbench.familyIndex(named: family),
+      workbench.slots[index].forks.count == 1, let host = workbench.slots[index].current,
+      !host.isBusy, let changeCount = host.engine.changeCount,
+      let session = host.existingSession(named: Workbench.flowSession)?.session
+    else { return nil }
+    var definitions = changeCount
+    if case .value(.int64(let version))? = try? session.peek(words: Self.catalogVersionQuery) {
+      definitions = Int(version)
+    }
+    return DatabaseVersion(engine: host.engineNumber, data: changeCount, definitions: definitions)
   }
 }
 

@@ -5,6 +5,11 @@ extension JSON {
   /// null; an enum case is its name, or an object of its name and payload; bytes become text where
   /// they are UTF-8.
   public init(reflecting value: Any) {
+    // Failed casts are slow, and most values are integers.
+    if type(of: value) == Int.self, let number = value as? Int {
+      self = .int(number)
+      return
+    }
     switch value {
     case let json as JSON: self = json
     case let flag as Bool: self = .bool(flag)

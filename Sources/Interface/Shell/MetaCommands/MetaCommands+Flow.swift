@@ -64,9 +64,6 @@ extension MetaCommand {
     guard !workbench.flows.isEmpty else {
       throw .usage("no flow is running", hint: "`\\flow sql TABLE to kv search` starts one.")
     }
-    // What was refused before is tried once more.
-    for index in workbench.flows.indices { workbench.flows[index].seen = nil }
-    workbench.advanceFlows()
-    return .view(name: "flow", workbench.flowsSnapshot())
+    return .view(name: "flow", workbench.retryFlows())
   }
 }

@@ -3,7 +3,13 @@ import SQLSyntax
 
 /// Protocol requirements that other types implement.
 extension SQLSession {
-  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? { try login.peek(words: words) }
+  /// Answers the lookups of a login, and `catalog version` for change data capture.
+  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
+    guard words.elementsEqual(["catalog", "version"], by: { $0.elementsEqual($1.utf8) }) else {
+      return try login.peek(words: words)
+    }
+    return .value(.int64(Int64(catalogVersion)))
+  }
 
   var preamble: [String]? { SavedSession(session: self).preamble }
 
