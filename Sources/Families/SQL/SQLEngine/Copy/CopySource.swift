@@ -170,3 +170,14 @@ private struct CopyScan: PlanOperator {
     return source.rows(context)
   }
 }
+
+extension LogicalPlan {
+  /// Whether its rows are those of the running COPY, at most filtered and projected.
+  var readsOnlyCopyData: Bool {
+    switch self {
+    case .commonTable(let index, _): index == CopySource.number
+    case .project, .filter: inputs.allSatisfy(\.readsOnlyCopyData)
+    default: false
+    }
+  }
+}

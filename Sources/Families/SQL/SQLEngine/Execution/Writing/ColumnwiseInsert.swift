@@ -6,6 +6,9 @@ struct ColumnwiseInsert: PlanOperator {
   private let input: PlanNode
   /// Where the values of attributes are among the columns of the input.
   private let places: [(attribute: Int, place: Int?)]
+  /// Whether a batch is written before the next is read. Otherwise all are read first, because the
+  /// input may scan the table or have side effects.
+  private let isStreamed: Bool
   /// For tables and transactions for which more has to be done.
   private let general: RowChanges
 
@@ -16,6 +19,7 @@ struct ColumnwiseInsert: PlanOperator {
     self.node = node
     self.input = input
     self.general = general
+    isStreamed = node.input.readsOnlyCopyData && !node.input.hasEffects
     places = given.map { ($0.attribute, input.outputs.firstIndex(of: $0.value)) }
   }
 
@@ -25,9 +29,10 @@ struct ColumnwiseInsert: PlanOperator {
     else { return try general.open(context) }
     let writer = try RowWriter(plan, context)
     let stream = try input.open(context)
-    var batches: [Batch] = []
-    while let batch = try stream.next() { batches.append(batch) }
-    for batch in batches {
+    var unwritten: [Batch] = []
+    while !isStreamed, let batch = try stream.next() { unwritten.append(batch) }
+    unwritten.reverse()
+    while let batch = try isStreamed ? stream.next() : unwritten.popLast() {
       try context.checkInterrupt()
       let empty = ColumnVector(nullCount: batch.count)
       var columns = [ColumnVector](repeating: empty, count: plan.columnCount)
