@@ -140,7 +140,7 @@ extension ColumnVector {
   {
     values.withUnsafeBufferPointer { source in
       rows.withUnsafeBufferPointer { rows in
-        [Element](unsafeUninitializedCapacity: rows.count) { target, count in
+        [Element](uninitializedCapacity: rows.count) { target, count in
           count = rows.count
           for place in 0..<count {
             let row = rows[place]

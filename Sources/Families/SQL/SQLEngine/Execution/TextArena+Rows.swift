@@ -13,7 +13,7 @@ extension ColumnVector.TextArena {
   mutating func append(_ other: ColumnVector.TextArena) {
     let start = Int32(bytes.count)
     bytes.append(contentsOf: other.bytes)
-    for end in other.ends { ends.append(start + end) }
+    ends += other.ends.mapped { start + $0 }
   }
 
   /// The texts at some places, empty ones at negative places. What grows beyond an arena, as a text
@@ -24,7 +24,7 @@ extension ColumnVector.TextArena {
     }
     var total = 0
     let newEnds = ends.withUnsafeBufferPointer { ends in
-      [Int32](unsafeUninitializedCapacity: rows.count) { target, count in
+      [Int32](uninitializedCapacity: rows.count) { target, count in
         for row in rows {
           if row >= 0 { total &+= Int(ends[row]) &- (row == 0 ? 0 : Int(ends[row &- 1])) }
           target[count] = Int32(truncatingIfNeeded: total)
@@ -38,15 +38,16 @@ extension ColumnVector.TextArena {
     var result = ColumnVector.TextArena()
     result.ends = newEnds
     // Room behind the end, as short texts are copied as 32 bytes.
-    result.bytes = [UInt8](unsafeUninitializedCapacity: total + Self.shortLength) { target, count in
+    result.bytes = [UInt8](uninitializedCapacity: total + Self.shortLength) { target, count in
       bytes.withUnsafeBytes { source in
         ends.withUnsafeBufferPointer { ends in
+          let shortStartMax = source.count - Self.shortLength
           guard let source = source.baseAddress, let target = target.baseAddress else { return }
           for row in rows where row >= 0 {
             let start = row == 0 ? 0 : Int(ends[row &- 1])
             let length = Int(ends[row]) &- start
             let place = UnsafeMutableRawPointer(target + count)
-            if length <= Self.shortLength, start &+ Self.shortLength <= bytes.count {
+            if length <= Self.shortLength, start <= shortStartMax {
               let short = source.loadUnaligned(fromByteOffset: start, as: SIMD4<UInt64>.self)
               place.storeBytes(of: short, as: SIMD4<UInt64>.self)
             } else {
@@ -68,7 +69,7 @@ extension ColumnVector.TextArena {
     var result = ColumnVector.TextArena()
     result.bytes.reserveCapacity(bytes.count)
     var isAscending = true
-    let newEnds = [Int32](unsafeUninitializedCapacity: rows.count) { target, count in
+    let newEnds = [Int32](uninitializedCapacity: rows.count) { target, count in
       var place = 0
       while place < rows.count {
         let first = rows[place]
@@ -111,7 +112,7 @@ extension ColumnVector.TextArena {
   {
     var result = ColumnVector.TextArena()
     result.ends.reserveCapacity(count)
-    result.bytes = [UInt8](unsafeUninitializedCapacity: bytes.count) { target, size in
+    result.bytes = [UInt8](uninitializedCapacity: bytes.count) { target, size in
       bytes.withUnsafeBufferPointer { source in
         var start = 0
         for end in ends {

@@ -120,7 +120,7 @@ enum ComparisonVectors {
     precondition(a.count == b.count)
     return a.withUnsafeBufferPointer { a in
       b.withUnsafeBufferPointer { b in
-        [Bool](unsafeUninitializedCapacity: a.count) { result, count in
+        [Bool](uninitializedCapacity: a.count) { result, count in
           count = a.count
           switch index {
           case 0: for i in 0..<count { result[i] = a[i] == b[i] }

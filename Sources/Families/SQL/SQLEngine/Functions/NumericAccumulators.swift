@@ -68,19 +68,24 @@ struct NumericSumAccumulator: GroupedAccumulator {
   private mutating func addToFewGroups(_ values: [Int64], rows: [Int32], groups: [Int32]) -> Bool {
     let countBits = 11
     guard sums.count <= rows.count / 16, rows.count < 1 << countBits else { return false }
+    // Consecutive rows use different words, so that one addition need not wait for the last.
+    let laneBits = sums.count <= 32 ? 2 : 0
     return withUnsafeTemporaryAllocation(of: Int64.self, capacity: 128) { words in
       words.initialize(repeating: 0)
-      var bits: Int64 = 0
+      var (bits, place): (Int64, Int) = (0, 0)
+      let laneMask = 1 << laneBits - 1
       values.withUnsafeBufferPointer { values in
         Self.forEach(rows, groups) { row, group in
-          bits |= values[row] ^ values[row] >> 63
-          words[group] &+= values[row] &<< countBits | 1
+          let value = values[row]
+          bits |= value ^ value &<< 1
+          words[group &<< laneBits | place & laneMask] &+= value &<< countBits | 1
+          place &+= 1
         }
       }
-      guard bits < 1 << (63 - 2 * countBits) else { return false }
-      for group in sums.indices {
-        sums[group] &+= Int128(words[group] >> countBits)
-        summedCounts[group] &+= words[group] & (1 << countBits - 1)
+      guard UInt64(bitPattern: bits) < 1 << (63 - 2 * countBits) else { return false }
+      for index in 0..<sums.count << laneBits {
+        sums[index >> laneBits] &+= Int128(words[index] >> countBits)
+        summedCounts[index >> laneBits] &+= words[index] & (1 << countBits - 1)
       }
       return true
     }
@@ -116,14 +121,14 @@ struct NumericSumAccumulator: GroupedAccumulator {
 
   func column(groupCount: Int) -> ColumnVector? {
     guard !isAverage, others.isEmpty, let scale else { return nil }
-    var values: [Int64] = []
-    values.reserveCapacity(groupCount)
-    for sum in sums[..<groupCount] {
-      guard sum.magnitude <= UInt128(Numeric.smallMagnitudeMax) else { return nil }
-      values.append(Int64(truncatingIfNeeded: sum))
+    let (sums, counts) = (sums[..<groupCount], summedCounts[..<groupCount])
+    guard sums.allSatisfy({ $0.magnitude <= UInt128(Numeric.smallMagnitudeMax) }) else {
+      return nil
     }
-    let nulls = summedCounts[..<groupCount].map { $0 == 0 }
-    return ColumnVector(.decimals(values, scale: scale), nulls: nulls.contains(true) ? nulls : [])
+    var values = self.sums.mapped { Int64(truncatingIfNeeded: $0) }
+    values.removeLast(values.count - groupCount)
+    return ColumnVector(
+      .decimals(values, scale: scale), nulls: counts.contains(0) ? counts.map { $0 == 0 } : [])
   }
 
   static func numeric(_ sum: Int128, scale: Int16) throws(EngineError) -> Numeric {

@@ -27,22 +27,18 @@ enum NumericVectors {
   }
 
   private static func products(_ a: [Int64], _ b: [Int64], _ nulls: [Bool]) -> [Int64]? {
-    computed(a, b, nulls, &*) { x, y in
-      let (value, overflow) = x.multipliedReportingOverflow(by: y)
-      return overflow || value.magnitude > limit
-    }
+    computed(a, b, nulls) { $0.multipliedReportingOverflow(by: $1) }
   }
 
   private static func sums(
     _ a: [Int64], times left: Int64, _ b: [Int64], times right: Int64, _ nulls: [Bool]
   ) -> [Int64]? {
-    let (leftLimit, rightLimit) = (limit / left.magnitude, limit / right.magnitude)
-    return computed(a, b, nulls) {
-      $0 &* left &+ $1 &* right
-    } isTooLarge: { x, y in
-      // Of two numbers below 10^18 the sum fits.
-      x.magnitude > leftLimit || y.magnitude > rightLimit
-        || (x * left + y * right).magnitude > limit
+    computed(a, b, nulls) { x, y in
+      let (first, second) = (
+        x.multipliedReportingOverflow(by: left), y.multipliedReportingOverflow(by: right)
+      )
+      let (sum, overflow) = first.partialValue.addingReportingOverflow(second.partialValue)
+      return (sum, overflow || first.overflow || second.overflow)
     }
   }
 
@@ -51,38 +47,32 @@ enum NumericVectors {
     digits <= Numeric.smallScaleMax ? (0..<digits).reduce(1) { power, _ in power * 10 } : nil
   }
 
-  private static let limit = UInt64(Numeric.smallMagnitudeMax)
+  private static var limit: UInt64 { UInt64(Numeric.smallMagnitudeMax) }
 
   /// The results of an operation row by row; nil if one is too large that is not NULL.
-  ///
-  /// Rows are tested one by one only if the bounds of the two columns may give too much.
   @inline(__always)
   private static func computed(
-    _ a: [Int64], _ b: [Int64], _ nulls: [Bool], _ operation: (Int64, Int64) -> Int64,
-    isTooLarge: (Int64, Int64) -> Bool
+    _ a: [Int64], _ b: [Int64], _ nulls: [Bool],
+    _ operation: (Int64, Int64) -> (partialValue: Int64, overflow: Bool)
   ) -> [Int64]? {
     precondition(a.count == b.count)
-    var bits: (a: Int64, b: Int64) = (0, 0)
-    var result = a.withUnsafeBufferPointer { a in
+    var isTooLarge = false
+    let result = a.withUnsafeBufferPointer { a in
       b.withUnsafeBufferPointer { b in
-        [Int64](unsafeUninitializedCapacity: a.count) { target, count in
-          var (x, y): (Int64, Int64) = (0, 0)
+        [Int64](uninitializedCapacity: a.count) { target, count in
           for row in 0..<a.count {
-            target[row] = operation(a[row], b[row])
-            (x, y) = (x | (a[row] ^ a[row] >> 63), y | (b[row] ^ b[row] >> 63))
+            var (value, overflow) = operation(a[row], b[row])
+            if overflow || UInt64(bitPattern: value) &+ limit > 2 * limit {
+              isTooLarge = isTooLarge || nulls.isEmpty || !nulls[row]
+              value = 0
+            }
+            target[row] = value
           }
-          (bits, count) = ((x, y), a.count)
+          count = a.count
         }
       }
     }
-    // No magnitude is above all bits and one.
-    let (x, y) = (min(bits.a, .max - 1) + 1, min(bits.b, .max - 1) + 1)
-    guard isTooLarge(x, y) || isTooLarge(x, -y) else { return result }
-    for row in result.indices where isTooLarge(a[row], b[row]) {
-      if nulls.isEmpty || !nulls[row] { return nil }
-      result[row] = 0
-    }
-    return result
+    return isTooLarge ? nil : result
   }
 
   /// double precision; what is not finite is left to the single values, for their errors.

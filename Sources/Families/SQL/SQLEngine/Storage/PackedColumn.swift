@@ -8,7 +8,8 @@
 /// 2. The codes of a dictionary have one byte, and each is the index of an entry.
 ///
 /// **Source:** frame-of-reference and dictionary encoding; Lang et al., "Data Blocks", 2016.
-/// **Differs:** only filters on a dictionary work on the codes; all others unpack the column.
+/// **Differs:** comparisons with a constant and the filters of joins work on the codes; other
+/// conditions unpack the column.
 struct PackedColumn: Sendable {
   enum Encoding: Sendable {
     /// A value is the base plus its code. With a scale, it is the coefficient of a numeric.
@@ -64,7 +65,7 @@ extension PackedColumn {
   ) -> [UInt8] {
     let size = MemoryLayout<Code>.size
     return values.withUnsafeBufferPointer { values in
-      [UInt8](unsafeUninitializedCapacity: values.count * size) { buffer, count in
+      [UInt8](uninitializedCapacity: values.count * size) { buffer, count in
         let target = UnsafeMutableRawBufferPointer(buffer)
         for row in 0..<values.count {
           target.storeBytes(
@@ -125,7 +126,7 @@ extension PackedColumn {
   {
     let size = MemoryLayout<Code>.size
     return codes.withUnsafeBytes { codes in
-      [Int64](unsafeUninitializedCapacity: codes.count / size) { buffer, count in
+      [Int64](uninitializedCapacity: codes.count / size) { buffer, count in
         // Local copies let the compiler vectorize the loop.
         let (target, codes, base, end) = (buffer, codes, base, codes.count / size)
         for row in 0..<end {
@@ -144,13 +145,13 @@ extension PackedColumn {
     if !marks.contains(true) { marks = [] }
     switch encoding {
     case .offsets(let base, let scale):
-      let values = [Int64](unsafeUninitializedCapacity: rows.count) { target, count in
+      let values = [Int64](uninitializedCapacity: rows.count) { target, count in
         write(rows, base, to: target)
         count = rows.count
       }
       return ColumnVector(.numbers(values, scale: scale), nulls: marks)
     case .dictionary(let dictionary):
-      return ColumnVector(dictionary.decode(rows.map { codes[$0] }), nulls: marks)
+      return ColumnVector(dictionary.decode(rows.mapped { codes[$0] }), nulls: marks)
     }
   }
 
@@ -186,6 +187,39 @@ extension PackedColumn {
     case 2: write(UInt16.self)
     default: write(UInt32.self)
     }
+  }
+}
+
+// MARK: - Filtering
+
+extension PackedColumn {
+  /// Those of some rows whose code passes a test; nil stands for all rows. NULLs have codes too.
+  /// - Precondition: all rows are in the column.
+  @inline(__always)
+  func rows(among rows: [Int]?, whereCode passes: (Int64) -> Bool) -> [Int] {
+    @inline(__always)
+    func select<Code: FixedWidthInteger & BitwiseCopyable>(_: Code.Type) -> [Int] {
+      let size = MemoryLayout<Code>.size
+      return codes.withUnsafeBytes { codes in
+        @inline(__always)
+        func test(_ row: Int) -> Bool {
+          let code = codes.loadUnaligned(fromByteOffset: row &* size, as: Code.self)
+          return passes(Int64(truncatingIfNeeded: code.littleEndian))
+        }
+        if let rows { return SelectionVector.rows(among: rows, where: test) }
+        return SelectionVector.rows(below: codes.count / size, where: test)
+      }
+    }
+    switch codeSizeBytes {
+    case 1: return select(UInt8.self)
+    case 2: return select(UInt16.self)
+    default: return select(UInt32.self)
+    }
+  }
+
+  /// Those of some rows that are not NULL.
+  func withoutNulls(_ rows: [Int]) -> [Int] {
+    nulls.isEmpty ? rows : SelectionVector.rows(among: rows) { !nulls[$0] }
   }
 }
 

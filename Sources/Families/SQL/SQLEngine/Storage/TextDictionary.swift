@@ -71,7 +71,7 @@ struct TextDictionary: Sendable {
   func decode(_ codes: [UInt8]) -> ColumnVector.Storage {
     let (ends, total) = ends(of: codes)
     guard total < Int(Int32.max) else { return .values(codes.map { .text(self[Int($0)]) }) }
-    let texts = [UInt8](unsafeUninitializedCapacity: total + Self.blockSizeBytes) { buffer, count in
+    let texts = [UInt8](uninitializedCapacity: total + Self.blockSizeBytes) { buffer, count in
       guard let target = UnsafeMutableRawPointer(buffer.baseAddress) else { return }
       if lengthMax <= 8 {
         copy(codes, to: target) { from, to, _ in
@@ -91,7 +91,7 @@ struct TextDictionary: Sendable {
 
   private func ends(of codes: [UInt8]) -> (ends: [Int32], total: Int) {
     var total = 0
-    let ends = [Int32](unsafeUninitializedCapacity: codes.count) { buffer, count in
+    let ends = [Int32](uninitializedCapacity: codes.count) { buffer, count in
       let (target, length) = (buffer, Int32(lengthMax))
       count = codes.count
       if isFixedLength {

@@ -106,7 +106,7 @@ final class AggregateRun {
     var columns: [ColumnVector] = []
     for index in set { columns.append(try keys[index].evaluate(batch, context)) }
     try context.budget.check(taking: table.growthBytes(rowCount: batch.count))
-    return table.insert(columns, count: batch.count).map { Int32(truncatingIfNeeded: $0) }
+    return table.insert(columns, count: batch.count).mapped { Int32(truncatingIfNeeded: $0) }
   }
 
   func finish() throws(EngineError) -> Batch {

@@ -13,7 +13,13 @@ final class ColumnComparison: Evaluator {
       let left = general.arguments[0].place, let right = general.arguments[1].place
     else { return nil }
     self.general = general
-    rowTest = RowTest { Self.rows(test, $0.column(left), $0.column(right), among: $1) }
+    rowTest = RowTest { page, rows in
+      // Unpacking only a few rows costs less than unpacking both columns.
+      guard let rows, rows.count < page.count / 4, let a = page.packedColumn(left),
+        let b = page.packedColumn(right)
+      else { return Self.rows(test, page.column(left), page.column(right), among: rows) }
+      return Self.rows(test, a.gathering(rows), b.gathering(rows), among: nil)?.mapped { rows[$0] }
+    }
   }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector {

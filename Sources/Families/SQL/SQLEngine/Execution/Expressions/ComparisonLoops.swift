@@ -32,6 +32,29 @@ struct ComparisonLoops: Sendable {
     }
   }
 
+  /// The same for packed numbers, whose codes are tested without unpacking them.
+  func rows(in column: PackedColumn, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
+    guard case .offsets(let base, let scale) = column.encoding,
+      let (bound, test) = comparison(scale: scale, value)
+    else { return nil }
+    // Codes have at most 32 bits, so a bound outside of them acts like one just outside.
+    let limit: Int64 = 1 << 32
+    let code = bound < base ? -1 : Int64(min(UInt64(bitPattern: bound &- base), UInt64(limit)))
+    // Each test is a range of codes. That of `<>` wraps around.
+    let (first, last): (Int64, Int64) =
+      switch test {
+      case .equal: (code, code)
+      case .notEqual: (code + 1, code - 1)
+      case .below: (.min, code - 1)
+      case .notAbove: (.min, code)
+      case .above: (code + 1, .max)
+      case .notBelow: (code, .max)
+      }
+    let width = UInt64(bitPattern: last &- first)
+    return column.withoutNulls(
+      column.rows(among: rows) { UInt64(bitPattern: $0 &- first) <= width })
+  }
+
   private func flagged(in column: ColumnVector, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
     guard let rows else {
       return compare(column, value).map { ColumnVector(.bools($0)).trueRows }
@@ -59,15 +82,23 @@ struct ComparisonLoops: Sendable {
   private func numbers(_ column: ColumnVector, _ value: SQLValue)
     -> (values: [Int64], bound: Int64, test: Test)?
   {
-    switch (column.storage, value) {
-    case (.ints(let values), .int(let number)):
-      if operandType == .date, constantType == .timestamp {
-        return day(number).map { (values, $0.bound, $0.test) }
-      }
+    switch column.storage {
+    case .ints(let values): comparison(scale: nil, value).map { (values, $0.bound, $0.test) }
+    case .decimals(let values, let scale):
+      comparison(scale: scale, value).map { (values, $0.bound, $0.test) }
+    default: nil
+    }
+  }
+
+  /// - Parameter scale: of the column's decimals; nil for integers.
+  private func comparison(scale: Int16?, _ value: SQLValue) -> (bound: Int64, test: Test)? {
+    switch (scale, value) {
+    case (nil, .int(let number)):
+      if operandType == .date, constantType == .timestamp { return day(number) }
       let isPlain = operandType == .date ? constantType == .date : constantType != .date
-      return isPlain ? (values, number, test) : nil
-    case (.decimals(let values, let scale), .numeric(.small(let coefficient, let other))):
-      return Self.rescaled(coefficient, from: Int(other), to: Int(scale)).map { (values, $0, test) }
+      return isPlain ? (number, test) : nil
+    case (let scale?, .numeric(.small(let coefficient, let other))):
+      return Self.rescaled(coefficient, from: Int(other), to: Int(scale)).map { ($0, test) }
     default: return nil
     }
   }
@@ -76,7 +107,7 @@ struct ComparisonLoops: Sendable {
     _ values: [Element], _ other: Element, _ test: Test
   ) -> [Bool] {
     values.withUnsafeBufferPointer { values in
-      [Bool](unsafeUninitializedCapacity: values.count) { target, count in
+      [Bool](uninitializedCapacity: values.count) { target, count in
         count = values.count
         switch test {
         case .equal: for i in 0..<count { target[i] = values[i] == other }

@@ -88,6 +88,10 @@ final class ConstantComparison: Evaluator {
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
     guard let place = operand.place else { return nil }
     let value = try value(of: constant, context)
-    return RowTest(ofColumnAt: place) { [loops] in loops.rows(in: $0, among: $1, value) }
+    let unpacked = RowTest(ofColumnAt: place) { [loops] in loops.rows(in: $0, among: $1, value) }
+    return RowTest { [loops] page, rows in
+      page.packedColumn(place).flatMap { loops.rows(in: $0, among: rows, value) }
+        ?? unpacked.rowsOfPage(&page, rows)
+    }
   }
 }

@@ -78,7 +78,7 @@ final class LogicEvaluator: Evaluator {
   private func narrowed(
     _ open: [Int], _ flags: [Bool], _ values: inout [Bool], _ nulls: inout [Bool]
   ) -> [Int] {
-    [Int](unsafeUninitializedCapacity: open.count) { left, count in
+    [Int](uninitializedCapacity: open.count) { left, count in
       for place in open.indices {
         let row = open[place]
         // Written in any case, and overwritten by the next unless it counts: no jumps.

@@ -68,13 +68,9 @@ extension PackedColumn {
     guard !wanted.isEmpty else { return [] }
     var isWanted = [Bool](repeating: false, count: TextDictionary.countMax)
     for code in wanted { isWanted[code] = true }
-    let found = isWanted.withUnsafeBufferPointer { isWanted in
-      codes.withUnsafeBufferPointer { codes in
-        if let rows { return SelectionVector.rows(among: rows) { isWanted[Int(codes[$0])] } }
-        return SelectionVector.rows(below: codes.count) { isWanted[Int(codes[$0])] }
-      }
+    return isWanted.withUnsafeBufferPointer { isWanted in
+      withoutNulls(self.rows(among: rows) { isWanted[Int($0)] })
     }
-    return nulls.isEmpty ? found : SelectionVector.rows(among: found) { !nulls[$0] }
   }
 }
 

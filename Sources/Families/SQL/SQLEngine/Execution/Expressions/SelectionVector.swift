@@ -5,7 +5,7 @@ import EngineAPI
 enum SelectionVector {
   @inline(__always)
   static func rows(below count: Int, where holds: (Int) -> Bool) -> [Int] {
-    [Int](unsafeUninitializedCapacity: count) { target, size in
+    [Int](uninitializedCapacity: count) { target, size in
       var found = 0
       for row in 0..<count {
         target[found] = row
@@ -18,7 +18,7 @@ enum SelectionVector {
   @inline(__always)
   static func rows(among rows: [Int], where holds: (Int) -> Bool) -> [Int] {
     rows.withUnsafeBufferPointer { rows in
-      [Int](unsafeUninitializedCapacity: rows.count) { target, size in
+      [Int](uninitializedCapacity: rows.count) { target, size in
         var found = 0
         for place in 0..<rows.count {
           let row = rows[place]

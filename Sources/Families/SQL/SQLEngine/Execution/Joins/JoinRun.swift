@@ -208,7 +208,7 @@ final class JoinRun {
     if starts.count == rows.count + 1, met.count <= countMax {
       // Each key has one row. Unless rows with NULL were left out, its number is that row's.
       let isInOrder = matching == .hash && rows.count == right.count
-      pairs.rights = met.map { isInOrder ? numbers[$0] : rows[numbers[$0]] }
+      pairs.rights = isInOrder ? met.mapped { numbers[$0] } : met.mapped { rows[numbers[$0]] }
       pairs.lefts = met
       return true
     }
@@ -216,13 +216,16 @@ final class JoinRun {
       var count = 0
       for row in met { count += starts[numbers[row] + 1] - starts[numbers[row]] }
       guard count <= countMax else { return false }
-      pairs.lefts.reserveCapacity(count)
-      pairs.rights.reserveCapacity(count)
-      for row in met {
-        for place in starts[numbers[row]]..<starts[numbers[row] + 1] {
-          pairs.lefts.append(row)
-          pairs.rights.append(rows[place])
+      pairs.lefts = [Int](uninitializedCapacity: count) { lefts, leftCount in
+        pairs.rights = [Int](uninitializedCapacity: count) { rights, rightCount in
+          for row in met {
+            for place in starts[numbers[row]]..<starts[numbers[row] + 1] {
+              (lefts[rightCount], rights[rightCount]) = (row, rows[place])
+              rightCount &+= 1
+            }
+          }
         }
+        leftCount = count
       }
       return true
     }

@@ -38,7 +38,7 @@ extension Array {
     _ stop: inout StatementBudget.Stop?
   ) -> [Element] {
     withUnsafeBufferPointer { source in
-      [Element](unsafeUninitializedCapacity: source.count) { target, count in
+      [Element](uninitializedCapacity: source.count) { target, count in
         for start in stride(from: 0, to: source.count, by: 2 * width) {
           var left = start
           let middle = Swift.min(start + width, source.count)

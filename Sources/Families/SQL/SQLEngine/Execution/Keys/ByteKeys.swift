@@ -146,13 +146,10 @@ extension ColumnVector {
   }
 
   private static func appendKey(_ number: Int64, to key: inout [UInt8]) {
-    key.append(1)
-    append(bytesOf: UInt64(bitPattern: number), to: &key)
-  }
-
-  @inline(__always)
-  private static func append(bytesOf number: UInt64, to key: inout [UInt8]) {
-    withUnsafeBytes(of: number) { key.append(contentsOf: $0.assumingMemoryBound(to: UInt8.self)) }
+    key.append(atMost: 9) { part in
+      part.put(1)
+      part.put(littleEndian: number)
+    }
   }
 
   private static func appendKey(
@@ -164,8 +161,10 @@ extension ColumnVector {
       }
     }
     let kept = type == .bpchar ? TextBytes.withoutPadding(text, text.indices) : text.indices
-    key.append(1)
-    append(bytesOf: UInt64(kept.count), to: &key)
-    key.append(contentsOf: UnsafeBufferPointer(rebasing: text[kept]))
+    key.append(atMost: 9 + kept.count) { part in
+      part.put(1)
+      part.put(littleEndian: UInt64(kept.count))
+      part.put(UnsafeRawBufferPointer(UnsafeBufferPointer(rebasing: text[kept])))
+    }
   }
 }

@@ -28,31 +28,34 @@ struct DenseKeys {
   mutating func insert(_ new: [Int64], _ numbers: inout [Int], _ fresh: inout [Int]) -> Bool {
     precondition(numbers.count == new.count)
     guard makeRoom(for: new) else { return false }
-    let first = first
-    var next = count
-    new.withUnsafeBufferPointer { new in
+    let (first, knownCount) = (first, count)
+    let added = new.withUnsafeBufferPointer { new in
       slots.withUnsafeMutableBufferPointer { slots in
         numbers.withUnsafeMutableBufferPointer { numbers in
-          // Whether a key is new can't be foretold, so nothing hangs on it but sums.
-          fresh += SelectionVector.rows(below: new.count) { row in
+          // Local copies can stay in registers.
+          let (slots, numbers) = (slots, numbers)
+          var next = knownCount
+          // Whether a key is new is unpredictable, so the loop has no branch for it.
+          return SelectionVector.rows(below: new.count) { row in
             let place = Int(truncatingIfNeeded: new[row] &- first)
             let isFresh = slots[place] == 0
             next &+= Int(counting: isFresh)
-            slots[place] &+= Int32(truncatingIfNeeded: next &* Int(counting: isFresh))
-            numbers[row] = Int(slots[place]) &- 1
+            let number = Int(slots[place]) &+ next &* Int(counting: isFresh)
+            (slots[place], numbers[row]) = (Int32(truncatingIfNeeded: number), number &- 1)
             return isFresh
           }
         }
       }
     }
-    count = next
+    fresh += added
+    count += added.count
     return true
   }
 
   /// The number of each key; −1 for one that is not there.
   func find(_ wanted: [Int64]) -> [Int] {
     slots.withUnsafeBufferPointer { [first] slots in
-      wanted.map { key in
+      wanted.mapped { key in
         let place = UInt64(bitPattern: key &- first)
         return place < UInt64(slots.count) ? Int(slots[Int(place)]) &- 1 : -1
       }

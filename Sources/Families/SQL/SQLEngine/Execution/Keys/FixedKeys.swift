@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// A key of a fixed size.
 protocol FixedKey: Equatable, Sendable {
   /// Where the search for it begins: the lower bits count.
@@ -63,53 +65,51 @@ struct FixedKeys<Key: FixedKey> {
   ) {
     precondition(numbers.count == new.count && (nulls.isEmpty || nulls.count == new.count))
     reserve(new.count)
-    var next = count
+    let (first, mask) = (count, slots.count - 1)
     // Room for all of them; what is not needed is given back.
     keys += new
-    var (keys, slots) = (self.keys, self.slots)
+    var (keys, slots, nullNumber) = (self.keys, self.slots, self.nullNumber)
     (self.keys, self.slots) = ([], [])
-    var nullNumber = self.nullNumber
-    let mask = slots.count - 1
-    new.withUnsafeBufferPointer { new in
+    let added = new.withUnsafeBufferPointer { new in
       keys.withUnsafeMutableBufferPointer { keys in
         slots.withUnsafeMutableBufferPointer { slots in
           numbers.withUnsafeMutableBufferPointer { numbers in
+            // Local copies can stay in registers.
+            let (keys, slots, numbers) = (keys, slots, numbers)
             let fetchedCount = slots.count > Self.cachedSlotCountMax ? new.count : 0
-            for row in new.indices {
+            var next = first
+            return SelectionVector.rows(below: new.count) { row in
               if row &+ Self.lead < fetchedCount {
                 UnsafeBufferPointer(slots).prefetch(
                   Int(truncatingIfNeeded: new[row &+ Self.lead].mark) & mask)
               }
-              let key = new[row]
+              var number: Int
               if !nulls.isEmpty, nulls[row] {
-                if nullNumber == nil {
-                  nullNumber = next
-                  next &+= 1
-                  fresh.append(row)
-                }
-                numbers[row] = nullNumber ?? 0
-                continue
-              }
-              var place = Int(truncatingIfNeeded: key.mark) & mask
-              var number = Int(slots[place]) &- 1
-              while number >= 0, keys[number] != key {
-                place = (place &+ 1) & mask
+                number = nullNumber ?? next
+                nullNumber = number
+              } else {
+                let key = new[row]
+                var place = Int(truncatingIfNeeded: key.mark) & mask
                 number = Int(slots[place]) &- 1
-              }
-              if number < 0 {
-                number = next
-                keys[next] = key
-                next &+= 1
-                slots[place] = Int32(truncatingIfNeeded: next)
-                fresh.append(row)
+                while number >= 0, keys[number] != key {
+                  place = (place &+ 1) & mask
+                  number = Int(slots[place]) &- 1
+                }
+                if number < 0 {
+                  (number, keys[next]) = (next, key)
+                  slots[place] = Int32(truncatingIfNeeded: next &+ 1)
+                }
               }
               numbers[row] = number
+              defer { next &+= Int(counting: number == next) }
+              return number == next
             }
           }
         }
       }
     }
-    keys.removeLast(keys.count - next)
+    fresh += added
+    keys.removeLast(new.count - added.count)
     (self.keys, self.slots, self.nullNumber) = (keys, slots, nullNumber)
   }
 
@@ -128,7 +128,7 @@ struct FixedKeys<Key: FixedKey> {
             ?? SelectionVector.rows(below: wanted.count) {
               slots[Int(truncatingIfNeeded: wanted[$0].mark) & mask] != 0
             }
-          return [Int](unsafeUninitializedCapacity: wanted.count) { numbers, count in
+          return [Int](uninitializedCapacity: wanted.count) { numbers, count in
             numbers.initialize(repeating: -1)
             if slots.count > Self.cachedSlotCountMax {
               for row in candidates {

@@ -34,13 +34,26 @@ struct IntegerBits {
     values.withUnsafeBufferPointer { [first] values in
       words.withUnsafeBufferPointer { words in
         @inline(__always)
-        func isThere(_ row: Int) -> Bool {
-          let bit = UInt64(bitPattern: values[row] &- first)
-          return words[min(Int(bit >> 6), words.count &- 1)] &>> bit & 1 != 0
-        }
+        func isThere(_ row: Int) -> Bool { Self.isSet(values[row] &- first, in: words) }
         if let rows { return SelectionVector.rows(among: rows, where: isThere) }
         return SelectionVector.rows(below: values.count, where: isThere)
       }
     }
+  }
+
+  /// The same for a packed column.
+  /// - Returns: nil if it does not hold integers.
+  func rows(in column: PackedColumn, among rows: [Int]?) -> [Int]? {
+    guard case .offsets(let base, nil) = column.encoding else { return nil }
+    let offset = base &- first
+    return words.withUnsafeBufferPointer { words in
+      column.rows(among: rows) { Self.isSet($0 &+ offset, in: words) }
+    }
+  }
+
+  @inline(__always)
+  private static func isSet(_ bit: Int64, in words: UnsafeBufferPointer<UInt64>) -> Bool {
+    let bit = UInt64(bitPattern: bit)
+    return words[min(Int(bit >> 6), words.count &- 1)] &>> bit & 1 != 0
   }
 }

@@ -79,6 +79,10 @@ struct KeyTable {
 
   /// The numbers of the keys of some rows, given now to those that are new.
   mutating func insert(_ new: [ColumnVector], count rowCount: Int) -> [Int] {
+    if !types.isEmpty, let flags = DistinctFlags(new, count: rowCount) {
+      let known = insert(new.map { $0.gathering(flags.firstRows) }, count: flags.firstRows.count)
+      return known.withUnsafeBufferPointer { known in flags.indexes.mapped { known[Int($0)] } }
+    }
     var numbers = [Int](repeating: 0, count: rowCount)
     guard rowCount > 0 else { return numbers }
     guard !types.isEmpty else {

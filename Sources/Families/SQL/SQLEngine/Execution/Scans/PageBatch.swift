@@ -1,6 +1,6 @@
 /// The columns that a scan reads from one page.
 ///
-/// Filters need their columns whole. Of the other packed columns, only the rows that pass are
+/// Some filters need their columns whole. Of the other packed columns, only the rows that pass are
 /// unpacked (late materialization).
 struct PageBatch {
   /// A column that is still packed is empty here.

@@ -8,6 +8,13 @@ struct ScanRuntimeFilters: Sendable {
     let place: Int
     let bits: IntegerBits
     var restsUntil = 0
+
+    /// - Returns: nil if the column does not hold integers.
+    func rows(of page: inout PageBatch, among rows: [Int]?) -> [Int]? {
+      if let packed = page.packedColumn(place) { return bits.rows(in: packed, among: rows) }
+      guard case .ints(let values) = page.column(place).storage else { return nil }
+      return bits.rows(in: values, among: rows)
+    }
   }
 
   private var sieves: [Sieve]
@@ -34,12 +41,8 @@ struct ScanRuntimeFilters: Sendable {
     pageCount += 1
     var rows: [Int]?
     for index in sieves.indices where sieves[index].restsUntil <= pageCount {
-      guard case .ints(let values) = page.column(sieves[index].place).storage else {
-        continue
-      }
-      let (before, kept) = (
-        rows?.count ?? page.count, sieves[index].bits.rows(in: values, among: rows)
-      )
+      guard let kept = sieves[index].rows(of: &page, among: rows) else { continue }
+      let before = rows?.count ?? page.count
       if kept.count * 8 > before * 7, before >= 64 {
         sieves[index].restsUntil = pageCount + Self.restPageCount
       } else {
