@@ -55,16 +55,19 @@ final class Socket {
       guard (try? tls.seal(plain)) != nil else { return false }
       bytes = tls.takeOutput()
     }
-    if unsent.isEmpty { unsent = bytes } else { unsent += bytes }
+    if unsent.isEmpty {
+      unsent = bytes
+    } else if !bytes.isEmpty {
+      if sentCount > unsent.count / 2 { (unsent, sentCount) = (Array(unsent[sentCount...]), 0) }
+      unsent += bytes
+    }
     guard !unsent.isEmpty else { return true }
     let count = unsent[sentCount...].withUnsafeBytes {
       loupe_send(descriptor, $0.baseAddress, $0.count)
     }
     guard count >= 0 || errno == EAGAIN || errno == EINTR else { return false }
     sentCount += max(0, count)
-    if sentCount > unsent.count / 2 {
-      (unsent, sentCount) = (sentCount == unsent.count ? [] : Array(unsent[sentCount...]), 0)
-    }
+    if sentCount == unsent.count { (unsent, sentCount) = ([], 0) }
     updateInterests()
     return true
   }

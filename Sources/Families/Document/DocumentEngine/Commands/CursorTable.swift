@@ -109,18 +109,32 @@ extension Command {
     _ batch: [BSONDocument], _ field: String, _ id: Int64, _ namespace: Namespace,
     _ resumeToken: BSONDocument? = nil
   ) -> BSONDocument {
-    // The capacity leaves room for the fields that every reply gets at its end.
-    var writer = BSONWriter(capacity: 192 + batch.reduce(0) { $0 + $1.sizeBytes + 8 })
-    writer.begin("cursor", .document)
-    writer.begin(field, .array)
-    for (index, document) in batch.enumerated() {
-      writer.append(index: index, .document(document))
+    var reply = CursorReply(field, sizeBytes: batch.reduce(0) { $0 + $1.sizeBytes + 8 })
+    reply.add(batch)
+    return reply.finish(id, namespace, resumeToken)
+  }
+
+  /// Answers with the next batch of a cursor, and closes the cursor after its last one.
+  func reply(continuing cursor: CursorTable.Cursor, countMax: Int) throws(EngineError)
+    -> BSONDocument
+  {
+    func remainingID() -> Int64 {
+      guard cursor.stream.isExhausted else { return cursor.id }
+      engine.cursors.remove(cursor.id)
+      return 0
     }
-    writer.end()
-    writer.append("id", .int64(id))
-    writer.append("ns", .string(namespace.text))
-    if let resumeToken { writer.append("postBatchResumeToken", .document(resumeToken)) }
-    writer.end()
-    return writer.finish()
+    guard !client.takesBatches, let stream = cursor.stream as? DocumentStream else {
+      let batch = try cursor.stream.next(countMax: countMax)
+      return cursorReply(
+        batch, "nextBatch", remainingID(), cursor.namespace, cursor.stream.resumeToken)
+    }
+    var reply = CursorReply("nextBatch", sizeBytes: 0)
+    do throws(EngineError) { try stream.next(countMax: countMax) { reply.add($0) } } catch {
+      // The documents in the reply are lost, so the cursor must not continue after them.
+      if reply.count > 0 { engine.cursors.remove(cursor.id) }
+      throw error
+    }
+    batchCount = reply.count
+    return reply.finish(remainingID(), cursor.namespace, nil)
   }
 }

@@ -255,11 +255,7 @@ enum Reading {
         .unauthorized,
         "Requested getMore on '\(collection)', but the cursor belongs to \(cursor.namespace.text)")
     }
-    let batch = try cursor.stream.next(countMax: countMax > 0 ? countMax : .max)
-    let isOver = cursor.stream.isExhausted
-    if isOver { command.engine.cursors.remove(id) }
-    return command.cursorReply(
-      batch, "nextBatch", isOver ? 0 : id, cursor.namespace, cursor.stream.resumeToken)
+    return try command.reply(continuing: cursor, countMax: countMax > 0 ? countMax : .max)
   }
 
   @Sendable

@@ -20,6 +20,7 @@ final class ScanProducer: DocumentProducer {
   private let counts: ReadingCounts
   private let isForward: Bool
   private var next: Int
+  private var untilPoll = ScanProducer.pollInterval
 
   init(
     _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,
@@ -34,7 +35,6 @@ final class ScanProducer: DocumentProducer {
   }
 
   func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool {
-    var untilPoll = Self.pollInterval
     var metadata = DocumentMetadata()
     while !isEnough() {
       guard

@@ -38,12 +38,17 @@ final class ResultList: Stage {
 
   func finish() throws(EngineError) {}
 
-  /// Takes some documents away, no more than fit into an answer.
-  func takeBatch(countMax: Int) -> [BSONDocument] {
-    var (end, size) = (first, 0)
+  /// The most that a document adds to a reply besides its own bytes.
+  static let overheadBytes = 12
+
+  /// Takes some documents away, no more than fit into a reply.
+  /// - Parameter usedBytes: of the reply. An empty one takes a document of any size.
+  func takeBatch(countMax: Int, usedBytes: Int = 0) -> [BSONDocument] {
+    var (end, size) = (first, usedBytes)
     while end < documents.count, end - first < countMax {
-      size += documents[end].sizeBytes + 12
-      if size > BSONDocument.sizeBytesMax, end > first { break }
+      let isFirst = size == 0
+      size += documents[end].sizeBytes + Self.overheadBytes
+      if size > BSONDocument.sizeBytesMax, !isFirst { break }
       end += 1
     }
     let batch = Array(documents[first..<end])
@@ -95,6 +100,8 @@ final class ListProducer: DocumentProducer {
 
 /// A pipeline that runs as far as somebody wants results.
 final class DocumentStream {
+  private static let pieceCountMax = 256
+
   private let producer: any DocumentProducer
   private let first: any Stage
   private let results: ResultList
@@ -111,17 +118,34 @@ final class DocumentStream {
 
   /// The next results; fewer only at the end, or where they would not fit into an answer.
   func next(countMax: Int) throws(EngineError) -> [BSONDocument] {
+    try next(countMax: countMax, usedBytes: 0)
+  }
+
+  /// The same results in pieces, so that their copies stay in the processor's cache.
+  func next(countMax: Int, piece take: ([BSONDocument]) -> Void) throws(EngineError) {
+    var (count, usedBytes) = (0, 0)
+    while count < countMax {
+      let wanted = min(countMax - count, Self.pieceCountMax)
+      let piece = try next(countMax: wanted, usedBytes: usedBytes)
+      take(piece)
+      guard piece.count == wanted else { return }
+      count += piece.count
+      usedBytes += piece.reduce(0) { $0 + $1.sizeBytes + ResultList.overheadBytes }
+    }
+  }
+
+  private func next(countMax: Int, usedBytes: Int) throws(EngineError) -> [BSONDocument] {
     if !isFinished {
       let results = results
       let hasMore = try producer.run(into: first) {
-        results.count >= countMax || results.sizeBytes > BSONDocument.sizeBytesMax
+        results.count >= countMax || usedBytes + results.sizeBytes > BSONDocument.sizeBytesMax
       }
       if !hasMore {
         isFinished = true
         try first.finish()
       }
     }
-    return results.takeBatch(countMax: countMax)
+    return results.takeBatch(countMax: countMax, usedBytes: usedBytes)
   }
 
   /// All results at once.
