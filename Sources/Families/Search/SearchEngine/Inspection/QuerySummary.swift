@@ -27,6 +27,7 @@ struct QuerySummary: Equatable {
   var scoring: SearchRecord.Scoring
   var isSorted: Bool
   var matchCount: Int
+  var isCountPartial: Bool
   var terms: [Term] = []
   var averageLength: Double?
   var hits: [ScoredDocument]
@@ -34,6 +35,7 @@ struct QuerySummary: Equatable {
   init(_ search: SearchRecord, _ index: SearchIndex?) {
     text = Excerpt.line(of: Array(search.query.serialized().utf8)[...], lengthMax: 200)
     (scoring, isSorted, matchCount) = (search.scoring, search.isSorted, search.matchCount)
+    isCountPartial = search.isCountPartial
     let namesFields = search.lookups.contains { $0.field != search.lookups.first?.field }
     func name(_ bytes: [UInt8], _ field: String) -> String {
       let text = index?.mapping.field(field)?.text(ofTerm: bytes)
@@ -127,7 +129,7 @@ struct QuerySummary: Equatable {
       return "\(term.text, role) \("(df \(term.documentFrequency))", .dim)"
     }
     var line = words.isEmpty ? FigureText(text) : FigureText(joining: words)
-    line.append(" · \(counted(matchCount, "hit"))")
+    line.append(" · \(isCountPartial ? "at least " : "")\(counted(matchCount, "hit"))")
     if scoring == .bm25, !hits.isEmpty {
       let average = averageLength.map { " avgdl=\(Self.text($0, decimals: 1))" } ?? ""
       line.append(" · BM25 k1=\(LengthWeights.k1) b=\(LengthWeights.b)\(average)", .dim)

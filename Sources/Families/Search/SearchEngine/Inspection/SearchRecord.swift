@@ -25,6 +25,8 @@ struct SearchRecord {
   var target: String?
   var query: JSON
   var matchCount: Int
+  /// Whether the search stopped counting, so that there may be more matches.
+  var isCountPartial: Bool
   /// A `sort` or rank fusion determined the order of the hits.
   var isSorted: Bool
   var indexCount: Int
@@ -41,7 +43,7 @@ struct SearchRecord {
     self.target = target
     self.isSorted = isSorted
     query = runner.request.query
-    matchCount = runner.totalCount
+    (matchCount, isCountPartial) = (runner.totalCount, runner.isCountPartial)
     indexCount = runner.targets.count
     hasRuntimeFields = runner.request.runtimeFields != nil
     guard let number = page.first?.target ?? runner.targets.indices.first else { return }

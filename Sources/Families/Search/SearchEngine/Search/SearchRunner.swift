@@ -21,6 +21,8 @@ final class SearchRunner {
   /// What queries find in segments, for aggregations; see ``matches(of:in:)``.
   var known: [KnownMatches.Key: KnownMatches] = [:]
   private(set) var totalCount = 0
+  /// Whether ``totalCount`` is a lower bound, which is then above the request's `track_total_hits`.
+  private(set) var isCountPartial = false
   private(set) var maximumScore: Float?
   /// Whether `terminate_after` has stopped a shard.
   private(set) var hasTerminatedEarly = false
@@ -143,9 +145,15 @@ final class SearchRunner {
     let windows = request.rescorers.map(\.windowSize)
     var candidates: [SegmentMatches] = []
     var found: [FoundDocuments] = []
+    let bestCount = max(countMax, windows.max() ?? 0)
     for (number, target) in targets.enumerated() {
       var collectedCounts: [Int: Int] = [:]
       for (place, reader) in target.readers.enumerated() {
+        if countMax > 0, last == nil, let best = try bestMatches(bestCount, of: number, in: reader)
+        {
+          candidates.append((number, place, best))
+          continue
+        }
         var runner = PlanRunner(reader: reader, budget: context.budget)
         runner.needsScores = countMax > 0 || request.scoreMin != nil || !windows.isEmpty
         var all = restricted(try runner.roots(target.plan), reader.segment, target)
@@ -174,9 +182,28 @@ final class SearchRunner {
     if let name = request.collapse?.field {
       return (try groupLeaders(candidates, by: name, countMin: countMax), found)
     }
-    var hits = try topHits(candidates, countMax: max(countMax, windows.max() ?? 0), after: last)
+    var hits = try topHits(candidates, countMax: bestCount, after: last)
     for index in request.rescorers.indices { try rescore(&hits, index) }
     return (hits, found)
+  }
+
+  /// Counts the matches in a segment, and scores only those that may be among the best.
+  /// - Returns: nil if the request needs all matches, or skipping some would save nothing.
+  private func bestMatches(_ count: Int, of target: Int, in reader: SegmentReader)
+    throws(SearchFault) -> Matches?
+  {
+    guard keys.isEmpty, request.aggregations == nil, request.collapse == nil,
+      request.scoreMin == nil, request.slice == nil, request.collectedMax == nil,
+      postFilters[target] == nil, targets[target].shards == nil,
+      let query = TermDisjunction(targets[target].plan, in: reader),
+      let matches = query.candidates(forBest: count)
+    else { return nil }
+    try PlanRunner.poll(context.budget)
+    let isPartial = request.countedMax.map { totalCount + query.countMin > max($0, 0) } ?? false
+    totalCount += isPartial ? query.countMin : query.count
+    isCountPartial = isCountPartial || isPartial
+    maximumScore = [maximumScore, matches.maximumScore].compactMap { $0 }.max()
+    return matches
   }
 
   private func topHits(_ candidates: [SegmentMatches], countMax: Int, after last: Hit? = nil)
