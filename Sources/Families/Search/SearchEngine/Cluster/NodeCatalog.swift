@@ -168,9 +168,7 @@ package final class NodeCatalog {
       guard let index = call.catalog.indices[shard.index], index.uuid == shard.uuid else {
         throw .noIndex(shard.index)
       }
-      var mapping = index.mapping
-      try mapping.add(dynamic: additions)
-      try index.change(mapping: mapping)
+      try index.change(mapping: index.mapping.adding(dynamic: additions))
       call.note(.index(index.name, index.description))
     }
   }

@@ -171,7 +171,7 @@ extension Catalog {
     forEachChange { change in
       switch change {
       case .document, .removed: changes.append(change)
-      case .index, .deleted, .entry: break
+      case .index, .deleted, .entry, .fields: break
       }
     }
     return changes

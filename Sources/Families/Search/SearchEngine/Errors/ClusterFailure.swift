@@ -54,11 +54,8 @@ extension SearchFault {
   private static let mappingUpdateType = "mapping_update"
 
   /// Tells a primary that the master must add a document's new fields first.
-  static func mappingUpdate(for document: JSON, in index: SearchIndex) throws(SearchFault)
-    -> SearchFault
-  {
-    let additions = try DynamicMapping.additions(for: document, to: index.mapping)
-    return SearchFault(mappingUpdateType, "", details: [.init("fields", additions ?? .null)])
+  static func mappingUpdate(adding fields: JSON) -> SearchFault {
+    SearchFault(mappingUpdateType, "", details: [.init("fields", fields)])
   }
 
   var mappingAdditions: JSON? { type == Self.mappingUpdateType ? details.first?.value : nil }

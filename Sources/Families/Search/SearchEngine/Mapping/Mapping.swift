@@ -74,17 +74,18 @@ struct Mapping {
     self = merged
   }
 
-  /// Adds the fields that ``DynamicMapping`` has found. They may come from stored templates.
-  mutating func add(dynamic additions: JSON) throws(SearchFault) {
-    try Options.readingStored { () throws(SearchFault) in try merge(additions) }
+  /// The mapping with the fields that ``DynamicMapping`` has found. They may come from stored
+  /// templates.
+  func adding(dynamic additions: JSON) throws(SearchFault) -> Mapping {
+    var mapping = self
+    try Options.readingStored { () throws(SearchFault) in try mapping.merge(additions) }
+    return mapping
   }
 
   /// - Returns: nil if the mapping has all fields of a document.
-  func grown(by document: JSON) throws(SearchFault) -> Mapping? {
+  func grown(by document: JSON) throws(SearchFault) -> (mapping: Mapping, additions: JSON)? {
     guard let additions = try DynamicMapping.additions(for: document, to: self) else { return nil }
-    var mapping = self
-    try mapping.add(dynamic: additions)
-    return mapping
+    return (try adding(dynamic: additions), additions)
   }
 
   private var nestedCount: Int { objects.values.count(where: \.isNested) }

@@ -59,6 +59,10 @@ final class Catalog {
     switch change {
     case .index(let name, let description):
       try Options.readingStored { () throws(SearchFault) in try apply(name, description) }
+    case .fields(let name, let additions):
+      guard let index = indices[name] else { throw .noIndex(name) }
+      try index.change(mapping: index.mapping.adding(dynamic: additions))
+      opening?.endRun(of: name)
     case .deleted(let name):
       removeIndex(name)
       opening?.endRun(of: name)

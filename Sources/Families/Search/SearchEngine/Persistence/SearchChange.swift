@@ -7,6 +7,7 @@ import EngineAPI
 ///     3  document    index, id, routing, version, sequence number, source
 ///     4  removed     index, id, version, sequence number
 ///     5  entry       kind, name, value (JSON)      templates, scripts, pipelines, settings
+///     6  fields      index, mapping (JSON)         added to the mapping by a document
 ///
 /// Each begins with its number; texts and lists have their length before them.
 enum SearchChange {
@@ -18,6 +19,7 @@ enum SearchChange {
   case removed(index: String, id: String, version: Int64, sequenceNumber: Int64)
   /// A value of null takes it away.
   case entry(kind: String, name: String, JSON)
+  case fields(index: String, JSON)
 
   /// What ``append(to:)`` adds, about.
   var expectedSizeBytes: Int {
@@ -53,6 +55,10 @@ enum SearchChange {
       bytes.append(text: kind)
       bytes.append(text: name)
       bytes.append(sized: value.bytes)
+    case .fields(let index, let additions):
+      bytes.append(6)
+      bytes.append(text: index)
+      bytes.append(sized: additions.bytes)
     }
   }
 
@@ -89,6 +95,7 @@ enum SearchChange {
         index: try reader.text(), id: try reader.text(), version: try reader.signed(),
         sequenceNumber: try reader.signed())
     case 5: self = .entry(kind: try reader.text(), name: try reader.text(), try json(&reader))
+    case 6: self = .fields(index: try reader.text(), try json(&reader))
     default: throw reader.fault("unknown kind of change")
     }
   }
@@ -96,7 +103,7 @@ enum SearchChange {
   /// What it did, in a few words.
   var words: String {
     switch self {
-    case .index(let name, _): "index \(name)"
+    case .index(let name, _), .fields(let name, _): "index \(name)"
     case .deleted(let name): "delete index \(name)"
     case .document(let index, let id, _, let version, _, _): "\(index)/\(id) version \(version)"
     case .removed(let index, let id, _, _): "delete \(index)/\(id)"

@@ -189,7 +189,7 @@ extension QueryCompiler {
       settings: index.settings,
       mapping: mapping, aliases: [:])
     for (number, document) in documents.enumerated() {
-      if let mapping = try memory.mapping.grown(by: document) {
+      if let mapping = try memory.mapping.grown(by: document)?.mapping {
         try memory.change(mapping: mapping)
       }
       let parsed = try DocumentParser.parse(document, id: "\(number)", memory.mapping)

@@ -152,16 +152,16 @@ struct DocumentWriter {
     if index.isInDataStream { try DataStream.checkTimestamp(of: json) }
     // A document that is refused leaves no field behind.
     let grown = try index.mapping.grown(by: json)
-    let mapping = grown ?? index.mapping
+    let mapping = grown?.mapping ?? index.mapping
     let parsed = try DocumentParser.parse(json, id: id, mapping)
     if !mapping.queryFields.isEmpty {
       try StoredQuery.check(json, in: index, mapping, call.context)
     }
     let analyzed = try index.analyze(parsed.documents, call.context.budget)
     if let grown {
-      if index.shard != nil { throw try SearchFault.mappingUpdate(for: json, in: index) }
-      try index.change(mapping: grown)
-      call.note(.index(index.name, index.description))
+      if index.shard != nil { throw .mappingUpdate(adding: grown.additions) }
+      try index.change(mapping: grown.mapping)
+      call.note(.fields(index: index.name, grown.additions))
     }
     var bytes = source ?? []
     if source == nil { json.write(to: &bytes) }
