@@ -18,6 +18,8 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
   var isListening = false
   /// Nil before the first statement, and after one that failed.
   var last: StatementTrace?
+  /// The text of the last `SELECT`.
+  private(set) var lastReadText: [UInt8] = []
 
   init(name: String, engine: WideColumnEngine) {
     self.name = name
@@ -121,7 +123,7 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     if context.evaluation.markers.isEmpty { trace.statement = context.text }
     trace.keyspace = context.evaluation.keyspace
     trace.restrictions = plan.restrictions
-    last = .read(trace)
+    (last, lastReadText) = (.read(trace), context.text)
     if engine.coordinator == nil { engine.lastRead = trace }
     if let tree = engine.store.trees[plan.table.id] {
       (engine.lastTableID, trace.mergeCount) = (plan.table.id, tree.mergeCount)
