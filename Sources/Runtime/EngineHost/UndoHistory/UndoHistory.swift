@@ -75,6 +75,7 @@ public struct UndoHistory {
 
   public private(set) var segments: [Segment] = []
   public private(set) var sessionNames: [String] = []
+  private var sessionNumbers: [String: Int] = [:]
   /// Why nothing is recorded, nil if it is.
   public private(set) var unavailable: String?
   /// The newest step of which something has been forgotten.
@@ -133,7 +134,8 @@ public struct UndoHistory {
 
   /// The number of a session in events.
   mutating func number(ofSession name: String) -> Int {
-    if let known = sessionNames.firstIndex(of: name) { return known }
+    if let known = sessionNumbers[name] { return known }
+    sessionNumbers[name] = sessionNames.count
     sessionNames.append(name)
     return sessionNames.count - 1
   }
