@@ -33,15 +33,15 @@ final class GraphTransaction {
   }
 
   let store: GraphStore
-  private(set) var counts = Counts()
+  var counts = Counts()
   /// What it had counted when it last committed.
-  private var settledCounts = Counts()
+  private(set) var settledCounts = Counts()
   /// How entities were that were there before and have been touched.
-  private var nodesBefore: [UInt32: NodeState] = [:]
-  private var relationshipsBefore: [UInt32: RelationshipState] = [:]
+  private(set) var nodesBefore: [UInt32: NodeState] = [:]
+  private(set) var relationshipsBefore: [UInt32: RelationshipState] = [:]
   /// The numbers that were free before the first change: what has one from here on is new. Nil
   /// while nothing has changed.
-  private var firstNew: (node: Int, relationship: Int)?
+  private(set) var firstNew: (node: Int, relationship: Int)?
   /// Where it may commit what there is so far, for CALL { … } IN TRANSACTIONS: nil where the user
   /// has opened it, as then all is committed together.
   private let database: GraphDatabase?
@@ -49,8 +49,8 @@ final class GraphTransaction {
   /// constraints. An entity may be listed several times.
   var unchecked: (nodes: [UInt32], relationships: [UInt32]) = ([], [])
   /// How many entities have been reverted for readers.
-  private var revertedCount = 0
-  private var committedCopy: GraphStore?
+  var revertedCount = 0
+  var committedCopy: GraphStore?
 
   init(_ store: GraphStore, committingTo database: GraphDatabase? = nil) {
     self.store = store
@@ -68,7 +68,7 @@ final class GraphTransaction {
 
   var hasChanges: Bool { firstNew != nil }
 
-  private var changeCount: Int {
+  var changeCount: Int {
     guard let firstNew else { return 0 }
     let newCount = store.nextNode - firstNew.node + store.nextRelationship - firstNew.relationship
     return newCount + nodesBefore.count + relationshipsBefore.count
@@ -157,14 +157,14 @@ final class GraphTransaction {
 
   // States.
 
-  private func state(of id: NodeID) -> NodeState? {
+  func state(of id: NodeID) -> NodeState? {
     guard store.isThere(id) else { return nil }
     let index = Int(id.number)
     return NodeState(
       labelSet: store.labelSetOfNode[index], properties: store.properties(of: id))
   }
 
-  private func state(of id: RelationshipID) -> RelationshipState? {
+  func state(of id: RelationshipID) -> RelationshipState? {
     guard store.isThere(id) else { return nil }
     let (start, end) = store.ends(of: id)
     return RelationshipState(
@@ -350,86 +350,5 @@ final class GraphTransaction {
       throw .type(
         "Expected a Node or a Relationship to set a property of, got \(entity.typeNameWithArticle)")
     }
-  }
-
-  // Taking back, and setting aside.
-
-  /// Brings entities to given states, and tells how they were.
-  private func exchange(
-    _ nodes: [UInt32: NodeState?], _ relationships: [UInt32: RelationshipState?]
-  ) -> (nodes: [UInt32: NodeState?], relationships: [UInt32: RelationshipState?]) {
-    var nodesNow: [UInt32: NodeState?] = [:]
-    var relationshipsNow: [UInt32: RelationshipState?] = [:]
-    for number in nodes.keys { nodesNow[number] = .some(state(of: NodeID(number: number))) }
-    for number in relationships.keys {
-      relationshipsNow[number] = .some(state(of: RelationshipID(number: number)))
-    }
-    // Relationships go before their nodes and come after them.
-    // A node's links are sorted by number, so in this order its list changes at its end.
-    let numbers = relationships.keys.sorted()
-    for number in numbers.reversed() { store.remove(RelationshipID(number: number)) }
-    for (number, state) in nodes {
-      let id = NodeID(number: number)
-      if let state {
-        store.put(id, labelSet: state.labelSet, properties: state.properties)
-      } else {
-        store.remove(id)
-      }
-    }
-    for number in numbers {
-      guard case let state?? = relationships[number] else { continue }
-      store.put(
-        RelationshipID(number: number), type: state.type, from: state.start, to: state.end,
-        properties: state.properties)
-    }
-    return (nodesNow, relationshipsNow)
-  }
-
-  /// How all that was touched was; nil for what was not there.
-  private var statesBefore:
-    (nodes: [UInt32: NodeState?], relationships: [UInt32: RelationshipState?])
-  {
-    var nodes = nodesBefore.mapValues { Optional($0) }
-    var relationships = relationshipsBefore.mapValues { Optional($0) }
-    if let firstNew {
-      for number in firstNew.node..<store.nextNode { nodes[UInt32(number)] = .some(nil) }
-      for number in firstNew.relationship..<store.nextRelationship {
-        relationships[UInt32(number)] = .some(nil)
-      }
-    }
-    return (nodes, relationships)
-  }
-
-  func rollBack() {
-    guard let firstNew else { return }
-    let before = statesBefore
-    _ = exchange(before.nodes, before.relationships)
-    store.truncate(nodes: firstNew.node, relationships: firstNew.relationship)
-    counts = settledCounts
-    settle()
-  }
-
-  /// Runs something that must not see the changes.
-  /// - Parameter budget: is asked for the memory of a copy; nil if no copy may be made.
-  func aside<Result, Failure>(
-    copyingWithin budget: StatementBudget? = nil, _ body: () throws(Failure) -> Result
-  ) throws(Failure) -> Result {
-    guard hasChanges else { return try body() }
-    if let committedCopy {
-      store.swapContents(with: committedCopy)
-      defer { store.swapContents(with: committedCopy) }
-      return try body()
-    }
-    let before = statesBefore
-    let (nodes, relationships) = exchange(before.nodes, before.relationships)
-    defer { _ = exchange(nodes, relationships) }
-    // Reverting and restoring an entity costs about as much as copying four.
-    let entityCount = store.nodeCount + store.relationshipCount
-    if let budget, 4 * revertedCount > entityCount {
-      if budget.poll(taking: 256 * entityCount) == nil { committedCopy = store.copyContents() }
-      revertedCount = 0
-    }
-    revertedCount += changeCount
-    return try body()
   }
 }

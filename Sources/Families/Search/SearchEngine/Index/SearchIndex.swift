@@ -12,9 +12,9 @@ import EngineAPI
 final class SearchIndex {
   static let mergedCount = 10
   /// So many words that wait become a segment, searched or not: they take 12 bytes each.
-  private static let waitingWordCountMax = 8 << 20
+  static let waitingWordCountMax = 8 << 20
   /// Replaced versions stay in the builder until a refresh, which this many bytes of them force.
-  private static let staleSizeBytesMax = 8 << 20
+  static let staleSizeBytesMax = 8 << 20
 
   let name: String
   let uuid: String
@@ -44,27 +44,27 @@ final class SearchIndex {
   /// Set if this is one shard of an index in a cluster.
   var shard: ShardIdentity?
 
-  private var ownReaders: [SegmentReader] = []
+  var ownReaders: [SegmentReader] = []
   var readers: [SegmentReader] { access?.readers(of: self) ?? ownReaders }
   /// Takes up what comes; the next refresh makes a segment of it.
-  private var builder = SegmentBuilder()
+  var builder = SegmentBuilder()
   /// How many of the builder's documents have been replaced or deleted since.
-  private var staleCount = 0
-  private var staleSizeBytes = 0
+  var staleCount = 0
+  var staleSizeBytes = 0
   /// The document that was written last, for views; nil once it is deleted.
   private(set) var lastDocument: StoredDocument?
   /// Searches find them until the next refresh; a merge may move them.
-  private var pendingDeletions: [StoredDocument] = []
-  private var segmentCount = 0
+  var pendingDeletions: [StoredDocument] = []
+  var segmentCount = 0
   /// The shards of an index use different numbers, because a search combines their segments.
-  private var nextSegmentNumber: Int { segmentCount * segmentStride + (shard?.number ?? 0) }
+  var nextSegmentNumber: Int { segmentCount * segmentStride + (shard?.number ?? 0) }
   private var segmentStride: Int { shard == nil ? 1 : shardCount }
   /// When the first change came that no search sees yet.
-  private(set) var dirtySinceMilliseconds: Int64?
-  private var changedMilliseconds: Int64 = 0
+  var dirtySinceMilliseconds: Int64?
+  var changedMilliseconds: Int64 = 0
   /// For ``Inspection``: how many segments were made of others.
-  private(set) var mergeCount = 0
-  private(set) var refreshCount = 0
+  var mergeCount = 0
+  var refreshCount = 0
   var operations = OperationCounts()
   /// Documents that have been indexed since segments were written to the disk.
   private(set) var unsavedCount = 0
@@ -72,7 +72,7 @@ final class SearchIndex {
   /// would be found by these as well.
   private(set) var hasOlderDocuments = false
   /// Some of these wait in the builder, so that no file of segments has them.
-  private var hasOlderWaiting = false
+  var hasOlderWaiting = false
 
   init(
     name: String, uuid: String, creationMilliseconds: Int64, settings: IndexSettings,
@@ -257,14 +257,14 @@ final class SearchIndex {
   }
 
   /// Tells the catalog that the time of the next refresh may have changed.
-  private func reportChange() {
+  func reportChange() {
     guard !isReported, let activity else { return }
     isReported = true
     activity.changedNames.append(name)
   }
 
   /// Forgets the versions of documents that were deleted more than `index.gc_deletes` ago.
-  private func expireDeletions(now: Int64) {
+  func expireDeletions(now: Int64) {
     guard !deletionQueue.isEmpty else { return }
     let kept = settings["index.gc_deletes"]?.text.flatMap { Duration.milliseconds($0) } ?? 60_000
     while let (id, time) = deletionQueue.first, Double(now - time) >= kept {
@@ -292,131 +292,4 @@ final class SearchIndex {
 
   /// How many current documents wait for a refresh.
   var unsearchableCount: Int { max(0, builder.rootCount - staleCount) }
-
-  // What searches see.
-
-  /// Whether a search would see something else behind a refresh.
-  var hasChanges: Bool { builder.count > 0 || !pendingDeletions.isEmpty }
-
-  /// - Parameter budget: a merge for which it has no memory waits for a later refresh.
-  func refresh(now: Int64, _ budget: StatementBudget? = nil) {
-    if let access { return access.refresh(self) }
-    dirtySinceMilliseconds = nil
-    reportChange()
-    expireDeletions(now: now)
-    guard hasChanges else { return }
-    refreshCount += 1
-    activity?.segmentChangeCount += 1
-    for place in pendingDeletions.lazy.compactMap(\.place) {
-      guard let reader = ownReaders.firstIndex(where: { $0.segment.number == place.segment }) else {
-        continue
-      }
-      ownReaders[reader].delete(place.document)
-    }
-    pendingDeletions = []
-    ownReaders.removeAll { $0.live.count == 0 }
-    adoptWaiting()
-    mergeIfNeeded(budget)
-  }
-
-  /// Makes a segment of what the builder holds, without what is not current any more.
-  private func adoptWaiting() {
-    guard builder.count > 0 else { return }
-    var segment = builder.build(number: nextSegmentNumber)
-    builder = SegmentBuilder()
-    hasOlderWaiting = false
-    if staleCount > 0 {
-      (staleCount, staleSizeBytes) = (0, 0)
-      var reader = SegmentReader(segment)
-      for (number, document) in segment.stored.enumerated() {
-        if let document, documents[document.id] !== document { reader.delete(UInt32(number)) }
-      }
-      guard reader.live.count > 0 else { return }
-      segment = SegmentMerger([reader]).merge(number: nextSegmentNumber)
-    }
-    segmentCount += 1
-    adopt(segment)
-  }
-
-  private func adopt(_ segment: Segment, at place: Int? = nil) {
-    for (number, document) in segment.stored.enumerated() {
-      document?.place = (segment.number, UInt32(number))
-    }
-    var reader = SegmentReader(segment)
-    reader.load(mapping.fielddataFields)
-    ownReaders.insert(reader, at: place ?? ownReaders.count)
-  }
-
-  /// Ten neighbours of up to the same number of digits become one, so that documents keep their
-  /// order. A large one waits for a second of its size.
-  private func mergeIfNeeded(_ budget: StatementBudget?) {
-    var digits = 1
-    while digits < 12 {
-      let sizes = ownReaders.map { "\($0.live.count)".count }
-      let run = sizes.reversed().prefix { $0 <= digits }
-      if run.count >= Self.mergedCount, run.count(where: { $0 == digits }) > 1 {
-        let range = (ownReaders.count - run.count)..<ownReaders.count
-        if case .memory? = budget?.poll(taking: mergeSizeBytes(range)) { return }
-        merge(range)
-        digits = 1
-      } else {
-        digits += 1
-      }
-    }
-  }
-
-  /// The memory that a merge allocates, about.
-  func mergeSizeBytes(_ range: Range<Int>) -> Int {
-    ownReaders[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
-  }
-
-  /// Makes one segment of several neighbours.
-  func merge(_ range: Range<Int>) {
-    guard range.count > 1 || range.count == 1 && !ownReaders[range.lowerBound].isWhole else {
-      return
-    }
-    let merged = SegmentMerger(Array(ownReaders[range])).merge(number: nextSegmentNumber)
-    segmentCount += 1
-    mergeCount += 1
-    activity?.segmentChangeCount += 1
-    ownReaders.removeSubrange(range)
-    adopt(merged, at: range.lowerBound)
-  }
-
-  /// Documents that a search finds at most.
-  var visibleCount: Int { readers.reduce(0) { $0 + $1.rootCount } }
-
-  /// When a search finds what has changed; nil if there is nothing, or if it never does.
-  var refreshDueMilliseconds: Int64? {
-    guard hasChanges, let since = dirtySinceMilliseconds else { return nil }
-    return refreshIntervalMilliseconds.map { since &+ $0 }
-  }
-
-  /// Nil for never.
-  private var refreshIntervalMilliseconds: Int64? {
-    let interval = Duration.milliseconds(settings["index.refresh_interval"]?.text ?? "1s") ?? 1000
-    return interval < 0 ? nil : Int64(clampedTo: min(interval, 1e18))
-  }
-
-  /// When changes become a segment though nobody searches. Documents that come in without a pause
-  /// wait for its end, unless the index has an interval of its own: one large segment is made and
-  /// searched faster than many small ones.
-  ///
-  /// **Source:** Elasticsearch, `index.search.idle.after`. Differs: there an index counts as idle
-  /// 30 seconds after the last search.
-  var unaskedRefreshMilliseconds: Int64? {
-    guard let due = refreshDueMilliseconds, let interval = refreshIntervalMilliseconds else {
-      return nil
-    }
-    let isEager =
-      settings["index.refresh_interval"] != nil || isFull
-      || staleSizeBytes >= Self.staleSizeBytesMax
-    return isEager ? due : max(due, changedMilliseconds &+ interval)
-  }
-
-  /// Whether enough words wait for a segment of their own.
-  var isFull: Bool { builder.wordCount >= Self.waitingWordCountMax }
-
-  /// What changed without being seen yet.
-  var pendingDeletionCount: Int { pendingDeletions.count }
 }

@@ -1,0 +1,112 @@
+import EngineAPI
+
+/// Finding the conditions that an index can answer.
+extension MatchPlanner {
+  struct FoundSeek {
+    enum Operation { case equal, oneOf, prefix, compared(Comparison.Operator) }
+
+    var index: Int
+    /// What it answers, among the conditions.
+    var condition: Int
+    var key: String
+    var operation: Operation
+    var value: Expression
+  }
+
+  /// Whether an expression needs nothing that is not there yet.
+  func isKnown(_ expression: Expression) -> Bool {
+    let slots = expression.freeVariables.compactMap { graph.scope[$0]?.slot }
+    let known = Set(knownNodes.map { graph.nodes[$0].slot })
+    return slots.allSatisfy { known.contains($0) || !graph.newSlots.contains($0) }
+  }
+
+  /// The test of a property that an index answers; equality first.
+  func seek(for node: Int) -> FoundSeek? {
+    let seeks = seeks(for: node)
+    return seeks.first { if case .equal = $0.operation { true } else { false } } ?? seeks.first
+  }
+
+  func seeks(for node: Int) -> [FoundSeek] {
+    guard choices.usesIndexes else { return [] }
+    let labels = graph.nodes[node].labels.flatMap(\.required)
+    var seeks: [FoundSeek] = []
+    for (place, condition) in graph.conditions.enumerated() {
+      guard let (key, operation, value) = test(condition.expression, of: graph.nodes[node].name),
+        isKnown(value)
+      else { continue }
+      for label in labels {
+        guard let index = store.index(onLabel: label, key: key) else { continue }
+        seeks.append(
+          FoundSeek(index: index, condition: place, key: key, operation: operation, value: value))
+      }
+    }
+    return seeks
+  }
+
+  /// `n.key = value` and its like, taken apart.
+  func test(_ expression: Expression, of variable: String)
+    -> (key: String, FoundSeek.Operation, Expression)?
+  {
+    func key(_ expression: Expression) -> String? {
+      expression.variableProperty.flatMap { $0.variable == variable ? $0.key : nil }
+    }
+    switch expression.kind {
+    case .comparison(let left, let others) where others.count == 1 && others[0].operation == .equal:
+      if let key = key(left) { return (key, .equal, others[0].right) }
+      return key(others[0].right).map { ($0, .equal, left) }
+    case .comparison:
+      return limits(in: expression, of: variable).first.map {
+        ($0.key, .compared($0.operation), $0.value)
+      }
+    case .binary(.isIn, let left, let right): return key(left).map { ($0, .oneOf, right) }
+    case .binary(.startsWith, let left, let right): return key(left).map { ($0, .prefix, right) }
+    default: return nil
+    }
+  }
+
+  /// The inequalities of a comparison as `variable.key < value`, where the value is known.
+  private func limits(in expression: Expression, of variable: String)
+    -> [(key: String, operation: Comparison.Operator, value: Expression)]
+  {
+    guard case .comparison(let first, let others) = expression.kind else { return [] }
+    var limits: [(key: String, operation: Comparison.Operator, value: Expression)] = []
+    for (left, other) in zip([first] + others.map(\.right), others)
+    where other.operation != .equal && other.operation != .unequal {
+      for (side, operation, value) in [
+        (left, other.operation, other.right), (other.right, other.operation.flipped, left),
+      ] {
+        guard let property = side.variableProperty, property.variable == variable, isKnown(value),
+          value.isRepeatable
+        else { continue }
+        limits.append((property.key, operation, value))
+      }
+    }
+    return limits
+  }
+
+  func bounds(of found: FoundSeek, on node: Int) throws(EngineError) -> IndexSeek {
+    let value = try compile(found.value, graph.scope)
+    let name = store.indexes[found.index].definition.labels[0] + "(" + found.key + ")"
+    switch found.operation {
+    case .equal: return IndexSeek(index: found.index, bounds: .equal(value), words: name + " = …")
+    case .oneOf: return IndexSeek(index: found.index, bounds: .oneOf(value), words: name + " IN …")
+    case .prefix:
+      return IndexSeek(index: found.index, bounds: .prefix(value), words: name + " STARTS WITH …")
+    case .compared(let operation):
+      var (lower, upper): (IndexSeek.Bound?, IndexSeek.Bound?)
+      for condition in graph.conditions {
+        for limit in limits(in: condition.expression, of: graph.nodes[node].name)
+        where limit.key == found.key {
+          let bound = IndexSeek.Bound(
+            value: try compile(limit.value, graph.scope),
+            isInclusive: limit.operation == .greaterOrEqual || limit.operation == .lessOrEqual)
+          let isLower = limit.operation == .greater || limit.operation == .greaterOrEqual
+          if isLower { lower = lower ?? bound } else { upper = upper ?? bound }
+        }
+      }
+      return IndexSeek(
+        index: found.index, bounds: .range(lower: lower, upper: upper),
+        words: name + " \(operation.rawValue) …")
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import EngineAPI
+
+/// Reverting the changes: permanently in a rollback, or temporarily while another session reads.
+extension GraphTransaction {
+  /// Brings entities to given states, and tells how they were.
+  private func exchange(
+    _ nodes: [UInt32: NodeState?], _ relationships: [UInt32: RelationshipState?]
+  ) -> (nodes: [UInt32: NodeState?], relationships: [UInt32: RelationshipState?]) {
+    var nodesNow: [UInt32: NodeState?] = [:]
+    var relationshipsNow: [UInt32: RelationshipState?] = [:]
+    for number in nodes.keys { nodesNow[number] = .some(state(of: NodeID(number: number))) }
+    for number in relationships.keys {
+      relationshipsNow[number] = .some(state(of: RelationshipID(number: number)))
+    }
+    // Relationships go before their nodes and come after them.
+    // A node's links are sorted by number, so in this order its list changes at its end.
+    let numbers = relationships.keys.sorted()
+    for number in numbers.reversed() { store.remove(RelationshipID(number: number)) }
+    for (number, state) in nodes {
+      let id = NodeID(number: number)
+      if let state {
+        store.put(id, labelSet: state.labelSet, properties: state.properties)
+      } else {
+        store.remove(id)
+      }
+    }
+    for number in numbers {
+      guard case let state?? = relationships[number] else { continue }
+      store.put(
+        RelationshipID(number: number), type: state.type, from: state.start, to: state.end,
+        properties: state.properties)
+    }
+    return (nodesNow, relationshipsNow)
+  }
+
+  /// How all that was touched was; nil for what was not there.
+  private var statesBefore:
+    (nodes: [UInt32: NodeState?], relationships: [UInt32: RelationshipState?])
+  {
+    var nodes = nodesBefore.mapValues { Optional($0) }
+    var relationships = relationshipsBefore.mapValues { Optional($0) }
+    if let firstNew {
+      for number in firstNew.node..<store.nextNode { nodes[UInt32(number)] = .some(nil) }
+      for number in firstNew.relationship..<store.nextRelationship {
+        relationships[UInt32(number)] = .some(nil)
+      }
+    }
+    return (nodes, relationships)
+  }
+
+  func rollBack() {
+    guard let firstNew else { return }
+    let before = statesBefore
+    _ = exchange(before.nodes, before.relationships)
+    store.truncate(nodes: firstNew.node, relationships: firstNew.relationship)
+    counts = settledCounts
+    settle()
+  }
+
+  /// Runs something that must not see the changes.
+  /// - Parameter budget: is asked for the memory of a copy; nil if no copy may be made.
+  func aside<Result, Failure>(
+    copyingWithin budget: StatementBudget? = nil, _ body: () throws(Failure) -> Result
+  ) throws(Failure) -> Result {
+    guard hasChanges else { return try body() }
+    if let committedCopy {
+      store.swapContents(with: committedCopy)
+      defer { store.swapContents(with: committedCopy) }
+      return try body()
+    }
+    let before = statesBefore
+    let (nodes, relationships) = exchange(before.nodes, before.relationships)
+    defer { _ = exchange(nodes, relationships) }
+    // Reverting and restoring an entity costs about as much as copying four.
+    let entityCount = store.nodeCount + store.relationshipCount
+    if let budget, 4 * revertedCount > entityCount {
+      if budget.poll(taking: 256 * entityCount) == nil { committedCopy = store.copyContents() }
+      revertedCount = 0
+    }
+    revertedCount += changeCount
+    return try body()
+  }
+}

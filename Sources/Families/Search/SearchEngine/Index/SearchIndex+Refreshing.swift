@@ -1,0 +1,129 @@
+import EngineAPI
+
+/// Refreshes and merges, which decide what searches see.
+extension SearchIndex {
+  /// Whether a search would see something else behind a refresh.
+  var hasChanges: Bool { builder.count > 0 || !pendingDeletions.isEmpty }
+
+  /// - Parameter budget: a merge for which it has no memory waits for a later refresh.
+  func refresh(now: Int64, _ budget: StatementBudget? = nil) {
+    if let access { return access.refresh(self) }
+    dirtySinceMilliseconds = nil
+    reportChange()
+    expireDeletions(now: now)
+    guard hasChanges else { return }
+    refreshCount += 1
+    activity?.segmentChangeCount += 1
+    for place in pendingDeletions.lazy.compactMap(\.place) {
+      guard let reader = ownReaders.firstIndex(where: { $0.segment.number == place.segment }) else {
+        continue
+      }
+      ownReaders[reader].delete(place.document)
+    }
+    pendingDeletions = []
+    ownReaders.removeAll { $0.live.count == 0 }
+    adoptWaiting()
+    mergeIfNeeded(budget)
+  }
+
+  /// Makes a segment of what the builder holds, without what is not current any more.
+  private func adoptWaiting() {
+    guard builder.count > 0 else { return }
+    var segment = builder.build(number: nextSegmentNumber)
+    builder = SegmentBuilder()
+    hasOlderWaiting = false
+    if staleCount > 0 {
+      (staleCount, staleSizeBytes) = (0, 0)
+      var reader = SegmentReader(segment)
+      for (number, document) in segment.stored.enumerated() {
+        if let document, documents[document.id] !== document { reader.delete(UInt32(number)) }
+      }
+      guard reader.live.count > 0 else { return }
+      segment = SegmentMerger([reader]).merge(number: nextSegmentNumber)
+    }
+    segmentCount += 1
+    adopt(segment)
+  }
+
+  func adopt(_ segment: Segment, at place: Int? = nil) {
+    for (number, document) in segment.stored.enumerated() {
+      document?.place = (segment.number, UInt32(number))
+    }
+    var reader = SegmentReader(segment)
+    reader.load(mapping.fielddataFields)
+    ownReaders.insert(reader, at: place ?? ownReaders.count)
+  }
+
+  /// Ten neighbours of up to the same number of digits become one, so that documents keep their
+  /// order. A large one waits for a second of its size.
+  private func mergeIfNeeded(_ budget: StatementBudget?) {
+    var digits = 1
+    while digits < 12 {
+      let sizes = ownReaders.map { "\($0.live.count)".count }
+      let run = sizes.reversed().prefix { $0 <= digits }
+      if run.count >= Self.mergedCount, run.count(where: { $0 == digits }) > 1 {
+        let range = (ownReaders.count - run.count)..<ownReaders.count
+        if case .memory? = budget?.poll(taking: mergeSizeBytes(range)) { return }
+        merge(range)
+        digits = 1
+      } else {
+        digits += 1
+      }
+    }
+  }
+
+  /// The memory that a merge allocates, about.
+  func mergeSizeBytes(_ range: Range<Int>) -> Int {
+    ownReaders[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
+  }
+
+  /// Makes one segment of several neighbours.
+  func merge(_ range: Range<Int>) {
+    guard range.count > 1 || range.count == 1 && !ownReaders[range.lowerBound].isWhole else {
+      return
+    }
+    let merged = SegmentMerger(Array(ownReaders[range])).merge(number: nextSegmentNumber)
+    segmentCount += 1
+    mergeCount += 1
+    activity?.segmentChangeCount += 1
+    ownReaders.removeSubrange(range)
+    adopt(merged, at: range.lowerBound)
+  }
+
+  /// Documents that a search finds at most.
+  var visibleCount: Int { readers.reduce(0) { $0 + $1.rootCount } }
+
+  /// When a search finds what has changed; nil if there is nothing, or if it never does.
+  var refreshDueMilliseconds: Int64? {
+    guard hasChanges, let since = dirtySinceMilliseconds else { return nil }
+    return refreshIntervalMilliseconds.map { since &+ $0 }
+  }
+
+  /// Nil for never.
+  private var refreshIntervalMilliseconds: Int64? {
+    let interval = Duration.milliseconds(settings["index.refresh_interval"]?.text ?? "1s") ?? 1000
+    return interval < 0 ? nil : Int64(clampedTo: min(interval, 1e18))
+  }
+
+  /// When changes become a segment though nobody searches. Documents that come in without a pause
+  /// wait for its end, unless the index has an interval of its own: one large segment is made and
+  /// searched faster than many small ones.
+  ///
+  /// **Source:** Elasticsearch, `index.search.idle.after`. Differs: there an index counts as idle
+  /// 30 seconds after the last search.
+  var unaskedRefreshMilliseconds: Int64? {
+    guard let due = refreshDueMilliseconds, let interval = refreshIntervalMilliseconds else {
+      return nil
+    }
+    let isEager =
+      settings["index.refresh_interval"] != nil || isFull
+      || staleSizeBytes >= Self.staleSizeBytesMax
+    return isEager ? due : max(due, changedMilliseconds &+ interval)
+  }
+
+  /// Whether enough words wait for a segment of their own.
+  var isFull: Bool { builder.wordCount >= Self.waitingWordCountMax }
+
+  /// What changed without being seen yet.
+  var pendingDeletionCount: Int { pendingDeletions.count }
+}
