@@ -25,6 +25,10 @@ enum ImportRules {
   /// Whether a file may import a Swift module of the project, which is in the folder `group`.
   private static func isAllowed(_ imported: String, of group: String, in file: SourceFile) -> Bool {
     if group == "Base" { return true }
+    // A build of some families has only the libraries that those need.
+    if group == "Libraries", file.module == "loupe" {
+      return ["Compression", "Storage"].contains(imported)
+    }
     if group == "Libraries" { return file.group != "Base" }
     let isServerSide = group == "Runtime" || imported == "TLS"
     switch (file.group, file.module) {

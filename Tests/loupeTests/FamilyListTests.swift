@@ -27,14 +27,16 @@ import Testing
     let root = URL(filePath: #filePath).appending(path: "../../..").standardized
     let output = URL.temporaryDirectory.appending(path: "loupe-families-\(UUID()).swift")
     defer { try? FileManager.default.removeItem(at: output) }
-    let omitted = root.appending(path: "Sources/Families/Graph/GraphEngine/GraphNames.swift")
+    let omitted = ["Graph", "Queue"].map {
+      root.appending(path: "Sources/Families/\($0)/\($0)Engine/\($0)Names.swift").path
+    }
     try Process.run(
       root.appending(path: "Scripts/list-families"),
-      arguments: [output.path, "SQL KeyValue", omitted.path]
+      arguments: [output.path, "SQL KeyValue"] + omitted
     ).waitUntilExit()
     let source = try String(contentsOf: output, encoding: .utf8)
     #expect(source.contains("[Family] = [\n  sqlFamily,\n  keyValueFamily,\n]"))
-    #expect(source.contains("[FamilyNames] = [\n  graphNames,\n]"))
+    #expect(source.contains("[FamilyNames] = [\n  graphNames,\n  queueNames,\n]"))
     #expect(source.contains("\"cypher\"") && !source.contains("import Graph"))
   }
 }

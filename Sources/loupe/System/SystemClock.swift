@@ -1,5 +1,4 @@
 import EngineAPI
-import JavaScript
 #if canImport(Glibc)
   import Glibc
 #else

@@ -16,6 +16,11 @@ extension TimeSource {
   public var nowMicroseconds: Int64 { nowMilliseconds * 1000 }
 }
 
+/// A real clock that can wait without using the processor.
+public protocol WaitingClock: TimeSource {
+  func wait(milliseconds: Int64)
+}
+
 /// A clock that stands still until it is told to move: `--clock virtual`, tests, lessons.
 public final class VirtualClock: TimeSource {
   /// Where a virtual clock starts if nothing else is said: 2024-01-01T00:00:00Z.

@@ -1,10 +1,5 @@
 import EngineAPI
 
-/// A real clock that can wait without using the processor.
-public protocol WaitingClock: TimeSource {
-  func wait(milliseconds: Int64)
-}
-
 /// Time within a statement.
 ///
 /// With a real clock, it passes, and each reading is recorded so that a replay gets the same ones.
