@@ -258,4 +258,37 @@ import Testing
     #expect(run(["find": "c", "$db": "t@x"], from: socket).contains(#""ns":"t@x.c""#))
     #expect(run(count, from: socket) == #"{"n":1}"#)
   }
+
+  /// A reply is written in pieces of 256 documents, and holds at most 16 MiB.
+  @Test(arguments: [
+    (count: 700, padding: 0, batchSize: 0, expected: [699]), (700, 0, 300, [300, 300, 99]),
+    (700, 0, 256, [256, 256, 187]), (301, 60_000, 0, [279, 21]),
+  ])
+  func `getMore returns each document once`(
+    count: Int, padding: Int, batchSize: Int, expected: [Int]
+  ) throws {
+    let socket = harness.connect()
+    let text = BSONValue.string(String(repeating: "x", count: padding))
+    for start in stride(from: 0, to: count, by: 100) {
+      let documents = (start..<min(count, start + 100)).map {
+        BSONValue.document(["_id": .integer($0), "text": text])
+      }
+      _ = run(["insert": "c", "documents": .array(documents), "$db": "t"], from: socket)
+    }
+    func reply(_ command: BSONDocument) throws -> BSONDocument {
+      try #require(Self.documents(in: harness.send(Self.message(command), from: socket)).first)
+    }
+    var id = try reply(["find": "c", "batchSize": 1, "$db": "t"]).value(at: "cursor.id")
+    var batches: [[Int]] = []
+    while let cursor = id, cursor.integer != 0 {
+      let more = try reply([
+        "getMore": cursor, "collection": "c", "batchSize": .integer(batchSize), "$db": "t",
+      ])
+      let batch = more.value(at: "cursor.nextBatch")?.array ?? []
+      batches.append(batch.compactMap { $0.document?["_id"]?.integer })
+      id = more.value(at: "cursor.id")
+    }
+    #expect(batches.map(\.count) == expected)
+    #expect(Array(batches.joined()) == Array(1..<count))
+  }
 }

@@ -55,6 +55,35 @@ import Testing
     #expect(packedCount > 90)
   }
 
+  @Test func `filters find the same rows in codes as in values`() {
+    var comparedCount = 0
+    forAll(seeds: 0..<150) { random in
+      let plain = Self.column(&random, count: 24)
+      guard let packed = PackedColumn(plain), case .offsets(let base, let scale) = packed.encoding
+      else { return nil }
+      comparedCount += 1
+      let rows = random.chance(1, in: 2) ? nil : (0..<24).filter { _ in random.chance(1, in: 2) }
+      let own = base &+ packed.code(at: random.below(24))
+      let bounds = [own, own &+ 1, base, base &- 1, base &+ 1 << 32, .min, .max]
+      for (bound, number) in bounds.flatMap({ bound in (0..<6).map { (bound, $0) } }) {
+        guard let test = ConstantComparison.Test(rawValue: number) else { return "no test" }
+        let type: TypeID = scale == nil ? .int8 : .numeric
+        let loops = ComparisonLoops(test: test, operandType: type, constantType: type)
+        let value = scale.map { SQLValue.numeric(.small(bound, scale: $0)) } ?? .int(bound)
+        let expected = loops.rows(in: plain, among: plain.rowsWithValues(among: rows), value)
+        guard expected != nil, loops.rows(in: packed, among: rows, value) == expected else {
+          return "\(plain) \(test) \(bound)"
+        }
+      }
+      guard case .ints(let values) = plain.storage, let bits = IntegerBits([own]) else {
+        return nil
+      }
+      return bits.rows(in: packed, among: rows) == bits.rows(in: values, among: rows)
+        ? nil : "\(plain) \(own)"
+    }
+    #expect(comparedCount > 40)
+  }
+
   @Test(arguments: [256, 257])
   func `a dictionary has at most 256 texts`(count: Int) {
     let plain = ColumnVector((0..<600).map { .text("\($0 % count)") }, type: .text)

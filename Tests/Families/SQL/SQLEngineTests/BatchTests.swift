@@ -1,0 +1,60 @@
+import EngineAPI
+import TestKit
+import Testing
+
+@testable import SQLEngine
+
+/// Shortcuts for whole batches give the results of working row by row.
+@Suite struct BatchTests {
+  @Test(arguments: [(columnCount: 1, letterCount: 3), (2, 3), (2, 11), (2, 26), (4, 2), (5, 2)])
+  func `flags are numbered in the order of their appearance`(columnCount: Int, letterCount: Int) {
+    var random = SeededRandom(seed: UInt64(columnCount * letterCount))
+    var (whole, single) = (
+      KeyTable(types: Array(repeating: .bpchar, count: columnCount)),
+      KeyTable(types: Array(repeating: .bpchar, count: columnCount))
+    )
+    for round in 0..<3 {
+      var rows: [[SQLValue]] = (0..<300).map { _ in
+        (0..<columnCount).map { _ in .text([UInt8(0x20 + random.below(letterCount))]) }
+      }
+      // The column still has as many bytes as rows.
+      if round == 1 { (rows[7][0], rows[9][0]) = (.text(""), .text("ab")) }
+      let columns = (0..<columnCount).map { index in
+        ColumnVector(rows.map { $0[index] }, type: .text)
+      }
+      #expect(whole.insert(columns, count: rows.count) == rows.map { single.insert($0).index })
+    }
+  }
+
+  /// The expected values are PostgreSQL's.
+  @Test(arguments: [
+    ("sum(v)", "48128.00"), ("sum(v * 1000000000)", "48128000000000.00"),
+    ("sum(v * v * v * v)", "452732124546048.00000000"),
+    ("max(v + 9999999999999999.99)", "10000000000001046.99"),
+    ("min(0.000000000000001 - v)", "-1046.999999999999999"),
+    ("sum(-v) FILTER (WHERE i % 2 = 0)", "-23552.00"),
+  ])
+  func `numeric arithmetic is exact near the limits of 64 bits`(value: String, expected: String)
+    throws
+  {
+    let harness = try Harness()
+    _ = harness.rows(
+      "CREATE TABLE t AS SELECT i, (i - 1000)::numeric(9, 2) AS v FROM generate_series(0, 2047) i")
+    #expect(harness.rows("SELECT \(value) FROM t") == [expected])
+  }
+
+  @Test(arguments: [
+    (bad: [1500: "x"], error: "22P02"), ([5: "4", 1500: "x"], "23505"),
+    ([5: "x", 1500: "4"], "22P02"),
+  ])
+  func `a COPY fails at its first bad line and leaves no row`(bad: [Int: String], error: String)
+    throws
+  {
+    let harness = try Harness()
+    _ = harness.rows("CREATE TABLE t (id int PRIMARY KEY)")
+    let lines = (0..<2000).map { bad[$0] ?? "\($0)" }.joined(separator: "\n")
+    #expect(harness.rows("COPY t FROM STDIN;\n\(lines)\n\\.\n").first?.contains(error) == true)
+    try harness.reopen()
+    #expect(harness.rows("SELECT count(*) FROM t") == ["0"])
+  }
+}

@@ -1,0 +1,60 @@
+import EngineAPI
+import EngineHost
+import KeyValueFamily
+import SQLFamily
+import StreamFamily
+import Testing
+
+@testable import ChangeCapture
+@testable import Workbench
+
+/// A flow in a workbench remembers its table's shape and its targets' offsets only while they hold.
+@Suite struct LiveFlowTests {
+  private let workbench = Workbench(
+    families: [sqlFamily, keyValueFamily, streamFamily], disks: .memory,
+    clock: WorkbenchClock(virtual: VirtualClock()), interrupt: InterruptFlag())
+
+  init() throws {
+    try run("sql", "CREATE TABLE t (id int PRIMARY KEY, v int)")
+    try workbench.begin(ChangeFlow(from: "sql", "t", to: ["kv"], among: workbench.families))
+    for id in 1...3 {
+      try run("sql", "INSERT INTO t VALUES (\(id), 0)")
+      _ = workbench.retryFlows()
+    }
+  }
+
+  @discardableResult
+  private func run(_ family: String, _ text: String) throws -> Reply? {
+    let session = try workbench.hostedSession(
+      family: workbench.familyIndex(named: family), session: "main")
+    guard case .reply(let reply) = try workbench.execute(Array(text.utf8).span, in: session) else {
+      return nil
+    }
+    return reply
+  }
+
+  private func statementCounts() -> [Int] { workbench.openHosts.map(\.journal.end.event) }
+
+  @Test func `a change needs no catalog query and no read of an offset`() throws {
+    try run("sql", "INSERT INTO t VALUES (4, 0)")
+    let before = statementCounts()
+    #expect(workbench.retryFlows().claim?.words.hasSuffix("received every change to t") == true)
+    // sql: read the position twice, peek, store the position, consume. kv: DEL, HSET and SET.
+    #expect(Array(zip(statementCounts(), before).map(-).prefix(2)) == [5, 3])
+  }
+
+  @Test func `an altered table is noticed, also after undo`() throws {
+    for name in ["a", "b"] {
+      try run("sql", "ALTER TABLE t ADD COLUMN \(name) int DEFAULT 7")
+      #expect(try run("kv", "HGET t:1 \(name)") == .bulk(Array("7".utf8)))
+      _ = try workbench.undo(in: nil)
+    }
+    #expect(try run("kv", "HLEN t:1") == .integer(2))
+  }
+
+  @Test func `a target that has lost its offset gets all rows again`() throws {
+    try run("kv", "FLUSHALL")
+    _ = workbench.retryFlows()
+    #expect(try run("kv", "EXISTS t:1 t:2 t:3") == .integer(3))
+  }
+}
