@@ -7,9 +7,7 @@ extension KeyValueEngine {
 
   func execute(
     pipeline input: Word, for session: KeyValueSession, into results: inout PipelineResults
-  )
-    throws(EngineError)
-  {
+  ) throws(EngineError) {
     guard pause == nil, session.wait == nil, session.silence == .none else { return }
     let requests = pipelineReader.read(input)
     guard !requests.isEmpty else { return }
@@ -30,7 +28,8 @@ extension KeyValueEngine {
         return
       }
       nanoseconds &+= session.lastTrace.nanoseconds
-      if nanoseconds >= Self.pipelineNanosecondsMax { return }
+      // An interrupt applies only to the command that was running.
+      if nanoseconds >= Self.pipelineNanosecondsMax || environment.interrupt.isSet { return }
     }
   }
 }
