@@ -43,6 +43,56 @@ import Testing
     #expect(harness.rows("SELECT \(value) FROM t") == [expected])
   }
 
+  private static func coefficient(_ random: inout SeededRandom, bits: Int) -> Int64 {
+    Int64(random.next() >> UInt64(64 - bits)) % Numeric.smallMagnitudeMax
+  }
+
+  @Test func `arithmetic on columns has the results of single values`() throws {
+    let harness = try Harness()
+    _ = harness.rows("CREATE TABLE t (a numeric(18, 2), b numeric(18, 4))")
+    var random = SeededRandom(seed: 1)
+    for bits in [8, 29, 32, 33, 41, 59] {
+      let pairs = (0..<70).map { row in
+        [2, 4].map { scale in
+          let value = Self.coefficient(&random, bits: bits)
+          return Numeric.small(row == 69 && bits == 41 ? -value : value, scale: Int16(scale))
+        }
+      }
+      func text(_ value: Numeric) -> String { String(decoding: value.text, as: UTF8.self) }
+      let rows = pairs.map { "(\(text($0[0])), \(text($0[1])))" }.joined(separator: ", ")
+      _ = harness.rows("TRUNCATE t")
+      _ = harness.rows("INSERT INTO t VALUES \(rows)")
+      let operations: [(String, (Numeric, Numeric) throws -> Numeric)] = [
+        ("a + b", Numeric.add), ("a * b", Numeric.multiply), ("a - b", Numeric.subtract),
+      ]
+      for (expression, operation) in operations {
+        let expected = try pairs.map { try operation($0[0], $0[1]) }
+        #expect(harness.rows("SELECT \(expression) FROM t") == expected.map(text))
+        let sum = try expected.dropFirst().reduce(expected[0], Numeric.add)
+        #expect(harness.rows("SELECT sum(\(expression)) FROM t") == [text(sum)])
+      }
+    }
+  }
+
+  @Test func `numbers of different scales and sizes compare like their digits`() {
+    forAll(seeds: 0..<300) { random in
+      func number() -> Numeric {
+        let value = Self.coefficient(&random, bits: [1, 4, 59][random.below(3)])
+        return .small(random.chance(1, in: 2) ? -value : value, scale: Int16(random.below(19)))
+      }
+      let (first, second) = (number(), number())
+      guard let product = try? Numeric.multiply(first, .small(1_000_000_000, scale: 9)) else {
+        return "no product"
+      }
+      for (a, b) in [(first, second), (product, second), (first, product)] {
+        guard let x = a.decimal, let y = b.decimal,
+          Numeric.compare(a, b).signum() == BigDecimal.compare(x, y).signum()
+        else { return "\(a) \(b)" }
+      }
+      return nil
+    }
+  }
+
   @Test(arguments: [
     (bad: [1500: "x"], error: "22P02"), ([5: "4", 1500: "x"], "23505"),
     ([5: "x", 1500: "4"], "22P02"),

@@ -21,9 +21,7 @@ extension ColumnVector {
     case .numeric(.small(let coefficient, let scale)):
       self.init(.decimals(Array(repeating: coefficient, count: count), scale: scale))
     case .text(let bytes):
-      var arena = TextArena()
-      for _ in 0..<count { arena.append(bytes) }
-      self.init(.texts(arena))
+      self.init(.texts(TextArena(repeating: bytes, count: count)))
     case .null:
       self.init(emptyFor: type.id)
       reserve(count)

@@ -1,5 +1,33 @@
 /// Picking texts out of an arena, and parts of texts.
 extension ColumnVector.TextArena {
+  init(repeating text: [UInt8], count: Int) {
+    precondition(text.count * count <= Int32.max)
+    let length = Int32(clamping: text.count)
+    let bytes = [UInt8](uninitializedCapacity: text.count * count) { target, size in
+      guard count > 0, !text.isEmpty, let start = target.baseAddress else { return }
+      start.initialize(from: text, count: text.count)
+      size = text.count
+      while size < text.count * count {
+        let copied = min(size, text.count * count - size)
+        (start + size).initialize(from: start, count: copied)
+        size += copied
+      }
+    }
+    let ends = [Int32](uninitializedCapacity: count) { target, size in
+      for row in 0..<count { target[row] = Int32(truncatingIfNeeded: row &+ 1) &* length }
+      size = count
+    }
+    self.init(bytes: bytes, ends: ends)
+  }
+
+  /// The text that all rows have; nil if they differ or there is none.
+  var commonText: [UInt8]? {
+    guard let length = ends.first, Int(length) * count == bytes.count else { return nil }
+    let text = Array(bytes[..<Int(length)])
+    let repeated = ColumnVector.TextArena(repeating: text, count: count)
+    return repeated.ends == ends && repeated.bytes == bytes ? text : nil
+  }
+
   func slice(_ rows: Range<Int>) -> ColumnVector.TextArena {
     guard !rows.isEmpty else { return ColumnVector.TextArena() }
     let start = range(at: rows.lowerBound).lowerBound
@@ -26,7 +54,11 @@ extension ColumnVector.TextArena {
     let newEnds = ends.withUnsafeBufferPointer { ends in
       [Int32](uninitializedCapacity: rows.count) { target, count in
         for row in rows {
-          if row >= 0 { total &+= Int(ends[row]) &- (row == 0 ? 0 : Int(ends[row &- 1])) }
+          if row >= 0 {
+            let start = row == 0 ? 0 : Int(ends[row &- 1])
+            total &+= Int(ends[row]) &- start
+            bytes.prefetch(start)
+          }
           target[count] = Int32(truncatingIfNeeded: total)
           count &+= 1
         }

@@ -123,15 +123,11 @@ enum DateTimeExtraction {
   /// Of a column of dates, if all rows ask for the same part of the calendar.
   static let dateVector: VectorBody = { columns, _ in
     guard case .texts(let units) = columns[0].storage, case .ints(let days) = columns[1].storage,
-      units.count > 0, let unit = DateTimeUnit(Array(units.bytes[units.range(at: 0)])),
+      let name = units.commonText, let unit = DateTimeUnit(name),
       part(unit, ofDate: DateTimeFields()) != nil,
       days.allSatisfy({ DateTimeRange.isFinite(date: $0) })
     else { return nil }
-    let first = units.bytes[units.range(at: 0)]
-    for row in 1..<max(units.count, 1) where units.bytes[units.range(at: row)] != first {
-      return nil
-    }
-    let values = days.map { day in
+    let values = days.mapped { day in
       Int64(part(unit, ofDate: DateTimeFields(date: day)) ?? 0)
     }
     return ColumnVector(

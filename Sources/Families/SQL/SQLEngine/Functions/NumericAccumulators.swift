@@ -66,26 +66,39 @@ struct NumericSumAccumulator: GroupedAccumulator {
   /// count. A row then costs one addition in memory, and not three.
   /// - Returns: false if groups are too many or values too large; then nothing has happened.
   private mutating func addToFewGroups(_ values: [Int64], rows: [Int32], groups: [Int32]) -> Bool {
-    let countBits = 11
-    guard sums.count <= rows.count / 16, rows.count < 1 << countBits else { return false }
-    // Consecutive rows use different words, so that one addition need not wait for the last.
-    let laneBits = sums.count <= 32 ? 2 : 0
+    precondition(rows.count == groups.count)
+    // A value plus the bias is positive and has 41 bits, so 2,047 of them fit above their count.
+    let (countBits, bias): (Int64, Int64) = (11, 1 << 40)
+    guard sums.count <= min(32, rows.count / 16), rows.count < 1 << countBits else { return false }
     return withUnsafeTemporaryAllocation(of: Int64.self, capacity: 128) { words in
       words.initialize(repeating: 0)
-      var (bits, place): (Int64, Int) = (0, 0)
-      let laneMask = 1 << laneBits - 1
-      values.withUnsafeBufferPointer { values in
-        Self.forEach(rows, groups) { row, group in
-          let value = values[row]
-          bits |= value ^ value &<< 1
-          words[group &<< laneBits | place & laneMask] &+= value &<< countBits | 1
-          place &+= 1
+      let bits = values.withUnsafeBufferPointer { values in
+        rows.withUnsafeBufferPointer { rows in
+          groups.withUnsafeBufferPointer { groups in
+            // Consecutive rows use different words, so that no addition waits for the last one.
+            @inline(__always)
+            func add(_ place: Int, lane: Int) -> Int64 {
+              let value = values[Int(rows[place])] &+ bias
+              words[Int(groups[place]) &+ 32 &* lane] &+= value &<< countBits &+ 1
+              return value
+            }
+            var (bits, place): (Int64, Int) = (0, 0)
+            while place &+ 4 <= rows.count {
+              bits |= add(place, lane: 0) | add(place &+ 1, lane: 1)
+              bits |= add(place &+ 2, lane: 2) | add(place &+ 3, lane: 3)
+              place &+= 4
+            }
+            for place in place..<rows.count { bits |= add(place, lane: 0) }
+            return bits
+          }
         }
       }
-      guard UInt64(bitPattern: bits) < 1 << (63 - 2 * countBits) else { return false }
-      for index in 0..<sums.count << laneBits {
-        sums[index >> laneBits] &+= Int128(words[index] >> countBits)
-        summedCounts[index >> laneBits] &+= words[index] & (1 << countBits - 1)
+      guard (0..<2 * bias).contains(bits) else { return false }
+      for group in sums.indices {
+        let word = words[group] + words[group + 32] + words[group + 64] + words[group + 96]
+        let count = word & (1 << countBits - 1)
+        sums[group] &+= Int128(word >> countBits - count * bias)
+        summedCounts[group] &+= count
       }
       return true
     }

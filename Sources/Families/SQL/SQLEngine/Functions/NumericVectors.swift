@@ -27,13 +27,23 @@ enum NumericVectors {
   }
 
   private static func products(_ a: [Int64], _ b: [Int64], _ nulls: [Bool]) -> [Int64]? {
-    computed(a, b, nulls) { $0.multipliedReportingOverflow(by: $1) }
+    narrow(a, b, { $0 &* $1 }, bound: { $0 * $1 })
+      ?? computed(a, b, nulls) { $0.multipliedReportingOverflow(by: $1) }
   }
 
   private static func sums(
     _ a: [Int64], times left: Int64, _ b: [Int64], times right: Int64, _ nulls: [Bool]
   ) -> [Int64]? {
-    computed(a, b, nulls) { x, y in
+    if let first = UInt32(exactly: left), let second = UInt32(exactly: right.magnitude) {
+      let (first, second) = (UInt64(first), UInt64(second))
+      func bound(_ x: UInt64, _ y: UInt64) -> UInt64 { max(x * first, y * second) }
+      let result =
+        right < 0
+        ? narrow(a, b, { $0 &* first &- $1 &* second }, bound: bound)
+        : narrow(a, b, { $0 &* first &+ $1 &* second }, bound: bound)
+      if let result { return result }
+    }
+    return computed(a, b, nulls) { x, y in
       let (first, second) = (
         x.multipliedReportingOverflow(by: left), y.multipliedReportingOverflow(by: right)
       )
@@ -48,6 +58,34 @@ enum NumericVectors {
   }
 
   private static var limit: UInt64 { UInt64(Numeric.smallMagnitudeMax) }
+
+  /// The results of an operation on values from 0 to 2^32 - 1, in a loop that is vectorized.
+  /// - Parameter bound: of two upper bounds, at least half the magnitude of any result.
+  /// - Returns: nil if a value is outside of that range, or a result may be too large.
+  @inline(__always)
+  private static func narrow(
+    _ a: [Int64], _ b: [Int64], _ operation: (UInt64, UInt64) -> UInt64,
+    bound: (UInt64, UInt64) -> UInt64
+  ) -> [Int64]? {
+    precondition(a.count == b.count)
+    var bits: (a: Int64, b: Int64) = (0, 0)
+    let result = a.withUnsafeBufferPointer { a in
+      b.withUnsafeBufferPointer { b in
+        [Int64](uninitializedCapacity: a.count) { target, count in
+          var (x, y): (Int64, Int64) = (0, 0)
+          for row in 0..<a.count {
+            let (first, second) = (a[row], b[row])
+            (x, y) = (x | first, y | second)
+            target[row] = Int64(
+              bitPattern: operation(UInt64(first & 0xFFFF_FFFF), UInt64(second & 0xFFFF_FFFF)))
+          }
+          (bits, count) = ((x, y), a.count)
+        }
+      }
+    }
+    guard let x = UInt32(exactly: bits.a), let y = UInt32(exactly: bits.b) else { return nil }
+    return bound(UInt64(x), UInt64(y)) <= limit / 2 ? result : nil
+  }
 
   /// The results of an operation row by row; nil if one is too large that is not NULL.
   @inline(__always)

@@ -152,6 +152,14 @@ final class HeapPage {
     }
   }
 
+  /// Prefetches what ``number(_:_:)`` reads of a packed column: its header and one code.
+  @inline(__always)
+  func prefetchCode(_ place: Int, _ attribute: Int) {
+    guard let column = packedColumn(attribute) else { return }
+    column.prefetch(0)
+    column.prefetch(place)
+  }
+
   /// An integer, or the coefficient and scale of a numeric.
   /// - Returns: nil if the column has NULLs or another storage.
   @inline(__always)

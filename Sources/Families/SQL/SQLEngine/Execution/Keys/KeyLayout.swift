@@ -191,17 +191,7 @@ struct KeyLayout {
 extension Numeric {
   /// The number times `10^scale`; nil if that is no integer of 18 digits.
   func coefficient(scale wanted: Int) -> Int64? {
-    let (digits, exponent): (Int128, Int)
-    switch self {
-    case .small(let coefficient, let scale): (digits, exponent) = (Int128(coefficient), -Int(scale))
-    case .big(let big):
-      let used = big.digits.lastIndex { $0 != 0 }.map { big.digits[...$0] } ?? []
-      // Nine groups are 33 digits at least.
-      guard used.count <= 9 else { return nil }
-      let total = used.reduce(Int128(0)) { $0 * 10_000 + Int128($1) }
-      (digits, exponent) = (big.isNegative ? -total : total, (big.weight - used.count + 1) * 4)
-    case .nan, .infinity, .negativeInfinity: return nil
-    }
+    guard let (digits, exponent) = wide else { return nil }
     var result = digits
     guard result != 0 else { return 0 }
     for _ in 0..<max(0, exponent + wanted) {

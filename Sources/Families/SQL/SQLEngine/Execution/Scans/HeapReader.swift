@@ -112,7 +112,12 @@ struct HeapReader {
     var integers: [Int64] = []
     var scale: Int16?
     integers.reserveCapacity(versions.count)
-    for version in versions {
+    for (index, version) in versions.enumerated() {
+      if index + 8 < versions.count {
+        let (page, place) = versions[index + 8].quotientAndRemainder(
+          dividingBy: HeapPage.rowCountMax)
+        heap.pages[page].prefetchCode(place, attribute)
+      }
       let page = heap.pages[version / HeapPage.rowCountMax]
       guard let number = page.number(version % HeapPage.rowCountMax, attribute),
         number.scale == scale || integers.isEmpty

@@ -100,8 +100,37 @@ extension Numeric {
     if case .small(let x, let xScale) = a, case .small(let y, let yScale) = b, xScale == yScale {
       return x < y ? -1 : x > y ? 1 : 0
     }
+    if let x = a.wide, let y = b.wide, let order = compare(wide: x, y) { return order }
     if let x = a.decimal, let y = b.decimal { return BigDecimal.compare(x, y) }
     return a.rank - b.rank
+  }
+
+  /// The number as `digits × 10^exponent`; nil if it is not finite or has more than 36 digits.
+  var wide: (digits: Int128, exponent: Int)? {
+    switch self {
+    case .small(let coefficient, let scale): return (Int128(coefficient), -Int(scale))
+    case .big(let big):
+      var count = big.digits.count
+      while count > 0, big.digits[count - 1] == 0 { count -= 1 }
+      guard count <= 9 else { return nil }
+      var total: Int128 = 0
+      for index in 0..<count { total = total &* 10_000 &+ Int128(big.digits[index]) }
+      return (big.isNegative ? -total : total, (big.weight - count + 1) * 4)
+    case .nan, .infinity, .negativeInfinity: return nil
+    }
+  }
+
+  /// Compares without allocating.
+  /// - Returns: nil if the two may not fit in 128 bits at one exponent.
+  private static func compare(
+    wide a: (digits: Int128, exponent: Int), _ b: (digits: Int128, exponent: Int)
+  ) -> Int? {
+    guard a.exponent >= b.exponent else { return compare(wide: b, a).map { -$0 } }
+    guard a.exponent - b.exponent <= 18, let digits = Int64(exactly: a.digits) else { return nil }
+    var factor: Int64 = 1
+    for _ in b.exponent..<a.exponent { factor &*= 10 }
+    let scaled = Int128(digits) &* Int128(factor)
+    return scaled < b.digits ? -1 : scaled > b.digits ? 1 : 0
   }
 
   private var rank: Int {
