@@ -134,14 +134,13 @@ extension KeyValueEngine {
       keyspace.watches.tracking.noteRead(command, words, by: session)
     }
     let start = time.monotonicNanoseconds
-    let result: Result<Reply, EngineError>
+    var (reply, failure) = (Reply.null, EngineError?.none)
     do throws(EngineError) {
-      let reply = try command.run(call)
+      reply = try command.run(call)
       // Cancelled on the way, it may hold only a part.
       if command.flags.contains(.readOnly) { try call.stopIfInterrupted() }
-      result = .success(reply)
     } catch {
-      result = .failure(error)
+      failure = error
     }
     let duration = time.monotonicNanoseconds &- start
     // Rolling a script back replaces the keyspace.
@@ -162,12 +161,9 @@ extension KeyValueEngine {
         session.lastTrace.logged = try log(words, databaseIndex: databaseBefore, at: now)
       }
     }
-    switch result {
-    case .success(let reply): return reply
-    case .failure(let error):
-      keyspace.statistics.pointee.commands[index].failed += 1
-      throw error
-    }
+    guard let failure else { return reply }
+    keyspace.statistics.pointee.commands[index].failed += 1
+    throw failure
   }
 
   /// The clock was set back, behind the end of a key that is gone. Whoever reads the log at its

@@ -13,6 +13,9 @@ extension KeyValueEngine {
     guard !requests.isEmpty else { return }
     try advance()
     pipelineReader.prefetch(requests, in: keyspace.databases[session.databaseIndex].pointee.table)
+    defer {
+      if session.protocolVersion != 2 { results.replies = results.replies.map(session.inProtocol) }
+    }
     var nanoseconds: UInt64 = 0
     for request in requests {
       let changeCount = keyspace.changeCount
@@ -21,8 +24,8 @@ extension KeyValueEngine {
           .init(end: request.end, hasChangedData: keyspace.changeCount != changeCount))
       }
       do throws(EngineError) {
-        let reply = try respond(to: request.words, commandIndex: request.commandIndex, for: session)
-        results.replies.append(session.inProtocol(reply))
+        results.replies.append(
+          try respond(to: request.words, commandIndex: request.commandIndex, for: session))
       } catch {
         results.error = error
         return

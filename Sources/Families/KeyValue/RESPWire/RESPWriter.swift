@@ -26,7 +26,25 @@ enum RESPWriter {
   }
 
   static func write(_ replies: [Reply], to output: inout [UInt8]) {
-    for index in replies.indices { write(replies[index], to: &output) }
+    var index = 0
+    while index < replies.count {
+      // The replies to a series of writes are appended together.
+      let start = index
+      while index < replies.count, case .status("OK") = replies[index] { index += 1 }
+      if index > start {
+        output.append(atMost: 5 * (index - start)) { lines in
+          for _ in start..<index {
+            lines.put(UInt8(ascii: "+"))
+            lines.put(UInt8(ascii: "O"))
+            lines.put(UInt8(ascii: "K"))
+            lines.putLineEnd()
+          }
+        }
+      } else {
+        write(replies[index], to: &output)
+        index += 1
+      }
+    }
   }
 
   private static func line(_ type: Unicode.Scalar, _ text: String, _ output: inout [UInt8]) {

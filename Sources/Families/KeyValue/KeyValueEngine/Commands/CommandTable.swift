@@ -68,7 +68,7 @@ final class CommandTable: Sendable {
   /// The last eight bytes of a name in lower case, which for most commands is all of it.
   private static func key(_ name: Word) -> UInt64 {
     var key: UInt64 = 0
-    for byte in name { key = key << 8 | UInt64(lowercased(byte)) }
+    for index in 0..<name.count { key = key &<< 8 | UInt64(lowercased(name[index])) }
     return key
   }
 

@@ -5,7 +5,7 @@ import Storage
 /// write: the path itself is looked up when it is asked for.
 struct Trace {
   /// Keys are kept up to here.
-  static let keySizeMax = SIMD64<UInt8>.scalarCount
+  static let keySizeMax = 64
 
   /// In the ``CommandTable``; negative before the first command.
   var commandIndex = -1
@@ -71,7 +71,8 @@ struct Trace {
     keySize = 0
     isKeyCut = false
     if keyIndex > 0, keyIndex < words.count {
-      let kept = Word(rebasing: words[keyIndex].prefix(Self.keySizeMax))
+      let kept = Word(
+        start: words[keyIndex].baseAddress, count: min(words[keyIndex].count, Self.keySizeMax))
       withUnsafeMutableBytes(of: &keyRoom) { $0.copyMemory(from: kept) }
       keySize = kept.count
       isKeyCut = words[keyIndex].count > Self.keySizeMax

@@ -31,10 +31,11 @@ final class CommandLog {
 
   /// - Returns: the position of the record.
   func append(_ words: Words, databaseIndex: Int, at now: Int64) -> Range<UInt64> {
-    let room = words.reduce(4 * Varint.sizeBytesMax) { $0 + Varint.sizeBytesMax + $1.count }
+    var room = (4 &+ words.count) &* Varint.sizeBytesMax
+    for index in 0..<words.count { room &+= words[index].count }
     return append(atMost: room, databaseIndex: databaseIndex, at: now, commandCount: 1) { record in
       record.put(varint: UInt64(words.count))
-      for word in words { record.put(sized: word) }
+      for index in 0..<words.count { record.put(sized: words[index]) }
     }
   }
 

@@ -15,13 +15,20 @@ struct ProtocolReader {
   @inline(__always)
   mutating func header(_ type: UInt8) -> Int? {
     guard offset &+ 1 < text.count, text[offset] == type else { return nil }
-    // Most counts and sizes have one digit.
-    if offset &+ 3 < text.count, text[offset &+ 1] &- 0x30 < 10, text[offset &+ 2] == 0x0D,
-      text[offset &+ 3] == 0x0A
-    {
-      offset &+= 4
-      return Int(text[offset &- 3] &- 0x30)
+    // Most counts and sizes have one or two digits.
+    if offset &+ 4 < text.count, text[offset &+ 1] &- 0x31 < 9 {
+      let (first, second) = (Int(text[offset &+ 1] &- 0x30), text[offset &+ 2] &- 0x30)
+      let end = offset &+ 2 &+ Int(counting: second < 10)
+      if text[end] == 0x0D, text[end &+ 1] == 0x0A {
+        offset = end &+ 2
+        return second < 10 ? first &* 10 &+ Int(second) : first
+      }
     }
+    return anyHeader()
+  }
+
+  @inline(never)
+  private mutating func anyHeader() -> Int? {
     let isNegative = text[offset &+ 1] == UInt8(ascii: "-")
     let first = offset &+ 1 &+ Int(counting: isNegative)
     var (place, number) = (first, 0)
