@@ -167,16 +167,14 @@ public struct ChangeFlow: Sendable {
 
   /// From the source into the stream.
   private mutating func relay(_ databases: any Databases) {
-    let countMax = type(of: topic).batchCount
     do throws(EngineError) {
       while true {
-        let changes = try source.waiting(countMax, databases)
+        let changes = try source.waiting(type(of: topic).batchCount, databases)
         sourceStation.fault = nil
         if changes.isEmpty { return }
         for change in changes { try send(change, databases) }
         try source.take(changes, databases)
         sent = []
-        if source.isComplete(changes, countMax: countMax) { return }
       }
     } catch {
       sourceStation.fault = error.message

@@ -18,16 +18,10 @@ package protocol ChangeSource: Sendable {
   func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError)
   /// The oldest changes that have not been taken.
   func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change]
-  /// Whether ``waiting(_:_:)`` is known to have returned all changes that were waiting.
-  func isComplete(_ changes: [Change], countMax: Int) -> Bool
   /// They have arrived.
   func take(_ changes: [Change], _ databases: any Databases) throws(EngineError)
   /// How many changes wait.
   func waitingCount(_ databases: any Databases) throws(EngineError) -> Int
   /// Stops noting changes.
   func end(_ databases: any Databases) throws(EngineError)
-}
-
-extension ChangeSource {
-  package func isComplete(_ changes: [Change], countMax: Int) -> Bool { false }
 }

@@ -39,8 +39,9 @@ import Testing
     try run("sql", "INSERT INTO t VALUES (4, 0)")
     let before = statementCounts()
     #expect(workbench.retryFlows().claim?.words.hasSuffix("received every change to t") == true)
-    // sql: read the position twice, peek, store the position, consume. kv: DEL, HSET and SET.
-    #expect(Array(zip(statementCounts(), before).map(-).prefix(2)) == [5, 3])
+    // sql: three reads of the position, two peeks, and three writes of the position and the slot.
+    // kv: DEL, HSET and SET.
+    #expect(Array(zip(statementCounts(), before).map(-).prefix(2)) == [8, 3])
   }
 
   @Test func `an altered table is noticed, also after undo`() throws {

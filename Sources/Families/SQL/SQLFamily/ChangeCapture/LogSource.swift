@@ -16,8 +16,6 @@ import EngineAPI
 /// from its place on, through checkpoints and power cuts.
 struct LogSource: ChangeSource {
   static let positions = "flow_positions"
-  /// The log is read in larger batches than the table, because each read scans all that waits.
-  private static let logBatchFactor = 10
 
   let family = "sql"
   let method: ChangeFlow.Capture? = .log
@@ -136,9 +134,10 @@ struct LogSource: ChangeSource {
   private func logged(
     _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
+    // More at once: each reading goes through all that waits.
     let lines = try databases.rows(
       "SELECT pg_current_wal_lsn(), NULL UNION ALL SELECT lsn, data FROM "
-        + changes("peek", Self.logBatchFactor * countMax, position), in: family)
+        + changes("peek", 10 * countMax, position), in: family)
     var changes: [Change] = []
     func add(_ operation: Change.Operation, _ key: [JSON.Member], _ row: [JSON.Member]?) {
       changes.append(
@@ -166,11 +165,6 @@ struct LogSource: ChangeSource {
     let limit = countMax.map { "\($0)" } ?? "NULL"
     return "pg_logical_slot_\(verb)_changes('\(position.slot)', NULL, \(limit), 'table', "
       + "'\(position.relation)')"
-  }
-
-  func isComplete(_ changes: [Change], countMax: Int) -> Bool {
-    let lineCount = changes.last.flatMap { Int($0.place) }
-    return lineCount.map { $0 < Self.logBatchFactor * countMax } ?? false
   }
 
   func take(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
