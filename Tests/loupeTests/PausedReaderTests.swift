@@ -1,6 +1,6 @@
 import Testing
 
-/// Clients of doc, cql, cypher and search work while another client of their family is paused.
+/// Clients of doc, cypher and search work while another client of their family is paused.
 @Suite struct PausedReaderTests {
   /// `start STATEMENT` returns once the statement is paused. `stop` disconnects its client.
   private static let prelude = #"""
