@@ -90,17 +90,6 @@ package struct ServerAddress: Equatable, Sendable {
   package static func isHost(_ text: String) -> Bool { !text.contains(where: "/@=&;# ".contains) }
 
   private static func decoded(_ text: Substring) -> String {
-    var rest = Array(text.utf8)[...]
-    var bytes: [UInt8] = []
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "%"), rest.count >= 2, let one = Hexadecimal.bytes(of: rest.prefix(2))
-      {
-        bytes += one
-        rest = rest.dropFirst(2)
-      } else {
-        bytes.append(byte)
-      }
-    }
-    return String(decoding: bytes, as: UTF8.self)
+    PercentEncoding.text(of: ArraySlice(text.utf8))
   }
 }

@@ -3,6 +3,14 @@ import TestKit
 import Testing
 
 @Suite struct BytesTests {
+  @Test(arguments: [
+    ("a%20b%2f%2F", "a b//"), ("%C3%A9", "é"), ("%2520", "%20"), ("100%", "100%"), ("%4", "%4"),
+    ("%+1%-1%zz", "%+1%-1%zz"), ("a+b", "a+b"),
+  ])
+  func `only a percent sign with two digits is an escape`(text: String, decoded: String) {
+    #expect(PercentEncoding.text(of: ArraySlice(text.utf8)) == decoded)
+  }
+
   @Test func `a writer gives what appending one by one does, on the stack and beyond it`() {
     forAll(seeds: 0..<200) { random in
       let number = Gen.signed(&random)

@@ -55,14 +55,8 @@ struct PackageParts {
 
   /// Part names are URIs that ignore case.
   private static func key(of path: String) -> String {
-    var (bytes, rest) = ([UInt8](), ArraySlice(segments(of: path).joined(separator: "/").utf8))
-    while let byte = rest.popFirst() {
-      let digits = byte == UInt8(ascii: "%") ? rest.prefix(2) : []
-      let escaped = UInt8(String(decoding: digits, as: UTF8.self), radix: 16)
-      bytes.append(escaped ?? byte)
-      if escaped != nil { rest = rest.dropFirst(2) }
-    }
-    return String(decoding: bytes, as: UTF8.self).lowercased()
+    PercentEncoding.text(of: ArraySlice(segments(of: path).joined(separator: "/").utf8))
+      .lowercased()
   }
 
   /// Resolves `.` and `..`. Some programs on Windows separate the segments with backslashes.

@@ -92,6 +92,9 @@ import Testing
       [#"PUT /a {"settings": {"number_of_replica": 0}}"#],
       "unknown setting [index.number_of_replica] did you mean [index.number_of_replicas]?"
     ),
+    // A combining mark does not hide the separator before it.
+    (["PUT /a/_doc/\u{301}x?refresh {}", "GET /a/_count"], "1,"),
+    (["PUT /a/_doc/1?refresh {\"t\": \"x y\"}", "GET /a/_search?&q=t:(z+y)&&size=1"], "x y"),
     // Versions.
     (
       [

@@ -69,17 +69,7 @@ extension String {
 enum URLText {
   /// - Parameter isForm: whether `+` stands for a space.
   static func decoded(_ text: Substring, isForm: Bool) -> String {
-    var (bytes, rest) = ([UInt8](), Array(text.utf8)[...])
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "%"), rest.count >= 2, let one = Hexadecimal.bytes(of: rest.prefix(2))
-      {
-        bytes += one
-        rest = rest.dropFirst(2)
-      } else {
-        bytes.append(isForm && byte == UInt8(ascii: "+") ? 0x20 : byte)
-      }
-    }
-    return ShortString.text(of: bytes)
+    ShortString.text(of: PercentEncoding.decoded(ArraySlice(text.utf8), isForm: isForm))
   }
 
   /// - Parameter isForm: whether a space becomes `+` and `~` is encoded.

@@ -12,7 +12,7 @@ extension Processor {
     "trim": { (options, budget) throws(SearchFault) in try text(options) { .string($0.trimmed) } },
     "urldecode": { (options, budget) throws(SearchFault) in
       try text(options) { text in
-        .string(PercentText.decoded(text.components(separatedBy: "+").joined(separator: " ")))
+        .string(PercentEncoding.text(of: ArraySlice(text.utf8), isForm: true))
       }
     },
     "html_strip": { (options, budget) throws(SearchFault) in

@@ -75,14 +75,16 @@ package struct RESTRequest: Request {
   }
 
   private static func parts(of address: String) -> ([String], RequestParameters) {
-    var address = address[...]
+    var address = ArraySlice(address.utf8)
     // Whichever host is named, it is this one that answers.
-    for scheme in ["http://", "https://"] where address.hasPrefix(scheme) {
-      address = address.dropFirst(scheme.count).drop { $0 != "/" }
+    for scheme in ["http://", "https://"] where address.starts(with: scheme.utf8) {
+      address = address.dropFirst(scheme.utf8.count).drop { $0 != UInt8(ascii: "/") }
     }
-    let sides = address.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
-    let path = (sides.first ?? "").split(separator: "/").map { PercentText.decoded(String($0)) }
-    return (path, sides.count > 1 ? RequestParameters(sides[1]) : RequestParameters())
+    let path = address.prefix { $0 != UInt8(ascii: "?") }
+    return (
+      path.split(separator: UInt8(ascii: "/")).map { PercentEncoding.text(of: $0) },
+      RequestParameters(address.dropFirst(path.count + 1))
+    )
   }
 
   /// Whether it names all documents that it is about, so that none has to be found.

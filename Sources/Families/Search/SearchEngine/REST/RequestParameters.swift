@@ -7,14 +7,11 @@ struct RequestParameters {
   init() {}
 
   /// - Parameter text: `size=3&q=a%20b`
-  init(_ text: Substring) {
-    for part in text.split(separator: "&") {
-      let sides = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-      values[PercentText.decoded(String(sides[0]))] =
-        sides.count > 1
-        ? PercentText.decoded(
-          sides[1].split(separator: "+", omittingEmptySubsequences: false).joined(separator: " "))
-        : ""
+  init(_ text: ArraySlice<UInt8>) {
+    for part in text.split(separator: UInt8(ascii: "&")) {
+      let name = part.prefix { $0 != UInt8(ascii: "=") }
+      values[PercentEncoding.text(of: name)] =
+        PercentEncoding.text(of: part.dropFirst(name.count + 1), isForm: true)
     }
   }
 
@@ -42,22 +39,5 @@ enum PercentText {
 
   static func encoded(_ byte: UInt8) -> String {
     "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16, uppercase: true)
-  }
-
-  static func decoded(_ text: String) -> String {
-    guard text.contains("%") else { return text }
-    var bytes: [UInt8] = []
-    var rest = Array(text.utf8)[...]
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "%"), rest.count >= 2,
-        let value = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16)
-      {
-        bytes.append(value)
-        rest = rest.dropFirst(2)
-      } else {
-        bytes.append(byte)
-      }
-    }
-    return String(decoding: bytes, as: UTF8.self)
   }
 }
