@@ -161,8 +161,9 @@ extension SQLSession {
   /// Pauses until no paused query reads a table that a trigger, function or foreign key is about to
   /// write.
   func waitForPausedReaders(of relation: ObjectID) throws(EngineError) {
-    let budget = engine.environment.budget
+    let engine = engine
     while engine.pausedRuns.contains(where: { $0.readTables?.contains(relation) == true }) {
+      let budget = engine.environment.budget
       budget.scheduler?.pause()
       try budget.check(taking: 0)
     }

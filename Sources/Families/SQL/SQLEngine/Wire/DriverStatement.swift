@@ -51,7 +51,8 @@ final class DriverStatements {
     -> DriverStatement?
   {
     guard let found = known[Self.hash(text, types)], found.types == types,
-      found.text.elementsEqual(text), found.statement.isCurrent(for: session)
+      found.text.withUnsafeBufferPointer({ TextBytes.areEqual(text, text.indices, $0) }),
+      found.statement.isCurrent(for: session)
     else { return nil }
     return found.statement
   }

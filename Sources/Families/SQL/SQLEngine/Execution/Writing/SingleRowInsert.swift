@@ -6,6 +6,8 @@ final class SingleRowInsert: PlanOperator {
   private let row: SingleRow
   /// Where the values of attributes are in the row.
   private let places: [(attribute: Int, place: Int?)]
+  /// Whether the row has exactly the table's first attributes, in their order.
+  private let isInTableOrder: Bool
 
   /// For tables for which more has to be done.
   private let general: RowChanges
@@ -19,6 +21,8 @@ final class SingleRowInsert: PlanOperator {
     self.node = node
     self.general = general
     places = given.map { ($0.attribute, row.outputs.firstIndex(of: $0.value)) }
+    isInTableOrder =
+      places.count == row.outputs.count && places.allSatisfy { $0.attribute == $0.place }
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -28,9 +32,12 @@ final class SingleRowInsert: PlanOperator {
       return try general.open(context)
     }
     let writer = try RowWriter(plan, context)
-    let computed = try row.values(context)
-    var values = [SQLValue](repeating: .null, count: plan.columnCount)
-    for case (let attribute, let place?) in places { values[attribute] = computed[place] }
+    var values = try row.values(context)
+    if !isInTableOrder || values.count != plan.columnCount {
+      let computed = values
+      values = [SQLValue](repeating: .null, count: plan.columnCount)
+      for case (let attribute, let place?) in places { values[attribute] = computed[place] }
+    }
     let written = try writer.insert(values, conflict: nil)
     try writer.finish()
     if written != nil, node.isCounted { context.affectedCount += 1 }
