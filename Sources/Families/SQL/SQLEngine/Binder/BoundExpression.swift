@@ -98,6 +98,12 @@ struct BoundSubquery: Sendable {
   var type: SQLType
   /// As it was written.
   var syntax: Expression?
+
+  /// Whether every run of its query within a statement gives the same rows.
+  var isClosed: Bool { plan.plan.freeColumns.isEmpty && !plan.plan.isVolatile }
+
+  /// Whether it is computed once for a statement, like PostgreSQL's InitPlan.
+  var isInitial: Bool { test == nil && isClosed }
 }
 
 /// A plan inside of an expression.

@@ -10,6 +10,7 @@ extension Planner {
     static let pattern = 0.05
     static let range = 0.005
     static let other = 1.0 / 3
+    static let arrayLength = 10
   }
 
   /// The statistics of the column that an expression is, if it is one.
@@ -86,14 +87,19 @@ extension Planner {
     case .call(let call) where call.isOperator && call.arguments.count == 2:
       return selectivity(of: call)
     case .quantified(let quantified):
-      guard !quantified.isAll, case .array(let elements, _, _) = quantified.array else {
-        return 0.5
-      }
+      guard !quantified.isAll, let count = length(of: quantified.array) else { return 0.5 }
       let each = statistics(of: quantified.left)?.equalShare ?? Guess.equality
-      return min(1, each * Double(elements.count))
+      return min(1, each * Double(count))
     case .subquery: return 0.5
     default: return Guess.other
     }
+  }
+
+  /// - Returns: nil for an array that differs from row to row.
+  private func length(of array: BoundExpression) -> Int? {
+    if case .array(let elements, _, _) = array { return elements.count }
+    if case .array(let value)? = constant(array) { return value.elements.count }
+    return array.isFixed || array.hasSubquery ? Guess.arrayLength : nil
   }
 
   private func selectivity(of call: BoundCall) -> Double {

@@ -4,30 +4,27 @@ import EngineAPI
 extension Planner {
   func indexScan(_ path: IndexPath, _ reading: TableReading) throws(EngineError) -> PlanNode {
     let probe = try IndexProbe(path, ExpressionCompiler([], self))
-    let rest = path.rest(of: reading.conditions)
-    let filter = try RowFilter(reading, rest, self)
+    let filter = try RowFilter(reading, path.tested(of: reading.conditions), self)
     let node = PlanNode(
       "Index Scan", reading.columns, scanned: reading.relationID,
       running: IndexScan(probe: probe, reading: reading, filter: filter))
-    describe(node, path, reading, rest)
+    describe(node, path, reading)
     return node
   }
 
   /// A scan that finds all it needs in the index, and asks the table only whether a row is seen.
   func indexOnlyScan(_ path: IndexPath, _ reading: TableReading) throws(EngineError) -> PlanNode {
     let probe = try IndexProbe(path, ExpressionCompiler([], self))
-    let rest = path.rest(of: reading.conditions)
-    let filter = try RowFilter(reading, rest, self)
+    let filter = try RowFilter(reading, path.tested(of: reading.conditions), self)
     let node = PlanNode(
       "Index Only Scan", reading.columns, scanned: reading.relationID,
       running: IndexOnlyScan(probe, path, reading, filter))
-    describe(node, path, reading, rest)
+    describe(node, path, reading)
     return node
   }
 
-  private func describe(
-    _ node: PlanNode, _ path: IndexPath, _ reading: TableReading, _ rest: [BoundExpression]
-  ) {
+  private func describe(_ node: PlanNode, _ path: IndexPath, _ reading: TableReading) {
+    let rest = path.rest(of: reading.conditions)
     node.detail.index = NodeDetail.IndexName(
       id: path.index.id, name: path.index.name, isBackward: path.isBackward)
     node.detail.indexConditions = path.used(of: reading.conditions)
@@ -98,5 +95,11 @@ extension IndexPath {
   /// Conditions that the index does not see to.
   fileprivate func rest(of conditions: [BoundExpression]) -> [BoundExpression] {
     conditions.indices.filter { !covered.contains($0) }.map { conditions[$0] }
+  }
+
+  /// Conditions that each row that the index finds is tested against.
+  fileprivate func tested(of conditions: [BoundExpression]) -> [BoundExpression] {
+    conditions.indices.filter { !covered.contains($0) || rechecked.contains($0) }
+      .map { conditions[$0] }
   }
 }

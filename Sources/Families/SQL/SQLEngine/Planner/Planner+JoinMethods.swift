@@ -73,6 +73,9 @@ extension Planner {
     if let swapped = task.swapped, kind == .inner, let method = try indexLoop(swapped) {
       methods.append(method)
     }
+    if let inner = try withDistinctKeys(task), let method = try indexLoop(inner) {
+      methods.append(method)
+    }
     if let method = try mergeJoin(task, below: methods.map(\.cost).min() ?? .infinity) {
       methods.append(method)
     }
@@ -229,6 +232,27 @@ extension Planner {
       node.facts.fixed = left.facts.fixed
       return node
     }
+  }
+
+  /// A semi join as an inner join from the distinct keys of its right side, which can then be
+  /// looked up in its left side. Scans are fast, so this is tried only for few keys.
+  private func withDistinctKeys(_ task: JoinTask) throws(EngineError) -> JoinTask? {
+    guard task.kind == .semi, task.rest.isEmpty, !task.rightKeys.isEmpty,
+      task.right.node.facts.rows * 100 < task.left.node.facts.rows
+    else { return nil }
+    var columns: [ColumnID] = []
+    for (left, right) in zip(task.leftKeys, task.rightKeys) {
+      guard case .column(let id, _) = right, type(of: id) == right.type.comparedAs,
+        left.type.collation?.ofColumn == right.type.collation?.ofColumn
+      else { return nil }
+      columns.append(id)
+    }
+    let keys = JoinSide(
+      node: try planDistinct(task.right.node, columns), columns: task.right.columns)
+    var inner = JoinTask(
+      .inner, keys, task.left, task.on, keeping: task.kept.subtracting(keys.columns))
+    (inner.rows, inner.pairs) = (task.rows, task.rows)
+    return inner
   }
 
   // Merging.

@@ -192,7 +192,7 @@ struct ExpressionCompiler {
     let test = try compiler.compile(ifAny: subquery.test)
     var free: Set<ColumnID> = []
     BoundExpression.subquery(subquery).collectColumns(into: &free)
-    let isClosed = subquery.plan.plan.freeColumns.isEmpty && !subquery.plan.plan.isVolatile
+    let isClosed = subquery.isClosed
     var isHashed = false
     defer {
       planner.subplans.append(

@@ -70,9 +70,11 @@ final class SubqueryEvaluator: Evaluator {
 
   private func answer(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
     guard isClosed else { return try run(context) }
-    if case .value(let value)? = context.notes.answers[ObjectIdentifier(self)] { return value }
+    // A condition may be compiled twice, for an index and for a recheck. Both get one answer.
+    let key = ObjectIdentifier(subquery.plan)
+    if case .value(let value)? = context.notes.answers[key] { return value }
     let value = try run(context)
-    context.notes.answers[ObjectIdentifier(self)] = .value(value)
+    context.notes.answers[key] = .value(value)
     return value
   }
 

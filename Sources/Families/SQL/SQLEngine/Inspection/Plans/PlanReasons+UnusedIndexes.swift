@@ -112,11 +112,8 @@ extension PlanReasons {
     if call.arguments.allSatisfy({ !$0.columns.isDisjoint(with: table.own) }) {
       return "the condition compares \(name) with a value from the same row"
     }
-    if table.comparison(condition, key) != nil {
-      return "unlike PostgreSQL, Loupe cannot range-scan a DESC or NULLS FIRST column"
-    }
     return ["=", "<", "<=", ">", ">="].contains(call.name)
-      ? "\(name) is compared with a subquery, a volatile value or a value of another type" : other
+      ? "\(name) is compared with a correlated subquery, a volatile value or another type" : other
   }
 
   private func pattern(_ pattern: BoundExpression) -> String {

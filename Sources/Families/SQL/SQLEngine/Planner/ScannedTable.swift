@@ -1,0 +1,135 @@
+/// A table in a statement: what its indexes are matched with.
+struct ScannedTable {
+  let relation: Relation
+  let scan: TableScan
+  let indexes: [IndexDefinition]
+  /// The numbers of its columns.
+  let own: Set<ColumnID>
+  private let attributes: [ColumnID: Int]
+
+  init(_ relation: Relation, _ scan: TableScan, _ session: SQLSession) {
+    self.relation = relation
+    self.scan = scan
+    indexes = relation.indexes.compactMap { session.catalog.index($0) }.filter { index in
+      index.isSearchable && session.database.indexes[index.storage] != nil
+    }
+    own = Set(scan.outputs.map(\.id))
+    var attributes: [ColumnID: Int] = [:]
+    for output in scan.outputs { attributes[output.id] = output.attribute }
+    self.attributes = attributes
+  }
+
+  func column(of attribute: Int) -> ColumnID? {
+    scan.outputs.first { $0.attribute == attribute }?.id
+  }
+
+  /// An expression over the scan's columns as indexes have it: over attributes.
+  func byAttribute(_ expression: BoundExpression) -> BoundExpression {
+    if case .column(let id, let type) = expression, let attribute = attributes[id] {
+      return .column(attribute, type)
+    }
+    return expression.mapChildren { byAttribute($0) }
+  }
+
+  /// The other way; nil if the scan does not have all of the columns.
+  func byColumn(_ expression: BoundExpression) -> BoundExpression? {
+    if case .column(let attribute, let type) = expression {
+      return column(of: attribute).map { .column($0, type) }
+    }
+    guard expression.columns.allSatisfy({ column(of: $0) != nil }) else { return nil }
+    return expression.mapChildren { byColumn($0) ?? $0 }
+  }
+
+  func isKey(_ expression: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
+    let plain = expression.withoutRelabeling
+    if let attribute = key.attribute {
+      guard case .column(let id, _) = plain else { return false }
+      return attributes[id] == attribute
+    }
+    guard !plain.columns.isDisjoint(with: own) else { return false }
+    return byAttribute(plain).matches(key.bound.withoutRelabeling)
+  }
+
+  /// A value of the key's own type that is known before the scan.
+  private func isUsable(_ value: BoundExpression, _ type: TypeID, _ key: IndexDefinition.Key)
+    -> Bool
+  {
+    Self.agree(type, key.bound.type.id) && value.columns.isDisjoint(with: own) && !value.isVolatile
+      && !value.contains { if case .subquery(let query) = $0 { !query.isInitial } else { false } }
+  }
+
+  /// `key op value`, whichever way around it is written.
+  func comparison(_ condition: BoundExpression, _ key: IndexDefinition.Key)
+    -> (symbol: String, value: BoundExpression)?
+  {
+    guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2 else {
+      return nil
+    }
+    let mirrored = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
+    guard let other = mirrored[call.name] else { return nil }
+    let (a, b) = (call.arguments[0], call.arguments[1])
+    guard key.bound.type.hasCollation(of: a.type, forEquality: call.name == "=") else { return nil }
+    if isKey(a, key), isUsable(b, b.type.id, key) { return (call.name, b) }
+    if isKey(b, key), isUsable(a, a.type.id, key) { return (other, a) }
+    return nil
+  }
+
+  /// `(a, b) > (x, y)`, which the binder turns into `a > x OR (a = x AND b > y)`.
+  /// - Returns: the values of as many leading keys as the row names in the same direction.
+  func rowComparison(_ condition: BoundExpression, _ keys: ArraySlice<IndexDefinition.Key>)
+    -> (isGreater: Bool, values: [BoundExpression])?
+  {
+    guard let key = keys.first, case .or(let arms) = condition, arms.count == 2,
+      case .and(let tie) = arms[1], tie.count == 2,
+      let strict = comparison(arms[0], key), strict.symbol == ">" || strict.symbol == "<",
+      let equal = comparison(tie[0], key), equal.symbol == "=", equal.value.matches(strict.value)
+    else { return nil }
+    let isGreater = strict.symbol == ">"
+    var values = [strict.value]
+    if let next = keys.dropFirst().first, next.isDescending == key.isDescending {
+      if let last = comparison(tie[1], next), last.symbol.hasPrefix(strict.symbol) {
+        values.append(last.value)
+      } else if let rest = rowComparison(tie[1], keys.dropFirst()), rest.isGreater == isGreater {
+        values += rest.values
+      }
+    }
+    return (isGreater, values)
+  }
+
+  /// `key IS NOT NULL`.
+  func excludesNulls(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
+    guard case .isNull(let operand, isNegated: true) = condition else { return false }
+    return isKey(operand, key)
+  }
+
+  /// The array of `key = ANY (array)`.
+  func membership(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> BoundExpression? {
+    guard case .quantified(let quantified) = condition, !quantified.isAll,
+      quantified.call.name == "=", isKey(quantified.left, key),
+      key.bound.type.hasCollation(of: quantified.left.type, forEquality: true),
+      let type = quantified.call.types.arguments.last?.id,
+      isUsable(quantified.array, type, key)
+    else { return nil }
+    return quantified.array
+  }
+
+  /// Whether values of two types have the same keys.
+  static func agree(_ a: TypeID, _ b: TypeID) -> Bool {
+    if a == b { return true }
+    let groups: [[TypeID]] = [[.int2, .int4, .int8], [.text, .varchar], [.float4, .float8]]
+    return groups.contains { $0.contains(a) && $0.contains(b) }
+  }
+}
+
+extension BoundExpression {
+  /// Without casts that change a value's type and nothing else.
+  var withoutRelabeling: BoundExpression {
+    if case .cast(let operand, let type, isExplicit: false) = self, operand.type == type {
+      return operand.withoutRelabeling
+    }
+    guard case .cast(let operand, let type, _) = self, type.modifier == SQLType.noModifier,
+      [.text, .varchar].contains(type.id), [.text, .varchar].contains(operand.type.id)
+    else { return self }
+    return operand.withoutRelabeling
+  }
+}
