@@ -5,7 +5,7 @@ extension Planner {
   /// A term with its bounds on a field of the index.
   private struct Assignment {
     let position: Int
-    /// nil for the bounds of an `$expr`.
+    /// nil for bounds that an `$expr` or an `$or` implies.
     let term: QueryTerm?
     let bounds: FieldBounds.Bounds
   }
@@ -21,7 +21,8 @@ extension Planner {
     }
     guard definition.hasOrderedKeys,
       terms.contains(where: { $0.path == first.path })
-        || expressionBounds.contains(where: { $0.path == first.path }),
+        || expressionBounds.contains(where: { $0.path == first.path })
+        || sortBounds.contains(where: { $0.path == first.path }),
       isHinted || impliesPartialFilter(of: definition)
     else { return [] }
     let all = definition.fields.indices.flatMap { assignments(to: $0, of: index) }.filter {
@@ -79,6 +80,11 @@ extension Planner {
       found.append(
         Assignment(
           position: position, term: nil, bounds: .init(intervals: intervals, check: .document)))
+    }
+    for bound in sortBounds where bound.path == field.path && !field.namesElement {
+      guard var bounds = builder.bounds(of: bound.filter) else { continue }
+      bounds.check = .document
+      found.append(Assignment(position: position, term: nil, bounds: bounds))
     }
     return found
   }

@@ -27,6 +27,8 @@ struct Planner {
   let terms: [QueryTerm]
   /// The bounds of `$expr` that an index can serve.
   let expressionBounds: [ExpressionBound]
+  /// What an `$or` implies for the fields of the sort, so that an ordered scan can start there.
+  let sortBounds: [(path: String, filter: Filter)]
 
   init(
     collection: Collection, context: CommandContext, filter: Filter, sort: BSONDocument = .empty,
@@ -42,6 +44,7 @@ struct Planner {
     conjuncts = filter.conjuncts
     terms = QueryTerm.all(in: conjuncts)
     expressionBounds = filter.expressionBounds.filter { $0.indexComparison != nil }
+    sortBounds = sort.isEmpty ? [] : conjuncts.flatMap { $0.impliedConditions(on: sort) }
   }
 
   func plan() throws(EngineError) -> QueryPlan {

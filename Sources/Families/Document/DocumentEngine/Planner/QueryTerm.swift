@@ -45,6 +45,16 @@ extension Filter {
     }
   }
 
+  /// For an `$or` over several paths, the conditions on each field of a sort that all its branches
+  /// restrict. `{$or: [{a: {$gt: 5}}, {a: 5, b: {$gt: 7}}]}` implies that `a` is 5 or greater.
+  func impliedConditions(on sort: BSONDocument) -> [(path: String, filter: Filter)] {
+    guard case .or(let branches) = self, singlePath == nil else { return [] }
+    return sort.names.compactMap { path in
+      let parts = branches.map { $0.conjuncts.filter { $0.singlePath == path } }
+      return parts.contains(where: \.isEmpty) ? nil : (path, .or(parts.map(Filter.and)))
+    }
+  }
+
   /// Whether it has only conditions on paths, which run no script and draw no random number.
   var hasOnlyPaths: Bool {
     switch self {
