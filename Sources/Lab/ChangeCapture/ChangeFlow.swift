@@ -135,8 +135,7 @@ public struct ChangeFlow: Sendable {
   public mutating func advance(_ databases: any Databases) -> Bool {
     relay(databases)
     if followAlteration(databases) { relay(databases) }
-    var reader = ChangeLogReader(topic)
-    for index in targets.indices { deliver(to: index, from: &reader, databases) }
+    deliver(databases)
     return sourceStation.fault == nil && targetStations.allSatisfy { $0.fault == nil }
   }
 
@@ -190,30 +189,40 @@ public struct ChangeFlow: Sendable {
     if !sent.insert("\(change.number) \(change.name)").inserted { streamStation.repeatedCount += 1 }
   }
 
-  /// From the stream into a target.
-  private mutating func deliver(
-    to index: Int, from reader: inout ChangeLogReader, _ databases: any Databases
-  ) {
-    let target = targets[index]
-    do throws(EngineError) {
-      var offset = try resume(index, databases)
-      while true {
+  /// From the stream into the targets. They take turns, so that each batch is read once for all.
+  private mutating func deliver(_ databases: any Databases) {
+    var reader = ChangeLogReader(topic)
+    var turns: [(index: Int, offset: Int?)] = targets.indices.map { ($0, nil) }
+    while !turns.isEmpty {
+      let (index, known) = turns.removeFirst()
+      do throws(EngineError) {
+        let offset = if let known { known } else { try resume(index, databases) }
         let records = try reader.records(from: offset, databases)
         targetStations[index].fault = nil
-        guard let last = records.last else { break }
-        for record in records {
-          guard let change = record.change else { continue }
-          try apply(change, at: record.offset, to: target, databases)
-          targetStations[index].changeCount += 1
-          if record.offset < reached[index] { targetStations[index].repeatedCount += 1 }
-          reached[index] = max(reached[index], record.offset + 1)
+        if let last = records.last {
+          try deliver(records, to: index, databases)
+          try targets[index].run(targets[index].saving(place: last.offset + 1, shape), databases)
+          turns.append((index, last.offset + 1))
+        } else {
+          offsets[index] = databases.version(of: targets[index].family).map { (offset, $0) }
         }
-        offset = last.offset + 1
-        try target.run(target.saving(place: offset, shape), databases)
+      } catch {
+        targetStations[index].fault = error.message
       }
-      offsets[index] = databases.version(of: target.family).map { (offset, $0) }
-    } catch {
-      targetStations[index].fault = error.message
+    }
+  }
+
+  private mutating func deliver(
+    _ records: [ChangeRecord], to index: Int, _ databases: any Databases
+  )
+    throws(EngineError)
+  {
+    for record in records {
+      guard let change = record.change else { continue }
+      try apply(change, at: record.offset, to: targets[index], databases)
+      targetStations[index].changeCount += 1
+      if record.offset < reached[index] { targetStations[index].repeatedCount += 1 }
+      reached[index] = max(reached[index], record.offset + 1)
     }
   }
 
@@ -262,9 +271,9 @@ public struct ChangeFlow: Sendable {
     do throws(EngineError) {
       stations[0].waitingCount = try source.waitingCount(databases)
       if try source.shape(databases) != shape { stations[0].waitingCount += 1 }
+      let end = try topic.newest(databases).map { $0.offset + 1 } ?? 0
       for (index, target) in targets.enumerated() {
-        let place = try target.place(shape, databases) ?? 0
-        stations[index + 2].waitingCount = try topic.records(from: place, databases).count
+        stations[index + 2].waitingCount = max(0, end - (try target.place(shape, databases) ?? 0))
       }
     } catch { stations[0].fault = stations[0].fault ?? error.message }
     return FlowSnapshot(table: shape.table, way: source.way, stations: stations)

@@ -14,7 +14,9 @@ package struct FlowShape: Equatable {
   }
 
   /// As it was typed.
-  package var table: String
+  package let table: String
+  /// Letters, digits, `_` and `-` only: what every family takes for a name.
+  package let plainName: String
   /// Empty for documents, which have no columns.
   package var columns: [Column]
   /// Changes whenever rows may have changed without a record of each: ALTER TABLE, a partition that
@@ -23,6 +25,7 @@ package struct FlowShape: Equatable {
 
   package init(table: String, columns: [Column] = [], version: String = "") {
     (self.table, self.columns, self.version) = (table, columns, version)
+    plainName = Self.plain(table)
   }
 
   /// The members of a key in the order of the columns, whatever order their source gave them.
@@ -31,8 +34,7 @@ package struct FlowShape: Equatable {
     return known.count == key.count ? known : key
   }
 
-  /// Letters, digits, `_` and `-` only: what every family takes for a name.
-  package var plainName: String {
+  private static func plain(_ table: String) -> String {
     String(
       String.UnicodeScalarView(
         table.unicodeScalars.map {

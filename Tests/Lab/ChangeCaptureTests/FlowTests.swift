@@ -208,6 +208,35 @@ import WideColumnFamily
     }
   }
 
+  private func loaded() throws -> (MemoryDatabases, ChangeFlow) {
+    let databases = try prepared()
+    _ = try databases.run("CREATE TABLE app (a int, b text, PRIMARY KEY (b, a))", in: "sql")
+    _ = try databases.run(
+      "INSERT INTO app SELECT n / 3, 'b' || n % 3 FROM generate_series(1, 1200) n", in: "sql")
+    var flow = try ChangeFlow(from: "sql", "app", to: ["kv"], among: databases.families)
+    try flow.begin(databases)
+    return (databases, flow)
+  }
+
+  @Test func `each batch of a snapshot starts at its key in the index`() throws {
+    var (databases, flow) = try loaded()
+    flow.advance(databases)
+    #expect(flow.snapshot(databases).stations.map(\.changeCount) == [0, 1200, 1200])
+    let counts = try databases.rows(
+      "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = 'app'",
+      in: "sql")
+    #expect((1200...3600).contains(Int(counts[0][0] ?? "") ?? 0), "\(counts)")
+    _ = try databases.run("SET flow:app 50", in: "kv")
+    #expect(flow.snapshot(databases).stations.map(\.waitingCount) == [0, 0, 1150])
+  }
+
+  @Test func `a snapshot that an earlier release began skips no row`() throws {
+    var (databases, flow) = try loaded()
+    _ = try databases.run(#"UPDATE flow_positions SET last = '{"a": 33, "b": "b1"}'"#, in: "sql")
+    flow.advance(databases)
+    #expect(flow.snapshot(databases).stations.map(\.changeCount) == [0, 1200, 1200])
+  }
+
   @Test func `a flow goes on as it was begun, and by the other way when it has ended`() throws {
     let databases = try prepared()
     var first = try flow(databases, by: .trigger)

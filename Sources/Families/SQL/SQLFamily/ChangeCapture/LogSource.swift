@@ -9,7 +9,7 @@ import EngineAPI
 /// A row of `flow_positions` says how far it is:
 ///
 ///     emptying:   last = []              a truncation, where targets have an earlier snapshot
-///     reading:    last = {"id": 70}      all rows, in the order of their keys
+///     reading:    last = [{"id": 70}]    all rows, in the order of the primary key's index
 ///     following:  last is null           what has been committed since reading began
 ///
 /// A row that changes while all are read comes twice, the newer one last. The slot keeps the log
@@ -31,7 +31,9 @@ struct LogSource: ChangeSource {
     var relation: String
     /// Of the last change that was told.
     var number: Int
-    /// The key of the last row that was read, `{}` before the first; nil when all have been.
+    /// The key of the last row that was read, in an array; nil when all have been. Reading starts
+    /// at the first row if this is an object: `{}`, or the key that an earlier release stored,
+    /// which may have read the rows in another order.
     var last: String?
   }
 
@@ -111,14 +113,16 @@ struct LogSource: ChangeSource {
   private func rows(
     behind last: String, _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
-    let shape = try SQLTable(name: table).shape(databases)
-    let names = shape.columns.filter(\.isKey).map(\.name)
-    let keys = names.map { "t." + SQLTable.quoted($0) }.joined(separator: ", ")
-    let behind =
-      last == "{}"
-      ? ""
-      : " WHERE (\(keys)) > (SELECT \(keys) FROM jsonb_populate_record(NULL::\(table), "
-        + "\(SQLTable.literal(last))) t)"
+    let names = try SQLTable(name: table).keyColumns(databases)
+    let columns = names.map { "t." + SQLTable.quoted($0) }
+    let keys = columns.joined(separator: ", ")
+    var behind = ""
+    if last.hasPrefix("[") {
+      // A subquery for each column, because the index cannot serve one that returns a row.
+      let record = "jsonb_populate_record(NULL::\(table), \(SQLTable.literal(last))::jsonb -> 0) t"
+      let values = columns.map { "(SELECT \($0) FROM \(record))" }.joined(separator: ", ")
+      behind = " WHERE (\(keys)) > (\(values))"
+    }
     let found = try databases.rows(
       "SELECT \(SQLTable.key(names, of: "t")), to_json(t.*) FROM \(table) t\(behind)"
         + " ORDER BY \(keys) LIMIT \(countMax)", in: family)
@@ -126,7 +130,7 @@ struct LogSource: ChangeSource {
       let key = try Self.members(row[0])
       return Change(
         number: position.number + index + 1, .read, key: key, row: try Self.members(row[1]),
-        place: "last = " + SQLTable.literal(JSON.object(key).serialized()))
+        place: "last = " + SQLTable.literal(JSON.array([.object(key)]).serialized()))
     }
   }
 

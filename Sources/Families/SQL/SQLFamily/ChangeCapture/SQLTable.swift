@@ -25,6 +25,26 @@ struct SQLTable {
     return rows.first?.first.flatMap { $0 } != nil
   }
 
+  /// The columns of the primary key, in the order of its index.
+  /// - Throws: `usage` if it has none.
+  func keyColumns(_ databases: any Databases) throws(EngineError) -> [String] {
+    let rows = try databases.rows(
+      """
+      SELECT a.attname FROM pg_index i
+      JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
+      WHERE i.indrelid = \(Self.literal(name))::regclass AND i.indisprimary
+      ORDER BY array_position(i.indkey::int2[], a.attnum)
+      """, in: "sql")
+    guard !rows.isEmpty else { throw missingKey }
+    return rows.map { $0[0] ?? "" }
+  }
+
+  private var missingKey: EngineError {
+    EngineError(
+      "flow", .usage, "\(name) has no primary key, so changed rows cannot be identified",
+      hint: "Add one with ALTER TABLE \(name) ADD PRIMARY KEY (…).")
+  }
+
   /// - Throws: `usage` if it has no primary key.
   func shape(_ databases: any Databases) throws(EngineError) -> FlowShape {
     let rows = try databases.rows(
@@ -38,11 +58,7 @@ struct SQLTable {
     let columns = rows.map {
       FlowShape.Column(name: $0[0] ?? "", type: $0[1] ?? "", isKey: $0[2] == "t")
     }
-    guard columns.contains(where: \.isKey) else {
-      throw EngineError(
-        "flow", .usage, "\(name) has no primary key, so changed rows cannot be identified",
-        hint: "Add one with ALTER TABLE \(name) ADD PRIMARY KEY (…).")
-    }
+    guard columns.contains(where: \.isKey) else { throw missingKey }
     // Rewriting a table gives it a new file.
     let files = try databases.rows(
       """
