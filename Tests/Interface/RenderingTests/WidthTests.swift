@@ -19,6 +19,15 @@ import Testing
     }
   }
 
+  @Test func `a text is as wide as its clusters`() {
+    for scalar in (0..<0x2800 as Range<UInt32>).compactMap(Unicode.Scalar.init) {
+      let text = "─\(scalar)\(scalar)a"
+      expectTrue(
+        TextWidth.columns(of: text) == text.reduce(0) { $0 + TextWidth.columns(of: $1) },
+        "U+\(String(scalar.value, radix: 16))")
+    }
+  }
+
   @Test func `a text that is cut fits and is marked`() {
     let table: [(String, Int, String)] = [
       ("abc", 3, "abc"), ("abcd", 3, "ab…"), ("漢字漢", 4, "漢…"), ("漢字", 4, "漢字"), ("漢", 1, "…"),

@@ -27,15 +27,18 @@ extension JSON {
 
   private static func reflectingChildren(of value: Any) -> JSON {
     let mirror = Mirror(reflecting: value)
+    // An iterator is faster than the collection's methods, which allocate a box for each index.
+    let children = mirror.children.makeIterator()
     switch mirror.displayStyle {
-    case .optional: return mirror.children.first.map { JSON(reflecting: $0.value) } ?? .null
-    case .collection, .set: return .array(mirror.children.map { JSON(reflecting: $0.value) })
+    case .optional: return children.next().map { JSON(reflecting: $0.value) } ?? .null
+    case .collection, .set: return .array(children.map { JSON(reflecting: $0.value) })
     case .enum:
-      guard let payload = mirror.children.first else { return .string(String(describing: value)) }
+      guard let payload = children.next() else { return .string(String(describing: value)) }
       return .object([Member(payload.label ?? "case", JSON(reflecting: payload.value))])
     case .tuple, .struct, .class:
-      let members = mirror.children.enumerated().map {
-        Member($1.label ?? String($0), JSON(reflecting: $1.value))
+      var members: [Member] = []
+      while let child = children.next() {
+        members.append(Member(child.label ?? String(members.count), JSON(reflecting: child.value)))
       }
       return .object(members)
     case .dictionary:

@@ -20,7 +20,26 @@ public enum TextWidth {
     var text = text
     return text.withUTF8 { utf8 -> Int? in
       utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7F } ? utf8.count : nil
-    } ?? text.reduce(0) { $0 + columns(of: $1) }
+    } ?? plainColumns(of: text) ?? text.reduce(0) { $0 + columns(of: $1) }
+  }
+
+  /// - Returns: nil unless all scalars are plain, so that the text need not be split into clusters.
+  private static func plainColumns(of text: String) -> Int? {
+    var count = 0
+    for scalar in text.unicodeScalars {
+      guard isPlain(scalar.value) else { return nil }
+      count += 1
+    }
+    return count
+  }
+
+  /// Latin letters, punctuation, arrows and the lines and blocks of figures. Each takes one column
+  /// and does not join its neighbor.
+  private static func isPlain(_ value: UInt32) -> Bool {
+    switch value {
+    case 0x20..<0x7F, 0xAE..<0x300, 0x2010...0x2027, 0x2190...0x22FF, 0x2500...0x25FC: true
+    default: false
+    }
   }
 
   /// The columns of one cluster: 0, 1 or 2.
