@@ -91,6 +91,12 @@ final class AdjacencyColumn {
     return list
   }
 
+  func swapContents(with other: AdjacencyColumn) {
+    swap(&lists, &other.lists)
+    swap(&outgrown, &other.outgrown)
+    swap(&pending, &other.pending)
+  }
+
   func free(at node: Int) {
     var list = lists[node]
     if list.hasPendingWork { pending[node] = nil }

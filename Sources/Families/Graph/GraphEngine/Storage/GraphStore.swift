@@ -33,8 +33,9 @@ final class GraphStore {
   // Nodes.
   private(set) var nodeSpace = IDSpace()
   private(set) var labelSetOfNode = PagedColumn(blank: GraphStore.deletedMark)
-  private(set) var outgoing = AdjacencyColumn()
-  private(set) var incoming = AdjacencyColumn()
+  // Constants, so that reading them needs no reference counting.
+  let outgoing = AdjacencyColumn()
+  let incoming = AdjacencyColumn()
   private(set) var nodeProperties = PagedColumn(blank: PropertyList())
   private(set) var nodeCount = 0
   private(set) var countOfLabelSet = [0]
@@ -362,8 +363,8 @@ final class GraphStore {
     copy.catchUp(with: self)
     swap(&nodeSpace, &copy.nodeSpace)
     swap(&labelSetOfNode, &copy.labelSetOfNode)
-    swap(&outgoing, &copy.outgoing)
-    swap(&incoming, &copy.incoming)
+    outgoing.swapContents(with: copy.outgoing)
+    incoming.swapContents(with: copy.incoming)
     swap(&nodeProperties, &copy.nodeProperties)
     swap(&nodeCount, &copy.nodeCount)
     swap(&countOfLabelSet, &copy.countOfLabelSet)
