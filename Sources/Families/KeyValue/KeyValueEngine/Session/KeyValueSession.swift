@@ -99,27 +99,18 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     }
   }
 
-  /// A key is found by two reads from far away, its slot and its entry. Those of the next
-  /// commands are begun together, so that they are waited for once.
   func prefetch(_ text: Span<UInt8>) -> Int {
     let table = engine.keyspace.databases[databaseIndex].pointee.table
     guard table.count > EntryTable.cachedKeyCountMax else { return text.count }
-    return withUnsafeTemporaryAllocation(of: UInt64.self, capacity: 32) { hashes in
-      text.withUnsafeBytes { text in
-        var (offset, count) = (0, 0)
-        while count < hashes.count, let (key, end) = Self.key(ofCommandAt: offset, in: text) {
-          hashes[count] = table.hash(key)
-          // Commands that keep using one key, such as a queue's, find it in the cache.
-          if count == 2, hashes[0] == hashes[1], hashes[1] == hashes[2] {
-            return min(text.count, max(end, 4096))
-          }
-          table.prefetchSlot(hash: hashes[count])
-          (offset, count) = (end, count + 1)
-        }
-        for hash in hashes[..<count] { table.prefetchEntry(hash: hash) }
-        return offset
+    var offset = 0
+    let isUseful = text.withUnsafeBytes { text in
+      table.prefetchKeys {
+        guard let (key, end) = Self.key(ofCommandAt: offset, in: text) else { return nil }
+        offset = end
+        return key
       }
     }
+    return isUseful ? offset : min(text.count, max(offset, 4096))
   }
 
   /// The second word of a command in either form, and where the command ends. Quotes are not looked

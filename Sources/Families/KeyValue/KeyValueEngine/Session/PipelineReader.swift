@@ -18,12 +18,10 @@ final class PipelineReader {
 
   private let requests = UnsafeMutablePointer<Request>.allocate(capacity: requestCountMax)
   private let words = UnsafeMutablePointer<Word>.allocate(capacity: wordCountMax)
-  private let hashes = UnsafeMutablePointer<UInt64>.allocate(capacity: requestCountMax)
 
   deinit {
     requests.deallocate()
     words.deallocate()
-    hashes.deallocate()
   }
 
   func read(_ input: Word) -> UnsafeBufferPointer<Request> {
@@ -47,18 +45,10 @@ final class PipelineReader {
     return UnsafeBufferPointer(start: requests, count: requestCount)
   }
 
-  /// A lookup has two cache misses, the slot and the entry. This overlaps those of all requests.
   /// It takes the second word as the key, because a wrong guess only fetches unneeded memory.
   func prefetch(_ requests: UnsafeBufferPointer<Request>, in table: EntryTable) {
     guard requests.count > 1, table.count > EntryTable.cachedKeyCountMax else { return }
-    var count = 0
-    for request in requests where request.words.count > 1 {
-      hashes[count] = table.hash(request.words[1])
-      // Commands that keep using one key, such as a queue's, find it in the cache.
-      if count == 2, hashes[0] == hashes[1], hashes[1] == hashes[2] { return }
-      table.prefetchSlot(hash: hashes[count])
-      count += 1
-    }
-    for index in 0..<count { table.prefetchEntry(hash: hashes[index]) }
+    var rest = requests.makeIterator()
+    table.prefetchKeys { rest.next().map { $0.words[min(1, $0.words.count - 1)] } }
   }
 }
