@@ -101,7 +101,7 @@ extension SearchIndex {
 
   /// Nil for never.
   private var refreshIntervalMilliseconds: Int64? {
-    let interval = Duration.milliseconds(settings["index.refresh_interval"]?.text ?? "1s") ?? 1000
+    let interval = (settings["index.refresh_interval"]?.text).flatMap(Duration.milliseconds) ?? 1000
     return interval < 0 ? nil : Int64(clampedTo: min(interval, 1e18))
   }
 
