@@ -83,6 +83,39 @@ import Testing
     }
   }
 
+  @Test func `a page of a partitioned table merges the partitions' indexes`() throws {
+    let harness = try Harness()
+    for statement in [
+      "CREATE TABLE plain AS SELECT n id, nullif(n * 7 % 50, 0)::text a FROM generate_series(1, 3000) n",
+      "CREATE TABLE t (LIKE plain) PARTITION BY HASH (id)", "CREATE INDEX ON t (a, id)",
+      "CREATE TABLE t0 PARTITION OF t FOR VALUES WITH (MODULUS 2, REMAINDER 0)",
+      "CREATE TABLE t1 PARTITION OF t FOR VALUES WITH (MODULUS 4, REMAINDER 1)",
+      "CREATE TABLE t3 (a text, id int)",
+      "ALTER TABLE t ATTACH PARTITION t3 FOR VALUES WITH (MODULUS 4, REMAINDER 3)",
+      "INSERT INTO t SELECT * FROM plain", "SET enable_seqscan = off",
+      "SET enable_bitmapscan = off",
+    ] { _ = harness.run(statement) }
+    for query in [
+      "SELECT * FROM @ ORDER BY a, id LIMIT 2990 OFFSET 5",
+      "SELECT id FROM @ ORDER BY a DESC, id DESC LIMIT 100",
+      "SELECT * FROM @ WHERE (a, id) > ('3', 900) ORDER BY a, id LIMIT 70",
+      "SELECT id FROM @ WHERE a = '7' ORDER BY a, id LIMIT 70",
+      "SELECT id FROM @ WHERE a = 'none' ORDER BY id LIMIT 1", "SELECT min(a), max(a) FROM @",
+    ] {
+      let partitioned = query.replacing("@", with: "t")
+      #expect(harness.run("EXPLAIN " + partitioned).contains("Merge Append"), "\(query)")
+      #expect(harness.run(partitioned) == harness.run(query.replacing("@", with: "plain")))
+    }
+    // The parent has no index, so its rows are sorted.
+    for statement in [
+      "CREATE TABLE child () INHERITS (plain)", "CREATE INDEX ON child (id)",
+      "INSERT INTO child VALUES (0), (2), (9000)",
+    ] { _ = harness.run(statement) }
+    let query = "SELECT array_agg(id) FROM (SELECT id FROM plain ORDER BY id LIMIT 5) page"
+    #expect(harness.run("EXPLAIN " + query).contains("Merge Append"))
+    #expect(harness.run(query).contains("{0,1,2,2,3}"))
+  }
+
   @Test func `a key that a subquery returns twice finds its row once`() throws {
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t AS SELECT generate_series(1, 2000) id")

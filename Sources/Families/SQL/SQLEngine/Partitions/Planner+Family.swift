@@ -1,12 +1,65 @@
 import EngineAPI
 
-/// Reading a table with all that inherit from it: one scan after the other.
+/// Reading a table with all that inherit from it.
 extension Planner {
   func planFamily(
-    _ relation: Relation, _ scan: TableScan, _ conditions: [BoundExpression]
+    _ relation: Relation, _ scan: TableScan, _ conditions: [BoundExpression],
+    _ wanted: RequiredOrdering?
   ) throws(EngineError) -> PlanNode {
-    let members = PartitionPruning(scan, conditions, session).members(of: relation)
+    // Without a limit, sorting all rows costs about as much as merging them.
+    let wanted = wanted.flatMap { $0.isLimited || $0.rowLimit != nil ? $0 : nil }
     var nodes: [PlanNode] = []
+    for member in try memberScans(relation, scan, conditions) {
+      wantedOrder = wanted
+      nodes.append(try planScan(member, conditions))
+    }
+    guard let first = nodes.first else {
+      let kept = scan.outputs.filter { needed.contains($0.id) }.map(\.id)
+      return PlanNode(
+        "Result", kept, running: FixedRows(rows: .empty(columnCount: kept.count)))
+    }
+    if nodes.count == 1 { return first }
+    if let wanted, let node = try merged(nodes, by: wanted.terms) { return node }
+    return PlanNode(
+      "Append", first.outputs, inputs: nodes,
+      running: Append(inputs: nodes, places: Self.places(of: first.outputs, in: nodes)))
+  }
+
+  /// - Returns: nil if no scan is in that order already.
+  private func merged(_ scans: [PlanNode], by terms: [SortTerm]) throws(EngineError) -> PlanNode? {
+    func isSorted(_ node: PlanNode) -> Bool {
+      terms.isSatisfied(by: node.facts.order, fixed: node.facts.fixed)
+    }
+    let (outputs, keys) = (scans[0].outputs, terms.map(\.expression))
+    guard scans.contains(where: isSorted), keys.allSatisfy({ $0.columns.isSubset(of: outputs) })
+    else { return nil }
+    let nodes = try scans.map { (scan) throws(EngineError) in
+      isSorted(scan) ? scan : try planSort(scan, terms)
+    }
+    let merge = MergeAppend(
+      inputs: nodes, places: Self.places(of: outputs, in: nodes),
+      keys: try ExpressionCompiler(outputs, self).compile(keys),
+      order: KeyOrder(terms: terms.map(\.keyTerm)))
+    let result = PlanNode("Merge Append", outputs, inputs: nodes, running: merge)
+    result.detail.sortKeys = terms
+    result.facts = NodeFacts(
+      rows: nodes.reduce(0) { $0 + $1.facts.rows },
+      startCost: nodes.reduce(0) { $0 + $1.facts.startCost },
+      cost: nodes.reduce(0) { $0 + $1.facts.cost })
+    result.facts.order = terms
+    return result
+  }
+
+  private static func places(of columns: [ColumnID], in nodes: [PlanNode]) -> [[Int]] {
+    nodes.map { node in columns.map { node.outputs.firstIndex(of: $0) ?? 0 } }
+  }
+
+  /// A scan of each table that may have wanted rows, all with the same columns.
+  private func memberScans(
+    _ relation: Relation, _ scan: TableScan, _ conditions: [BoundExpression]
+  ) throws(EngineError) -> [TableScan] {
+    let members = PartitionPruning(scan, conditions, session).members(of: relation)
+    var scans: [TableScan] = []
     for member in members where !member.isPartitioned {
       let attributes = member.attributes(matching: relation)
       var outputs: [TableScan.Output] = []
@@ -22,180 +75,8 @@ extension Planner {
         }
         outputs.append(copy)
       }
-      nodes.append(
-        try planScan(
-          TableScan(relation: member.id, alias: scan.alias, outputs: outputs), conditions))
+      scans.append(TableScan(relation: member.id, alias: scan.alias, outputs: outputs))
     }
-    guard let first = nodes.first else {
-      let kept = scan.outputs.filter { needed.contains($0.id) }.map(\.id)
-      return PlanNode(
-        "Result", kept, running: FixedRows(rows: .empty(columnCount: kept.count)))
-    }
-    if nodes.count == 1 { return first }
-    let places = nodes.map { node in
-      first.outputs.map { node.outputs.firstIndex(of: $0) ?? 0 }
-    }
-    return PlanNode(
-      "Append", first.outputs, inputs: nodes, running: Append(inputs: nodes, places: places))
-  }
-}
-
-/// Leaves out partitions that can hold no row that the conditions let pass.
-///
-/// Looked at are comparisons of a column of the key with a constant; a condition that says
-/// nothing about the key leaves every partition in.
-///
-/// **Source:** PostgreSQL 15, partitioning/partprune.c. **Differs from the source:** nothing is
-/// left out while the plan runs, only when it is made.
-struct PartitionPruning {
-  private let scan: TableScan
-  private let conditions: [BoundExpression]
-  private let session: SQLSession
-
-  init(_ scan: TableScan, _ conditions: [BoundExpression], _ session: SQLSession) {
-    self.scan = scan
-    self.conditions = conditions
-    self.session = session
-  }
-
-  /// The tables that have to be read.
-  func members(of relation: Relation) -> [Relation] {
-    let limits = self.limits(relation)
-    guard !limits.isEmpty, relation.isPartitioned else {
-      return session.catalog.family(of: relation.id)
-    }
-    var members = [relation]
-    var next = 0
-    while next < members.count {
-      members += partitions(of: members[next], limits)
-      next += 1
-    }
-    return members
-  }
-
-  /// The direct partitions that may hold a wanted row, oldest first.
-  private func partitions(of table: Relation, _ limits: [Comparison]) -> [Relation] {
-    guard let partitioning = table.partitioning else { return [] }
-    var own: [Comparison] = []
-    if let key = partitioning.keys.first, let attribute = key.attribute,
-      key.bound.type.hasCollation(of: table.columns[attribute].type, forEquality: false)
-    {
-      own = limits.filter { $0.column == table.columns[attribute].name }
-    }
-    var candidates: Set<ObjectID>?
-    for limit in own where limit.symbol == "=" && partitioning.keys.count == 1 {
-      let index = session.writePlans.partitionIndex(of: table, partitioning, session)
-      let found = limit.values.compactMap {
-        $0.isNull ? nil : index.partition(of: [$0]) ?? index.defaultID
-      }
-      candidates = candidates?.intersection(found) ?? Set(found)
-    }
-    return (candidates?.sorted() ?? session.catalog.children(of: table.id))
-      .compactMap(session.catalog.relation)
-      .filter { !misses($0.partitionBound, own, partitioning.types[0]) }
-  }
-
-  /// What the conditions say of a column, by its name.
-  private struct Comparison {
-    var column: String
-    var symbol: String
-    var values: [SQLValue]
-  }
-
-  private func limits(_ relation: Relation) -> [Comparison] {
-    var names: [ColumnID: String] = [:]
-    for output in scan.outputs where output.attribute >= 0 {
-      names[output.id] = relation.columns[output.attribute].name
-    }
-    var result: [Comparison] = []
-    for condition in conditions {
-      guard let (column, symbol, values) = condition.columnComparison, let name = names[column]
-      else { continue }
-      result.append(Comparison(column: name, symbol: symbol, values: values))
-    }
-    return result
-  }
-
-  /// Whether a partition can't hold any of the rows.
-  private func misses(_ bound: Partitioning.Bound?, _ limits: [Comparison], _ type: TypeID) -> Bool
-  {
-    for limit in limits {
-      switch bound {
-      case .list(let values):
-        let isHeld = values.contains { value in
-          limit.values.contains { Self.holds(value, limit.symbol, $0, type) }
-        }
-        if !isHeld { return true }
-      case .range(let from, let to):
-        if !limit.values.contains(where: {
-          Self.meets(from[0], to[0], isOne: from.count == 1, limit.symbol, $0, type)
-        }) {
-          return true
-        }
-      case .hash, .isDefault, nil: continue
-      }
-    }
-    return false
-  }
-
-  private static func holds(
-    _ value: SQLValue, _ symbol: String, _ constant: SQLValue, _ type: TypeID
-  ) -> Bool {
-    if value.isNull || constant.isNull { return false }
-    let order = ValueOrder.compare(value, constant, as: type)
-    return switch symbol {
-    case "=": order == 0
-    case "<": order < 0
-    case "<=": order <= 0
-    case ">": order > 0
-    default: order >= 0
-    }
-  }
-
-  /// Whether a range has values on the right side of a constant.
-  private static func meets(
-    _ from: Partitioning.Limit, _ to: Partitioning.Limit, isOne: Bool, _ symbol: String,
-    _ constant: SQLValue, _ type: TypeID
-  ) -> Bool {
-    if constant.isNull { return false }
-    func order(_ limit: Partitioning.Limit) -> Int {
-      switch limit {
-      case .minimum: -1
-      case .maximum: 1
-      case .value(let value): ValueOrder.compare(value, constant, as: type)
-      }
-    }
-    // With more columns in the key, the upper end's first one may itself be in the range.
-    let isBelowEnd = isOne ? order(to) > 0 : order(to) >= 0
-    return switch symbol {
-    case "=": order(from) <= 0 && isBelowEnd
-    case "<": order(from) < 0
-    case "<=": order(from) <= 0
-    default: isBelowEnd
-    }
-  }
-}
-
-extension BoundExpression {
-  /// `column op constant`, either way around, and `column = ANY (constants)`.
-  fileprivate var columnComparison: (ColumnID, String, [SQLValue])? {
-    switch self {
-    case .call(let call) where call.isOperator && call.arguments.count == 2:
-      let symbols = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
-      guard let flipped = symbols[call.name] else { return nil }
-      switch (call.arguments[0], call.arguments[1]) {
-      case (.column(let id, let type), .constant(let value, let other)) where type.id == other.id:
-        return (id, call.name, [value])
-      case (.constant(let value, let other), .column(let id, let type)) where type.id == other.id:
-        return (id, flipped, [value])
-      default: return nil
-      }
-    case .quantified(let quantified) where !quantified.isAll && quantified.call.name == "=":
-      guard case .column(let id, let type) = quantified.left,
-        case .constant(.array(let array), _) = quantified.array, array.elementType == type.id
-      else { return nil }
-      return (id, "=", array.elements)
-    default: return nil
-    }
+    return scans
   }
 }

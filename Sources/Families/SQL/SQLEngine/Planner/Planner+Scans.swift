@@ -13,7 +13,7 @@ extension Planner {
       origins[output.id] = (scan.relation, output.attribute)
     }
     if scan.includesChildren, session.catalog.hasChildren(relation.id) {
-      return try planFamily(relation, scan, conditions)
+      return try planFamily(relation, scan, conditions, wanted)
     }
     var named: Set<ColumnID> = []
     for condition in conditions { condition.collectDeep(into: &named) }

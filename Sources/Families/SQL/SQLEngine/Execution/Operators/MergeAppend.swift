@@ -1,0 +1,78 @@
+import EngineAPI
+
+/// Merges inputs that are sorted in the same way, and reads no more of them than it needs.
+///
+/// **Source:** PostgreSQL 15, `nodeMergeAppend.c`.
+struct MergeAppend: PlanOperator {
+  let inputs: [PlanNode]
+  /// Where the columns that it puts out are among those of each input.
+  let places: [[Int]]
+  let keys: [any Evaluator]
+  let order: KeyOrder
+
+  /// The next row of one input.
+  private final class Cursor {
+    let stream: BatchStream
+    let places: [Int]
+    var batch = Batch.single
+    var keys = Batch.single
+    var row = 0
+
+    init(_ stream: BatchStream, _ places: [Int]) { (self.stream, self.places) = (stream, places) }
+
+    var key: [SQLValue] { keys.row(row) }
+  }
+
+  func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    // The inputs that need another batch, and the others with the smallest key last.
+    var drained: [Cursor] = []
+    var queue: [Cursor] = []
+    for (input, places) in zip(inputs, places) {
+      drained.append(Cursor(try input.open(context), places))
+    }
+    return BatchStream { () throws(EngineError) in
+      try context.checkInterrupt()
+      for cursor in drained where try refill(cursor, context) { insert(cursor, into: &queue) }
+      drained = []
+      var output: Batch?
+      while drained.isEmpty, output?.isThin != false, let cursor = queue.popLast() {
+        let rows = takeRun(of: cursor, upTo: queue.last?.key)
+        if output?.append(cursor.batch, at: rows) == nil { output = cursor.batch.gathering(rows) }
+        if cursor.row < cursor.batch.count {
+          insert(cursor, into: &queue)
+        } else {
+          drained = [cursor]
+        }
+      }
+      return output
+    }
+  }
+
+  /// - Returns: false at the end of the input.
+  private func refill(_ cursor: Cursor, _ context: ExecutionContext) throws(EngineError) -> Bool {
+    while let batch = try cursor.stream.next()?.choosing(cursor.places) {
+      guard batch.count > 0 else { continue }
+      var columns: [ColumnVector] = []
+      for key in keys { columns.append(try key.evaluate(batch, context)) }
+      (cursor.batch, cursor.row) = (batch, 0)
+      cursor.keys = Batch(columns: columns, count: batch.count)
+      return true
+    }
+    return false
+  }
+
+  /// Takes the cursor's next row, and the rows after it that do not sort after a key.
+  private func takeRun(of cursor: Cursor, upTo limit: [SQLValue]?) -> [Int] {
+    let start = cursor.row
+    repeat {
+      cursor.row += 1
+    } while cursor.row < cursor.batch.count
+      && limit.map({ order.comparePrefix(cursor.key, $0) <= 0 }) ?? true
+    return Array(start..<cursor.row)
+  }
+
+  private func insert(_ cursor: Cursor, into queue: inout [Cursor]) {
+    let key = cursor.key
+    queue.insert(cursor, at: queue.partitionPoint { order.comparePrefix($0.key, key) > 0 })
+  }
+}
