@@ -32,8 +32,7 @@ struct IndexSeek {
   func run(_ frame: Frame, _ take: (UInt32) throws(EngineError) -> Bool) throws(EngineError) -> Bool
   {
     switch bounds {
-    case .equal(let value):
-      return try find(try frame.context.admit(try value(frame)), frame.store, take)
+    case .equal(let value): return try Self.find(value, in: index, frame, take)
     case .oneOf(let list):
       let values = try Lists.values(of: try frame.context.admit(try list(frame))) ?? []
       var found: [UInt32] = []
@@ -50,9 +49,12 @@ struct IndexSeek {
     }
   }
 
-  private func find(
-    _ value: GraphValue, _ store: GraphStore, _ take: (UInt32) throws(EngineError) -> Bool
+  /// An equality seek. It is static, so that a caller that runs it for each row copies no seek.
+  @inline(__always)
+  static func find(
+    _ value: Evaluator, in index: Int, _ frame: Frame, _ take: (UInt32) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
+    let (value, store) = (try frame.context.admit(try value(frame)), frame.store)
     if value.isNull { return true }
     if case .float(let number) = value, number.isNaN { return true }
     let wanted = StoredValue(value)

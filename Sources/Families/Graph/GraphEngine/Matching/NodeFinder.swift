@@ -14,6 +14,11 @@ extension QueryCompiler {
       }
       return { (frame, take) throws(EngineError) in try join.run(scan, frame, take) }
     case .seek(let seek):
+      if case .equal(let value) = seek.bounds {
+        return { [index = seek.index] (frame, take) throws(EngineError) in
+          try IndexSeek.find(value, in: index, frame, take)
+        }
+      }
       return { (frame, take) throws(EngineError) in try seek.run(frame, take) }
     case .seekNumber(let number):
       return { (frame, take) throws(EngineError) in

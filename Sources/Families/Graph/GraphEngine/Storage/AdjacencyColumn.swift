@@ -45,12 +45,16 @@ final class AdjacencyColumn {
   }
 
   /// - Parameter isNewest: no relationship has a higher ID, so the list need not be read.
+  @inline(__always)
   func insert(_ link: AdjacencyList.Link, at node: Int, isNewest: Bool) {
+    guard isNewest, !lists[node].hasPendingWork else { return insertInOrder(link, at: node) }
+    lists[node].insert(link, at: Int(lists[node].count), leaving: &outgrown)
+  }
+
+  private func insertInOrder(_ link: AdjacencyList.Link, at node: Int) {
     var list = lists[node]
     var index = Int(list.count)
-    if list.hasPendingWork || !isNewest, let last = list.links.last,
-      last.relationship >= link.relationship
-    {
+    if let last = list.links.last, last.relationship >= link.relationship {
       let sorted = list.links.partitionPoint { $0.relationship < link.relationship }
       if !list.hasPendingWork, index - sorted <= Self.moveCountMax {
         index = sorted

@@ -256,7 +256,7 @@ final class GraphStore {
       removeFromIndexes(id)
     }
     relationshipProperties[index].free()
-    relationshipProperties[index] = PropertyList(properties)
+    if !properties.isEmpty { relationshipProperties[index] = PropertyList(properties) }
     addToIndexes(id)
   }
 

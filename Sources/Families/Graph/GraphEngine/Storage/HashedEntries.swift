@@ -57,6 +57,7 @@ struct HashedEntries {
     return place
   }
 
+  @inline(__always)
   func find(_ hash: UInt64) -> Found {
     let slot = slots[place(of: hash)]
     return switch slot.use {

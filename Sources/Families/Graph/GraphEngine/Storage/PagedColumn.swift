@@ -21,8 +21,8 @@ struct PagedColumn<Value: BitwiseCopyable> {
   }
 
   subscript(number: Int) -> Value {
-    @inline(__always) get { address(of: number).pointee }
-    @inline(__always) nonmutating set { address(of: number).pointee = newValue }
+    @inline(__always) unsafeAddress { UnsafePointer(address(of: number)) }
+    @inline(__always) nonmutating unsafeMutableAddress { address(of: number) }
   }
 
   /// Makes the IDs of so many pages readable.
