@@ -101,6 +101,36 @@ import Testing
     func waitForInput(milliseconds: Int?) -> Bool { true }
   }
 
+  /// A pipe whose writer sends a text and then waits for the result.
+  final class WaitingInput: InputSource {
+    private let input: MemoryInput
+    private let wait: () -> Void
+    var sizeBytes: Int? { nil }
+
+    init(_ text: String, wait: @escaping () -> Void) {
+      (input, self.wait) = (MemoryInput(text), wait)
+    }
+
+    func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
+      let count = input.read(into: buffer)
+      if count == 0 { wait() }
+      return count
+    }
+
+    func waitForInput(milliseconds: Int?) -> Bool { false }
+  }
+
+  @Test(arguments: [3, 17, 100])
+  func `a complete statement runs before more input arrives`(lineCount: Int) {
+    let stage = Stage()
+    var outputs: [String] = []
+    let input = WaitingInput("set k \"" + String(repeating: "line\n", count: lineCount) + "\"\n") {
+      outputs.append(stage.output.text)
+    }
+    var runner = ScriptRunner(stage.console, source: input, name: "pipe")
+    check(runner.run() == .ok && outputs.first?.contains("OK") == true, "\(outputs)")
+  }
+
   /// An input that Ctrl-C cuts short.
   final class CutInput: InputSource {
     private let input: MemoryInput

@@ -38,10 +38,20 @@ public struct LineReader {
   }
 
   /// The end of the text after at least so many more bytes, whole lines only unless the input ends.
+  /// It may be fewer bytes if the input pauses, because the writer may be waiting for a result.
   mutating func extend(beyond lineEnd: Int, byAtLeast count: Int) -> Int {
     let have = lineEnd - start
     let wanted = have + max(1, count)
-    while end - start < wanted, fill() {}
+    // The caller scans the whole text again, so a longer text needs a longer pause.
+    let pauseMilliseconds = 10 + have / Self.bufferSizeBytes
+    while end - start < wanted {
+      if end - start > have, !isAtEnd, !source.waitForInput(milliseconds: pauseMilliseconds),
+        let last = buffer[(start + have)..<end].lastIndex(of: 0x0A)
+      {
+        return last + 1
+      }
+      guard fill() else { break }
+    }
     var searched = min(wanted - 1, end - start)
     while true {
       if let found = lineFeed(from: start + searched) { return found + 1 }

@@ -265,7 +265,8 @@ public struct ScriptRunner {
       let bytes = reader.buffer
       let start = reader.start
       let text = bytes.span.extracting(start..<windowEnd)
-      switch extent(of: text, in: conversation, isAtEnd: isAtEnd, windowEnd) {
+      let isLong = extensionCount > Self.singleLineCountMax
+      switch extent(of: text, in: conversation, isAtEnd: isAtEnd, isLong: isLong, windowEnd) {
       case .statement(let count), .statementUnlessContinued(let count):
         if let end = commandEnd(from: start + count, windowEnd),
           !isOver(text.extracting(0..<count), in: conversation)
@@ -332,12 +333,15 @@ public struct ScriptRunner {
   }
 
   /// Finds the end of the first statement in a text.
+  /// - Parameter isLong: a pause does not end it, since a program may still be writing its lines.
   private mutating func extent(
-    of text: Span<UInt8>, in conversation: HostedSession, isAtEnd: Bool, _ windowEnd: Int
+    of text: Span<UInt8>, in conversation: HostedSession, isAtEnd: Bool, isLong: Bool,
+    _ windowEnd: Int
   ) -> StatementExtent {
     let extent = conversation.session.extent(of: text, isAtEnd: isAtEnd)
     guard case .statementUnlessContinued(let count) = extent else { return extent }
-    return reader.hasMore(beyond: windowEnd) ? .incomplete : .statement(byteCount: count)
+    let mayContinue = isLong && !isAtEnd || reader.hasMore(beyond: windowEnd)
+    return mayContinue ? .incomplete : .statement(byteCount: count)
   }
 
   /// Counts the lines that have been passed, if errors are to be placed in one.
