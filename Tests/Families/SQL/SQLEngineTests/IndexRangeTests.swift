@@ -106,6 +106,9 @@ import Testing
       #expect(harness.run("EXPLAIN " + partitioned).contains("Merge Append"), "\(query)")
       #expect(harness.run(partitioned) == harness.run(query.replacing("@", with: "plain")))
     }
+    _ = harness.run("SELECT * FROM t WHERE a > '3' ORDER BY a, id LIMIT 5")
+    let reasons = harness.run("why")
+    #expect(reasons.ranges(of: "looks up a:").count == 3, "\(reasons)")
     // The parent has no index, so its rows are sorted.
     for statement in [
       "CREATE TABLE child () INHERITS (plain)", "CREATE INDEX ON child (id)",

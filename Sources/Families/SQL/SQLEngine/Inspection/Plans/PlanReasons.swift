@@ -138,7 +138,7 @@ struct PlanReasons {
     }
     let unused = unusedIndexes(of: node, relation)
     guard unused.isEmpty else { return unused + (early.map { [$0] } ?? []) }
-    let columns = names(in: conditions, of: relation).joined(separator: " or ")
+    let columns = names(in: conditions, of: node).joined(separator: " or ")
     let reason =
       relation.indexes.isEmpty
       ? "the table has no index"
@@ -180,13 +180,13 @@ struct PlanReasons {
     }
   }
 
-  private func names(in conditions: [BoundExpression], of relation: Relation) -> [String] {
+  /// The scan's own columns are used, because all partitions of a table share their column IDs.
+  private func names(in conditions: [BoundExpression], of node: PlanNode) -> [String] {
+    guard let relation = relation(of: node), let scan = node.detail.target?.scan else { return [] }
     var ids: Set<ColumnID> = []
     for condition in conditions { condition.collectColumns(into: &ids) }
     let attributes = Set(
-      ids.compactMap { last.plan.columnSources[$0] }.filter {
-        $0.relation == relation.id && $0.attribute >= 0
-      }.map(\.attribute))
+      scan.outputs.filter { ids.contains($0.id) && $0.attribute >= 0 }.map(\.attribute))
     return attributes.sorted().map { relation.columns[$0].name }
   }
 
@@ -200,7 +200,7 @@ struct PlanReasons {
     let index = detail.index?.name ?? node.inputs.first?.detail.index?.name ?? "the index"
     let conditions =
       detail.indexConditions.isEmpty ? detail.recheckConditions : detail.indexConditions
-    let columns = names(in: conditions, of: relation).joined(separator: ", ")
+    let columns = names(in: conditions, of: node).joined(separator: ", ")
     guard detail.indexOrder.isEmpty else {
       return ["\(index) returns the nearest vectors first, which avoids a sort"]
     }
@@ -217,7 +217,7 @@ struct PlanReasons {
     }
     var sentences = [sentence]
     if !detail.filter.isEmpty {
-      let rest = names(in: detail.filter, of: relation).joined(separator: ", ")
+      let rest = names(in: detail.filter, of: node).joined(separator: ", ")
       sentences.append(
         "a filter on \(rest) is then applied to each row, leaving an estimated "
           + rows(node))
