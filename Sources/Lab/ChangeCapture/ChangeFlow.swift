@@ -273,7 +273,9 @@ public struct ChangeFlow: Sendable {
       if try source.shape(databases) != shape { stations[0].waitingCount += 1 }
       let end = try topic.newest(databases).map { $0.offset + 1 } ?? 0
       for (index, target) in targets.enumerated() {
-        stations[index + 2].waitingCount = max(0, end - (try target.place(shape, databases) ?? 0))
+        do throws(EngineError) {
+          stations[index + 2].waitingCount = max(0, end - (try target.place(shape, databases) ?? 0))
+        } catch { stations[index + 2].fault = error.message }
       }
     } catch { stations[0].fault = stations[0].fault ?? error.message }
     return FlowSnapshot(table: shape.table, way: source.way, stations: stations)

@@ -228,6 +228,8 @@ import WideColumnFamily
     #expect((1200...3600).contains(Int(counts[0][0] ?? "") ?? 0), "\(counts)")
     _ = try databases.run("SET flow:app 50", in: "kv")
     #expect(flow.snapshot(databases).stations.map(\.waitingCount) == [0, 0, 1150])
+    _ = try databases.run("SET flow:app mine", in: "kv")
+    #expect(flow.snapshot(databases).claim?.words.hasPrefix("delivery to kv has stopped") == true)
   }
 
   @Test func `a snapshot that an earlier release began skips no row`() throws {
