@@ -65,7 +65,7 @@ extension Binder {
   /// The fields of a composite value; nil if it is none, or nobody knows.
   func fields(of value: BoundExpression) -> [TypeInfo.Field]? {
     if case .row(_, let fields, _) = value { return fields }
-    if case .call(let call) = value, !call.outputs.isEmpty { return call.outputs }
+    if case .call(let call) = value, !call.outputs.isEmpty { return fields(of: call) }
     if case .parameter(let number, _) = value,
       let fields = variables?.fields(ofParameter: number)
     {
@@ -74,15 +74,24 @@ extension Binder {
     if case .column(let id, _) = value, let set = level.sets.first(where: { $0.id == id }),
       case .call(let call) = set.expression, !call.outputs.isEmpty
     {
-      return call.outputs
+      return fields(of: call)
     }
     if case .column(let id, .record) = value, let fields = recordFields[id] { return fields }
-    guard let info = typeInfo(value.type) else { return nil }
-    if case .composite(let fields) = info.kind { return fields }
-    if case .domain(let base) = info.kind, case .composite(let fields)? = typeInfo(base)?.kind {
-      return fields
+    return fields(ofType: value.type)
+  }
+
+  /// The output parameters of a call, or the fields of its only one if that is composite.
+  private func fields(of call: BoundCall) -> [TypeInfo.Field] {
+    fields(ofType: call.types.result) ?? call.outputs
+  }
+
+  /// The fields of a composite type, or of a domain over one.
+  func fields(ofType type: SQLType) -> [TypeInfo.Field]? {
+    switch typeInfo(type)?.kind {
+    case .composite(let fields): fields
+    case .domain(let base): fields(ofType: base)
+    default: nil
     }
-    return nil
   }
 
   func bindField(_ base: Expression, _ name: Identifier) throws(EngineError) -> BoundExpression {

@@ -325,9 +325,11 @@ extension Binder {
       return (columns, true)
     }
     if let fields = fields(of: call), !fields.isEmpty {
-      let isOne = fields.count == 1 && call.type.id != .record
+      // A single output parameter names a scalar, but a row type with one field is still a row.
+      let isComposite =
+        fields.count > 1 || call.type.id == .record || self.fields(ofType: call.type) != nil
       return (
-        fields.map { PlanColumn(id: newColumn(), name: $0.name, type: $0.type) }, !isOne
+        fields.map { PlanColumn(id: newColumn(), name: $0.name, type: $0.type) }, isComposite
       )
     }
     if call.type.id == .record {

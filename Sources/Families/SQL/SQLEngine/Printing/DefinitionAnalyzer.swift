@@ -156,9 +156,8 @@ final class DefinitionAnalyzer {
   }
 
   func fields(of expression: TypedExpression) -> [TypeInfo.Field]? {
-    if let fields = expression.fields { return fields }
     let base = session.access.baseType(of: expression.type)
-    guard case .composite(let fields)? = session.access.typeInfo(base.id)?.kind else { return nil }
-    return fields
+    if case .composite(let fields)? = session.access.typeInfo(base.id)?.kind { return fields }
+    return expression.fields
   }
 }
