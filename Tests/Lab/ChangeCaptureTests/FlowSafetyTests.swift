@@ -102,6 +102,34 @@ import WideColumnFamily
     #expect(try counts() == [1, 1, 1, 1])
   }
 
+  /// A snapshot reads 100 rows at a time, and continues after the last key.
+  @Test(arguments: [
+    ("int", "n"), ("float8", "n * 0.1"), ("numeric", "1e30 + n / 1000.0"), ("char(4)", "n"),
+    ("bit(8)", "n::bit(8)"), ("jsonb", "to_jsonb(n::text)"), ("text", #"'\''"' || n"#),
+    ("pair", "ROW(n, 'a b')::pair"), ("int[]", "('[0:0]={' || n || '}')::int[]"),
+  ])
+  func `a snapshot sends every row once, whatever its key`(type: String, key: String) throws {
+    try run(
+      "sql CREATE TYPE pair AS (a int, b text)", "sql CREATE DOMAIN required AS int NOT NULL",
+      "sql CREATE TABLE t (id \(type) PRIMARY KEY\(type == "int" ? "" : ", v required DEFAULT 1"))",
+      "sql INSERT INTO t (id) SELECT \(key) FROM generate_series(1, 110) n")
+    var flow = try ChangeFlow(from: "sql", "t", to: ["kv"], among: databases.families)
+    try flow.begin(databases)
+    advance(&flow)
+    #expect(flow.snapshot(databases).stations.map(\.changeCount) == [0, 110, 110])
+    #expect(try keys().count == 110)
+  }
+
+  @Test func `a snapshot that cannot advance stops`() throws {
+    try run(
+      "sql CREATE TABLE t (id float8 PRIMARY KEY)", "sql SET extra_float_digits = -14",
+      "sql INSERT INTO t SELECT 1 + n * 0.001 FROM generate_series(1, 110) n")
+    var flow = try ChangeFlow(from: "sql", "t", to: ["kv"], among: databases.families)
+    try flow.begin(databases)
+    flow.advance(databases)
+    #expect(flow.snapshot(databases).claim?.words.contains("cannot continue") == true)
+  }
+
   @Test(arguments: captures)
   func `TRUNCATE deletes only the rows that the flow wrote`(capture: ChangeFlow.Capture) throws {
     try run("sql CREATE TABLE t AS SELECT generate_series(1, 130) id")

@@ -9,7 +9,7 @@ import EngineAPI
 /// A row of `flow_positions` says how far it is:
 ///
 ///     emptying:   last = []              a truncation, where targets have an earlier snapshot
-///     reading:    last = [{"id": 70}]    all rows, in the order of the primary key's index
+///     reading:    last = ["70"]          all rows, in the order of the primary key's index
 ///     following:  last is null           what has been committed since reading began
 ///
 /// A row that changes while all are read comes twice, the newer one last. The slot keeps the log
@@ -31,9 +31,9 @@ struct LogSource: ChangeSource {
     var relation: String
     /// Of the last change that was told.
     var number: Int
-    /// The key of the last row that was read, in an array; nil when all have been. Reading starts
-    /// at the first row if this is an object: `{}`, or the key that an earlier release stored,
-    /// which may have read the rows in another order.
+    /// The key of the last row that was read, as an array of its columns' texts; nil when all have
+    /// been. Reading starts at the first row if this is an object: `{}`, or the key that an earlier
+    /// release stored, which may have read the rows in another order.
     var last: String?
   }
 
@@ -113,25 +113,36 @@ struct LogSource: ChangeSource {
   private func rows(
     behind last: String, _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
-    let names = try SQLTable(name: table).keyColumns(databases)
-    let columns = names.map { "t." + SQLTable.quoted($0) }
-    let keys = columns.joined(separator: ", ")
+    let columns = try SQLTable(name: table).keyColumns(databases)
+    let names = columns.map(\.name)
+    let keys = names.map { "t." + SQLTable.quoted($0) }.joined(separator: ", ")
     var behind = ""
-    if last.hasPrefix("[") {
-      // A subquery for each column, because the index cannot serve one that returns a row.
-      let record = "jsonb_populate_record(NULL::\(table), \(SQLTable.literal(last))::jsonb -> 0) t"
-      let values = columns.map { "(SELECT \($0) FROM \(record))" }.joined(separator: ", ")
-      behind = " WHERE (\(keys)) > (\(values))"
+    if case .array(let texts) = try Self.parsed(last) {
+      let values = zip(texts, columns).map {
+        "\(SQLTable.literal($0.stringValue ?? ""))::\($1.type)"
+      }
+      behind = " WHERE (\(keys)) > (\(values.joined(separator: ", ")))"
     }
     let found = try databases.rows(
-      "SELECT \(SQLTable.key(names, of: "t")), to_json(t.*) FROM \(table) t\(behind)"
+      "SELECT \(SQLTable.key(names, of: "t")), to_json(t.*), \(keys) FROM \(table) t\(behind)"
         + " ORDER BY \(keys) LIMIT \(countMax)", in: family)
-    return try found.enumerated().map { (index, row) throws(EngineError) in
-      let key = try Self.members(row[0])
-      return Change(
-        number: position.number + index + 1, .read, key: key, row: try Self.members(row[1]),
-        place: "last = " + SQLTable.literal(JSON.array([.object(key)]).serialized()))
+    var changes: [Change] = []
+    for row in found {
+      changes.append(
+        Change(
+          number: position.number + changes.count + 1, .read, key: try Self.members(row[0]),
+          row: try Self.members(row[1])))
     }
+    guard let row = found.last else { return [] }
+    let next = JSON.array(row.dropFirst(2).map { .string($0 ?? "") })
+    // Text can be inexact, as that of a float is with a low extra_float_digits.
+    guard try next != Self.parsed(last) else {
+      throw EngineError(
+        "flow", .usage, "the snapshot of \(table) cannot continue after the key \(last)",
+        hint: "The key's text is not exact. Check the setting extra_float_digits.")
+    }
+    changes[changes.count - 1].place = "last = " + SQLTable.literal(next.serialized())
+    return changes
   }
 
   /// What has been committed since.

@@ -27,16 +27,17 @@ struct SQLTable {
 
   /// The columns of the primary key, in the order of its index.
   /// - Throws: `usage` if it has none.
-  func keyColumns(_ databases: any Databases) throws(EngineError) -> [String] {
+  func keyColumns(_ databases: any Databases) throws(EngineError) -> [(name: String, type: String)]
+  {
     let rows = try databases.rows(
       """
-      SELECT a.attname FROM pg_index i
+      SELECT a.attname, format_type(a.atttypid, a.atttypmod) FROM pg_index i
       JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
       WHERE i.indrelid = \(Self.literal(name))::regclass AND i.indisprimary
       ORDER BY array_position(i.indkey::int2[], a.attnum)
       """, in: "sql")
     guard !rows.isEmpty else { throw missingKey }
-    return rows.map { $0[0] ?? "" }
+    return rows.map { ($0[0] ?? "", $0[1] ?? "") }
   }
 
   private var missingKey: EngineError {
