@@ -1,0 +1,130 @@
+import EngineAPI
+
+/// Joins that go row by row: the inner side is scanned, or looked up in an index.
+extension Planner {
+  func loopJoin(_ task: JoinTask) -> Method? {
+    let (left, right) = (task.left.node, task.right.node)
+    let penalty = PlannerSettings.penalty(settings.allowsNestedLoop)
+    let isMaterialized = left.facts.rows > 1 && settings.allowsMaterialize
+    let rescan =
+      isMaterialized
+      ? right.facts.rows * settings.operation : max(right.facts.cost, 0.01)
+    let first = right.facts.cost + (isMaterialized ? 2 * settings.operation * right.facts.rows : 0)
+    let tests =
+      left.facts.rows * right.facts.rows
+      * (settings.row + settings.operation * Double(task.on.count))
+    // A semi join stops at the first partner, half of the way on average.
+    let share = task.kind == .semi ? 0.5 : 1
+    return Method(
+      start: left.facts.startCost + right.facts.startCost + penalty,
+      cost: left.facts.cost + first + max(0, left.facts.rows - 1) * rescan * share + tests * share
+        + penalty
+    ) { () throws(EngineError) in
+      let inner: PlanNode
+      if isMaterialized {
+        let materialize = self.passing(right, "Materialize")
+        materialize.facts.cost = first
+        inner = materialize
+      } else {
+        inner = right
+      }
+      let node = try self.joinNode("Nested Loop", task, left, inner, .loop)
+      node.detail.joinFilter = task.on
+      return node
+    }
+  }
+
+  /// A nested loop whose inner side is looked up in an index.
+  func indexLoop(_ task: JoinTask) throws(EngineError) -> Method? {
+    guard [.inner, .left, .semi, .anti].contains(task.kind) else { return nil }
+    let left = task.left.node
+    guard
+      let inner = try lookups(
+        task.right, task.on, task.left.columns, loops: left.facts.rows,
+        isHalf: task.kind == .semi || task.kind == .anti)
+    else { return nil }
+    let share = task.kind == .semi || task.kind == .anti ? 0.6 : 1
+    let cost =
+      left.facts.cost + left.facts.rows * inner.facts.cost * share
+      + task.pairs * settings.row + PlannerSettings.penalty(settings.allowsNestedLoop)
+    return Method(
+      start: left.facts.startCost + inner.facts.startCost
+        + PlannerSettings.penalty(settings.allowsNestedLoop), cost: cost
+    ) { () throws(EngineError) in
+      let node = try self.indexLoopNode(task, left, inner)
+      node.facts.order = left.facts.order
+      node.facts.fixed = left.facts.fixed
+      return node
+    }
+  }
+
+  /// A semi join as an inner join from the distinct keys of its right side, which can then be
+  /// looked up in its left side. Scans are fast, so this is tried only for few keys.
+  func withDistinctKeys(_ task: JoinTask) throws(EngineError) -> JoinTask? {
+    guard task.kind == .semi, task.rest.isEmpty, !task.rightKeys.isEmpty,
+      task.right.node.facts.rows * 100 < task.left.node.facts.rows
+    else { return nil }
+    var columns: [ColumnID] = []
+    for (left, right) in zip(task.leftKeys, task.rightKeys) {
+      guard case .column(let id, _) = right, type(of: id) == right.type.comparedAs,
+        left.type.collation?.ofColumn == right.type.collation?.ofColumn
+      else { return nil }
+      columns.append(id)
+    }
+    let keys = JoinSide(
+      node: try planDistinct(task.right.node, columns), columns: task.right.columns)
+    var inner = JoinTask(
+      .inner, keys, task.left, task.on, keeping: task.kept.subtracting(keys.columns))
+    (inner.rows, inner.pairs) = (task.rows, task.rows)
+    return inner
+  }
+
+  private func indexLoopNode(_ task: JoinTask, _ left: PlanNode, _ inner: PlanNode)
+    throws(EngineError) -> PlanNode
+  {
+    let node: PlanNode
+    if let reading = inner.reading,
+      let probe = try lookupProbe(reading, left.outputs)
+    {
+      let right = reading.reading.outputs.map(\.id)
+      let shape = JoinShape(
+        left: left.outputs, right: right, kept: task.kept, tested: Self.named(in: reading.rest),
+        isHalf: task.kind == .semi || task.kind == .anti)
+      let residual = try ExpressionCompiler(shape.pairs, self).compile(
+        ifAny: BoundExpression.conjunction(reading.rest))
+      let operation = LookupJoin(
+        kind: task.kind, probe: probe, reading: reading.reading, residual: residual, shape: shape,
+        outer: left, inner: inner)
+      node = PlanNode("Nested Loop", shape.outputs, inputs: [left, inner], running: operation)
+    } else {
+      node = loopNode(task, left, inner)
+    }
+    node.detail.join = task.kind
+    return node
+  }
+
+  /// The probe over the left side's columns, if each of its rows is one lookup. A scan that may be
+  /// told to look at one row alone is left to itself.
+  private func lookupProbe(_ reading: IndexReading, _ left: [ColumnID]) throws(EngineError)
+    -> IndexProbe?
+  {
+    let marks = [TableScan.System.version, TableScan.System.address]
+    let isLocked = reading.reading.table.scan.outputs.contains {
+      marks.contains($0.attribute) && needed.contains($0.id)
+    }
+    guard !isLocked, !reading.path.isBackward else { return nil }
+    let probe = try IndexProbe(reading.path, ExpressionCompiler(left, self))
+    return probe.isSingleLookup ? probe : nil
+  }
+
+  /// The inner side runs once for each row of the outer one.
+  private func loopNode(_ task: JoinTask, _ left: PlanNode, _ inner: PlanNode) -> PlanNode {
+    let shape = JoinShape(
+      left: left.outputs, right: inner.outputs, kept: task.kept, tested: [],
+      isHalf: task.kind == .semi || task.kind == .anti)
+    let bound = left.outputs.enumerated().map { (place: $0.offset, id: $0.element) }
+    let operation = RowLoop(
+      kind: task.kind, outer: left, inner: inner, shape: shape, condition: nil, bound: bound)
+    return PlanNode("Nested Loop", shape.outputs, inputs: [left, inner], running: operation)
+  }
+}
