@@ -50,8 +50,7 @@ extension EngineHost {
   private func replay(
     _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?
   ) throws(EngineError) {
-    let names = journal.sessionNames
-    let name = event.session < names.count ? names[event.session] : HostedSession.mainName
+    let name = journal.sessionNames[event.session] ?? HostedSession.mainName
     // Housekeeping lets time act first, as a statement does.
     if event.isStep, event.kind != .open, event.payload == .none { try? engine.advance() }
     switch event.kind {

@@ -165,6 +165,7 @@ public final class EngineHost {
         journal.record(.open, isStep: true, by: origin(number, isStep: true))
         journal.markLastIdle()
       }
+      journal.release(session: name)
       throw error
     }
   }
@@ -180,6 +181,7 @@ public final class EngineHost {
 
   public func close(_ conversation: HostedSession) {
     journal.record(.close, isStep: false, by: origin(conversation.journalNumber, isStep: false))
+    journal.release(session: conversation.name)
     remove(conversation)
   }
 

@@ -149,6 +149,36 @@ import Testing
     check(stage.answer("toy/B where") == "place\n", "a session from the preamble")
   }
 
+  @Test func `the name of a closed session is forgotten with its events`() throws {
+    let stage = Stage()
+    let host = try stage.workbench.host(0)
+    for value in 1...2 {
+      _ = stage.answer("toy/B set k \(value)")
+      host.close(try host.hostedSession(named: "B"))
+    }
+    _ = stage.answer("set k 3")
+    _ = stage.answer("\\undo")
+    check(stage.answer("get k") == "2\n", "both sessions of one name are replayed")
+    host.close(try host.hostedSession(named: "C"))
+    host.journal.giveUp("test")
+    host.close(try host.hostedSession(named: "D"))
+    check(!host.journal.sessionNames.values.contains { $0 == "C" || $0 == "D" }, "no name is left")
+  }
+
+  @Test func `names of closed sessions count toward the size of the history`() {
+    var history = UndoHistory()
+    let (count, clock) = (UndoHistory.sizeBytesMax / 64 / 8, StatementClock())
+    for image in 0..<10 {
+      history.begin(
+        image: DiskImage(), seed: 0, enginePreamble: [], sessions: [], clock: clock, cause: nil)
+      for name in (0..<count).lazy.map({ "\(image).\($0)" }) {
+        _ = history.number(ofSession: name)
+        history.release(session: name)
+      }
+    }
+    checkEqual(history.sessionNames.count, 8 * count, "names")
+  }
+
   @Test func `going back is exact where images have been given up`() throws {
     let stage = Stage()
     let host = try stage.workbench.host(0)

@@ -123,8 +123,7 @@ extension UndoHistory {
 
   /// The session that ran the step; nil for a workbench command.
   public func session(of undone: UndoneStep) -> String? {
-    guard let first = firstEvent(of: undone), first.session < sessionNames.count else { return nil }
-    return sessionNames[first.session]
+    firstEvent(of: undone).flatMap { sessionNames[$0.session] }
   }
 
   private func firstEvent(of undone: UndoneStep) -> Event? {

@@ -27,9 +27,13 @@ extension UndoHistory {
     /// By event, for the statements that read the elapsed time.
     var elapsedTimes: [Int: ElapsedTimes] = [:]
     var elapsedSizeBytes = 0
+    /// The numbers of sessions that have no event after this segment.
+    var closedSessions: [Int] = []
 
     /// The approximate size in memory, without the image.
-    var sizeBytes: Int { 256 + bytes.count + offsets.count * 4 + elapsedSizeBytes }
+    var sizeBytes: Int {
+      256 + bytes.count + offsets.count * 4 + elapsedSizeBytes + closedSessions.count * 64
+    }
   }
 }
 

@@ -14,7 +14,7 @@ import EngineAPI
 /// An event in a segment's bytes:
 ///
 ///     kind and flags   1 byte
-///     session          varint, an index into `sessionNames`
+///     session          varint, a key of `sessionNames`
 ///     step             varint, see ``StepNumbers``
 ///     milliseconds     signed varint, since the event before
 ///     payload          by kind: length and bytes, or a count of words and each
@@ -25,6 +25,7 @@ import EngineAPI
 ///    what is older is forgotten, image by image, so memory stays flat however long a script runs.
 /// 3. Step numbers never fall.
 /// 4. The first segment has its image.
+/// 5. A closed session's name is kept as long as its events, and its number is not used again.
 public struct UndoHistory {
   /// A segment takes no more events than this before it asks for the next image.
   public static let eventCountPerImage = 16_384
@@ -74,8 +75,10 @@ public struct UndoHistory {
   }
 
   public private(set) var segments: [Segment] = []
-  public private(set) var sessionNames: [String] = []
+  public private(set) var sessionNames: [Int: String] = [:]
+  /// Of the sessions that have not been closed.
   private var sessionNumbers: [String: Int] = [:]
+  private var nextSessionNumber = 0
   /// Why nothing is recorded, nil if it is.
   public private(set) var unavailable: String?
   /// The newest step of which something has been forgotten.
@@ -135,9 +138,19 @@ public struct UndoHistory {
   /// The number of a session in events.
   mutating func number(ofSession name: String) -> Int {
     if let known = sessionNumbers[name] { return known }
-    sessionNumbers[name] = sessionNames.count
-    sessionNames.append(name)
-    return sessionNames.count - 1
+    defer { nextSessionNumber += 1 }
+    (sessionNumbers[name], sessionNames[nextSessionNumber]) = (nextSessionNumber, name)
+    return nextSessionNumber
+  }
+
+  /// Notes that a session has had its last event.
+  mutating func release(session name: String) {
+    guard let number = sessionNumbers.removeValue(forKey: name) else { return }
+    if isRecording {
+      segments[segments.count - 1].closedSessions.append(number)
+    } else {
+      sessionNames[number] = nil
+    }
   }
 
   // Recording.
@@ -252,13 +265,16 @@ public struct UndoHistory {
   /// Forgets everything; nothing is recorded until the next segment begins.
   mutating func giveUp(_ reason: String) {
     forgottenStep = newestStep ?? forgottenStep
+    for number in segments.flatMap(\.closedSessions) { sessionNames[number] = nil }
     segments = []
     unavailable = reason
   }
 
   /// Discards the undone events after a position.
   mutating func cut(at position: Position) {
+    let closed = segments[(position.segment + 1)...].flatMap(\.closedSessions)
     segments.removeSubrange((position.segment + 1)...)
+    segments[position.segment].closedSessions += closed
     let offsets = segments[position.segment].offsets
     if position.event < offsets.count {
       segments[position.segment].bytes.removeSubrange(Int(offsets[position.event])...)
@@ -284,6 +300,7 @@ public struct UndoHistory {
   private mutating func dropFirst() {
     repeat {
       let first = segments.removeFirst()
+      for number in first.closedSessions { sessionNames[number] = nil }
       (forgottenStep, spareBytes) = (first.newestStep ?? forgottenStep, first.bytes)
     } while segments[0].image == nil
   }

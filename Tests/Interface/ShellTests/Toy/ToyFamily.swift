@@ -40,7 +40,9 @@ final class ToyEngine: Engine {
   let environment: Environment
   let family: String
   let log: any DiskFile
-  var entries: [String: Entry] = [:]
+  private(set) var entries: [String: Entry] = [:]
+  /// Of the entries that expire, so that a statement does not visit the others.
+  private var expirations: [String: Int64] = [:]
   var sessions: [String: ToySession] = [:]
   var waiters: [Waiter] = []
   var events = EventQueue()
@@ -70,6 +72,7 @@ final class ToyEngine: Engine {
         }
       }
     } catch { throw .device(error) }
+    expirations = entries.compactMapValues(\.expiresAt)
   }
 
   func openSession(named name: String) -> any Session {
@@ -80,8 +83,7 @@ final class ToyEngine: Engine {
 
   func advance() throws(EngineError) {
     let now = environment.time.nowMilliseconds
-    for key in entries.keys.sorted() {
-      guard let deadline = entries[key]?.expiresAt, deadline <= now else { continue }
+    for (key, deadline) in expirations.sorted(by: { $0.key < $1.key }) where deadline <= now {
       remove(key)
     }
     for waiter in waiters where waiter.deadline.map({ $0 <= now }) ?? false {
@@ -91,7 +93,7 @@ final class ToyEngine: Engine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    let all = entries.values.compactMap(\.expiresAt) + waiters.compactMap(\.deadline)
+    let all = expirations.values + waiters.compactMap(\.deadline)
     return all.min()
   }
 
@@ -145,7 +147,7 @@ final class ToyEngine: Engine {
   // Changes.
 
   func put(_ key: String, _ entry: Entry) {
-    entries[key] = entry
+    (entries[key], expirations[key]) = (entry, entry.expiresAt)
     append("\(key)\t\(entry.value)\t\(entry.expiresAt.map(String.init) ?? "")\n")
     guard let index = waiters.firstIndex(where: { $0.key == key }) else { return }
     let waiter = waiters.remove(at: index)
@@ -155,7 +157,7 @@ final class ToyEngine: Engine {
   }
 
   func remove(_ key: String) {
-    entries[key] = nil
+    (entries[key], expirations[key]) = (nil, nil)
     append("\(key)\n")
   }
 
