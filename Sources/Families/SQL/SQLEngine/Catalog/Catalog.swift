@@ -267,9 +267,8 @@ struct Catalog {
 
   /// All objects, oldest first.
   var sorted: [CatalogObject] {
-    Set(tables.objects.keys).union(SystemTables.definitions.keys).sorted().compactMap {
-      objects[$0]
-    }
+    let stored = tables.objects.keys.filter { SystemTables.definitions[$0] == nil }
+    return (SystemTables.sortedIDs + stored).sorted().compactMap { objects[$0] }
   }
 
   /// The relations that users have made, oldest first.

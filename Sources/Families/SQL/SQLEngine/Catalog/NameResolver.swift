@@ -23,7 +23,11 @@ struct NameResolver {
   /// The schemas of `search_path` that exist, and in which the role may look names up.
   var listedSchemas: [ObjectID] {
     var found: [ObjectID] = []
-    for name in Self.names(inList: session.setting("search_path") ?? "public") {
+    let text = session.setting("search_path") ?? "public"
+    if text != session.parsedSearchPath.text {
+      session.parsedSearchPath = (text, Self.names(inList: text))
+    }
+    for name in session.parsedSearchPath.names {
       guard let id = schema(named: name == "$user" ? session.roles.currentUser : name),
         !found.contains(id),
         session.privileges.maySee(id)

@@ -71,6 +71,8 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   let journal = StatementJournal()
   /// The statement that runs, or waits; nil between statements.
   var run: StatementRun?
+  /// The last value of `search_path` that was used, since every unqualified name needs it.
+  var parsedSearchPath: (text: String, names: [String]) = ("", [])
   /// Statements that drivers have sent last.
   let drivers = DriverStatements()
   /// How a driver wants values; nil for how people read them.

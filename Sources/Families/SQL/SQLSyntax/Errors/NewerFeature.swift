@@ -24,23 +24,37 @@ public struct NewerFeature: Sendable {
     return advice.isEmpty ? fact : "\(fact) \(advice)"
   }
 
+  /// Each part of a message that indicates a feature, and what the statement must contain as well.
+  private static let signs: [(fragment: [UInt8], required: [UInt8]?, hint: String)] = all.flatMap {
+    feature in
+    feature.patterns.flatMap { pattern in
+      let parts = pattern.split(separator: "&")
+      let required = parts.dropFirst().first.map { Array($0.utf8) }
+      return feature.fragments(of: parts[0]).map {
+        (Array($0.utf8), required, feature.hint(for: pattern))
+      }
+    }
+  }
+
   /// The error with a hint, if its message is about a newer feature.
   public static func explained(_ error: EngineError, in statement: Span<UInt8>) -> EngineError {
     guard ["42", "22", "0A"].contains(error.code.prefix(2)) else { return error }
-    let message = Array(error.message.utf8.prefix(200))
-    for feature in all {
-      for pattern in feature.patterns {
-        let parts = pattern.split(separator: "&")
-        guard feature.fragments(of: parts[0]).contains(where: { message.holds($0) }),
-          parts.count == 1
-            || statement.withUnsafeBufferPointer({ Array($0) }).holds(String(parts[1]))
-        else { continue }
-        var explained = error
-        explained.hint = feature.hint(for: pattern)
-        return explained
+    let message = lowercased(error.message.utf8.prefix(200))
+    for sign in signs where message.holds(sign.fragment) {
+      if let required = sign.required,
+        !statement.withUnsafeBufferPointer({ lowercased($0) }).holds(required)
+      {
+        continue
       }
+      var explained = error
+      explained.hint = sign.hint
+      return explained
     }
     return error
+  }
+
+  private static func lowercased(_ text: some Sequence<UInt8>) -> [UInt8] {
+    text.map { $0 &- 0x41 < 26 ? $0 | 0x20 : $0 }
   }
 
   /// The parts of messages that say that a name is unknown.
@@ -128,11 +142,18 @@ public struct NewerFeature: Sendable {
 }
 
 extension [UInt8] {
-  /// Whether the text contains a lowercase part, in any case.
-  fileprivate func holds(_ part: String) -> Bool {
-    let bytes = Array(part.utf8)
-    return indices.contains { start in
-      self[start...].starts(with: bytes) { ($0 &- 0x41 < 26 ? $0 | 0x20 : $0) == $1 }
+  fileprivate func holds(_ part: [UInt8]) -> Bool {
+    withUnsafeBytes { text in
+      var start = 0
+      while let found = ByteSearch.firstIndex(of: part[0], in: text, from: start),
+        found + part.count <= text.count
+      {
+        var count = 1
+        while count < part.count, text[found + count] == part[count] { count += 1 }
+        if count == part.count { return true }
+        start = found + 1
+      }
+      return false
     }
   }
 }

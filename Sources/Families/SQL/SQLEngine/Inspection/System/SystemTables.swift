@@ -85,6 +85,7 @@ enum SystemTables {
 
   /// Every catalog has them, without holding them.
   static let definitions: [ObjectID: Relation] = byID.mapValues(\.definition)
+  static let sortedIDs = byID.keys.sorted()
 
   fileprivate static let constants = byID.mapValues(\.constants)
 
