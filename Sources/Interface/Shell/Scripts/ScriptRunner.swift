@@ -294,12 +294,10 @@ public struct ScriptRunner {
         reader.consume(to: windowEnd)
         countLines(bytes, start..<windowEnd)
         return true
+      case .incomplete where isAtEnd:
+        defer { reader.consume(to: windowEnd) }
+        return fail(.incompleteStatement())
       case .incomplete:
-        guard !isAtEnd else {
-          let isGoingOn = fail(.incompleteStatement())
-          reader.consume(to: windowEnd)
-          return isGoingOn
-        }
         windowEnd = reader.extend(
           beyond: windowEnd,
           byAtLeast: extensionCount < Self.singleLineCountMax ? 1 : windowEnd - start)
