@@ -8,7 +8,7 @@ extension SQLTables {
       SELECT i.indrelid, i.indkey, i.indisprimary, x.relname
       FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid
         JOIN pg_namespace n ON n.oid = x.relnamespace
-      WHERE i.indisunique AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'pg_toast')
+      WHERE i.indisunique AND x.relnamespace NOT IN \(systemSchemas) AND n.nspname <> 'pg_toast'
       ORDER BY n.nspname, x.relname;
       """
 

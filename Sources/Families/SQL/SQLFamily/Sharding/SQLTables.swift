@@ -82,6 +82,9 @@ struct SQLTables: Sendable {
 
   // Reading it.
 
+  /// Filtering by these before any join skips thousands of built-in columns and functions.
+  static let systemSchemas =
+    "(SELECT oid FROM pg_namespace WHERE nspname IN ('pg_catalog', 'information_schema'))"
   private static let columnQuestion = """
     SELECT n.nspname, c.relname, c.relkind, a.attname, format_type(a.atttypid, a.atttypmod),
       pg_get_expr(d.adbin, d.adrelid), a.attgenerated, a.attnum,
@@ -92,13 +95,11 @@ struct SQLTables: Sendable {
       JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
       LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
     WHERE c.relkind IN ('r', 'p', 'v', 'm')
-      AND n.nspname NOT IN ('pg_catalog', 'information_schema') AND n.nspname !~ '^pg_temp'
+      AND c.relnamespace NOT IN \(systemSchemas) AND n.nspname !~ '^pg_temp'
     ORDER BY 1, 2, a.attnum;
     """
-  private static let functionQuestion = """
-    SELECT p.proname FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace
-    WHERE n.nspname NOT IN ('pg_catalog', 'information_schema') ORDER BY 1;
-    """
+  private static let functionQuestion =
+    "SELECT proname FROM pg_proc WHERE pronamespace NOT IN \(systemSchemas) ORDER BY 1;"
 
   /// Asks an engine.
   /// - Throws: `0A000` for what can't be spread as it is wanted.
