@@ -39,10 +39,10 @@ public struct NewerFeature: Sendable {
   /// The error with a hint, if its message is about a newer feature.
   public static func explained(_ error: EngineError, in statement: Span<UInt8>) -> EngineError {
     guard ["42", "22", "0A"].contains(error.code.prefix(2)) else { return error }
-    let message = lowercased(error.message.utf8.prefix(200))
+    let message = error.message.utf8.prefix(200).map(ASCII.lowercased)
     for sign in signs where message.holds(sign.fragment) {
       if let required = sign.required,
-        !statement.withUnsafeBufferPointer({ lowercased($0) }).holds(required)
+        !statement.withUnsafeBufferPointer({ $0.map(ASCII.lowercased) }).holds(required)
       {
         continue
       }
@@ -51,10 +51,6 @@ public struct NewerFeature: Sendable {
       return explained
     }
     return error
-  }
-
-  private static func lowercased(_ text: some Sequence<UInt8>) -> [UInt8] {
-    text.map { $0 &- 0x41 < 26 ? $0 | 0x20 : $0 }
   }
 
   /// The parts of messages that say that a name is unknown.
