@@ -44,6 +44,12 @@ extension ShardedEngine {
     where client.transaction?.deeds[node] != nil {
       client.transaction?.deeds[node] = nil
       client.transaction?.writers.remove(node)
+      // The rollback cancels a wait on another shard, so that statement gets the error.
+      if isWaiting(client) {
+        stopWaits(of: client.name)
+        gatheredEvents.append(
+          FinishedWait(session: client.name, result: .failure(ReplicationErrors.lostWait())))
+      }
       rollBack(client)
       client.hasLostTransaction = true
     }
