@@ -18,7 +18,10 @@ extension QueueEngine {
       if let failure { throw failure }
     }
     if let log = broker.wal.log, log.isSyncDue(at: now) {
-      try broker.onDisk { () throws(StorageError) in try log.sync() }
+      do throws(StorageError) { try log.sync() } catch {
+        restart()
+        throw error.engineError
+      }
     }
   }
 
@@ -33,6 +36,10 @@ extension QueueEngine {
   private static let horizonMilliseconds: Int64 = 253_402_300_800_000
 
   func settle() throws(EngineError) {
+    if hasLostConfirms {
+      hasLostConfirms = false
+      throw EngineError("disk", .device, "a disk write failed, and the broker restarted")
+    }
     try broker.onDisk { () throws(StorageError) in try broker.wal.settle() }
   }
 

@@ -17,6 +17,9 @@ final class QueueEngine: Engine {
     (broker, recoveryReport) = try Broker.opened(environment)
   }
 
+  /// A restart has discarded publishes whose confirms were waiting for a group sync.
+  var hasLostConfirms = false
+
   var events: EventQueue {
     get { broker.events }
     set { broker.events = newValue }
@@ -124,12 +127,13 @@ final class QueueEngine: Engine {
   /// The disk has refused something, so nobody knows what it holds. The broker goes down and comes
   /// up again over what is there, as RabbitMQ's node does: connections and transient messages are
   /// gone.
-  private func restart() {
+  func restart() {
     if let cluster = broker.cluster {
       cluster.output.hasFailed = true
       return
     }
-    do throws(StorageError) { try broker.wal.log?.rollBackToDurable() } catch {
+    if broker.wal.owesSync { hasLostConfirms = true }
+    do throws(StorageError) { try broker.wal.log?.rollBackAfterError() } catch {
       // Reading it tells more.
     }
     var events = broker.events

@@ -6,7 +6,12 @@ extension WideColumnEngine {
   func advance() throws(EngineError) {
     guard let due = store.log.nextSyncMilliseconds, due <= environment.time.nowMilliseconds
     else { return }
-    try storing { () throws(StorageError) in try store.log.sync() }
+    do throws(EngineError) {
+      try storing { () throws(StorageError) in try store.log.sync() }
+    } catch {
+      // Reads continue. Each write tries the buffer again, and gets this error.
+      if !store.log.log.hasFailedWrite { throw error }
+    }
   }
 
   var nextDeadlineMilliseconds: Int64? { store.log.nextSyncMilliseconds }

@@ -63,7 +63,11 @@ extension DiskStep {
       }
     }
     // A file that is missing was renamed or removed later in the step.
-    for name in written { try (try? disk.open(name, create: false))?.sync() }
+    for name in written {
+      do throws(DiskError) { try disk.open(name, create: false).sync() } catch {
+        guard error.code == .missing else { throw error }
+      }
+    }
     if operations.contains(where: \.changesNames) { try disk.syncNames() }
   }
 }

@@ -31,6 +31,10 @@ extension ReplicatedEngine {
 
   var changeCount: Int? { changes }
 
+  func settle() throws(EngineError) {
+    if let failure = kept.failure { throw .device(failure) }
+  }
+
   func close() throws(EngineError) { try expectKept() }
 
   /// The leader does the work, and the followers receive the files that it writes.

@@ -139,6 +139,8 @@ extension ReplicatedEngine {
     let operations = running.disk.takeOperations()
     running.openOperations += operations
     guard operations.contains(where: \.isChange) else {
+      // The statement may be the retry of a write that the nodes have but the disk lacks.
+      if isAboutData { try expectKept() }
       let mustBeCertain = topology.kind == .raft || (demand?.reading ?? .local) != .local
       guard isAboutData, mustBeCertain else { return true }
       defer { catchUp() }
@@ -163,7 +165,8 @@ extension ReplicatedEngine {
     else { return }
     gatherEvents()
     guard running.waiting.count < count else { return }
-    // The statements have their results already. An unconfirmed entry stays in the leader's log.
+    // The statements have their results already. An unconfirmed entry stays in the leader's log, and
+    // `settle()` reports a disk error.
     _ = try? replicate("statements that waited", from: leader, isAboutData: false)
   }
 

@@ -101,19 +101,20 @@ extension ShardedEngine {
   }
 
   /// Commits a shard's part of a decided transaction, so that recovery applies it exactly once.
+  /// - Throws: a disk error. The part is then still owed, and the shard must not continue.
   func commit(_ debt: Debt, in session: any Session) throws(EngineError) {
     var debt = debt
-    // The other shards commit whatever happens here, so a disk error must not prevent the commit.
-    try? settle(debt.node)
-    debt.sizesBeforeCommit = try? fileSizes(of: debt.node)
-    pendingDebts.append(debt)
-    try? keepState()
-    defer {
-      pendingDebts.removeLast()
-      try? keepState()
-    }
-    _ = try session.execute(router.words(for: .committed))
     try settle(debt.node)
+    debt.sizesBeforeCommit = try fileSizes(of: debt.node)
+    do {
+      pendingDebts.append(debt)
+      defer { pendingDebts.removeLast() }
+      try keepState()
+      _ = try session.execute(router.words(for: .committed))
+      try settle(debt.node)
+    }
+    // If this fails, the debt stays in the file, and the sizes show that it has been committed.
+    try? keepState()
   }
 
   private func isCommitted(_ debt: Debt) throws(EngineError) -> Bool {

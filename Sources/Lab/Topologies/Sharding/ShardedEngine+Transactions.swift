@@ -148,6 +148,7 @@ extension ShardedEngine {
     -> [String]
   {
     var answer: Answer?
+    commitFailure = nil
     drive(until: world.now + Self.patience) {
       answer = world.replies.first { $0.request == number }?.answer
       return answer != nil || world.members[coordinator].state == .stopped
@@ -164,6 +165,11 @@ extension ShardedEngine {
       nodes.filter { node in shards[node].parts.contains { $0.transaction == number } }
     }
     drive(until: world.now + Self.tellingTime) { waiting().isEmpty }
+    if let failure = commitFailure.take() {
+      throw EngineError(
+        failure.code, .device, "transaction outcome unknown: \(failure.message)",
+        hint: "The shard has stopped. Free some space, and start it with \\start.")
+    }
     let names = waiting().map { "n\($0 + 1)" }
     if names.isEmpty { return [] }
     let verb = names.count == 1 ? "has" : "have"
@@ -227,6 +233,13 @@ extension ShardedEngine {
           time: world.now, place: "n\(node + 1)",
           words: "cannot finish T\(part.transaction): \(error)",
           kind: .remark(node: node)))
+      if outcome == .committed, error.category == .device {
+        // The shard stops, as after a PANIC, and commits its part when it is started again.
+        shards[node].parts.append(part)
+        commitFailure = error
+        world.apply(.stop(node))
+        return crash(node)
+      }
     }
     running.giveBack(session, to: part.client.flatMap { clients[$0]?.name })
     if outcome == .committed, part.hasDefined { router.forgetTables() }

@@ -36,6 +36,8 @@ package final class ShardedEngine: ClusterEngine {
   var commits: [CommitRecord] = []
   /// Debts that no part of a shard stands for: those being committed now, or recovered from disk.
   var pendingDebts: [Debt] = []
+  /// The disk error that kept a shard from committing its part of the current transaction.
+  var commitFailure: EngineError?
   /// The shard that receives rows, while a split or merge changes the shards' files.
   var movingTo: Int?
   /// Cuts a node's power in the middle of a transaction.

@@ -56,9 +56,10 @@ extension WriteAheadLog {
     try sync()
   }
 
-  /// Writes the buffer, without a sync, once it has reached the policy's limit.
+  /// Writes the buffer, without a sync, once it has reached the policy's limit. After a failed
+  /// write it always does, so that each new change gets the disk's error.
   public func writeIfBufferIsFull() throws(StorageError) {
-    if bufferedSizeBytes >= policy.bufferSizeBytesMax { try write() }
+    if bufferedSizeBytes >= policy.bufferSizeBytesMax || hasFailedWrite { try write() }
   }
 
   /// How far the log has grown past the size that triggers a checkpoint. That size is at least the

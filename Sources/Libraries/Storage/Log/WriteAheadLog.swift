@@ -43,6 +43,8 @@ public final class WriteAheadLog {
   /// How many records are not durable yet.
   public private(set) var unsyncedRecordCount = 0
   public private(set) var syncCount = 0
+  /// Whether the disk refused the last ``write()``.
+  public private(set) var hasFailedWrite = false
   /// The newest records that were appended or replayed.
   public internal(set) var newest = RecordRing()
   /// The number of records in the current segment, including buffered ones.
@@ -118,12 +120,14 @@ public final class WriteAheadLog {
   public func write() throws(StorageError) {
     guard !buffer.isEmpty else { return }
     highestLSN = max(highestLSN, endLSN)
+    hasFailedWrite = true
     do throws(DiskError) { try file.write(buffer, at: fileOffset(of: writtenLSN)) } catch {
       guard error.code == .full, removeSpare() else { throw .device(error) }
       try onDisk { () throws(DiskError) in
         try file.write(buffer, at: fileOffset(of: writtenLSN))
       }
     }
+    hasFailedWrite = false
     writtenLSN += LSN(buffer.count)
     buffer.removeAll(keepingCapacity: true)
   }
@@ -214,6 +218,16 @@ public final class WriteAheadLog {
       try file.truncate(toSizeBytes: fileOffset(of: durableLSN))
       try file.sync()
     }
+  }
+
+  /// Discards the records that an error has put in doubt. After a failed write, those are only the
+  /// buffered ones: earlier records may have been acknowledged without a sync, and are kept.
+  public func rollBackAfterError() throws(StorageError) {
+    if hasFailedWrite {
+      try clearFailedWrite()
+      durableLSN = writtenLSN
+    }
+    try rollBackToDurable()
   }
 
   /// Ends the current segment and begins the next at ``endLSN``.

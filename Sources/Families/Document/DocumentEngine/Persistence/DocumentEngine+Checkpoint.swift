@@ -60,7 +60,7 @@ extension DocumentEngine {
   }
 
   private func readBack() throws(StorageError) {
-    try wal?.rollBackToDurable()
+    try wal?.rollBackAfterError()
     try read()
     walFailure = nil
   }

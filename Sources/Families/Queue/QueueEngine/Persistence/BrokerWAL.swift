@@ -34,7 +34,7 @@ final class BrokerWAL {
   /// The running command's answer will say that it is on the disk.
   private var isAwaited = false
   /// Confirms were answered that only the next write makes true.
-  private var owesSync = false
+  private(set) var owesSync = false
 
   init(_ disk: any Disk) { pages = PageStore(disk) }
 

@@ -56,7 +56,8 @@ extension SQLEngine {
       _ = log.reserve.release(on: environment.disk)
     }
     do throws(StorageError) {
-      try log.commit(durability, at: kind == .commit ? place : nil)
+      try log.commit(
+        durability, at: kind == .commit ? place : nil, isSettledLater: replication == nil)
       log.reserve.isDiskFull = false
     } catch {
       if isWriting, error.isOutOfSpace, log.withdraw(from: start, movedSequences: moved, kind) {

@@ -47,6 +47,8 @@ final class TransactionLog {
   /// What the newest commits promised, by the places of their records.
   private(set) var promises: [(lsn: WriteAheadLog.LSN, durability: Durability)] = []
   static let promisesKeptMax = 16
+  /// The end of the last commit that was acknowledged without a sync.
+  private var asynchronousCommitEnd: WriteAheadLog.LSN = 0
   /// Among them are some that promised to be durable soon.
   private var hasGroup = false
   /// Of the records since then that hold many new rows, by their heaps.
@@ -264,7 +266,10 @@ extension TransactionLog {
 
   /// Does for a commit record what was promised.
   /// - Parameter lsn: where it is; nil if only sequences or statistics are committed.
-  func commit(_ durability: Durability, at lsn: WriteAheadLog.LSN?) throws(StorageError) {
+  /// - Parameter isSettledLater: whether `settle()` writes the buffer before the client's response.
+  func commit(_ durability: Durability, at lsn: WriteAheadLog.LSN?, isSettledLater: Bool)
+    throws(StorageError)
+  {
     guard let log else { return }
     if let lsn {
       if promises.count == Self.promisesKeptMax { promises.removeFirst() }
@@ -275,9 +280,12 @@ extension TransactionLog {
     case .group, .none:
       undurableCommitCount += 1
       if durability == .group { hasGroup = true }
-      try log.writeIfBufferIsFull()
+      try isSettledLater ? log.writeIfBufferIsFull() : log.write()
+      asynchronousCommitEnd = log.endLSN
     }
   }
+
+  var hasUnwrittenCommit: Bool { log.map { $0.writtenLSN < asynchronousCommitEnd } ?? false }
 
   private func sync(_ log: WriteAheadLog) throws(StorageError) {
     try log.sync()

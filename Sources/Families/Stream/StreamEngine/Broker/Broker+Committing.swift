@@ -53,7 +53,7 @@ extension Broker {
 
   private func writeBuffered(_ payload: [UInt8]) throws(StorageError) {
     let lsn = log.append(payload)
-    guard log.bufferedSizeBytes > Self.bufferSizeBytesMax else { return }
+    guard log.bufferedSizeBytes > Self.bufferSizeBytesMax || log.hasFailedWrite else { return }
     do throws(StorageError) { try log.write() } catch {
       log.removeBuffered(from: lsn)
       throw error
