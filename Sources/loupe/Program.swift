@@ -86,12 +86,7 @@ struct Program {
       return refuse(message, hint: nil)
     }
     let workbench = makeWorkbench(options, isInteractive: isInteractive)
-    output.willLeave = {
-      guard !workbench.isInMemory else { return }
-      // An answer says that something is kept. If it can't be, the next change is refused, and the
-      // end of the process tells.
-      do throws(EngineError) { try workbench.settle() } catch {}
-    }
+    output.mayLeave = { [errors] in workbench.isInMemory || Self.writeLogs(of: workbench, errors) }
     do throws(EngineError) {
       if let name = options.family {
         workbench.switchTo(family: try workbench.familyIndex(named: name))
@@ -176,7 +171,8 @@ struct Program {
         timer: statementTimer, secondCore: SecondThread()),
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),
-        keepsJournal: keepsJournal, callDepthMax: StackLimit.callDepthMax()))
+        keepsJournal: keepsJournal, callDepthMax: StackLimit.callDepthMax(),
+        servesClients: options.command == .serve))
     CrashReport.install(showing: workbench.budget.statement)
     workbench.didChangeFolder = { [unowned workbench] in
       CrashReport.folder = workbench.folderPath.map { Array($0.utf8) }
@@ -226,10 +222,10 @@ struct Program {
   private func makeInteractive(_ console: Console, _ options: Arguments) -> Interactive {
     let runningLine = RunningLine()
     for stream in [output, errors] {
-      let willLeave = stream.willLeave
-      stream.willLeave = {
+      let mayLeave = stream.mayLeave
+      stream.mayLeave = {
         runningLine.giveWay()
-        willLeave()
+        return mayLeave()
       }
     }
     let interactive = Interactive(
@@ -338,7 +334,20 @@ struct Program {
       errors.flush()
       return true
     }
-    return false
+    return output.hasWithheldText
+  }
+
+  /// - Returns: false if the buffered results must be withheld, because they may report a change
+  ///   that is not on the disk.
+  private static func writeLogs(of workbench: Workbench, _ errors: DescriptorOutput) -> Bool {
+    do throws(EngineError) { try workbench.settleChanges() } catch {
+      errors.write(
+        "loupe: \(error.message)\n"
+          + "loupe: the latest changes may not be saved, so their results are not shown\n")
+      errors.flush()
+      return false
+    }
+    return true
   }
 
   /// Closes everything and leaves at once: freeing millions of values one by one would only take

@@ -73,6 +73,42 @@ import Testing
         cancel
         """, output: "ERROR 57014: canceling statement due to statement timeout\n" + cancelled),
     ServingProgramTests.Case(
+      rule: "a queued statement is listed, and does not run after it is canceled",
+      script: """
+        endless $DATABASE_URL "$QUERY"
+        sql 'TRUNCATE t' 9 | grep ERROR >"$OUT.queued" &
+        QUEUED=$!
+        until_clients 'waits.*TRUNCATE'
+        sql "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query LIKE 'TRUNCATE t%'"
+        wait $QUEUED
+        cat "$OUT.queued"
+        sql 'SET lock_timeout = 100; TRUNCATE t' 9 | grep ERROR
+        cancel
+        sql 'SELECT count(*) FROM t'
+        """,
+      output: "t" + cancelled.dropFirst() + "ERROR 55P03: canceling statement due to lock timeout\n"
+        + cancelled + "1000\n"),
+    ServingProgramTests.Case(
+      rule: "timers run and transactions commit beside a paused write",
+      script: """
+        $LOUPE control 'sql BEGIN' 'sql INSERT INTO u VALUES (7)' >/dev/null
+        endless $DATABASE_URL "$BLOCK"
+        $LOUPE control 'sql COMMIT' >/dev/null
+        sql 'SELECT v FROM u, pg_sleep(0.05)'
+        cancel
+        """, output: "7\n" + cancelled),
+    ServingProgramTests.Case(
+      rule: "a write is completed after its client has disconnected",
+      script: """
+        $LOUPE control 'sql BEGIN' 'sql LOCK u' >/dev/null
+        $LOUPE $DATABASE_URL -c 'INSERT INTO u VALUES (7)' >/dev/null &
+        until_clients waits
+        kill -9 $!
+        wait
+        $LOUPE control 'sql COMMIT' >/dev/null
+        sql 'SELECT sum(v) FROM u'
+        """, output: "7\n"),
+    ServingProgramTests.Case(
       rule: "the server ends while a statement is paused",
       script: """
         endless $MONGODB_URI 'db.c.insertOne({}); db.c.findOne({$where: "while (true) {}"})'

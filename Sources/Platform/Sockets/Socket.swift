@@ -23,8 +23,6 @@ final class Socket {
   var isNew = true
   /// It is closed when all has been sent.
   var isEnding = false
-  /// Stops the statement that runs for it.
-  var interrupt: InterruptFlag.Holder?
   var untakenCount = 0 { didSet { updateInterests() } }
   /// Nothing is read while its port is paused.
   var isPaused = false { didSet { updateInterests() } }

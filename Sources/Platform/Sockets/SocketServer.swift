@@ -128,11 +128,6 @@ public final class SocketServer: Sendable {
     }
   }
 
-  /// Says what is stopped at once when a client is gone.
-  public func set(_ interrupt: InterruptFlag.Holder, for id: Int) {
-    table.withLock { $0[id]?.interrupt = interrupt }
-  }
-
   /// Ends a connection at once.
   public func end(_ id: Int) {
     table.withLock { table in

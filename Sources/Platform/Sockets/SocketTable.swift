@@ -174,7 +174,6 @@ struct SocketTable {
   }
 
   mutating func end(_ socket: Socket) {
-    socket.interrupt?.set()
     sockets[Int(socket.descriptor)] = nil
     events.append(.closed(socket.id))
   }

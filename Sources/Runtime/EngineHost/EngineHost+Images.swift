@@ -44,7 +44,9 @@ extension EngineHost {
   /// forgotten.
   /// - Parameter cause: what was done without being recorded, so that only an image tells of it.
   public func takeImage(after cause: UndoHistory.Cause? = nil) {
-    guard recipe.journalRefusal == nil, journal.isRecording, !journal.isPaused else { return }
+    guard recipe.journalRefusal == nil, journal.isRecording || awaitsJournalRestart,
+      !journal.isPaused
+    else { return }
     guard !isBusy else { return isImageDue = true }
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
       if journal.isOverfull || cause != nil {
@@ -56,14 +58,14 @@ extension EngineHost {
       }
       return
     }
-    isImageDue = false
+    (isImageDue, awaitsJournalRestart) = (false, false)
     if !recipe.hasCheapImages, cause == nil, isImageTooDear { return }
     // Short statements take memory without saying so; an image stands for many of them.
     _ = recipe.budget.poll(taking: StatementBudget.readingIntervalBytes)
     imageCount += 1
     let seed = StableHash.hash(imageCount, seed: recipe.seed)
     do throws(EngineError) {
-      try engine.settle()
+      try settle()
       do throws(DiskError) {
         let image = try disk.image()
         engine.reseed(seed)
@@ -76,6 +78,15 @@ extension EngineHost {
     } catch {
       journal.giveUp(error.message)
     }
+  }
+
+  /// Discards the journal if the engine reports that a replay could give other data.
+  func discardJournalIfBroken() {
+    guard queue.breaksReplay else { return }
+    queue.breaksReplay = false
+    guard journal.isRecording else { return }
+    journal.giveUp("statements overlapped, and the history restarts when no transaction is open")
+    (isImageDue, awaitsJournalRestart) = (true, true)
   }
 
   private func isWorthImage(_ sizeBytes: Int) -> Bool {

@@ -14,7 +14,7 @@ extension EngineHost {
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
       throw EngineError("unsettled", .conflict, "the \(family.name) family has an open transaction")
     }
-    try engine.settle()
+    try settle()
     var journal = UndoHistory()
     do throws(DiskError) {
       journal.begin(
@@ -30,7 +30,7 @@ extension EngineHost {
   /// ``moved(to:as:)``, it works for an engine whose state no preamble describes, and drops that
   /// state. This host stays as it is.
   public func restarted(on disk: any Disk, as recipe: Recipe) throws(EngineError) -> EngineHost {
-    try engine.settle()
+    try settle()
     do throws(DiskError) { try disk.restore(try self.disk.image()) } catch { throw .device(error) }
     let restarted = try EngineHost(recipe, disk: disk)
     restarted.copySessions(from: self)

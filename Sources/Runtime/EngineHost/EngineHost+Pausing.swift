@@ -9,7 +9,7 @@ extension EngineHost {
   package var allowsPauses: Bool { !journal.isPaused }
 
   /// Whether sessions that are not paused may be read, as wire protocols and the prompt do.
-  public var areSessionsReadable: Bool { !isBusy || engine is any InterleavingEngine }
+  public var areSessionsReadable: Bool { !isBusy || interleaving != nil }
 
   /// Whether responses must be held back, because changes are not yet written to the disk.
   public var holdsResponses: Bool { isBusy && hasUnsettledChanges }
@@ -19,14 +19,9 @@ extension EngineHost {
     var others = pausedSessions
     if case .resume(let session) = work { others.removeAll { $0.session === session } }
     guard !others.isEmpty else { return .run }
-    guard let engine = engine as? any InterleavingEngine else { return .wait }
-    let paused = others.map { other in
-      PausedStatement(
-        session: other.session,
-        elapsedMilliseconds: other.pausedMilliseconds ?? 0,
-        interrupt: { other.isStopRequested = true })
-    }
-    return engine.admission(of: work, beside: paused)
+    guard let interleaving else { return .wait }
+    if case .exclusive = work { return .wait }
+    return interleaving.admission(of: work, beside: others.map(\.pausedStatement))
   }
 
   /// Marks a session's running statement as paused.
@@ -37,12 +32,12 @@ extension EngineHost {
       journal.record(.advance, isStep: false, by: origin(0, isStep: false))
     }
     conversation.isOverlapping = true
+    if conversation.arrivalNumber == nil { conversation.arrivalNumber = nextArrivalNumber() }
     let age = conversation.pausedMilliseconds ?? 0
     conversation.pausedMilliseconds = age
     let place = pausedSessions.firstIndex { $0.pausedMilliseconds ?? 0 < age }
     pausedSessions.insert(conversation, at: place ?? pausedSessions.count)
     let restoreClock = clock.setAside()
-    let interleaving = engine as? any InterleavingEngine
     let restoreEngine = interleaving?.setAsideStatement(of: conversation.session)
     let changeCount = interleaving?.changeCount ?? 0
     return { [self] in
@@ -53,5 +48,14 @@ extension EngineHost {
       restoreClock()
       restoreEngine?()
     }
+  }
+
+  /// Called when a statement that could have been paused has ended.
+  package func endPausable(_ conversation: HostedSession) {
+    conversation.arrivalNumber = nil
+    guard conversation.pausedMilliseconds != nil else { return }
+    conversation.pausedMilliseconds = nil
+    if let entry = conversation.resumeEntry.take() { dequeue(entry) }
+    reconsiderQueue()
   }
 }

@@ -14,7 +14,7 @@ extension EngineHost {
       try replay(segment, eventCount: segment == end.segment ? end.event : .max)
     }
     journal.continueFrom(milliseconds: clock.nowMilliseconds)
-    _ = takeEvents()
+    _ = takeEngineEvents()
   }
 
   private func replay(_ segment: Int, eventCount: Int) throws(EngineError) {
@@ -63,6 +63,8 @@ extension EngineHost {
     case .cancelWait:
       existingSession(named: name)?.session.cancelWait()
       existingSession(named: name)?.waitCount = 0
+    case .unblock: replayUnblock(event, elapsed, in: try sessionForReplay(name))
+    case .advance where event.skipsTimers: try? interleaving?.runTimers()
     case .advance: try? engine.advance()
     case .checkpoint: _ = try? engine.perform(.checkpoint)
     case .flush: _ = try? engine.perform(.flush)
@@ -70,12 +72,22 @@ extension EngineHost {
     case .compactStep: _ = try? engine.perform(.compact(oneStep: true))
     case .parameters: break
     }
-    _ = takeFinishedWaits()
+    _ = takeEngineFinishedWaits()
   }
 
   private func sessionForReplay(_ name: String) throws(EngineError) -> HostedSession {
     if let open = existingSession(named: name) { return open }
     return try addSession(name, journal.number(ofSession: name))
+  }
+
+  private func replayUnblock(
+    _ event: UndoHistory.Event, _ elapsed: ElapsedTimes?, in conversation: HostedSession
+  ) {
+    if event.wasInterrupted { recipe.budget.interrupt.set() }
+    if let elapsed { clock.beginReplaying(elapsed) }
+    _ = resuming?.continueStatement(of: conversation.session)
+    clock.endStatement()
+    if event.wasInterrupted { recipe.budget.interrupt.clear() }
   }
 
   /// Replays a statement. A failure is part of the recorded history and is ignored.
@@ -88,13 +100,15 @@ extension EngineHost {
       if event.wasInterrupted { recipe.budget.interrupt.set() }
       defer { if event.wasInterrupted { recipe.budget.interrupt.clear() } }
       var outcome: Outcome?
-      switch event.payload {
-      case .text(let text):
+      do {
         if let elapsed { clock.beginReplaying(elapsed) }
         defer { clock.endStatement() }
-        outcome = try conversation.session.execute(text.span, parameters: parameters)
-      case .words(let words): outcome = try conversation.session.execute(words: words)
-      default: break
+        switch event.payload {
+        case .text(let text):
+          outcome = try conversation.session.execute(text.span, parameters: parameters)
+        case .words(let words): outcome = try conversation.session.execute(words: words)
+        default: break
+        }
       }
       while case .written(_, let next)? = outcome { outcome = next }
       switch outcome {

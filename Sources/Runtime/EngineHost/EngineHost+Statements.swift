@@ -28,9 +28,7 @@ extension EngineHost {
   private func executeAndRecord(
     _ statement: Span<UInt8>, _ parameters: Parameters, in conversation: HostedSession
   ) throws(EngineError) -> Outcome {
-    if !recipe.clock.isVirtual {
-      clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
-    }
+    beginMeasuring(for: conversation)
     defer {
       let origin = origin(conversation.journalNumber, isStep: true)
       if let json = parameters.json { journal.record(parameters: json, by: origin) }
@@ -38,6 +36,50 @@ extension EngineHost {
       if let elapsed = clock.endStatement() { journal.record(elapsed) }
     }
     return try conversation.session.execute(statement, parameters: parameters)
+  }
+
+  private func beginMeasuring(for conversation: HostedSession) {
+    takeQueuedTime(of: conversation)
+    if !recipe.clock.isVirtual {
+      clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
+    }
+  }
+
+  private func takeQueuedTime(of conversation: HostedSession) {
+    guard conversation.queuedMilliseconds > 0 else { return }
+    (clock.queuedMilliseconds, conversation.queuedMilliseconds) = (
+      conversation.queuedMilliseconds, 0
+    )
+  }
+
+  /// The oldest session whose blocked statement can continue and has not been taken up yet.
+  package func nextUnblocked(where isWanted: (HostedSession) -> Bool) -> HostedSession? {
+    guard queue.resumesWaits, let resuming else { return nil }
+    for session in resuming.unblockedSessions {
+      guard let open = existingSession(named: session.name), !open.isContinuing, isWanted(open)
+      else { continue }
+      return open
+    }
+    return nil
+  }
+
+  /// Continues an unblocked statement. For `\undo`, it belongs to the step that unblocked it.
+  package func continueStatement(of conversation: HostedSession) {
+    recipe.clock.set(clock)
+    conversation.interrupt.begin()
+    memoryStopCount = recipe.budget.memoryStopCount
+    conversation.isOverlapping = isBusy
+    let changes = ownChangeCount(of: conversation)
+    beginMeasuring(for: conversation)
+    let failure = resuming?.continueStatement(of: conversation.session)
+    journal.record(.unblock, isStep: false, by: origin(conversation.journalNumber, isStep: false))
+    if let elapsed = clock.endStatement() { journal.record(elapsed) }
+    if changes != ownChangeCount(of: conversation) {
+      journal.markLastStepAsChange()
+      noteChange()
+    }
+    discardJournalIfBroken()
+    if let failure { noteFailure(failure) }
   }
 
   /// Runs the leading statements of a client's input; see ``Session/execute(pipeline:into:)``. Each
@@ -79,6 +121,7 @@ extension EngineHost {
     conversation.interrupt.begin()
     recipe.budget.statement.set(words: words)
     memoryStopCount = recipe.budget.memoryStopCount
+    conversation.hasChangedData = false
     let peeked =
       if let request { try session.peek(request: request) } else { try session.peek(words: words) }
     if let peeked { return peeked }
@@ -87,7 +130,11 @@ extension EngineHost {
     let changes = ownChangeCount(of: conversation)
     let outcome: Outcome
     do throws(EngineError) {
-      defer { journal.record(words: words, by: origin(conversation.journalNumber, isStep: true)) }
+      takeQueuedTime(of: conversation)
+      defer {
+        journal.record(words: words, by: origin(conversation.journalNumber, isStep: true))
+        if let elapsed = clock.endStatement() { journal.record(elapsed) }
+      }
       outcome =
         if let request {
           try session.execute(request: request)
@@ -143,9 +190,10 @@ extension EngineHost {
   }
 
   private func noteChange(by conversation: HostedSession, since changes: Int?) {
+    discardJournalIfBroken()
     if conversation.isOverlapping { journal.markLastSkippingTimers() }
-    if let changes, changes == ownChangeCount(of: conversation) { return journal.markLastIdle() }
-    noteChange()
+    conversation.hasChangedData = changes == nil || changes != ownChangeCount(of: conversation)
+    if conversation.hasChangedData { noteChange() } else { journal.markLastIdle() }
   }
 
   private func noteChange() {

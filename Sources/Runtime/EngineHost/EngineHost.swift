@@ -20,6 +20,8 @@ public final class EngineHost {
     public var journalRefusal: String?
     /// See ``Environment/callDepthMax``.
     public var callDepthMax: Int
+    /// See ``ResumingEngine``. It cannot change, because a replay must do the same.
+    public var resumesWaits = false
 
     public init(
       family: Family, clock: WorkbenchClock, budget: StatementBudget, seed: UInt64,
@@ -41,8 +43,19 @@ public final class EngineHost {
   private(set) var disk: any Disk
   private(set) var clock: StatementClock
   public private(set) var engine: any Engine {
-    didSet { engineNumber = recipe.steps.nextEngineNumber() }
+    didSet {
+      engineNumber = recipe.steps.nextEngineNumber()
+      attachEngine()
+    }
   }
+  /// ``engine``, if it adopts the protocol. A cast is too slow for each statement.
+  private(set) var interleaving: (any InterleavingEngine)?
+  private(set) var resuming: (any ResumingEngine)?
+  package let queue: StatementQueue
+  /// The last ``QueuedWork/number``.
+  var arrivalCount = 0
+  /// A client's result whose rows are still being computed.
+  package weak var openResult: ClientRows?
   /// Identifies the engine among all that the workbench has had.
   package private(set) var engineNumber: Int
   public private(set) var hostedSessions: [HostedSession] = []
@@ -57,7 +70,11 @@ public final class EngineHost {
   /// The sessions whose statement is paused, oldest first.
   var pausedSessions: [HostedSession] = []
   /// Whether a statement has changed data since ``settle()``.
-  var hasUnsettledChanges = false
+  package internal(set) var hasUnsettledChanges = false
+  /// How often ``settle()`` has failed.
+  package private(set) var failedSettleCount = 0
+  /// The journal has been discarded, and restarts with the next image.
+  var awaitsJournalRestart = false
   /// Data has changed during a paused statement. A replay runs the two one after the other, which
   /// gives the same data but may store it differently.
   var isImageDue = false
@@ -75,11 +92,13 @@ public final class EngineHost {
   {
     self.recipe = recipe
     self.disk = disk
+    queue = StatementQueue(resumesWaits: recipe.resumesWaits)
     engineNumber = recipe.steps.nextEngineNumber()
     clock = StatementClock(stopwatch: recipe.clock.stopwatch)
     recipe.clock.set(clock)
     journal = recipe.journalRefusal.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
     engine = try open(Self.environment(recipe, disk, clock, seed: recipe.seed))
+    attachEngine()
     beginJournal(seed: recipe.seed, cause: nil)
   }
 
@@ -90,6 +109,7 @@ public final class EngineHost {
   ) throws(EngineError) {
     self.recipe = recipe
     self.disk = disk
+    queue = StatementQueue(resumesWaits: recipe.resumesWaits)
     engineNumber = recipe.steps.nextEngineNumber()
     self.journal = UndoHistory()
     let (first, image) = journal.beginning(before: end)
@@ -98,8 +118,16 @@ public final class EngineHost {
       nowMilliseconds: segment.nowMilliseconds, stopwatch: recipe.clock.stopwatch)
     do throws(DiskError) { try disk.restore(image) } catch { throw .device(error) }
     engine = try Self.openEngine(recipe, disk, clock, seed: segment.seed)
+    attachEngine()
     self.journal = journal
     try replay(from: first, upTo: end)
+  }
+
+  private func attachEngine() {
+    interleaving = engine as? any InterleavingEngine
+    resuming = engine as? any ResumingEngine
+    queue.pausedStatements = { [weak self] in self?.pausedSessions.map(\.pausedStatement) ?? [] }
+    interleaving?.attach(queue)
   }
 
   private static func openEngine(
@@ -225,9 +253,14 @@ public final class EngineHost {
 
   /// Lets time act up to the clock's present reading.
   public func advance() throws(EngineError) {
-    guard !isBusy else { return }
     recipe.clock.set(clock)
     journal.record(.advance, isStep: false, by: origin(0, isStep: false))
+    guard !isBusy else {
+      journal.markLastSkippingTimers()
+      defer { discardJournalIfBroken() }
+      try interleaving?.runTimers()
+      return
+    }
     try engine.advance()
     // The timers of a served cluster fill the journal even if no statement ever runs.
     if journal.isOverfull { takeImage() }
@@ -239,11 +272,16 @@ public final class EngineHost {
       guard case .run = admission(of: .settle) else { return }
     }
     hasUnsettledChanges = false
-    try engine.settle()
+    do throws(EngineError) { try engine.settle() } catch {
+      failedSettleCount += 1
+      throw error
+    }
   }
 
-  /// When ``advance()`` next has something to do; nil if never, and while a statement is paused.
-  public var nextDeadlineMilliseconds: Int64? { isBusy ? nil : engine.nextDeadlineMilliseconds }
+  /// When ``advance()`` next has something to do; nil if never.
+  public var nextDeadlineMilliseconds: Int64? {
+    isBusy ? interleaving?.nextTimerMilliseconds : engine.nextDeadlineMilliseconds
+  }
 
   public func cancelWait(of conversation: HostedSession) {
     recipe.clock.set(clock)

@@ -9,8 +9,15 @@ public enum HostEvent {
 }
 
 extension EngineHost {
-  /// Events stay in the engine while one of its statements is paused.
-  private var hasEvents: Bool { !isBusy && !engine.events.isEmpty }
+  /// Only a ``ResumingEngine`` delivers events while one of its statements is paused.
+  private var hasEvents: Bool { (!isBusy || resuming != nil) && !engine.events.isEmpty }
+
+  /// Continues the unblocked statements of the shell's sessions. A server continues its clients'.
+  private func continueShellStatements() {
+    while !isBusy, let conversation = nextUnblocked(where: { $0.listener == nil }) {
+      continueStatement(of: conversation)
+    }
+  }
 
   /// Delivers events to the sessions that have a listener.
   public func notifyListeners() {
@@ -22,6 +29,11 @@ extension EngineHost {
   /// The events since the last call, in order, except those of closed sessions and those that go to
   /// a listener.
   public func takeEvents() -> [HostEvent] {
+    continueShellStatements()
+    return takeEngineEvents()
+  }
+
+  func takeEngineEvents() -> [HostEvent] {
     hasEvents ? engine.events.take().compactMap(hosted) : []
   }
 
@@ -37,6 +49,11 @@ extension EngineHost {
 
   /// Waits that ended; messages stay.
   public func takeFinishedWaits() -> [HostEvent] {
+    continueShellStatements()
+    return takeEngineFinishedWaits()
+  }
+
+  func takeEngineFinishedWaits() -> [HostEvent] {
     if !hasEvents { return [] }
     return engine.events.take { if case .finished = $0 { true } else { false } }
       .compactMap(hosted)

@@ -18,6 +18,16 @@ public final class HostedSession {
   package var pausedMilliseconds: Int?
   /// Whether another session has asked its paused statement to stop.
   package var isStopRequested = false
+  /// The ``QueuedWork/number`` of its running statement; nil if that was neither queued nor paused.
+  package var arrivalNumber: Int?
+  /// How long the statement that is about to start has been queued.
+  package var queuedMilliseconds: Int64 = 0
+  /// Holds the place of its paused statement in the queue, after others have made it stand still.
+  package var resumeEntry: QueuedWork?
+  /// Whether its unblocked statement is queued or running.
+  package var isContinuing = false
+  /// Whether its last statement changed data.
+  package internal(set) var hasChangedData = false
   /// Whether its last statement was paused, or started while another one was.
   var isOverlapping = false
   /// What others have added to the engine's change count while its statements were paused.
@@ -41,6 +51,12 @@ public final class HostedSession {
   }
 
   public var isWaiting: Bool { waitCount > 0 }
+
+  var pausedStatement: PausedStatement {
+    PausedStatement(
+      session: session, number: arrivalNumber ?? 0, elapsedMilliseconds: pausedMilliseconds ?? 0,
+      interrupt: { self.isStopRequested = true })
+  }
 
   /// How it is addressed: `kv`, `kv/B`, `kv@n2`.
   public var label: String { host.family.name + Self.suffix(of: name) }

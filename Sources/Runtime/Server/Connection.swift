@@ -28,6 +28,8 @@ public final class Connection {
   private var dialogue: (any ProtocolHandler)?
   private var input: [UInt8] = []
   private var start = 0
+  /// Called when its sessions are about to be closed.
+  var willClose: (Connection) -> Void = { _ in }
   /// Its handler is in a call. Another stack sees this only while that call is suspended.
   private(set) var isInCall = false
   /// The bytes to send to the client.
@@ -59,6 +61,7 @@ public final class Connection {
       isReady = true
       markReady(self)
     }
+    client.isCanceledByDisconnect = { [unowned self] in dialogue?.disconnectRule == .cancel }
     client.takePush = { [unowned self] push, session in
       dialogue?.take(push, for: session)
       markReady(self)
@@ -109,7 +112,8 @@ public final class Connection {
     work(dialogue)
     (isInCall, client.isCancelRequested) = (false, false)
     // Other stacks may have run meanwhile, and have taken it off the list or seen its socket close.
-    if client.hasLeft { leave() } else if !isStirred { markReady(self) }
+    if !isStirred { markReady(self) }
+    if client.hasLeft { leave() }
   }
 
   private func proceed(_ dialogue: any ProtocolHandler) {
@@ -176,11 +180,18 @@ public final class Connection {
     (isEnding, isFrozen, heldUntilNanoseconds) = (true, false, nil)
   }
 
-  /// Called when the socket has closed or is about to. A suspended call ends first.
+  /// Discards the output, which reports a change that is not on the disk, and closes the connection.
+  func withholdOutput() { (output, isEnding) = ([], true) }
+
+  /// Called when the socket has closed or is about to. The sessions stay open until the request in
+  /// progress has ended, if its ``DisconnectRule`` says so.
   func leave() {
     client.hasLeft = true
     guard !isInCall else { return }
+    let hasWork = client.isWaiting || isReady && !isFrozen
+    if hasWork, !isEnding, !client.isLost, dialogue?.disconnectRule == .finish { return }
     (isEnding, isInCall) = (true, true)
+    willClose(self)
     client.leave()
     dialogue = nil
   }

@@ -3,8 +3,9 @@ import Workbench
 
 /// All connections: what the network brings goes in, and what clients are to get comes out.
 ///
-/// It runs on the thread that owns the engines. Answers are handed out when the engines have given
-/// their logs to the disk, so what a client has read was not lost by killing the process.
+/// It runs on the thread that owns the engines. Responses are released after the engines have written
+/// their logs, so killing the process loses no acknowledged write. If a log cannot be written, the
+/// clients whose responses depend on it are disconnected instead.
 public final class ConnectionManager {
   public let workbench: Workbench
   public let cancellations: Cancellations
@@ -16,8 +17,8 @@ public final class ConnectionManager {
   private var stirred: [Connection] = []
   /// The connections whose last output has been handed out, and which are still to be closed.
   private var ended: [Int] = []
-  /// Receives a connection's interrupt handle, which any thread may use.
-  public var noteInterrupt: (_ id: Int, InterruptFlag.Holder) -> Void = { _, _ in }
+  /// Receives the errors of log writes and timers, which belong to no single request.
+  public var report: (EngineError) -> Void = { _ in }
 
   /// Whether a client that was waiting for the network can continue.
   public private(set) var isBusy = false
@@ -52,7 +53,7 @@ public final class ConnectionManager {
       client, service, cancellations, serverAddress: serverAddress, notes: notes)
     connection.id = id
     connection.markReady = { [unowned self] in markReady($0) }
-    client.noteInterrupt = { [unowned self] in noteInterrupt(id, $0) }
+    connection.willClose = { [unowned self] in remove($0) }
     connections[id] = connection
     if client.isLost { connection.end() }
     connection.isFrozen = client.isNodePaused
@@ -87,6 +88,8 @@ public final class ConnectionManager {
     guard let connection = connections[id] else { return }
     markReady(connection)
     connection.receive(bytes)
+    // Statements that this one has unblocked come before later requests.
+    connection.client.runDeferredWork()
   }
 
   /// Records how much of a client's output is still in the operating system's send buffer.
@@ -98,13 +101,14 @@ public final class ConnectionManager {
     isBusy = true
   }
 
-  /// A client has gone: its transactions are rolled back.
-  public func close(_ id: Int) {
-    guard let connection = connections.removeValue(forKey: id) else { return }
+  /// A client has gone. Its transactions are rolled back when its last request has ended.
+  public func close(_ id: Int) { connections[id]?.leave() }
+
+  private func remove(_ connection: Connection) {
+    connections[connection.id] = nil
     if connection.isStirred { stirred.removeAll { $0 === connection } }
     // Nothing that happens while it leaves puts it there again.
     connection.isStirred = true
-    connection.leave()
   }
 
   /// How long nothing has to be done unless something comes in; nil for ever.
@@ -129,7 +133,7 @@ public final class ConnectionManager {
   public func takeDeliveries() -> [Delivery] {
     isBusy = false
     closeEnded()
-    try? workbench.advanceDue()
+    do throws(EngineError) { try workbench.advanceDue() } catch { report(error) }
     for number in cancellations.takeMissed() {
       guard let asker = connections.values.first(where: { $0.client.number == number }) else {
         continue
@@ -139,11 +143,11 @@ public final class ConnectionManager {
     }
     tellAll()
     guard !stirred.isEmpty else { return [] }
-    // A disk that refuses is told of by the next change.
-    try? workbench.settle()
+    do throws(EngineError) { try workbench.settle() } catch { report(error) }
     var deliveries: [Delivery] = []
     deliveries.reserveCapacity(stirred.count)
     for connection in stirred where connection.hasOutput && !connection.isHeld() {
+      if !connection.client.confirmReportedChanges() { connection.withholdOutput() }
       deliveries.append(
         Delivery(id: connection.id, bytes: connection.output, isLast: connection.isEnding))
       connection.output = []
@@ -168,8 +172,8 @@ public final class ConnectionManager {
   private func tellAll() {
     var isGoingOn = true
     while isGoingOn {
+      isGoingOn = workbench.runDeferredWork()
       workbench.notifyClients(lastNumber: clientCount)
-      isGoingOn = false
       for connection in stirred {
         connection.pollPending()
         guard connection.isReady, !connection.isFrozen, !connection.isInCall else { continue }
@@ -182,7 +186,8 @@ public final class ConnectionManager {
   /// All connections end, in order.
   public func closeAll() {
     for connection in connections.values.sorted(by: { $0.client.number < $1.client.number }) {
-      close(connection.id)
+      connection.end()
+      connection.leave()
     }
   }
 }

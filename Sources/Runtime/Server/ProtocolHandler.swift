@@ -23,6 +23,16 @@ public protocol ProtocolHandler: AnyObject {
   /// Rechecks a delayed response or a timed message (``Client/wakeMilliseconds``) after time has
   /// passed or another client has acted.
   func pollPending()
+  /// The real system's rule for the current request. It may be read while a call is suspended.
+  var disconnectRule: DisconnectRule { get }
+}
+
+/// What happens to a request that is in progress when its client disconnects.
+public enum DisconnectRule {
+  case cancel
+  /// It is completed, unless it is blocked, as a `BLPOP` is.
+  case finishUnlessBlocked
+  case finish
 }
 
 extension ProtocolHandler {
@@ -35,4 +45,6 @@ extension ProtocolHandler {
   public var isConcurrent: Bool { false }
 
   public func pollPending() {}
+
+  public var disconnectRule: DisconnectRule { .finishUnlessBlocked }
 }

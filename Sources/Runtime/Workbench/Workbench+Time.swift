@@ -17,15 +17,34 @@ extension Workbench {
   /// Lets time act where it is due: time-outs fire, syncs happen.
   public func advanceDue() throws(EngineError) {
     let now = clock.nowMilliseconds
-    for host in liveHosts + servers.map(\.host) {
-      guard let deadline = host.nextDeadlineMilliseconds, deadline <= now else { continue }
-      try host.advance()
+    try forEach(liveHosts + servers.map(\.host)) { (host) throws(EngineError) in
+      if let deadline = host.nextDeadlineMilliseconds, deadline <= now { try host.advance() }
     }
   }
 
   /// Writes the engines' buffers to their disks before waiting for input.
   public func settle() throws(EngineError) {
-    for host in liveHosts { try host.settle() }
+    try forEach(liveHosts) { (host) throws(EngineError) in try host.settle() }
+  }
+
+  /// Writes the logs of the engines that have changed, before their results leave the process.
+  /// - Throws: if a change that those results may report is not on the disk.
+  public func settleChanges() throws(EngineError) {
+    try forEach(liveHosts) { (host) throws(EngineError) in
+      if host.hasUnsettledChanges { try host.settle() }
+    }
+  }
+
+  /// One engine's error does not keep the others from their work.
+  /// - Throws: the first error.
+  private func forEach(_ hosts: [EngineHost], _ work: (EngineHost) throws(EngineError) -> Void)
+    throws(EngineError)
+  {
+    var failure: EngineError?
+    for host in hosts {
+      do throws(EngineError) { try work(host) } catch { failure = failure ?? error }
+    }
+    if let failure { throw failure }
   }
 
   /// The approximate journal space for one deadline.
@@ -45,6 +64,9 @@ extension Workbench {
       try budget.checkLimits(taking: Self.advanceSizeBytes)
       clock.advance(byMilliseconds: max(deadline, clock.nowMilliseconds) - clock.nowMilliseconds)
       try host.advance()
+      while let unblocked = host.nextUnblocked(where: { _ in true }) {
+        host.continueStatement(of: unblocked)
+      }
       // An engine that has done its work at a moment names a later one.
       if let next = host.engine.nextDeadlineMilliseconds, next <= deadline { break }
     }

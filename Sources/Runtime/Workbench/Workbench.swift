@@ -30,11 +30,14 @@ public final class Workbench {
     public var keepsJournal: Bool
     /// See ``Environment/callDepthMax``.
     public var callDepthMax: Int
+    /// Whether external clients may connect; see ``ResumingEngine``.
+    public var servesClients: Bool
 
     public init(
       seed: UInt64 = 0, keepsJournal: Bool = true,
-      callDepthMax: Int = Environment.smallCallDepthMax
+      callDepthMax: Int = Environment.smallCallDepthMax, servesClients: Bool = false
     ) {
+      self.servesClients = servesClients
       self.seed = seed
       self.callDepthMax = callDepthMax
       self.keepsJournal = keepsJournal
@@ -160,7 +163,9 @@ public final class Workbench {
 
   /// The family's current engine in this process, once none of its statements is paused.
   package func ownHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    try turns?.wait { slots[familyIndex].current?.isBusy != true }
+    while turns != nil, let host = slots[familyIndex].current, host.isBusy {
+      try waitUntilFree(host)
+    }
     return try openedHost(familyIndex)
   }
 
@@ -187,12 +192,14 @@ public final class Workbench {
   }
 
   func recipe(for family: Family, on disks: DiskProvider) -> EngineHost.Recipe {
-    EngineHost.Recipe(
+    var recipe = EngineHost.Recipe(
       family: family, clock: clock, budget: budget,
       seed: StableHash.hash(family.name, seed: options.seed), steps: steps,
       hasCheapImages: disks.isInMemory,
       journalRefusal: options.keepsJournal ? nil : "this mode has no undo history",
       callDepthMax: options.callDepthMax)
+    recipe.resumesWaits = options.servesClients
+    return recipe
   }
 
   /// The hosts that are open, in the order of the families, each family's current one only.
@@ -266,8 +273,9 @@ public final class Workbench {
     lastSession = conversation
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
+    defer { if options.servesClients { continueShellStatements(at: conversation.host) } }
     do throws(EngineError) {
-      if conversation.host.isBusy {
+      if conversation.host.isContended(for: conversation) {
         let text = statement.withUnsafeBufferPointer { Array($0) }
         if let answer = try admit(.text(text, conversation.session), in: conversation) {
           return answer
@@ -289,7 +297,7 @@ public final class Workbench {
     lastSession = conversation
     if case .some = lastFailure { lastFailure = nil }
     if !flows.isEmpty { advanceFlows(before: conversation.host) }
-    if conversation.host.isBusy,
+    if conversation.host.isContended(for: conversation),
       let answer = try admit(.words(words, conversation.session), in: conversation)
     {
       return answer
@@ -313,18 +321,24 @@ public final class Workbench {
 
   /// Gives up the wait of a session.
   public func cancelWait(of conversation: HostedSession) {
-    turns?.waitUninterrupted { !conversation.host.isBusy }
+    prepareToCancelWait(of: conversation)
     if conversation.isOpen { conversation.host.cancelWait(of: conversation) }
+  }
+
+  /// Waits until the engine can cancel a wait. A statement that has continued is interrupted.
+  func prepareToCancelWait(of conversation: HostedSession) {
+    if conversation.isContinuing, conversation.pausedMilliseconds != nil {
+      conversation.isStopRequested = true
+    }
+    admitUninterrupted(.cancelWait(conversation.session), in: conversation)
   }
 
   /// Closes a session: it rolls back, unsubscribes, and frees its name.
   package func closeHostedSession(_ conversation: HostedSession) {
-    turns?.waitUninterrupted {
-      guard conversation.isOpen,
-        case .wait = conversation.host.admission(of: .close(conversation.session))
-      else { return true }
-      return false
+    if conversation.pausedMilliseconds != nil, conversation.listener != nil {
+      conversation.isStopRequested = true
     }
+    admitUninterrupted(.close(conversation.session), in: conversation)
     if conversation.isOpen { conversation.host.close(conversation) }
   }
 

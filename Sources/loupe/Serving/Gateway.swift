@@ -49,7 +49,7 @@ final class Gateway {
     server = SocketServer(
       tls: tls, handleEarly: { cancellations.handleEarly(at: $0, for: services) },
       interrupt: workbench.interrupt, wake: { TerminalSignals.wake() })
-    reception.noteInterrupt = { [server] id, interrupt in server.set(interrupt, for: id) }
+    reception.report = { [unowned self] in warn($0.message) }
     workbench.didChangeCluster = { [weak self] in _ = self?.followClusters() }
     control.serveClients = { [unowned self] milliseconds in
       serve(waitingAtMost: milliseconds)

@@ -28,8 +28,10 @@ final class DescriptorOutput: TerminalOutput {
   private(set) var isClosed = false
   private(set) var failure: EngineError?
   private var hasLetGo = false
-  /// Called before anything leaves: what answers speak of has to be in the system's hands first.
-  var willLeave: () -> Void = {}
+  /// Called before the buffer is written. If it returns false, the buffer is discarded.
+  var mayLeave: () -> Bool = { true }
+  /// Whether ``mayLeave`` has refused some text.
+  private(set) var hasWithheldText = false
   /// Gets the text in place of the descriptor: the screen's transcript.
   var diversion: (([UInt8]) -> Void)?
 
@@ -70,7 +72,7 @@ final class DescriptorOutput: TerminalOutput {
     guard !buffer.isEmpty else { return }
     defer { buffer.removeAll(keepingCapacity: true) }
     guard !isClosed else { return }
-    willLeave()
+    guard mayLeave() else { return hasWithheldText = true }
     if let diversion { return diversion(buffer) }
     buffer.withUnsafeBytes { bytes in
       var rest = bytes[...]

@@ -5,10 +5,12 @@ public struct ElapsedTimes: Sendable {
   private var changes: [(reading: Int, milliseconds: Int64)] = []
   private var readingCount = 0
   private var nextChange = 0
+  /// See ``TimeSource/queuedMilliseconds``.
+  var queuedMilliseconds: Int64 = 0
 
   public init() {}
 
-  public var isEmpty: Bool { changes.isEmpty }
+  public var isEmpty: Bool { changes.isEmpty && queuedMilliseconds == 0 }
   public var sizeBytes: Int { 64 + changes.count * 16 }
 
   /// - Returns: the reading, or the previous one if the clock was set back.

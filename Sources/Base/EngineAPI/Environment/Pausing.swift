@@ -13,7 +13,8 @@ public protocol StatementScheduler: AnyObject {
 /// the properties of sessions that are not paused.
 ///
 /// Whatever the engine admits must leave the same state as if it had run before the paused
-/// statements, because the undo journal replays it in that order. `advance()` is not called first.
+/// statements, because the undo journal replays it in that order. Otherwise the engine must set
+/// ``StatementQueue/breaksReplay``. `advance()` is not called first.
 public protocol InterleavingEngine: Engine {
   /// Asked again every few milliseconds for as long as the result is ``Admission/wait``.
   /// - Parameter paused: the engine's other paused statements, oldest first; never empty.
@@ -21,18 +22,58 @@ public protocol InterleavingEngine: Engine {
   /// Moves aside whatever the engine keeps about the session's running statement.
   /// - Returns: a function that puts it back, which is called before the statement continues.
   func setAsideStatement(of session: any Session) -> () -> Void
+  /// Gives the engine its host's queue. The engines inside a cluster get none.
+  func attach(_ queue: StatementQueue)
+  /// The timeout that applies to work while it is queued; nil if there is none.
+  func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)?
+  /// Whether `work` cannot keep `queued` waiting, however long it runs.
+  func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool
+  /// Like ``Engine/nextDeadlineMilliseconds``, for ``runTimers()``.
+  var nextTimerMilliseconds: Int64? { get }
+  /// The part of ``Engine/advance()`` that is safe while a statement is paused.
+  func runTimers() throws(EngineError)
+}
+
+extension InterleavingEngine {
+  public func attach(_ queue: StatementQueue) {}
+
+  public func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? { nil }
+
+  public func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool { false }
+
+  public var nextTimerMilliseconds: Int64? { nil }
+
+  public func runTimers() {}
+}
+
+/// An engine whose statements can block on a transaction, and can run for long after that.
+///
+/// If ``StatementQueue/resumesWaits`` is set, the engine does not run such a statement as part of
+/// the commit that unblocks it. The host runs it separately, so that it has its own cancel
+/// requests, timeout and place in the queue.
+public protocol ResumingEngine: InterleavingEngine {
+  /// The blocked sessions that can continue, oldest first.
+  var unblockedSessions: [any Session] { get }
+  /// Continues a session's statement if it can, and reports the result as an event.
+  /// - Returns: the statement's error, if it failed.
+  func continueStatement(of session: any Session) -> EngineError?
 }
 
 /// A statement that is paused in a poll.
 public struct PausedStatement {
   public let session: any Session
+  /// See ``QueuedWork/number``.
+  public let number: Int
   /// The real time since it was first paused.
   public let elapsedMilliseconds: Int
   /// Makes its poll report an interrupt when it continues.
   public let interrupt: () -> Void
 
-  public init(session: any Session, elapsedMilliseconds: Int, interrupt: @escaping () -> Void) {
-    (self.session, self.elapsedMilliseconds) = (session, elapsedMilliseconds)
+  public init(
+    session: any Session, number: Int = 0, elapsedMilliseconds: Int,
+    interrupt: @escaping () -> Void
+  ) {
+    (self.session, self.number, self.elapsedMilliseconds) = (session, number, elapsedMilliseconds)
     self.interrupt = interrupt
   }
 }
@@ -53,6 +94,20 @@ public enum PendingWork {
   /// The session's paused statement, while others are paused too. An interrupted statement
   /// continues without asking.
   case resume(any Session)
+  /// ``ResumingEngine/continueStatement(of:)``.
+  case unblock(any Session)
+  /// ``Session/cancelWait()``.
+  case cancelWait(any Session)
+  /// A command that needs the whole engine, such as `\view`. The engine is not asked about it.
+  case exclusive
+
+  /// The session of a new statement; nil for all other work.
+  public var statementSession: (any Session)? {
+    switch self {
+    case .text(_, let session), .words(_, let session), .request(_, let session): session
+    default: nil
+    }
+  }
 }
 
 /// An engine's decision about ``PendingWork``.

@@ -7,10 +7,14 @@ public protocol TimeSource: AnyObject {
   /// The time that has passed within the running statement; nil if it is not measured. Unlike
   /// ``monotonicNanoseconds`` it may affect results, because a replay gets the same readings.
   func readElapsedMilliseconds() -> Int64?
+  /// How long the running statement waited in its ``StatementQueue``. It counts toward timeouts.
+  var queuedMilliseconds: Int64 { get }
 }
 
 extension TimeSource {
   public func readElapsedMilliseconds() -> Int64? { nil }
+
+  public var queuedMilliseconds: Int64 { 0 }
 
   /// Microseconds since 1970, as fine as the clock is.
   public var nowMicroseconds: Int64 { nowMilliseconds * 1000 }
@@ -72,6 +76,12 @@ public final class StatementClock: TimeSource {
     guard let offsetMilliseconds, let stopwatch else { return elapsed.replay() }
     let passed = stopwatch.nowMilliseconds &+ offsetMilliseconds &- nowMilliseconds
     return elapsed.record(max(0, passed))
+  }
+
+  /// It is reset by ``endStatement()``.
+  public var queuedMilliseconds: Int64 {
+    get { elapsed.queuedMilliseconds }
+    set { elapsed.queuedMilliseconds = newValue }
   }
 
   /// Measures elapsed time until ``endStatement()``.

@@ -11,6 +11,8 @@ public protocol Engine: AnyObject {
   /// Hands what is buffered to the disk, without making it durable. Called when no further
   /// statement is at hand: before the shell waits for input, and before it takes an image of the
   /// disk.
+  /// - Throws: if a change that a statement has reported as done is not on the disk. Results that
+  ///   report such changes must not leave the process.
   func settle() throws(EngineError)
   /// What happened and nobody has taken notice of yet. The engine adds to it, its host takes.
   var events: EventQueue { get set }

@@ -18,6 +18,9 @@ public protocol Preparing: AnyObject {
   /// How a driver wants the values of the next results; nil for how people read them.
   var resultForms: ResultForms? { get set }
   var transactionState: TransactionState { get }
+  /// Whether canceling the running or blocked statement would discard no change. Unlike the other
+  /// members, this may be read while that statement is paused.
+  var isOnlyReading: Bool { get }
   /// What the system calls the session's process.
   var processNumber: Int { get }
   func setting(_ name: String) -> String?

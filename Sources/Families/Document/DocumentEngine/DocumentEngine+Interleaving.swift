@@ -38,12 +38,12 @@ struct PausedCommand {
 ///
 /// | Paused | Others may |
 /// | --- | --- |
-/// | A read outside a transaction | Read anything, and write to other collections |
-/// | Any other statement | Connect, disconnect and ping |
+/// | A read outside a transaction | Read anything; write and commit to other collections; abort |
+/// | Any statement | Connect, disconnect, ping, and list and kill operations |
 ///
 /// The undo journal replays an admitted command before the paused one, so the two exchange their
 /// random seeds. Only a read may therefore use its seed, and cursor IDs do not depend on it.
-extension DocumentEngine: InterleavingEngine {
+extension DocumentEngine: ResumingEngine {
   private static let constantCommands: Set = [
     "ping", "hello", "isMaster", "ismaster", "buildInfo", "buildinfo",
   ]
@@ -64,6 +64,8 @@ extension DocumentEngine: InterleavingEngine {
   private static let randomWords: Set = ["$rand", "$sample", "$sampleRate"]
   /// A script that mentions one of these may advance a generator that later writes use.
   private static let generatorNames = ["random", "ObjectId", "UUID"]
+
+  func attach(_ queue: StatementQueue) { statementQueue = queue }
 
   func setAsideStatement(of session: any Session) -> () -> Void {
     guard let session = session as? DocumentSession else { return {} }
@@ -95,22 +97,75 @@ extension DocumentEngine: InterleavingEngine {
     let onlyReads = pausedCommands.allSatisfy(\.isReading)
     let isAdmitted =
       switch work {
-      case .open: true
-      // After a disk error it reloads the collections, which a paused write would not notice.
-      case .settle: onlyReads && walFailure == nil
+      case .open, .settle, .cancelWait: true
+      case _ where isMonitoring(work): true
       case .resume(let session):
         onlyReads || !pausedCommands.contains { $0.session === session && $0.isReading }
-      case .close(let session): isFree(session) && openTransactions.isEmpty
+      case .close(let session): isFree(session) && (onlyReads || openTransactions.isEmpty)
       case .request(let request as DocumentRequest, let session)
       where request.name == "endSessions":
-        isFree(session) && openTransactions.isEmpty && !isExpiryDue(paused)
+        isFree(session) && (onlyReads || openTransactions.isEmpty) && !isExpiryDue(paused)
       case .request(let request as DocumentRequest, let session):
-        onlyReads && isFree(session) && !isExpiryDue(paused) && admits(access(of: request.command))
+        onlyReads && isFree(session) && !isExpiryDue(paused) && admits(request)
+      case .unblock(let session):
+        waits.first { $0.session === session }.map {
+          onlyReads && isFree(session) && $0.request.map(admits) == true
+        } ?? true
       case .text(let text, let session as DocumentSession):
         onlyReads && isFree(session) && !isExpiryDue(paused) && admits(access(of: text, session))
       default: false
       }
     return isAdmitted ? .run : .wait
+  }
+
+  func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool {
+    if isMonitoring(work) { return true }
+    guard case .request(let request as DocumentRequest, _) = work else { return false }
+    if ["commitTransaction", "abortTransaction", "endSessions"].contains(request.name) {
+      return true
+    }
+    guard case .request(let other as DocumentRequest, _) = queued,
+      let written = access(of: other.command)?.writtenCollection,
+      let access = access(of: request.command)
+    else { return false }
+    return access.writtenCollection == nil && !access.words.contains(written)
+  }
+
+  func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
+    // For `getMore`, the option is how long to wait for new documents.
+    guard case .request(let request as DocumentRequest, _) = work, request.name != "getMore",
+      let limit = request.command["maxTimeMS"]?.integer, limit > 0
+    else { return nil }
+    return (Int64(limit), .stopped(.interrupted(.statementTimeout)))
+  }
+
+  private func isMonitoring(_ work: PendingWork) -> Bool {
+    guard interceptor == nil else { return false }
+    switch work {
+    case .request(let request as DocumentRequest, _):
+      return Self.isMonitoring(request.command, named: request.name)
+    case .text(let text, _):
+      let reader = StatementReader()
+      guard text.withUnsafeBufferPointer({ reader.holds($0) }), reader.isSingleCall else {
+        return false
+      }
+      let head = String(decoding: reader.text.prefix(reader.headCount).dropLast(), as: UTF8.self)
+      return head == "db.currentOp" || head == "db.killOp"
+    default: return false
+    }
+  }
+
+  private func admits(_ request: DocumentRequest) -> Bool {
+    guard request.name == "commitTransaction" || request.name == "abortTransaction" else {
+      return admits(access(of: request.command))
+    }
+    let transaction = request.sessionID.flatMap { logicalSessions[$0]?.client.transaction }
+    guard let transaction, request.name == "commitTransaction" else { return true }
+    let defines = transaction.changes.contains { if case .define = $0 { true } else { false } }
+    let names = catalog.collections.values.filter { transaction.written[$0.id] != nil }
+      .map(\.namespace.collection)
+    return !defines
+      && pausedCommands.allSatisfy { $0.access?.words.isDisjoint(with: names) == true }
   }
 
   func isPaused(_ session: any Session) -> Bool {
@@ -119,7 +174,7 @@ extension DocumentEngine: InterleavingEngine {
 
   /// Whether a session can do something without causing any other work.
   private func isFree(_ session: any Session) -> Bool {
-    !isPaused(session) && waits.isEmpty && walFailure == nil && interceptor == nil && replica == nil
+    !isPaused(session) && walFailure == nil && interceptor == nil && replica == nil
   }
 
   /// The TTL monitor does not run while a statement is paused, but a replay would run it.
@@ -138,7 +193,7 @@ extension DocumentEngine: InterleavingEngine {
     else { return false }
     guard let written = access.writtenCollection else { return true }
     let names = [written, "system.buckets." + written]
-    return openTransactions.isEmpty && others.allSatisfy { $0.words.isDisjoint(with: names) }
+    return others.allSatisfy { $0.words.isDisjoint(with: names) }
   }
 
   /// The reply to a command that reads no data. It draws no seed, so it needs no journal entry.

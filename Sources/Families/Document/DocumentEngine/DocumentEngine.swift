@@ -41,6 +41,7 @@ final class DocumentEngine {
   var events = EventQueue()
   var waits: [TransactionWait] = []
   var pausedCommands: [PausedCommand] = []
+  var statementQueue = StatementQueue()
   /// The open transaction that made the last command fail, if that command can wait for it.
   var blockingTransaction: Transaction?
   /// Changes to documents and definitions.
@@ -127,7 +128,8 @@ final class DocumentEngine {
   {
     wal?.append(bytes)
     do throws(StorageError) {
-      if isDurable { try syncWAL() } else { try wal?.writeIfBufferIsFull() }
+      // Nothing stays in the buffer, because a later error would discard it.
+      if isDurable { try syncWAL() } else { try wal?.write() }
     } catch {
       takeBack(after: error)
       throw error.engineError

@@ -22,6 +22,7 @@ final class MessageHandler: ProtocolHandler {
   private var answerCount: Int32 = 0
   private var session: ClientSession?
   private var held: HeldAnswer?
+  private(set) var disconnectRule = DisconnectRule.finish
   /// The database of the last command.
   private var database = DatabaseName("")
 
@@ -120,6 +121,7 @@ final class MessageHandler: ProtocolHandler {
 
   private func run(_ request: DocumentRequest, in message: ClientMessage) {
     do throws(EngineError) {
+      disconnectRule = request.isKilledByDisconnect ? .cancel : .finish
       let session = try openSession(for: request)
       session.run(request: request) { [unowned self] answer in
         switch answer {

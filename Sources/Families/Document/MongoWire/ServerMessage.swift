@@ -38,8 +38,9 @@ enum ServerMessage {
 
   /// `{ok: 0, …}` for what is no answer of the engine.
   static func refusal(_ error: EngineError) -> BSONDocument {
-    let code = codes[error.code]
-    return refusal(error.message, code: code ?? 1, name: code == nil ? "InternalError" : error.code)
+    let name = error.code == EngineError.interrupted().code ? "Interrupted" : error.code
+    let code = codes[name]
+    return refusal(error.message, code: code ?? 1, name: code == nil ? "InternalError" : name)
   }
 
   static func refusal(_ message: String, code: Int32, name: String) -> BSONDocument {

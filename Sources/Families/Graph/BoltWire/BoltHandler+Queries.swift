@@ -153,7 +153,10 @@ extension BoltHandler {
       deadline <= connection.client.nowMilliseconds
     else { return }
     connection.client.wakeMilliseconds = nil
-    session?.cancelWait()
-    fail(CypherRequest.lockTimeout)
+    if !connection.client.isRunning { session?.endWait(CypherRequest.lockTimeout) }
   }
+
+  /// Neo4j terminates the transaction of a closed connection, even an auto-commit one. A `COMMIT`,
+  /// which has no query, is completed.
+  var disconnectRule: DisconnectRule { query.isEmpty ? .finish : .cancel }
 }

@@ -35,6 +35,9 @@ final class PostgreSQLHandler: ProtocolHandler {
   /// What the client has not been told as it was busy.
   private var notifications: [Record] = []
 
+  /// What ran the last statement. ``preparing`` cannot be read while a cluster is busy.
+  private var lastExecutor: (any Preparing)?
+
   private let cancellations: Cancellations
 
   init(_ connection: Connection) {
@@ -48,6 +51,11 @@ final class PostgreSQLHandler: ProtocolHandler {
   var preparing: (any Preparing)? { session?.session.preparing }
 
   var transactionState: TransactionState { preparing?.transactionState ?? .none }
+
+  /// PostgreSQL notices a disconnect only when it sends. Stopping a query makes no difference.
+  var disconnectRule: DisconnectRule {
+    !isGrouping && lastExecutor?.isOnlyReading == true ? .cancel : .finish
+  }
 
   // Messages.
 
@@ -137,7 +145,9 @@ final class PostgreSQLHandler: ProtocolHandler {
   func ask(_ text: [UInt8], _ parameters: Parameters = .none, _ forms: ResultForms = ResultForms())
     -> PendingAnswer
   {
+    let preparing = preparing
     preparing?.resultForms = forms
+    lastExecutor = preparing
     let pending = PendingAnswer()
     session?.run(text.span, parameters: parameters) { pending.result = $0 }
     return pending

@@ -35,10 +35,19 @@ struct RESTApplication: HTTPApplication {
     return Self.framed(Self.error(refusal.status, type, refusal.reason), for: request)
   }
 
+  func disconnectRule(for request: HTTPRequest) -> DisconnectRule {
+    let parsed = try? RESTRequest(httpMethod: request.method, target: request.target, body: [])
+    return parsed?.isCanceledByDisconnect == true ? .cancel : .finish
+  }
+
   private static func response(for answer: ClientSession.Answer) -> Response {
     switch answer {
     case .success(.response(let response)): response
     case .success: error(500, "exception", "the request produced no response")
+    case .failure(let failure) where failure.category == .device:
+      error(500, "i_o_exception", failure.message)
+    case .failure(let failure) where failure.category == .interrupted:
+      error(400, "task_cancelled_exception", "task cancelled [by user request]")
     case .failure(let failure): error(400, failure.code, failure.message)
     }
   }

@@ -10,6 +10,7 @@ struct RunningRequest {
 /// A statement that is paused in a poll of its budget.
 struct PausedRequest {
   let session: any Session
+  let request: RESTRequest?
   /// Nil unless it only reads.
   let reading: RunningRequest?
   let startMilliseconds: Int64
@@ -20,17 +21,35 @@ struct PausedRequest {
 /// | Paused | Others may |
 /// | --- | --- |
 /// | A search or another read | Read anything, and write single documents to other indices |
-/// | Any other request | Connect, disconnect and `GET /` |
+/// | Any other request | Connect, disconnect, `GET /`, and list and cancel tasks |
 ///
 /// A search keeps its own segment readers, as a scroll does, so a refresh does not disturb it.
 extension SearchEngine: InterleavingEngine {
+  func attach(_ queue: StatementQueue) { statementQueue = queue }
+
+  func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool {
+    guard let request = request(of: work), request.onlyReads else { return false }
+    guard request.path.contains(where: RESTRequest.searchEndpoints.contains) else { return true }
+    guard let written = self.request(of: queued).flatMap(writtenIndex) else { return false }
+    return readIndices(of: request)?.contains(written) == false
+  }
+
+  func request(of work: PendingWork) -> RESTRequest? {
+    switch work {
+    case .request(let request, _): request as? RESTRequest
+    case .text(let text, let session as SearchSession): try? session.request(in: text.span)
+    default: nil
+    }
+  }
+
   func setAsideStatement(of session: any Session) -> () -> Void {
     let saved = (runningRequest, requestSearch)
     // The leniency for stored definitions belongs to the thread, so others would inherit it.
     let isReading = runningRequest?.request.onlyReads == true && !Options.isLenient
     pausedRequests.append(
       PausedRequest(
-        session: session, reading: isReading ? runningRequest : nil, startMilliseconds: now))
+        session: session, request: runningRequest?.request,
+        reading: isReading ? runningRequest : nil, startMilliseconds: now))
     runningRequest = nil
     return { [self] in
       pausedRequests.removeAll { $0.session === session }
@@ -40,27 +59,24 @@ extension SearchEngine: InterleavingEngine {
 
   func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
     switch work {
-    case .open, .close, .settle: return .run
+    case .open, .close, .settle, .cancelWait: return .run
     case .resume(let session):
       let isReading = pausedRequests.contains { $0.session === session && $0.reading != nil }
       return isReading && pausedRequests.contains { $0.reading == nil } ? .wait : .run
-    case .request(let request as RESTRequest, _): return admission(of: request, beside: paused)
-    case .text(let text, let session as SearchSession):
-      guard let request = try? session.request(in: text.span) else { return .wait }
-      return admission(of: request, beside: paused)
-    default: return .wait
+    default: return request(of: work).map { admission(of: $0, beside: paused) } ?? .wait
     }
   }
 
   private func admission(of request: RESTRequest, beside paused: [PausedStatement]) -> Admission {
     guard catalog.access == nil else { return .wait }
-    if request.path.isEmpty, let (handler, arguments) = Router.shared.find(request),
-      request.parameters["filter_path"] == nil,
-      let response = try? Call(self, request, arguments).run(handler)
+    if request.path.isEmpty || request.path[0] == "_tasks",
+      let (handler, arguments) = Router.shared.find(request)
     {
-      let isHead = request.method == "HEAD"
-      return .answer(
-        .success(.response(isHead ? Response(status: response.status, body: []) : response)))
+      var response: Response
+      do throws(SearchFault) { response = try Call(self, request, arguments).run(handler) } catch {
+        response = Response(status: error.status, error.body)
+      }
+      return .answer(.success(.response(filtered(response, for: request))))
     }
     let readers = pausedRequests.compactMap(\.reading)
     guard readers.count == pausedRequests.count, !isLifecycleDue(paused) else { return .wait }
@@ -106,9 +122,12 @@ extension SearchEngine: InterleavingEngine {
 }
 
 extension RESTRequest {
-  private static let searchEndpoints: Set = [
+  fileprivate static let searchEndpoints: Set = [
     "_search", "_count", "_msearch", "_mget", "_field_caps", "_query", "_sql",
   ]
+
+  /// Elasticsearch cancels a search when its client disconnects, and completes all writes.
+  package var isCanceledByDisconnect: Bool { path.contains(where: Self.searchEndpoints.contains) }
 
   /// Whether it changes nothing, and opens no scroll, whose ID depends on the order of requests.
   fileprivate var onlyReads: Bool {

@@ -30,6 +30,7 @@ final class SearchEngine {
   var requestSearch: SearchRecord?
   var runningRequest: RunningRequest?
   var pausedRequests: [PausedRequest] = []
+  var statementQueue = StatementQueue()
   /// The index and the field that were used last. Views show them by default.
   var lastIndexUUID: String?
   var lastFieldName: String?
@@ -82,6 +83,12 @@ final class SearchEngine {
       response = Response(status: error.status, error.body)
     }
     try commit(call.changes)
+    return filtered(response, for: request)
+  }
+
+  /// Applies `filter_path`, and removes the body for `HEAD`.
+  func filtered(_ response: Response, for request: RESTRequest) -> Response {
+    var response = response
     if let filter = request.parameters["filter_path"], response.contentType == Response.json,
       let body = try? JSON(parsing: response.body)
     {

@@ -147,6 +147,7 @@ extension CQLHandler {
   ) {
     var request = unresolved
     request.keyspace = keyspace.name
+    disconnectRule = request.isSelect ? .cancel : .finish
     do throws(EngineError) {
       try openSession(keyspace.copy).run(request: request, recordedAs: request.recordedForm) {
         [unowned self, request] answer in

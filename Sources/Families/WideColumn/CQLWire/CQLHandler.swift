@@ -26,6 +26,8 @@ final class CQLHandler: ProtocolHandler {
   var statements = StatementCache()
   /// The types of events that the driver has registered for.
   var eventTypes: Set<String> = []
+  /// Stopping a `SELECT` makes no difference to other clients.
+  var disconnectRule = DisconnectRule.finish
   private var traceCount: UInt64 = 0
 
   init(_ connection: Connection) { self.connection = connection }

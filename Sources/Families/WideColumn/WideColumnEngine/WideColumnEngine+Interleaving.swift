@@ -11,6 +11,17 @@ import EngineAPI
 extension WideColumnEngine: InterleavingEngine {
   func setAsideStatement(of session: any Session) -> () -> Void { {} }
 
+  func attach(_ queue: StatementQueue) { statementQueue = queue }
+
+  var nextTimerMilliseconds: Int64? {
+    let onlyReads = statementQueue.pausedStatements().allSatisfy {
+      ($0.session as? WideColumnSession)?.deterministicRead != nil
+    }
+    return onlyReads ? nextDeadlineMilliseconds : nil
+  }
+
+  func runTimers() throws(EngineError) { try advance() }
+
   func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
     let reads = paused.compactMap { ($0.session as? WideColumnSession)?.deterministicRead }
     let onlyReads = reads.count == paused.count
@@ -25,7 +36,7 @@ extension WideColumnEngine: InterleavingEngine {
     }
     let isAdmitted =
       switch work {
-      case .open, .close: true
+      case .open, .close, .cancelWait: true
       case .settle, .read: onlyReads
       case .resume(let session):
         onlyReads || (session as? WideColumnSession)?.deterministicRead == nil

@@ -59,6 +59,7 @@ final class WideColumnEngine: Engine {
   }
 
   var events = EventQueue()
+  var statementQueue = StatementQueue()
 
   func openSession(named name: String) -> any Session {
     let session = WideColumnSession(name: name, engine: self)

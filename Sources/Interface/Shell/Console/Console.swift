@@ -325,6 +325,8 @@ public final class Console {
   /// Flushes the engines' buffers and the output before waiting for input.
   public func flushBeforeWaiting() {
     workbench.advanceFlows()
+    // The output checks the log writes that its results depend on, so it must come first.
+    output.flush()
     do throws(EngineError) {
       try workbench.settle()
       settlingFailure = nil
@@ -333,7 +335,6 @@ public final class Console {
       if error != settlingFailure { report(error, in: "", at: nil) }
       settlingFailure = error
     }
-    output.flush()
     redirection?.flush()
     recorder?.flush()
     if recorder?.isBroken == true { endRecording() }

@@ -6,8 +6,9 @@ import Workbench
 /// Runs the requests of `loupe control` in a serving process. It reads and writes bytes, not
 /// sockets.
 ///
-/// All requests share one console, so variables and `\record` last from one to the next. A request
-/// whose statement is blocked is set aside, and clients and other requests continue meanwhile.
+/// Requests share one console, so variables and `\record` last from one to the next. A request whose
+/// statement is blocked is set aside, and clients and other requests continue meanwhile. While a long
+/// command holds the shared console, other requests get a temporary one with the same variables.
 public final class ControlServer {
   /// Collects the text of the running command.
   private final class Capture: TextOutput {
@@ -17,6 +18,17 @@ public final class ControlServer {
     func write(_ newBytes: [UInt8]) { if !isClosed { bytes += newBytes } }
     func write(_ text: String) { if !isClosed { bytes += text.utf8 } }
     func flush() {}
+  }
+
+  /// A console with its output.
+  private final class Terminal {
+    let (output, errors) = (Capture(), Capture())
+    let console: Console
+    var call: Call?
+
+    init(_ makeConsole: (any TextOutput, any TextOutput) -> Console) {
+      console = makeConsole(output, errors)
+    }
   }
 
   /// One connection and the progress of its request.
@@ -29,6 +41,7 @@ public final class ControlServer {
     var route = (family: 0, session: Workbench.mainSession)
     var waits: [HostedSession] = []
     var events: [HostEvent] = []
+    var isRunning = false
     var isFinished = false
 
     init(id: Int) { self.id = id }
@@ -38,10 +51,8 @@ public final class ControlServer {
 
   private let workbench: Workbench
   private let makeConsole: (_ output: any TextOutput, _ errors: any TextOutput) -> Console
-  private let (output, errors) = (Capture(), Capture())
-  private var storedConsole: Console?
+  private var sharedTerminal: Terminal?
   private var calls: [Call] = []
-  private var running: Call?
   /// Serves clients for up to this long, while a command waits between two of its statements.
   public var serveClients: (_ milliseconds: Int) -> Void = { _ in }
 
@@ -51,17 +62,15 @@ public final class ControlServer {
     makeConsole: @escaping (_ output: any TextOutput, _ errors: any TextOutput) -> Console
   ) { (self.workbench, self.makeConsole) = (workbench, makeConsole) }
 
-  private var console: Console {
-    if let storedConsole { return storedConsole }
-    let console = makeConsole(output, errors)
-    console.errorRenderer = Renderer(Presentation())
-    console.familyHints = FamilyHints()
-    console.sleep = { [unowned self] milliseconds in
+  private func makeTerminal() -> Terminal {
+    let terminal = Terminal(makeConsole)
+    terminal.console.errorRenderer = Renderer(Presentation())
+    terminal.console.familyHints = FamilyHints()
+    terminal.console.sleep = { [unowned self, unowned terminal] milliseconds in
       serveClients(milliseconds)
-      if !calls.contains(where: { $0 === running }) { workbench.interrupt.set() }
+      if !calls.contains(where: { $0 === terminal.call }) { workbench.interrupt.set() }
     }
-    storedConsole = console
-    return console
+    return terminal
   }
 
   // MARK: - Connections
@@ -113,14 +122,14 @@ public final class ControlServer {
   /// The responses to the finished requests. Their connections must be closed afterward.
   public func takeResponses() -> [(id: Int, bytes: [UInt8])] {
     guard !calls.isEmpty else { return [] }
-    defer { calls.removeAll(where: \.isFinished) }
-    return calls.filter(\.isFinished).map { ($0.id, $0.response.bytes) }
+    defer { calls.removeAll { $0.isFinished && !$0.isRunning } }
+    return calls.filter { $0.isFinished && !$0.isRunning }.map { ($0.id, $0.response.bytes) }
   }
 
   /// Completes the files of `\record` and `\o`.
   public func finish() {
-    storedConsole?.endRecording()
-    _ = storedConsole?.endRedirection()
+    sharedTerminal?.console.endRecording()
+    _ = sharedTerminal?.console.endRedirection()
   }
 
   // MARK: - Commands
@@ -128,43 +137,74 @@ public final class ControlServer {
   /// Runs the next command of each request that is not waiting.
   /// - Returns: whether anything ran.
   public func proceed() -> Bool {
-    guard running == nil else { return false }
     var hasRun = false
-    for call in calls where call.request != nil && !call.isFinished {
-      guard !call.waits.contains(where: { $0.isOpen && $0.isWaiting }) else { continue }
-      withConsole(of: call) { step(call) }
+    for call in calls where call.request != nil && !call.isFinished && !call.isRunning {
+      guard owns(call.id), !call.waits.contains(where: { $0.isOpen && $0.isWaiting }) else {
+        continue
+      }
+      let shared = sharedTerminal ?? makeTerminal()
+      sharedTerminal = shared
+      if shared.call == nil {
+        step(call, on: shared)
+      } else if mayUseTemporaryConsole(call, beside: shared.console) {
+        let terminal = makeTerminal()
+        terminal.console.variables = shared.console.variables
+        step(call, on: terminal)
+      } else {
+        continue
+      }
       hasRun = true
     }
     return hasRun
   }
 
-  /// Lends the console to a request.
-  private func withConsole(of call: Call, _ work: () -> Void) {
-    running = call
+  /// False for a command that depends on more of the shared console than its variables, or that may
+  /// change it.
+  private func mayUseTemporaryConsole(_ call: Call, beside shared: Console) -> Bool {
+    guard shared.recorder == nil, shared.redirection == nil else { return false }
+    let lines = call.request?.commands.first?.split(whereSeparator: \.isNewline) ?? []
+    return lines.allSatisfy { line in
+      let words = line.split(whereSeparator: \.isWhitespace).prefix(2)
+      guard let name = words.first(where: { $0.hasPrefix("\\") })?.dropFirst(),
+        let command = MetaCommand.named(String(name))
+      else { return true }
+      return command.leavesConsoleUnchanged
+    }
+  }
+
+  /// Lends a console to a request for one command.
+  private func step(_ call: Call, on terminal: Terminal) {
+    let (console, output, errors) = (terminal.console, terminal.output, terminal.errors)
+    (terminal.call, call.isRunning) = (call, true)
     call.presentation.isRedirected = console.redirection != nil
-    (console.presentation, console.keepsGoing) = (
-      call.presentation, call.request?.keepsGoing == true
-    )
+    console.presentation = call.presentation
+    console.keepsGoing = call.request?.keepsGoing == true
     var route = call.route
     workbench.lendShell(to: &route, isAbandoned: { [unowned self] in !owns(call.id) }) {
       workbench.interrupt.clear()
-      work()
+      runNextCommand(of: call, in: console)
       workbench.interrupt.clear()
+      do throws(EngineError) { try workbench.settleChanges() } catch {
+        output.bytes = []
+        call.response.status = console.report(error, in: "", at: nil)
+      }
       console.flushBeforeWaiting()
     }
     if output.isClosed {
       output.bytes = []
-      fail(call, "the result is larger than 128 MB", hint: "`\\o FILE` writes results to a file.")
+      fail(
+        call, "the result is larger than 128 MB", hint: "`\\o FILE` writes results to a file.",
+        in: console)
     }
     call.route = route
     call.presentation = console.presentation
     call.response.output += output.bytes
     call.response.errors += errors.bytes
-    (output.bytes, errors.bytes, running) = ([], [], nil)
+    (output.bytes, errors.bytes, terminal.call, call.isRunning) = ([], [], nil, false)
   }
 
-  private func step(_ call: Call) {
-    showEndedWaits(of: call)
+  private func runNextCommand(of call: Call, in console: Console) {
+    showEndedWaits(of: call, in: console)
     let status = call.response.status
     guard status == .ok || console.keepsGoing && status == .statementFailed,
       let command = call.request?.commands.first
@@ -198,7 +238,7 @@ public final class ControlServer {
     workbench.spokenHosts.flatMap(\.hostedSessions).filter { $0.isWaiting && $0.listener == nil }
   }
 
-  private func showEndedWaits(of call: Call) {
+  private func showEndedWaits(of call: Call, in console: Console) {
     var finishedCount = 0
     for event in call.events {
       guard case .finished(_, let result) = event else {
@@ -212,12 +252,14 @@ public final class ControlServer {
         console.show([event], beside: nil)
       }
     }
-    if finishedCount < call.waits.count { fail(call, "the session ended before its statement") }
+    if finishedCount < call.waits.count {
+      fail(call, "the session ended before its statement", in: console)
+    }
     for conversation in call.waits { conversation.listener = nil }
     (call.waits, call.events) = ([], [])
   }
 
-  private func fail(_ call: Call, _ message: String, hint: String? = nil) {
+  private func fail(_ call: Call, _ message: String, hint: String? = nil, in console: Console) {
     let error = EngineError("control", .conflict, message, hint: hint)
     call.response.status = console.report(error, in: "", at: nil)
   }

@@ -80,6 +80,12 @@ struct MetaCommand: Sendable {
     [.results, .engine, .faults].contains(group) || Self.independentNames.contains(name)
   }
 
+  /// Whether it neither needs nor changes a console's settings, so that any console can run it.
+  var leavesConsoleUnchanged: Bool {
+    [.engine, .faults].contains(group)
+      || ["clients", "echo", "families", "help", "view"].contains(name)
+  }
+
   private static let independentNames: Set = [
     "clients", "echo", "families", "help", "history", "pane", "panes", "qecho", "quit", "session",
     "set", "unset", "view", "warn", "watch",

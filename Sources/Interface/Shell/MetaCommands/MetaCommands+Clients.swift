@@ -61,7 +61,7 @@ private enum ClientList {
       batch.append(workbench.families[client.familyIndex].name + (suffix.map { "@\($0)" } ?? ""))
       batch.append(client.address)
       batch.append(client.program.isEmpty ? nil : client.program)
-      batch.append(client.isWaiting ? "waits" : client.isRunning ? "runs" : nil)
+      batch.append(client.isRunning ? "runs" : client.isWaiting || client.isQueued ? "waits" : nil)
       batch.append("\(client.statementCount)")
       batch.append(client.lastStatementText)
     }

@@ -46,7 +46,7 @@ public final class PipeServer {
   private func waitForRequest() {
     // To ask whether more is there already would cost as much as writing.
     guard reader.bufferedLineEnd == nil else { return }
-    // A failure here and below is told when the engine is next asked for something.
+    // No answer depends on this or on the timers below. The next change reports a failing disk.
     try? workbench.settle()
     output.flush()
     while let milliseconds = workbench.millisecondsToDeadline {
@@ -138,8 +138,14 @@ public final class PipeServer {
       result.waitsFor = session
       return false
     }
+    try settleChanges()
     try result.add(outcome, workbench.budget)
     return true
+  }
+
+  /// A request fails if its changes cannot be written to the log.
+  private func settleChanges() throws(EngineError) {
+    if !workbench.isInMemory { try workbench.settleChanges() }
   }
 
   /// Adds the session's pushed messages to the last outcome, or to a new one.
@@ -202,7 +208,9 @@ public final class PipeServer {
       do throws(EngineError) {
         let call = try MetaCall(
           parsing: String(line), workbench: workbench, console: nil, files: files)
-        if let outcome = try call.run() { try result.add(outcome, workbench.budget) }
+        let outcome = try call.run()
+        try settleChanges()
+        if let outcome { try result.add(outcome, workbench.budget) }
       } catch {
         result.error = PipeAnswer.json(of: error, in: "")
         break

@@ -9,6 +9,7 @@ extension EngineHost {
   public func copied(as recipe: Recipe, at position: UndoHistory.Position? = nil)
     throws(EngineError) -> EngineHost
   {
+    if awaitsJournalRestart { takeImage() }
     guard journal.isRecording else {
       let reason = journal.unavailable ?? "nothing has been recorded"
       throw EngineError("history", .limit, "can't copy the \(family.name) family: \(reason)")

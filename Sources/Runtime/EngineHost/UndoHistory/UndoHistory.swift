@@ -39,7 +39,7 @@ public struct UndoHistory {
   /// The kind of operation on the engine.
   public enum Kind: UInt8, Sendable {
     case statement, words, open, close, advance, cancelWait, checkpoint, flush, compact,
-      compactStep, parameters
+      compactStep, parameters, unblock
   }
 
   /// How a session is brought back.
@@ -63,7 +63,8 @@ public struct UndoHistory {
   /// The statement was cut short by an interrupt, and so it is when it is replayed.
   static let interruptedFlag: UInt8 = 0x20
   /// The engine's timers do not run before the statement, because it overlapped another one or
-  /// followed another one in a pipeline.
+  /// followed another one in a pipeline. On an `advance` event: only those timers run that are safe
+  /// beside a paused statement.
   static let skipsTimersFlag: UInt8 = 0x10
   static let flags = stepFlag | idleFlag | interruptedFlag | skipsTimersFlag
 
@@ -220,6 +221,17 @@ public struct UndoHistory {
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
 
   mutating func markLastSkippingTimers() { markLast(Self.skipsTimersFlag) }
+
+  /// Clears the idle mark of the segment's last step.
+  mutating func markLastStepAsChange() {
+    let last = segments.count - 1
+    guard last >= 0, !isPaused,
+      let offset = segments[last].offsets.last(where: {
+        segments[last].bytes[Int($0)] & Self.stepFlag != 0
+      })
+    else { return }
+    segments[last].bytes[Int(offset)] &= ~Self.idleFlag
+  }
 
   /// Makes the last event a part of the step before it.
   mutating func markLastAsContinuation() {

@@ -7,6 +7,11 @@ package protocol HTTPApplication {
   /// The API's own error response for a request that never reaches it.
   /// - Parameter request: nil if it cannot be parsed.
   func response(refusing request: HTTPRequest?, _ refusal: HTTPRefusal) -> HTTPResponse
+  func disconnectRule(for request: HTTPRequest) -> DisconnectRule
+}
+
+extension HTTPApplication {
+  package func disconnectRule(for request: HTTPRequest) -> DisconnectRule { .finish }
 }
 
 /// The reason why ``HTTPHandler`` rejects a request.

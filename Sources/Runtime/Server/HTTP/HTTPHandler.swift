@@ -30,6 +30,10 @@ package final class HTTPHandler: ProtocolHandler {
     (self.connection, self.application) = (connection, application)
   }
 
+  package var disconnectRule: DisconnectRule {
+    request.map(application.disconnectRule) ?? .finish
+  }
+
   package func receive(_ input: Span<UInt8>) -> Int {
     do throws(HTTPRefusal) {
       switch part {

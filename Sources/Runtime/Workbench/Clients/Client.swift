@@ -29,16 +29,19 @@ public final class Client {
   public var isLost = false
   /// Set by a cancel request while the client's statement is paused or waits for a busy engine.
   public var isCancelRequested = false
-  /// The connection has closed, so a paused statement is interrupted.
+  /// The connection has closed. A request that it has sent may still be completed.
   public var hasLeft = false
+  /// Whether a disconnect cancels the request that is running or queued now.
+  public var isCanceledByDisconnect: () -> Bool = { false }
   /// The delay for the client's next response. The connection consumes it.
   public var delayMilliseconds: Int?
   /// Receives the messages pushed to a session.
   public var takePush: (Push, ClientSession) -> Void = { _, _ in }
   /// Called when a wait ends, so that buffered input can be processed.
   public var resume: () -> Void = {}
-  /// Receives the interrupt handle of the first session whenever it changes.
-  public var noteInterrupt: (InterruptFlag.Holder) -> Void = { _ in }
+  /// The engines whose changes its unsent responses report, each with its count of failed log
+  /// writes at the time.
+  private var reportedChanges: [(host: EngineHost, failedSettleCount: Int)] = []
   private(set) var sessions: [ClientSession] = []
   /// The cluster that it connected to, and the generation of its node at that time.
   private var attachment: (engine: any Engine, generation: Int)?
@@ -100,6 +103,29 @@ public final class Client {
 
   /// Whether its statement is paused.
   package var isRunning: Bool { sessions.contains { $0.isRunning } }
+
+  /// Whether its statement waits for a busy engine.
+  package var isQueued: Bool { sessions.contains { $0.isQueued } }
+
+  var hasAbandonedRequest: Bool { hasLeft && isCanceledByDisconnect() }
+
+  /// Notes that a response is valid only if a host's next log write succeeds.
+  func noteReportedChange(at host: EngineHost) {
+    guard !reportedChanges.contains(where: { $0.host === host }) else { return }
+    reportedChanges.append((host, host.failedSettleCount))
+  }
+
+  /// Called before its responses are sent, and after the logs have been written.
+  /// - Returns: false if they report a change that may not be on the disk.
+  package func confirmReportedChanges() -> Bool {
+    defer { reportedChanges.removeAll(keepingCapacity: true) }
+    return reportedChanges.allSatisfy { $0.host.failedSettleCount == $0.failedSettleCount }
+  }
+
+  /// Continues the statements that this client has unblocked.
+  package func runDeferredWork() {
+    if let host = sessions.first?.host { _ = workbench.runDeferredWork(at: host) }
+  }
 
   /// Whether its responses must wait until a busy engine has written its log.
   package var holdsResponses: Bool { sessions.contains { $0.host.holdsResponses } }
@@ -194,7 +220,7 @@ public final class Client {
 
   /// The path that the last statement of the first session took.
   package func why() throws(EngineError) -> (any Snapshot)? {
-    try workbench.turns?.wait { sessions.first?.host.isBusy != true }
+    if let host = sessions.first?.host { try workbench.waitUntilFree(host) }
     return sessions.first?.session.why()
   }
 

@@ -31,6 +31,8 @@ public final class ClientSession {
 
   var isRunning: Bool { conversation.pausedMilliseconds != nil }
 
+  var isQueued: Bool { host.queue.statement(of: conversation.session) != nil }
+
   /// Stops the statement that it runs. Any thread may.
   public var interrupt: InterruptFlag.Holder { conversation.interrupt }
 
@@ -42,7 +44,13 @@ public final class ClientSession {
   }
 
   private func waitForSessions() {
-    if host.isBusy { client.workbench.turns?.waitUninterrupted { host.areSessionsReadable } }
+    if !host.areSessionsReadable { waitUntilFree() }
+  }
+
+  private func waitUntilFree() {
+    client.workbench.admitUninterrupted(.exclusive, in: conversation)
+    // That returns early if the session has been closed.
+    client.workbench.turns?.waitUninterrupted { !host.isBusy }
   }
 
   /// Runs one statement as typed.
@@ -52,7 +60,7 @@ public final class ClientSession {
   ) {
     client.note(statement)
     record { ClientRecording.line(of: statement.withUnsafeBufferPointer { Array($0) }) }
-    let text = host.isBusy ? statement.withUnsafeBufferPointer { Array($0) } : []
+    let text = mustQueue ? statement.withUnsafeBufferPointer { Array($0) } : []
     answer(take, asking: { .text(text, $0) }) { (conversation) throws(EngineError) in
       try host.execute(statement, parameters: parameters, in: conversation)
     }
@@ -62,13 +70,14 @@ public final class ClientSession {
   /// nothing needs to see each statement first. Otherwise `results` stays empty.
   public func run(pipeline input: Span<UInt8>, into results: inout PipelineResults) {
     let workbench = client.workbench
-    guard conversation.isOpen, !host.isBusy, workbench.flows.isEmpty,
+    guard conversation.isOpen, !mustQueue, workbench.flows.isEmpty,
       workbench.clientFaults.isEmpty, workbench.recordClient == nil
     else { return }
     workbench.interrupt.clear()
     host.execute(pipeline: input, in: conversation, into: &results)
     let count = results.statements.count
     guard count > 0 else { return }
+    if results.statements.contains(where: \.hasChangedData) { client.noteReportedChange(at: host) }
     let start = count > 1 ? results.statements[count - 2].end : 0
     client.note(input.extracting(start..<results.statements[count - 1].end), count: count)
   }
@@ -119,19 +128,27 @@ public final class ClientSession {
   public func runUnlisted(words: [String]) throws(EngineError) -> Outcome {
     let words = words.map { Array($0.utf8) }
     client.workbench.interrupt.clear()
-    if host.isBusy, let answer = try admit({ .words(words, $0) }) { return answer }
+    if mustQueue, let answer = try admit({ .words(words, $0) }) { return answer }
     let conversation = try present()
     defer { conversation.interrupt.end() }
     return try host.execute(words: words, in: conversation)
   }
 
+  private var mustQueue: Bool { host.isContended(for: conversation) }
+
   /// Waits until the busy engine admits some work of this session.
   /// - Returns: the result that the engine gives in place of running it, if any.
   private func admit(_ work: (any Session) -> PendingWork) throws(EngineError) -> Outcome? {
     let workbench = client.workbench
-    workbench.turns?.context.client = client
+    // A cancel request is for a statement, not for a request that ends or fails its transaction.
+    if case .request = work(conversation.session), !client.isCanceledByDisconnect() {
+      workbench.turns?.context.client = nil
+    } else {
+      workbench.turns?.context.client = client
+    }
     defer { workbench.turns?.context.client = nil }
-    return try workbench.admit({ () throws(EngineError) in work(try present().session) }, to: host)
+    return try workbench.admit(
+      { () throws(EngineError) in work(try present().session) }, to: host, in: conversation)
   }
 
   /// Writes a request down where `\record` is on.
@@ -160,7 +177,11 @@ public final class ClientSession {
     let workbench = client.workbench
     do throws(EngineError) {
       workbench.interrupt.clear()
-      if host.isBusy, let answer = try admit(pending) { return take(.success(answer)) }
+      if mustQueue, let answer = try admit(pending) { return take(.success(answer)) }
+      if client.isCancelRequested, case .text = pending(conversation.session) {
+        client.isCancelRequested = false
+        throw .interrupted()
+      }
       let conversation = try present()
       switch client.takeFault() {
       case .drop?:
@@ -175,7 +196,8 @@ public final class ClientSession {
       let outcome = try workbench.pausable(conversation, for: client) { () throws(EngineError) in
         try work(conversation)
       }
-      guard case .blocked = outcome else { return take(.success(outcome)) }
+      if conversation.hasChangedData { client.noteReportedChange(at: host) }
+      guard case .blocked = outcome else { return deliver(.success(outcome), to: take) }
       takeAnswer = take
     } catch {
       deliver(.failure(error), to: take)
@@ -184,14 +206,19 @@ public final class ClientSession {
 
   /// A node that has died sends no error. Its client sees only the closed connection.
   private func deliver(_ answer: Answer, to take: (Answer) -> Void) {
-    if case .failure = answer, client.hasLostNode { client.isLost = true } else { take(answer) }
+    switch answer {
+    case .failure where client.hasLostNode: client.isLost = true
+    case .success(.rows(let rows)) where rows.isStreaming:
+      take(.success(.rows(host.tracked(rows, of: conversation))))
+    default: take(answer)
+    }
   }
 
   /// Lets the engine itself fail where it can, so that an open transaction has failed, too.
   private func fail(_ conversation: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
-    client.workbench.turns?.waitUninterrupted { !host.isBusy }
+    if host.isBusy { waitUntilFree() }
     let injected = EngineError(code, .conflict, message)
     let support = host.family.support(FaultSupport.self)
     if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
@@ -250,7 +277,6 @@ public final class ClientSession {
   private func listen() {
     // A weak reference would make every other one to this session dearer.
     conversation.listener = { [unowned self] event in receive(event) }
-    if client.sessions.first.map({ $0 === self }) ?? true { client.noteInterrupt(interrupt) }
   }
 
   private func receive(_ event: HostEvent) {
@@ -258,6 +284,7 @@ public final class ClientSession {
     case .finished(_, let answer):
       guard let take = takeAnswer else { return }
       takeAnswer = nil
+      if case .success = answer { client.noteReportedChange(at: host) }
       deliver(answer, to: take)
       client.resume()
     case .pushed(_, let push): client.takePush(push, self)
@@ -273,14 +300,23 @@ public final class ClientSession {
   public func next(of rows: any RowSource) throws(EngineError) -> RowBatch? {
     guard rows.isStreaming else { return try rows.nextBatch() }
     client.workbench.interrupt.clear()
-    if host.isBusy { _ = try admit { .read($0) } }
+    if let rows = rows as? ClientRows {
+      client.workbench.turns?.waitUninterrupted { rows.hasBatch || !rows.isReadingAhead }
+      if rows.hasBatch { return try rows.nextBatch() }
+    }
+    if client.hasLeft { throw .interrupted() }
+    if mustQueue { _ = try admit { .read($0) } }
+    if let rows = rows as? ClientRows, rows.hasBatch { return try rows.nextBatch() }
     conversation.interrupt.begin()
     defer { conversation.interrupt.end() }
     return try client.workbench.pausable(conversation, for: client, rows.nextBatch)
   }
 
-  /// Cancels the wait and responds with an error.
+  /// Cancels the wait and responds with an error, unless the statement has finished meanwhile.
   public func endWait(_ error: EngineError) {
+    guard isWaiting else { return }
+    client.workbench.prepareToCancelWait(of: conversation)
+    host.notifyListeners()
     guard let take = takeAnswer else { return }
     cancelWait()
     take(.failure(error))

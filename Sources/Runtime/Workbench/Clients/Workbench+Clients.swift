@@ -53,8 +53,8 @@ extension Workbench {
   ///   sessions open for now.
   public func notifyClients(lastNumber: Int? = nil) {
     for client in clients { client.keepUp() }
-    for host in liveHosts where !host.isBusy {
-      if let lastNumber { closeAbandonedSessions(at: host, lastNumber) }
+    for host in liveHosts {
+      if let lastNumber, !host.isBusy { closeAbandonedSessions(at: host, lastNumber) }
       host.notifyListeners()
     }
   }

@@ -15,7 +15,7 @@ public protocol TurnSource: AnyObject {
 /// Shares one thread among long statements, clients and the prompt.
 ///
 ///     statement ─► poll ─► pause() ─► yield ─► others run ─► the statement continues
-///     work for a busy engine ─► wait(until:) ─► yield … ─► the work runs
+///     work for a busy engine ─► its queue ─► wait(until:) ─► yield … ─► the work runs
 ///
 /// Invariants:
 /// 1. Only one stack runs at a time, and control passes only in ``pause()`` and in a wait.
@@ -28,7 +28,11 @@ public final class Turns: StatementScheduler {
     var running: HostedSession?
     /// When that statement saw its first request to pause.
     var firstRequestMilliseconds: Int64?
-    /// Whose request is being served; nil for a line of the shell.
+    /// Since when others make that statement stand still; nil if they do not.
+    var refusedMilliseconds: Int64?
+    /// When that statement has made up for the time that others made it stand still.
+    var compensatedMilliseconds: Int64 = 0
+    /// Whose request is being served; nil for a line of the shell or if it cannot be canceled.
     var client: Client?
     var loan: Loan?
     var mayWait = true
@@ -83,7 +87,7 @@ public final class Turns: StatementScheduler {
     let resume = conversation.host.pause(conversation)
     pausedCount += 1
     func isStopped() -> Bool {
-      conversation.isStopRequested || isCancelled || context.client?.hasLeft == true
+      conversation.isStopRequested || isCancelled
     }
     repeat {
       yield()
@@ -98,9 +102,27 @@ public final class Turns: StatementScheduler {
     context.client?.isCancelRequested = false
   }
 
+  /// A statement that others make stand still closes the queue. The queue stays closed for as long
+  /// again, so that the statement gets at least half of the time.
   private func mayResume(_ conversation: HostedSession) -> Bool {
-    if case .wait = conversation.host.admission(of: .resume(conversation.session)) { return false }
-    return true
+    let (host, work, now) = (
+      conversation.host, PendingWork.resume(conversation.session), nowMilliseconds
+    )
+    guard case .wait = host.admission(of: work) else {
+      if let since = context.refusedMilliseconds.take() {
+        context.compensatedMilliseconds = now + (now - since)
+      } else if now >= context.compensatedMilliseconds, let entry = conversation.resumeEntry.take()
+      {
+        host.dequeue(entry)
+      }
+      return true
+    }
+    if context.refusedMilliseconds == nil { context.refusedMilliseconds = now }
+    if conversation.resumeEntry == nil {
+      let entry = host.enqueue(work)
+      (entry.wasRefused, entry.closesQueue, conversation.resumeEntry) = (true, true, entry)
+    }
+    return false
   }
 
   private func resumeTimer(until deadline: Int64) {
@@ -108,13 +130,12 @@ public final class Turns: StatementScheduler {
     workbench.budget.startTimer(milliseconds: deadline - nowMilliseconds)
   }
 
-  private var nowMilliseconds: Int64 { source.nowMilliseconds }
+  var nowMilliseconds: Int64 { source.nowMilliseconds }
 
-  /// By Ctrl-C, a cancel request or the end of the process. A client that has only disconnected
-  /// still gets its earlier requests executed.
+  /// By Ctrl-C, a cancel request, the end of the process, or a disconnect that ends the request.
   private var isCancelled: Bool {
     isEnding || workbench.interrupt.isSet || context.client?.isCancelRequested == true
-      || context.loan?.isAbandoned() == true
+      || context.client?.hasAbandonedRequest == true || context.loan?.isAbandoned() == true
   }
 
   /// Lets the others run until a condition holds.

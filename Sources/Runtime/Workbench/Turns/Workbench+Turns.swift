@@ -7,38 +7,86 @@ extension Workbench {
 
   /// Waits until no statement of any family is paused.
   package func waitForStatements() throws(EngineError) {
-    try turns?.wait { !hasPausedStatements }
+    guard hasPausedStatements else { return }
+    let entries = liveHosts.map { (host: $0, entry: $0.enqueue(.exclusive)) }
+    defer { for (host, entry) in entries { host.dequeue(entry) } }
+    try turns?.wait {
+      for (_, entry) in entries { entry.wasRefused = true }
+      return !hasPausedStatements
+    }
+  }
+
+  /// Waits until none of a host's statements is paused.
+  func waitUntilFree(_ host: EngineHost) throws(EngineError) {
+    if host.isBusy { try admit({ .exclusive }, to: host, in: nil) }
   }
 
   /// Waits until a host's sessions may be read.
   func waitForSessions(of host: EngineHost) throws(EngineError) {
-    if host.isBusy { try turns?.wait { host.areSessionsReadable } }
+    if !host.areSessionsReadable { try waitUntilFree(host) }
   }
 
-  /// Waits until an engine admits some work.
+  /// Queues some work, and waits for its turn.
+  /// - Parameter conversation: the session that the work is for, if it is open.
   /// - Returns: the result that the engine gives in place of running it, if any.
   @discardableResult
-  func admit(_ work: () throws(EngineError) -> PendingWork, to host: EngineHost)
-    throws(EngineError) -> Outcome?
-  {
+  func admit(
+    _ work: () throws(EngineError) -> PendingWork, to host: EngineHost,
+    in conversation: HostedSession?
+  ) throws(EngineError) -> Outcome? {
+    guard let turns else { return nil }
+    let (entry, start) = (host.enqueue(try work()), turns.nowMilliseconds)
+    defer { host.dequeue(entry) }
+    lazy var timeout = host.timeout(of: entry.work)
     var answer: Result<Outcome, EngineError>?
-    try turns?.wait { () throws(EngineError) in
-      guard host.isBusy else { return true }
-      switch host.admission(of: try work()) {
-      case .wait: return false
+    try turns.wait { () throws(EngineError) in
+      if let failure = entry.failure { throw failure }
+      // `\undo` may have replaced the session.
+      entry.work = try work()
+      entry.elapsedMilliseconds = Int(turns.nowMilliseconds - start)
+      switch host.admission(of: entry) {
       case .answer(let result): answer = result
       case .run: break
+      case .wait:
+        if let timeout, entry.elapsedMilliseconds >= timeout.milliseconds { throw timeout.error }
+        return false
       }
       return true
     }
-    return try answer?.get()
+    if let answer { return try answer.get() }
+    conversation?.arrivalNumber = entry.number
+    if entry.work.statementSession != nil {
+      conversation?.queuedMilliseconds = Int64(entry.elapsedMilliseconds)
+    }
+    return nil
+  }
+
+  /// Like ``admit(_:to:in:)``, for work that cannot fail. It ends early if the session is closed.
+  func admitUninterrupted(_ work: PendingWork, in conversation: HostedSession) {
+    let host = conversation.host
+    guard let turns, conversation.isOpen, host.isContended(for: conversation) else { return }
+    let entry = host.enqueue(work)
+    defer { host.dequeue(entry) }
+    turns.waitUninterrupted {
+      guard conversation.isOpen else { return true }
+      if conversation.pausedMilliseconds != nil {
+        entry.wasRefused = true
+        return false
+      }
+      if case .wait = host.admission(of: entry) { return false }
+      return true
+    }
   }
 
   /// Waits until a statement of the shell is admitted. The prompt and `loupe control` share
   /// sessions, so this also waits for the session's own statement.
   func admit(_ work: PendingWork, in conversation: HostedSession) throws(EngineError) -> Outcome? {
-    try turns?.wait { conversation.pausedMilliseconds == nil }
-    let answer = try admit({ work }, to: conversation.host)
+    let host = conversation.host
+    try turns?.wait {
+      conversation.pausedMilliseconds == nil
+        && host.queue.statement(of: conversation.session) == nil
+    }
+    let answer = try admit({ work }, to: host, in: conversation)
     guard conversation.isOpen else {
       throw EngineError("session", .conflict, "the session ended before its statement")
     }
@@ -47,7 +95,9 @@ extension Workbench {
 
   /// The session of a name, opened as soon as the engine allows it.
   func hostedSession(named name: String, at host: EngineHost) throws(EngineError) -> HostedSession {
-    if host.isBusy, host.existingSession(named: name) == nil { try admit({ .open }, to: host) }
+    if host.isBusy, host.existingSession(named: name) == nil {
+      try admit({ .open }, to: host, in: nil)
+    }
     try waitForSessions(of: host)
     return try host.hostedSession(named: name)
   }
@@ -59,10 +109,10 @@ extension Workbench {
   ) throws(EngineError) -> Result {
     guard let turns, !steps.isHeld, conversation.host.allowsPauses else { return try work() }
     (turns.context.running, turns.context.firstRequestMilliseconds) = (conversation, nil)
-    turns.context.client = client
+    (turns.context.client, turns.context.refusedMilliseconds) = (client, nil)
     defer {
       (turns.context.running, turns.context.client) = (nil, nil)
-      conversation.pausedMilliseconds = nil
+      conversation.host.endPausable(conversation)
     }
     return try work()
   }

@@ -91,7 +91,7 @@ extension PipelineParser {
           .invalidNamespace,
           "$currentOp must be run against the 'admin' database with {aggregate: 1}"))
     }
-    // Statements run one at a time, so every other session is idle.
-    return listsIdleSessions ? context.engine?.currentOperations ?? [] : []
+    guard let engine = context.engine else { return [] }
+    return engine.activeOperations + (listsIdleSessions ? engine.idleSessions : [])
   }
 }

@@ -129,7 +129,7 @@ enum Administration {
     }
     let test = FilterCompiler(command.context).compile(
       try FilterParser(command.context).parse(filter))
-    let found = command.engine.currentOperations.filter {
+    let found = (command.engine.activeOperations + command.engine.idleSessions).filter {
       $0.withView { (try? test($0.start)) == true }
     }
     return ["inprog": .array(found.map { .document($0) })]
@@ -140,10 +140,7 @@ enum Administration {
     let number = try command.read { (options) throws(EngineError) in
       try options.requiredInteger("op", missing: 4)
     }
-    if let client = command.engine.clients.first(where: { $0.id == number }) {
-      client.abortTransaction()
-      command.engine.cursors.removeAll(of: client)
-    }
+    command.engine.killOperation(number)
     return ["info": "attempting to kill op"]
   }
 
@@ -249,27 +246,6 @@ enum Administration {
 }
 
 extension DocumentEngine {
-  /// What clients are in the middle of: transactions and cursors.
-  var currentOperations: [BSONDocument] {
-    clients.compactMap { client in
-      guard client.transaction != nil || cursors.count(of: client) > 0 else { return nil }
-      var document: BSONDocument = [
-        "type": "idleSession", "opid": .integer(client.id), "client": .string(client.name),
-        "active": false, "cursors": .integer(cursors.count(of: client)),
-      ]
-      if let transaction = client.transaction {
-        document.append(
-          "transaction",
-          [
-            "parameters": ["txnNumber": .integer(transaction.number), "autocommit": false],
-            "startWallClockTime": .date(transaction.startMilliseconds),
-            "writes": .integer(transaction.changes.count),
-          ])
-      }
-      return document
-    }
-  }
-
   /// Collections that are made when somebody reads them; nil for all others.
   func virtualDocuments(_ namespace: Namespace) throws(EngineError) -> [BSONDocument]? {
     switch (namespace.database, namespace.collection) {

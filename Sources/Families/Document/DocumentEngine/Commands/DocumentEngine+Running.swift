@@ -19,6 +19,13 @@ extension DocumentEngine {
     let database = document["$db"]?.text ?? database
     try Namespace.check(database: database)
     try client.checkPlace(of: document, name)
+    if interceptor == nil, Self.isMonitoring(document, named: name) {
+      // It may run beside a paused write, so it draws no seed and leaves the journal alone.
+      commandCounts[name, default: 0] += 1
+      client.lastCommand = .other(name: name, database: database, collection: nil)
+      let command = Command(self, client, name: name, document, context(for: database, catalog))
+      return try entry.handler(command).setting("ok", .double(1))
+    }
     try heal()
     commandCounts[name, default: 0] += 1
     guard let interceptor, !skipsInterceptor else {
@@ -45,7 +52,8 @@ extension DocumentEngine {
     let context = context(for: database, gathered ?? catalog, seed: takeRandom())
     let command = Command(self, client, name: name, document, context)
     if let limit = document["maxTimeMS"]?.integer, (1...Int(Int32.max)).contains(limit) {
-      environment.budget.startTimer(milliseconds: Int64(limit))
+      environment.budget.startTimer(
+        milliseconds: Int64(limit) - environment.time.queuedMilliseconds)
     }
     defer { environment.budget.stopTimer() }
     var reply = try perform(command, isInside: isInside) { () throws(EngineError) in

@@ -4,25 +4,39 @@ import Storage
 /// What the shell asks of the engine between statements.
 extension DocumentEngine {
   func advance() throws(EngineError) {
+    runTimers()
     let now = environment.time.nowMilliseconds
-    if walFailure == nil, wal?.isSyncDue(at: now) == true {
-      do throws(StorageError) { try syncWAL() } catch { takeBack(after: error) }
-    }
-    resumeWaits()
     guard now >= nextExpiryMilliseconds else { return }
     nextExpiryMilliseconds = Self.nextMinute(now)
     if let idleUntil = expiryIdleUntil, now < idleUntil { return }
     try runExpiryMonitor(now)
   }
 
+  /// A failed sync reloads the collections, which a paused write would not notice.
+  private var nextSyncMilliseconds: Int64? {
+    walFailure == nil && pausedCommands.allSatisfy(\.isReading) ? wal?.nextSyncMilliseconds : nil
+  }
+
+  func runTimers() {
+    if let due = nextSyncMilliseconds, due <= environment.time.nowMilliseconds {
+      do throws(StorageError) { try syncWAL() } catch { takeBack(after: error) }
+    }
+    resumeWaits()
+  }
+
+  var nextTimerMilliseconds: Int64? {
+    let (sync, wait) = (nextSyncMilliseconds, nextWaitDeadlineMilliseconds)
+    return sync.map { min($0, wait ?? .max) } ?? wait
+  }
+
   var nextDeadlineMilliseconds: Int64? {
     let expiry = catalog.hasExpiry ? max(nextExpiryMilliseconds, expiryIdleUntil ?? .min) : nil
-    return [wal?.nextSyncMilliseconds, nextWaitDeadlineMilliseconds].reduce(expiry) {
-      (earliest, next) in next.map { min($0, earliest ?? .max) } ?? earliest
-    }
+    return nextTimerMilliseconds.map { min($0, expiry ?? .max) } ?? expiry
   }
 
   func settle() throws(EngineError) {
+    // Commands write their own records, so nothing that a response depends on is left to do.
+    guard pausedCommands.isEmpty else { return }
     try heal()
     do throws(StorageError) { try wal?.write() } catch {
       takeBack(after: error)

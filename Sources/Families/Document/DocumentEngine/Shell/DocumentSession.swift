@@ -13,6 +13,8 @@ final class DocumentSession: Session {
   private var explainedClient: ClientSession?
   /// Nil for a script, and between statements.
   var running: RunningStatement?
+  /// The command of a driver that is running.
+  var runningRequest: DocumentRequest?
 
   init(name: String, engine: DocumentEngine) {
     self.name = name
@@ -63,9 +65,9 @@ final class DocumentSession: Session {
         reader.isSingleCall, text.starts(with: "db.".utf8)
       else { throw error }
       return engine.wait(
-        TransactionWait(session: self, holder: holder) { () throws(EngineError) in
-          try self.attempt(text.span, parameters)
-        })
+        TransactionWait(
+          session: self, holder: holder, startMilliseconds: engine.environment.time.nowMilliseconds
+        ) { () throws(EngineError) in try self.attempt(text.span, parameters) })
     }
   }
 

@@ -4,6 +4,9 @@ import EngineAPI
 struct TransactionWait {
   let session: DocumentSession
   let holder: Transaction
+  let startMilliseconds: Int64
+  /// Nil for a statement of the shell.
+  var request: DocumentRequest?
   /// When the statement's `maxTimeMS` runs out.
   var deadlineMilliseconds: Int64?
   /// Runs the statement again.
@@ -32,30 +35,56 @@ extension DocumentEngine {
     return .blocked(waitsFor: name?.joined(separator: " "))
   }
 
+  /// When the transaction that a statement waits for is aborted; nil if it cannot be now.
+  private func abortMilliseconds(of wait: TransactionWait) -> Int64? {
+    guard !isUnblocked(wait), pausedCommands.allSatisfy(\.isReading) else { return nil }
+    return wait.holder.startMilliseconds + Self.lifetimeMillisecondsMax
+  }
+
+  private func isUnblocked(_ wait: TransactionWait) -> Bool { client(of: wait.holder) == nil }
+
   var nextWaitDeadlineMilliseconds: Int64? {
-    waits.map {
-      min(
-        $0.deadlineMilliseconds ?? .max, $0.holder.startMilliseconds + Self.lifetimeMillisecondsMax)
-    }.min()
+    waits.flatMap { [$0.deadlineMilliseconds, abortMilliseconds(of: $0)].compactMap { $0 } }.min()
   }
 
   /// Finishes the statements that no longer have to wait, in the order of their arrival.
   func resumeWaits() {
     guard !waits.isEmpty else { return }
     let now = environment.time.nowMilliseconds
-    for wait in waits where now >= wait.holder.startMilliseconds + Self.lifetimeMillisecondsMax {
+    for wait in waits where now >= abortMilliseconds(of: wait) ?? .max {
       client(of: wait.holder)?.abortTransaction()
     }
+    func retries(_ wait: TransactionWait) -> Bool {
+      !statementQueue.resumesWaits && isUnblocked(wait)
+    }
     while let index = waits.firstIndex(where: {
-      client(of: $0.holder) == nil || now >= $0.deadlineMilliseconds ?? .max
+      retries($0) || now >= $0.deadlineMilliseconds ?? .max
     }) {
       let wait = waits.remove(at: index)
-      let result = client(of: wait.holder) == nil ? Result(catching: wait.retry) : wait.expiry
-      if case .success(.blocked) = result {
-        waits[waits.count - 1].deadlineMilliseconds = wait.deadlineMilliseconds
-      } else {
-        events.append(FinishedWait(session: wait.session.name, result: result))
-      }
+      finish(wait, retries(wait) ? Result(catching: wait.retry) : wait.expiry)
+    }
+  }
+
+  var unblockedSessions: [any Session] {
+    waits.isEmpty ? [] : waits.filter(isUnblocked).map(\.session)
+  }
+
+  func continueStatement(of session: any Session) -> EngineError? {
+    guard let index = waits.firstIndex(where: { $0.session === session && isUnblocked($0) }) else {
+      return nil
+    }
+    let wait = waits.remove(at: index)
+    let result = Result(catching: wait.retry)
+    finish(wait, result)
+    guard case .failure(let error) = result else { return nil }
+    return error
+  }
+
+  private func finish(_ wait: TransactionWait, _ result: Result<Outcome, EngineError>) {
+    if case .success(.blocked) = result {
+      waits[waits.count - 1].deadlineMilliseconds = wait.deadlineMilliseconds
+    } else {
+      events.append(FinishedWait(session: wait.session.name, result: result))
     }
   }
 }

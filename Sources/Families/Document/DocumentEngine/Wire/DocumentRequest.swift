@@ -50,6 +50,15 @@ package struct DocumentRequest: Request {
     self.init(try BSONDocument(checking: writer.finish().bytes))
   }
 
+  /// Whether MongoDB kills the command when its client disconnects. It completes all writes.
+  package var isKilledByDisconnect: Bool {
+    guard name == "aggregate" else {
+      return ["find", "count", "distinct", "getMore", "explain"].contains(name)
+    }
+    let lastStage = command["pipeline"]?.array?.last?.document?.firstName
+    return lastStage != "$out" && lastStage != "$merge"
+  }
+
   /// `insert shop.users`
   package var summary: RequestSummary {
     let collection = command[name == "getMore" ? "collection" : name]?.text

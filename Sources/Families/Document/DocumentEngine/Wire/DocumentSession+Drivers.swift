@@ -26,16 +26,18 @@ extension DocumentSession {
       .reply(.bulk(BSONDocument(refusing: request.command, for: error).bytes))
     }
     engine.blockingTransaction = nil
-    running = .request(request)
-    defer { running = nil }
+    (running, runningRequest) = (.request(request), request)
+    defer { (running, runningRequest) = (nil, nil) }
     do throws(EngineError) { return .reply(.bulk(try answer(request).bytes)) } catch {
       if error.category == .interrupted || error.category == .device { throw error }
       guard let holder = engine.blockingTransaction else { return refusal(error) }
-      var wait = TransactionWait(session: self, holder: holder) { () throws(EngineError) in
-        try self.attempt(request)
-      }
+      let time = engine.environment.time
+      let start = time.nowMilliseconds - time.queuedMilliseconds
+      var wait = TransactionWait(
+        session: self, holder: holder, startMilliseconds: start, request: request
+      ) { () throws(EngineError) in try self.attempt(request) }
       if let limit = request.command["maxTimeMS"]?.integer, limit > 0 {
-        wait.deadlineMilliseconds = engine.environment.time.nowMilliseconds + Int64(limit)
+        wait.deadlineMilliseconds = start + Int64(min(limit, Int(Int32.max)))
         wait.expiry = .success(refusal(.stopped(.interrupted(.statementTimeout))))
       }
       return engine.wait(wait)

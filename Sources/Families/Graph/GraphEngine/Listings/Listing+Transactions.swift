@@ -6,9 +6,34 @@ extension Listing {
     let session: GraphSession
     let isCurrent: Bool
 
-    var isBlocked: Bool { session.database.isWaiting(session) }
+    var queued: QueuedWork? {
+      isCurrent ? nil : session.database.statementQueue.statement(of: session)
+    }
+    var isBlocked: Bool { session.database.isWaiting(session) || queued != nil }
+    var isRunning: Bool {
+      isCurrent || session.database.pausedQueries.contains { $0.session === session }
+    }
+
     /// Nil while the transaction is idle.
-    var statement: LastStatement? { isCurrent || isBlocked ? session.last : nil }
+    var statement: LastStatement? {
+      switch queued?.work {
+      case .text(let text, _)?: LastStatement(text: text, parameters: session.parameters)
+      case .request(let request as CypherRequest, _)?:
+        LastStatement(text: request.query, parameters: request.parameters)
+      default: isRunning || isBlocked ? session.last : nil
+      }
+    }
+
+    var startMilliseconds: Int64 {
+      guard let queued, session.transaction == nil else { return session.startMilliseconds }
+      return session.database.environment.time.nowMilliseconds - Int64(queued.elapsedMilliseconds)
+    }
+
+    var waitStartMilliseconds: Int64? {
+      let now = session.database.environment.time.nowMilliseconds
+      return queued.map { now - Int64($0.elapsedMilliseconds) }
+        ?? session.database.waitStart(of: session)
+    }
 
     func time(since start: Int64) -> GraphValue {
       let milliseconds = Int(max(0, session.database.environment.time.nowMilliseconds - start))
@@ -20,14 +45,19 @@ extension Listing {
 
     var status: String {
       if session.isMarkedForTermination { return "Terminated" }
-      guard isBlocked, let writer = session.database.writer else { return "Running" }
-      return "Blocked by: [\(writer.transactionID)]"
+      let database = session.database
+      let blockers =
+        queued != nil ? database.pausedQueries.map(\.session) : [database.writer].compactMap { $0 }
+      guard isBlocked, !blockers.isEmpty else { return "Running" }
+      return "Blocked by: [\(blockers.map(\.transactionID).joined(separator: ", "))]"
     }
   }
 
   private static func activities(_ context: QueryContext) -> [Activity] {
     guard let current = context.session else { return [] }
-    let others = current.database.activeSessions.filter { $0 !== current }
+    let others = (current.database.monitored ?? current.database).activeSessions.filter {
+      $0.name != current.name
+    }
     return (others + [current]).map { Activity(session: $0, isCurrent: $0 === current) }
   }
 
@@ -45,24 +75,24 @@ extension Listing {
         .text(Texts.trim($0.statement?.text ?? [], left: true, right: true))
       },
       Column("startTime") {
-        let start = Int($0.session.startMilliseconds)
+        let start = Int($0.startMilliseconds)
         return .text(
           Temporal.dateTime(
             unixSeconds: start / 1000, nanoseconds: start % 1000 * 1_000_000, zone: .utc
           ).text)
       },
       Column("status") { .text($0.status) },
-      Column("elapsedTime") { $0.time(since: $0.session.startMilliseconds) },
+      Column("elapsedTime") { $0.time(since: $0.startMilliseconds) },
       Column("metaData", isDefault: false) { .map($0.session.metadata) },
       Column("parameters", isDefault: false) { .map($0.statement?.parameters ?? [:]) },
       Column("currentQueryStatus", isDefault: false) {
-        .text($0.isBlocked ? "waiting" : $0.isCurrent ? "running" : "")
+        .text($0.isBlocked ? "waiting" : $0.isRunning ? "running" : "")
       },
       Column("activeLockCount", isDefault: false) {
         .count($0.session.database.writer === $0.session ? 1 : 0)
       },
       Column("waitTime", isDefault: false) {
-        $0.time(since: $0.session.database.waitStart(of: $0.session) ?? .max)
+        $0.time(since: $0.waitStartMilliseconds ?? .max)
       },
     ]
   ) { (argument, context) throws(EngineError) in
@@ -85,7 +115,7 @@ extension Listing {
     }
     return (try names(in: argument) ?? []).map { id in
       let session = activities(context).map(\.session).first { $0.transactionID == id }
-      if let session { session.database.markForTermination(session) }
+      if let session { context.session?.database.markForTermination(session) }
       return (id, session != nil)
     }
   }

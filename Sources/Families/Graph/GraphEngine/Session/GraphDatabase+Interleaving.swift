@@ -67,10 +67,34 @@ enum QueryAccess {
 /// | --- | --- |
 /// | A query without effects | Read, unless a transaction has uncommitted changes |
 /// | Any statement | Connect, begin and end transactions without changes, and run `RETURN 1` |
+/// | | List transactions, and terminate those that are paused or queued |
 ///
 /// Writes always wait, because a paused query holds pointers into the store. What a reader builds
 /// lazily (ordered indexes, adjacency lists) is safe: a subquery may build it during a scan, too.
-extension GraphDatabase: InterleavingEngine {
+extension GraphDatabase: ResumingEngine {
+  func attach(_ queue: StatementQueue) { statementQueue = queue }
+
+  func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
+    guard case .request(let request as CypherRequest, _) = work, !request.beginsTransaction else {
+      return nil
+    }
+    return request.options.timeoutMilliseconds.map { ($0, .timedOut()) }
+  }
+
+  /// A transaction's start and end take no time. Bolt sends them as text, and queries as requests.
+  func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool {
+    switch work {
+    case .request(let request as CypherRequest, _):
+      request.beginsTransaction || Self.isConstant(request.query)
+    case .text(let text, _): Self.controlsTransaction(text) || Self.isConstant(text)
+    default: false
+    }
+  }
+
+  private static func controlsTransaction(_ text: [UInt8]) -> Bool {
+    ["BEGIN", "COMMIT", "ROLLBACK"].contains { text.elementsEqual($0.utf8) }
+  }
+
   func setAsideStatement(of session: any Session) -> () -> Void {
     guard let session = session as? GraphSession else { return {} }
     var access = QueryAccess.exclusive
@@ -85,7 +109,8 @@ extension GraphDatabase: InterleavingEngine {
 
   func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
     switch work {
-    case .open, .settle, .resume: .run
+    case .open, .settle, .resume, .cancelWait: .run
+    case .unblock(let session): unblockedSessions.first === session ? .wait : .run
     case .close(let session as GraphSession): isFree(session) ? .run : .wait
     case .text(let text, let session as GraphSession):
       admission(of: text, in: session) { (scratch) throws(EngineError) in
@@ -104,6 +129,9 @@ extension GraphDatabase: InterleavingEngine {
     of text: [UInt8], in session: GraphSession,
     execute: (any Session) throws(EngineError) -> Outcome
   ) -> Admission {
+    if replication == nil, session.transaction == nil, Self.isMonitoring(text) {
+      return monitor(for: session, execute)
+    }
     guard isFree(session), text.count <= QueryAccess.textSizeBytesMax,
       var parser = try? CypherParser(text, StackMeter(sizeBytes: environment.stackSizeBytes)),
       let statement = try? parser.statement()
@@ -113,15 +141,50 @@ extension GraphDatabase: InterleavingEngine {
     case .query(let query, _) where !query.isWriting:
       if admits(QueryAccess(readingQuery: text)) { return .run }
       // The query is not journaled, so that it cannot shift a paused write's random numbers.
-      guard Self.isConstant(text), session.pendingError == nil,
-        let scratch = try? GraphDatabase(
-          Environment(
-            time: environment.time, disk: MemoryDisk(), budget: environment.budget, seed: 0))
-      else { return .wait }
+      guard Self.isConstant(text), session.pendingError == nil, let scratch = emptyDatabase() else {
+        return .wait
+      }
       return .answer(
         Result { () throws(EngineError) in try execute(scratch.openSession(named: session.name)) })
     case .query, .schema: return .wait
     }
+  }
+
+  private func emptyDatabase() -> GraphDatabase? {
+    try? GraphDatabase(
+      Environment(time: environment.time, disk: MemoryDisk(), budget: environment.budget, seed: 0))
+  }
+
+  /// Runs `SHOW TRANSACTIONS` or `TERMINATE TRANSACTIONS` without using the store. Rolling back an
+  /// idle transaction needs the store and the journal, so that has to wait.
+  private func monitor(
+    for session: GraphSession, _ execute: (any Session) throws(EngineError) -> Outcome
+  ) -> Admission {
+    guard let scratch = emptyDatabase() else { return .wait }
+    scratch.monitored = self
+    let result = Result { () throws(EngineError) in
+      try execute(scratch.openSession(named: session.name))
+    }
+    var stops: [() -> Void] = []
+    for target in scratch.takeMarkedSessions() {
+      if let paused = statementQueue.pausedStatement(of: target) {
+        stops.append(paused.interrupt)
+      } else if let queued = statementQueue.statement(of: target) {
+        if case .text(let text, _) = queued.work, Self.controlsTransaction(text) { return .wait }
+        stops.append { queued.failure = .terminated() }
+      } else {
+        return .wait
+      }
+    }
+    for stop in stops { stop() }
+    return .answer(result)
+  }
+
+  private static func isMonitoring(_ text: [UInt8]) -> Bool {
+    guard text.count <= QueryAccess.textSizeBytesMax else { return false }
+    let words = QueryAccess.words(in: text)
+    return words.count >= 2 && ["show", "terminate"].contains(words[0])
+      && ["transaction", "transactions"].contains(words[1])
   }
 
   /// Whether the end of a session's statement or transaction would cause no other work.
@@ -129,8 +192,7 @@ extension GraphDatabase: InterleavingEngine {
     guard replication == nil, !pausedQueries.contains(where: { $0.session === session }) else {
       return false
     }
-    if let writer { return writer !== session }
-    return !log.needsCheckpoint && !activeSessions.contains(where: isWaiting)
+    return writer !== session
   }
 
   /// With a writer, each reader swaps its changes out of the store and back, which cannot overlap.

@@ -22,6 +22,9 @@ final class GraphDatabase {
   var choices = PlannerChoices()
   let plans = PlanCache()
   var pausedQueries: [PausedQuery] = []
+  var statementQueue = StatementQueue()
+  /// Set in the empty database that runs `SHOW TRANSACTIONS` beside a paused statement of this one.
+  var monitored: GraphDatabase?
   /// The node that a query changed or started from last. Views show it by default.
   var lastNode: NodeID?
   /// Nil unless this is one server's copy of a cluster's database.
@@ -32,6 +35,8 @@ final class GraphDatabase {
     let statement: [UInt8]
     let parameters: GraphMap
     let startMilliseconds: Int64
+    /// When the timeout of its transaction expires.
+    var deadlineMilliseconds: Int64?
   }
 
   private struct WeakSession { weak var session: GraphSession? }
@@ -80,9 +85,11 @@ final class GraphDatabase {
 
   func noteBegin(of session: GraphSession) { openSessions.append(WeakSession(session: session)) }
 
-  /// The sessions that have an open transaction or a waiting statement.
+  /// The sessions that have an open transaction, or a statement that is waiting, paused or queued.
   var activeSessions: [GraphSession] {
-    openSessions.compactMap(\.session) + waits.map(\.session).filter { $0.transaction == nil }
+    let queued = statementQueue.statements.compactMap { $0.work.statementSession as? GraphSession }
+    let others = waits.map(\.session) + pausedQueries.map(\.session) + queued
+    return openSessions.compactMap(\.session) + others.filter { $0.transaction == nil }
   }
 
   func waitStart(of session: GraphSession) -> Int64? {
@@ -91,12 +98,19 @@ final class GraphDatabase {
 
   /// The rollback follows after the statement, during which the writer's changes are set aside.
   func markForTermination(_ session: GraphSession) {
-    if !session.isMarkedForTermination { markedSessions.append(session) }
+    if !markedSessions.contains(where: { $0 === session }) { markedSessions.append(session) }
+  }
+
+  func takeMarkedSessions() -> [GraphSession] {
+    defer { markedSessions = [] }
+    return markedSessions
   }
 
   func terminateMarkedSessions() {
-    while let session = markedSessions.popLast() {
-      if isWaiting(session) {
+    while monitored == nil, let session = markedSessions.popLast() {
+      if let queued = statementQueue.statement(of: session), session.transaction == nil {
+        queued.failure = .terminated()
+      } else if isWaiting(session) {
         session.cancelWait()
         events.append(FinishedWait(session: session.name, result: .failure(.terminated())))
       } else if session.transaction != nil {
@@ -114,15 +128,40 @@ final class GraphDatabase {
 
   /// Runs what has waited for a writer that is done.
   func resumeWaits() {
-    while writer == nil, !waits.isEmpty {
-      let wait = waits.removeFirst()
-      let result: Result<Outcome, EngineError>
-      do throws(EngineError) {
-        let outcome = try wait.session.run(wait.statement, wait.parameters)
-        if case .blocked = outcome { continue }
-        result = .success(outcome)
-      } catch { result = .failure(error) }
-      events.append(FinishedWait(session: wait.session.name, result: result))
+    while !statementQueue.resumesWaits, let session = unblockedSessions.first {
+      _ = continueStatement(of: session)
+    }
+  }
+
+  /// Only the first one, because it may become the next writer.
+  var unblockedSessions: [any Session] { writer == nil ? waits.prefix(1).map(\.session) : [] }
+
+  func continueStatement(of session: any Session) -> EngineError? {
+    guard unblockedSessions.first === session else { return nil }
+    let wait = waits.removeFirst()
+    if let deadline = wait.deadlineMilliseconds {
+      environment.budget.startTimer(milliseconds: deadline - environment.time.nowMilliseconds)
+    }
+    defer { if wait.deadlineMilliseconds != nil { environment.budget.stopTimer() } }
+    let result = Result { () throws(EngineError) in
+      try wait.session.run(wait.statement, wait.parameters)
+    }
+    if case .success(.blocked) = result { return nil }
+    events.append(FinishedWait(session: wait.session.name, result: result))
+    guard case .failure(let error) = result else { return nil }
+    return error
+  }
+
+  var nextTimerMilliseconds: Int64? {
+    waits.isEmpty ? nil : waits.compactMap(\.deadlineMilliseconds).min()
+  }
+
+  /// Fails the waiting statements whose transactions have timed out. They have changed nothing.
+  func runTimers() {
+    for wait in waits where wait.deadlineMilliseconds ?? .max <= environment.time.nowMilliseconds {
+      wait.session.cancelWait()
+      wait.session.abort()
+      events.append(FinishedWait(session: wait.session.name, result: .failure(.timedOut())))
     }
   }
 
@@ -152,7 +191,7 @@ final class GraphDatabase {
 
   /// Between transactions only: a snapshot holds what is committed.
   func shortenLog() {
-    guard writer == nil, log.needsCheckpoint else { return }
+    guard writer == nil, pausedQueries.isEmpty, log.needsCheckpoint else { return }
     // If the disk has no room now, the log grows on, and the next commit tries again.
     do throws(StorageError) { try log.checkpoint() } catch {}
   }
@@ -171,6 +210,10 @@ final class GraphDatabase {
 
 extension GraphDatabase: Engine {
   func openSession(named name: String) -> any Session { GraphSession(name: name, self) }
+
+  func advance() { runTimers() }
+
+  var nextDeadlineMilliseconds: Int64? { nextTimerMilliseconds }
 
   var preamble: [String]? { projections.statements(atStoreVersion: store.version) }
 

@@ -28,6 +28,8 @@ final class GraphSession: Session {
   var metadata = GraphMap()
   /// When the timeout that a driver set for the open transaction expires.
   var deadlineMilliseconds: Int64?
+  /// The same for the last query outside a transaction.
+  var queryDeadlineMilliseconds: Int64?
   /// The severities and categories of the notifications that a driver does not want.
   var hiddenNotifications: [String] = []
   /// The error for the next statement, after the transaction was rolled back from outside.
@@ -50,7 +52,7 @@ final class GraphSession: Session {
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     try checkFree()
-    (packedForm, isReadOnly) = (nil, isInReadMode)
+    (packedForm, isReadOnly, queryDeadlineMilliseconds) = (nil, isInReadMode, nil)
     if transaction == nil { metadata = GraphMap() }
     var text = statement.withUnsafeBufferPointer { Array($0) }
     files = StatementFiles(takenFrom: &text)
@@ -245,7 +247,8 @@ final class GraphSession: Session {
       database.wait(
         .init(
           session: self, statement: text, parameters: parameters,
-          startMilliseconds: database.environment.time.nowMilliseconds))
+          startMilliseconds: database.environment.time.nowMilliseconds,
+          deadlineMilliseconds: deadlineMilliseconds ?? queryDeadlineMilliseconds))
     }
     return .blocked(waitsFor: writer)
   }

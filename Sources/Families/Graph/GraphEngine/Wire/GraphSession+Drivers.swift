@@ -24,8 +24,10 @@ extension GraphSession {
     isReadOnly = options.isReadOnly
     packedForm = .init(
       hasElementIDs: !options.isLegacy, usesUTC: !options.isLegacy || options.usesUTC)
-    if let limit = deadlineMilliseconds.map({ $0 - now }) ?? options.timeoutMilliseconds {
-      database.environment.budget.startTimer(milliseconds: limit)
+    let start = now - database.environment.time.queuedMilliseconds
+    queryDeadlineMilliseconds = options.timeoutMilliseconds.map { start + min($0, 1 << 50) }
+    if let deadline = deadlineMilliseconds ?? queryDeadlineMilliseconds {
+      database.environment.budget.startTimer(milliseconds: deadline - now)
     }
     defer {
       database.environment.budget.stopTimer()

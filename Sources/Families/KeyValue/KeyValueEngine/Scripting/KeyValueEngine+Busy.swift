@@ -26,7 +26,7 @@ extension KeyValueEngine: InterleavingEngine {
         return .wait
       }
       return admission(of: session.splitter.copy(parts), from: session, during: script)
-    case .request, .read: return .wait
+    case .request, .read, .unblock, .cancelWait, .exclusive: return .wait
     }
   }
 

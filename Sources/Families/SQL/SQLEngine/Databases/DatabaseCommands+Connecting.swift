@@ -46,11 +46,12 @@ extension SQLSession {
   var isDriver: Bool { settings.values[SettingNames.client] != nil }
 
   /// Releases everything that outlives a transaction but not a connection.
-  func releaseResources() throws(EngineError) {
+  /// - Parameter dropsTemporaryTables: false leaves them until the session is closed.
+  func releaseResources(dropsTemporaryTables: Bool = true) throws(EngineError) {
     cursors.removeAll()
     prepared.removeAll()
     sequences = SessionSequences()
     database.locks.releaseAll(owner: number) { _, holder in holder.isOfSession }
-    try temporaryTables.dropAll()
+    if dropsTemporaryTables { try temporaryTables.dropAll() }
   }
 }

@@ -84,6 +84,11 @@ final class PulledRows: RowSource {
   /// Makes all rows that are left.
   func finish() { while run != nil { makeBatch() } }
 
+  /// Ends the result with an error if it belongs to a session that is ending.
+  func abandon(in session: SQLSession) {
+    if isRunning(in: session) { (run, failure) = (nil, .terminated) }
+  }
+
   private func makeBatch() {
     guard let run else { return }
     let start = session.recorder.now(session)

@@ -38,6 +38,8 @@ final class StatementPlan {
   /// The result's columns, as they are shown.
   let shown: [Column]
   private let canBePulled: Bool
+  /// Whether it has no effects outside its session.
+  private let onlyReads: Bool
 
   init(
     _ statement: Statement, _ session: SQLSession, parameterTypes: [SQLType?] = [],
@@ -76,6 +78,9 @@ final class StatementPlan {
     }
     self.places = places
     canBePulled = statement.isQuery && planner.onlyReads
+    onlyReads =
+      canBePulled
+      || statement.isQuery && bound.plan.onlyReads(orCalls: StatementAccess.harmlessFunctions)
     let sources = planner.origins
     shown = bound.columns.map { column in
       session.results.column(
@@ -122,7 +127,7 @@ final class StatementPlan {
     var count = found ?? 0
     if found == nil {
       let pulls = canBePulled && session.pullsRows
-      if canBePulled, session.run?.statement.isQuery == true { session.run?.readingPlan = self }
+      if onlyReads, session.routines.depth == 0 { session.run?.noteReadingPlan(self) }
       let stream = try node.open(context)
       while let batch = try stream.next() {
         try appendCells(of: batch, to: &rows, session, forms)

@@ -41,7 +41,11 @@ extension SQLEngine {
         session.scheduleIdleCheck()
         continue
       }
-      pulledRows?.finish()
+      guard !isActive(session) else {
+        // A replay does not know of the statement that keeps the session from being idle.
+        statementQueue.breaksReplay = true
+        continue
+      }
       terminate(session, due.reason)
     }
     settleWaits()

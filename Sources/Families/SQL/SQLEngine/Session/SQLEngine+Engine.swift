@@ -4,7 +4,6 @@ import Storage
 /// What the shell asks of the engine between statements.
 extension SQLEngine {
   func advance() throws(EngineError) {
-    if hasPostponedWaits { settleWaits() }
     terminateIdleSessions()
     endOverdueWaits()
     guard failure == nil, let due = database.log.nextSyncMilliseconds,
@@ -17,7 +16,6 @@ extension SQLEngine {
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    if hasPostponedWaits { return environment.time.nowMilliseconds }
     let sync = failure == nil ? database.log.nextSyncMilliseconds : nil
     return [nextWaitDeadline, idleCheckMilliseconds, sync].compactMap { $0 }.min()
   }
@@ -31,7 +29,11 @@ extension SQLEngine {
     database.log.appendSequences(database.sequences)
     database.log.append(counters: database.counters)
     do throws(StorageError) { try log.write() } catch {
-      if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
+      if error.isOutOfSpace, database.log.deferWrite() {
+        // The records of open transactions can wait for their commits, which report the error.
+        guard database.log.hasUnwrittenCommit else { return }
+        throw .diskFull(error)
+      }
       try takeBack(after: error)
       throw .notDurable(error)
     }

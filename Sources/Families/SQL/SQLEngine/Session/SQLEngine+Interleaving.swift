@@ -10,11 +10,20 @@ struct PausedRun {
   let readTables: Set<ObjectID>?
   /// The result that it was computing, which may be another session's.
   let rows: PulledRows?
-  var interrupt: (() -> Void)?
 
-  /// Whether others may commit changes meanwhile. A transaction that keeps one view may have taken
-  /// it with this statement, and a replay would take it after those changes.
-  var allowsWrites: Bool { readTables != nil && session.transaction?.readView == nil }
+  var isReading: Bool { readTables != nil }
+
+  /// A replay would take the view of such a transaction after the commits that it has missed.
+  var hasTakenView: Bool { session.run?.hasTakenView == true }
+
+  /// Whether it can stay paused while another statement runs.
+  func allows(_ access: StatementAccess) -> Bool {
+    switch access {
+    case .reading, .ending: true
+    case .writing(let tables): !hasTakenView && readTables?.isDisjoint(with: tables) == true
+    case .exclusive: false
+    }
+  }
 }
 
 /// What other sessions may do while a statement is paused.
@@ -24,59 +33,88 @@ struct PausedRun {
 ///
 /// | Paused | Others may |
 /// | --- | --- |
-/// | A query without effects | Read anything, and change rows of other tables |
-/// | Any other statement | Read anything |
+/// | A query without effects | Read anything, end transactions, and change rows of other tables |
+/// | Any other statement | Read anything, roll back, and commit changes of rows |
 ///
-/// Lock waits, automatic vacuums and automatic checkpoints are postponed until nothing is paused.
-extension SQLEngine: InterleavingEngine {
-  /// They end a statement, and are needed most while one is running.
-  private static let signalFunctions: Set = ["pg_cancel_backend", "pg_terminate_backend"]
-
-  private enum Access {
-    case reading
-    case writing(Set<ObjectID>)
-    case exclusive
-  }
+/// Signals and timers always work. Automatic vacuums and checkpoints wait until nothing is paused.
+extension SQLEngine: ResumingEngine {
+  func attach(_ queue: StatementQueue) { statementQueue = queue }
 
   func setAsideStatement(of session: any Session) -> () -> Void {
     guard let session = session as? SQLSession else { return {} }
-    let plan = session.run == nil ? pulledRows?.plan(of: session) : session.run?.readingPlan
-    let tables = plan.map { plan in
-      Set(plan.locks.flatMap { session.catalog.family(of: $0.relation).map(\.id) })
-    }
-    let (rows, signals) = (pulledRows, pendingSignals)
-    (pulledRows, pendingSignals) = (nil, [])
+    let tables = session.readingPlan.map { session.tables(in: $0.locks.map(\.relation)) }
+    let rows = pulledRows
+    pulledRows = nil
     pausedRuns.append(
       PausedRun(
-        session: session, step: session.recorder.last.step, readTables: tables, rows: rows))
+        session: session, step: session.run?.number ?? 0, readTables: tables, rows: rows))
     return { [self] in
       pausedRuns.removeAll { $0.session === session }
-      (pulledRows, pendingSignals) = (rows ?? pulledRows, signals + pendingSignals)
+      pulledRows = rows ?? pulledRows
     }
   }
 
   func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
-    for index in pausedRuns.indices {
-      let session = pausedRuns[index].session
-      guard let statement = paused.first(where: { $0.session === session }) else { continue }
-      pausedRuns[index].interrupt = statement.interrupt
+    switch work {
+    case .open, .settle: return .run
+    case .resume(let session): return mayResume(session) ? .run : .wait
+    default:
+      let access = access(of: work)
+      return pausedRuns.allSatisfy { $0.allows(access) } ? .run : .wait
     }
-    let isAdmitted =
-      switch work {
-      case .open, .settle: true
-      case .resume(let session): mayResume(session)
-      case .close(let session):
-        admits(session) {
-          $0.catalog.objects[$0.temporarySchema] == nil ? Self.access(toEnd: $0) : .exclusive
-        }
-      case .read(let session): admits(session) { _ in .reading }
-      case .text(let text, let session): admits(session) { Self.access(of: text, in: $0) }
-      case .words(let words, let session):
-        admits(session) { Self.access(of: DriverRequest(words), in: $0) }
-      case .request(let request, let session):
-        admits(session) { Self.access(of: request as? DriverRequest, in: $0) }
+  }
+
+  func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool {
+    switch (access(of: work), access(of: queued)) {
+    case (.ending, _): true
+    case (.reading(let read, _), .writing(let written)): read.isDisjoint(with: written)
+    case (.reading(let read, let generatesRows), _): read.isEmpty && !generatesRows
+    default: false
+    }
+  }
+
+  /// The wait stands in for a lock wait, so `lock_timeout` applies too.
+  func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
+    guard case .text(_, let session as SQLSession) = work else { return nil }
+    let limits: [(milliseconds: Int64, error: EngineError)] = [
+      (session.settings.lockTimeoutMilliseconds, .lockTimeout),
+      (session.settings.timeoutMilliseconds, .statementTimeout),
+    ]
+    return limits.filter { $0.milliseconds > 0 }.min { $0.milliseconds < $1.milliseconds }
+  }
+
+  var nextTimerMilliseconds: Int64? { nextDeadlineMilliseconds }
+
+  func runTimers() throws(EngineError) { try advance() }
+
+  func isPaused(_ session: SQLSession) -> Bool { pausedRuns.contains { $0.session === session } }
+
+  /// Whether a session has a statement that is running, blocked, paused or queued.
+  func isActive(_ session: SQLSession) -> Bool {
+    session.run != nil || isPaused(session) || pulledRows?.isRunning(in: session) == true
+      || statementQueue.statement(of: session) != nil
+  }
+
+  /// The sessions whose paused statements keep a session's statement in the queue.
+  func pausedBlockers(of session: SQLSession) -> [SQLSession] {
+    guard let queued = statementQueue.statement(of: session) else { return [] }
+    let access = access(of: queued.work)
+    return pausedRuns.filter { !$0.allows(access) }.map(\.session)
+  }
+
+  /// A replay runs a commit before the paused statements, which would then see its changes.
+  func noteCommit(by session: SQLSession) {
+    guard !pausedRuns.isEmpty else { return }
+    func tables(of session: SQLSession, from mode: LockMode) -> [LockTarget] {
+      database.locks.held(by: session.number).filter { $0.holder.mode >= mode }.map(\.target)
+    }
+    let written = Set(tables(of: session, from: .rowExclusive))
+    for run in pausedRuns where run.hasTakenView || !run.isReading {
+      if run.hasTakenView || !written.isDisjoint(with: tables(of: run.session, from: .accessShare))
+      {
+        statementQueue.breaksReplay = true
       }
-    return isAdmitted ? .run : .wait
+    }
   }
 
   /// A statement that may write stands still while a later query is paused in a scan.
@@ -86,78 +124,47 @@ extension SQLEngine: InterleavingEngine {
     return !pausedRuns.contains { $0.step > own.step && $0.readTables?.isEmpty == false }
   }
 
-  private func admits(_ session: any Session, _ access: (SQLSession) -> Access) -> Bool {
-    guard let session = session as? SQLSession, session.run == nil, failure == nil,
-      !pausedRuns.contains(where: { $0.rows?.isRunning(in: session) == true })
-    else { return false }
-    switch access(session) {
-    case .reading: return true
-    case .exclusive: return false
-    case .writing(let tables):
-      return waiting.isEmpty
-        && pausedRuns.allSatisfy {
-          $0.allowsWrites && $0.readTables?.isDisjoint(with: tables) == true
-        }
+  private func access(of work: PendingWork) -> StatementAccess {
+    func access(_ session: any Session, _ classify: (SQLSession) -> StatementAccess)
+      -> StatementAccess
+    {
+      guard let session = session as? SQLSession, failure == nil, !isPaused(session),
+        !pausedRuns.contains(where: { $0.rows?.isRunning(in: session) == true })
+      else { return .exclusive }
+      return classify(session)
     }
-  }
-
-  private static func access(of request: DriverRequest?, in session: SQLSession) -> Access {
-    switch request {
-    case .end, .fail: access(toEnd: session)
-    default: .reading
-    }
-  }
-
-  /// For the end of a transaction, or of a part of it.
-  private static func access(toEnd session: SQLSession) -> Access {
-    guard let transaction = session.transaction else { return .reading }
-    guard transaction.catalogChanges.isEmpty, transaction.serializable == nil,
-      transaction.heldViews.isEmpty, !session.hasCommitActions
-    else { return .exclusive }
-    return transaction.hasWritten ? .writing([]) : .reading
-  }
-
-  private static func access(of text: [UInt8], in session: SQLSession) -> Access {
-    guard session.settings.hasStandardStrings, session.settings.clientEncoding == nil,
-      (try? ClientEncoding.requireUTF8(text.span)) != nil, session.transaction?.serializable == nil
-    else { return .exclusive }
-    session.stack = StackMeter(sizeBytes: session.engine.environment.stackSizeBytes)
-    do throws(EngineError) {
-      guard let parsed = try SQLText.parse(text.span, for: session) else { return .reading }
-      return try access(of: parsed.statement, types: [], in: session)
-    } catch {
-      // The statement will fail in the same way, unless typed parameters or COPY data were missing.
-      let isComplete = !text.contains(UInt8(ascii: "$")) && CopyExtent.split(text.span) == nil
-      return isComplete && text.first != UInt8(ascii: "\\") ? access(toEnd: session) : .exclusive
-    }
-  }
-
-  private static func access(of statement: Statement, types: [SQLType?], in session: SQLSession)
-    throws(EngineError) -> Access
-  {
-    switch statement {
-    case .set, .reset, .show, .prepare, .deallocate, .transaction(.begin), .transaction(.savepoint),
-      .transaction(.release):
-      return .reading
-    case .transaction(.commit), .transaction(.rollback), .transaction(.rollbackTo):
-      return access(toEnd: session)
-    case .execute(let execute) where execute.arguments.isEmpty:
-      guard let entry = session.prepared[execute.name.text] else { return .reading }
-      return try access(of: entry.statement, types: entry.types, in: session)
-    case .query(let query) where query.intoClause != nil: return .exclusive
-    case .update(let update) where CatalogUpdate(update) != nil: return .exclusive
-    case .query, .insert, .update, .delete, .merge:
-      let binder = Binder(session: session, parameterTypes: types)
-      binder.infersParameters = true
-      let plan = try binder.bindStatement(statement).plan
-      if statement.isQuery, plan.onlyReads(orCalls: signalFunctions) { return .reading }
-      return .writing(Set(binder.locks.filter { $0.mode != .accessShare }.map(\.relation)))
-    default: return .exclusive
+    switch work {
+    case .text(let text, let session): return access(session) { StatementAccess(text, in: $0) }
+    case .words(let words, let session):
+      return access(session) { StatementAccess(DriverRequest(words), in: $0) }
+    case .request(let request, let session):
+      return access(session) { StatementAccess(request as? DriverRequest, in: $0) }
+    case .unblock(let session): return access(session) { StatementAccess(unblocking: $0) }
+    case .close(let session):
+      return access(session) {
+        $0.catalog.objects[$0.temporarySchema] == nil ? .ending : .writing([])
+      }
+    case .read(let session), .cancelWait(let session): return access(session) { _ in .ending }
+    case .open, .settle, .resume, .exclusive: return .exclusive
     }
   }
 }
 
 extension SQLSession {
+  /// The plan that is running or producing rows, if it has no effects outside its session.
+  var readingPlan: StatementPlan? {
+    guard let run else {
+      let paused = engine.pausedRuns.first { $0.session === self }
+      return (paused?.rows ?? engine.pulledRows)?.plan(of: self)
+    }
+    return run.readingPlan
+  }
+
+  /// Some tables with their partitions and children.
+  func tables(in relations: [ObjectID]) -> Set<ObjectID> {
+    Set(relations.flatMap { catalog.family(of: $0).map(\.id) })
+  }
+
   /// Pauses until no paused query reads a table that a trigger, function or foreign key is about to
   /// write.
   func waitForPausedReaders(of relation: ObjectID) throws(EngineError) {

@@ -11,15 +11,26 @@ extension SQLEngine {
       database.locks.enqueue(target, mode, owner: session.number, part: session.lockRequestPart)
     }
     let name = blocker(of: session)?.name
+    // A replay runs this statement before the paused one has taken its locks.
+    if let name, pausedRuns.contains(where: { $0.session.name == name }) {
+      statementQueue.breaksReplay = true
+    }
     if let error = breakDeadlock(closedBy: session) { return .failure(error) }
     return .success(.blocked(waitsFor: name))
   }
 
-  /// Runs all statements whose wait is over, oldest first, until none is left.
+  /// Runs all statements whose wait is over, oldest first, until none is left. Under a server it only
+  /// marks them, and the host calls ``continueStatement(of:)``.
   func settleWaits() {
-    hasPostponedWaits = !pausedRuns.isEmpty
-    guard !hasPostponedWaits else { return }
     if !pendingSignals.isEmpty { deliverSignals() }
+    guard !statementQueue.resumesWaits else {
+      for session in waiting {
+        if let wait = session.run?.wait, isOver(wait, of: session) {
+          session.run?.isUnblocked = true
+        }
+      }
+      return
+    }
     var index = 0
     while index < waiting.count {
       let session = waiting[index]
@@ -41,6 +52,23 @@ extension SQLEngine {
       // What it let go of may be what those before it wait for.
       index = 0
     }
+  }
+
+  var unblockedSessions: [any Session] {
+    waiting.isEmpty ? [] : waiting.filter { $0.run?.isUnblocked == true }
+  }
+
+  func continueStatement(of session: any Session) -> EngineError? {
+    guard let session = session as? SQLSession, session.run?.isUnblocked == true else { return nil }
+    pulledRows?.finish()
+    session.stack = StackMeter(sizeBytes: environment.stackSizeBytes)
+    let result = session.proceed()
+    defer { settleWaits() }
+    if case .success(.blocked) = result { return nil }
+    waiting.removeAll { $0 === session }
+    finish(session, result)
+    guard case .failure(let error) = result else { return nil }
+    return error
   }
 
   /// A wait has ended: its answer is handed out, and the statements behind it get their turn.
@@ -101,7 +129,8 @@ extension SQLEngine {
   /// When a session's wait ends at the latest, and with what.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
     guard let run = session.run, let wait = run.wait else { return nil }
-    let lockTimeout = wait.endMilliseconds == nil ? session.settings.lockTimeoutMilliseconds : 0
+    let isForLock = wait.endMilliseconds == nil && !run.isUnblocked
+    let lockTimeout = isForLock ? session.settings.lockTimeoutMilliseconds : 0
     let timeout = run.memory.settings.timeoutMilliseconds
     let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
     if timeout > 0, run.startMilliseconds + timeout < lockEnd {
@@ -115,7 +144,8 @@ extension SQLEngine {
     var first = Int64.max
     for session in waiting {
       first = min(first, deadline(of: session)?.milliseconds ?? .max)
-      if let end = session.run?.wait?.endMilliseconds { first = min(first, end) }
+      guard let run = session.run, !run.isUnblocked else { continue }
+      first = min(first, run.wait?.endMilliseconds ?? .max)
     }
     return first == .max ? nil : first
   }
@@ -130,6 +160,10 @@ extension SQLEngine {
     if case .lock(.relation(let id), _)? = run.wait { relation = id }
     stopWaiting(session)
     run.journal.noteLockTimeout(on: relation)
+    guard !statementQueue.resumesWaits else {
+      run.isUnblocked = true
+      return waiting.append(session)
+    }
     pulledRows?.finish()
     let result = session.proceed()
     if case .success(.blocked) = result { return }

@@ -46,8 +46,9 @@ final class SQLEngine: Engine {
   /// The rows of the last query, if they are still being made and read.
   weak var pulledRows: PulledRows?
   var pausedRuns: [PausedRun] = []
-  /// ``settleWaits()`` has been skipped because a statement was paused.
-  var hasPostponedWaits = false
+  /// How often a statement has started or continued.
+  var runCount = 0
+  var statementQueue = StatementQueue()
   var events = EventQueue()
   /// Sent by the statement that runs. See ``SessionSignals``.
   var pendingSignals: [(signal: SessionSignals.Signal, target: SQLSession)] = []
@@ -121,8 +122,9 @@ final class SQLEngine: Engine {
   func takeBack(after error: StorageError) throws(EngineError) {
     earlierChangeCount += database.changeCount + database.log.recordCount
     pulledRows?.finish()
+    for statement in statementQueue.pausedStatements() { statement.interrupt() }
     do throws(StorageError) {
-      try database.log.log?.rollBackToDurable()
+      try database.log.log?.rollBackAfterError()
       database = Database(
         environment: environment, lastVersion: database.catalog.numbers.lastVersion)
       for session in sessions { session.database = database }

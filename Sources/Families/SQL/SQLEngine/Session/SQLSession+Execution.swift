@@ -152,7 +152,8 @@ extension SQLSession {
   func proceed() -> Result<Outcome, EngineError> {
     guard let run else { return .failure(.internalError("nothing to run")) }
     if run.isRepeated { rewind(run) }
-    run.isRepeated = true
+    engine.runCount += 1
+    (run.isRepeated, run.number) = (true, engine.runCount)
     routines.reset()
     startTimer(after: (engine.environment.time.nowMilliseconds - run.startMilliseconds) * 1_000_000)
     defer {
@@ -190,7 +191,7 @@ extension SQLSession {
     run.journal.rewind()
     run.clock.rewind()
     run.observations.rewind()
-    run.wait = nil
+    (run.wait, run.isUnblocked) = (nil, false)
     run.awaitedRow = nil
     run.waitsInGuardedBlock = false
     run.isSessionLock = false
@@ -303,6 +304,7 @@ extension SQLSession {
 
   private func takeView(_ transaction: Transaction) {
     transaction.readView = database.transactions.readView()
+    run?.hasTakenView = true
     guard transaction.isolation == .serializable else { return }
     transaction.serializable = database.serializable.begin(
       transaction.id, isReadOnly: transaction.isReadOnly)

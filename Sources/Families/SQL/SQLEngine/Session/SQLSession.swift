@@ -175,6 +175,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   }
 
   func close() {
+    engine.pulledRows?.abandon(in: self)
     engine.pulledRows?.finish()
     engine.forget(self)
     if transaction != nil { rollBack() }

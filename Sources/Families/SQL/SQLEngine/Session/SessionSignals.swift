@@ -3,8 +3,8 @@ import EngineAPI
 /// Runs `pg_cancel_backend` and `pg_terminate_backend`.
 ///
 /// A signal takes effect when the statement that sent it ends or starts to wait, because it can
-/// wake other statements, and only one statement runs at a time. A paused statement is
-/// interrupted at once.
+/// wake other statements, and only one statement runs at a time. A paused statement is interrupted
+/// at once, and a queued one never starts.
 ///
 /// **Source:** PostgreSQL 15, manual, "Server Signaling Functions".
 struct SessionSignals {
@@ -19,7 +19,7 @@ struct SessionSignals {
       else { return .refused }
       try requirePermission(to: signal, target)
       if target === session, signal == .cancel { throw .canceled }
-      session.engine.pausedRuns.first { $0.session === target }?.interrupt?()
+      session.engine.interrupt(target, with: signal)
       session.engine.pendingSignals.append((signal, target))
       if target === session { throw .terminated }
       return .done
@@ -51,6 +51,10 @@ struct SessionSignals {
     for edge in WaitGraph(engine: session.engine).edges[process] ?? []
     where !found.contains(edge.blocker) {
       found.append(edge.blocker)
+    }
+    let engine = session.engine
+    if let queued = engine.sessions.first(where: { $0.number == process }) {
+      found += engine.pausedBlockers(of: queued).map(\.number)
     }
     return found.map { max(0, $0) }
   }
@@ -95,9 +99,21 @@ extension SQLEngine {
     }
   }
 
+  /// Stops a session's paused or queued statement.
+  func interrupt(_ session: SQLSession, with signal: SessionSignals.Signal) {
+    let (paused, queued) = (
+      statementQueue.pausedStatement(of: session), statementQueue.statement(of: session)
+    )
+    paused?.interrupt()
+    if signal == .cancel, case .text? = queued?.work { queued?.failure = .canceled }
+    // A replay may not find the target by its statement, which has not run by then.
+    if signal == .terminate, paused != nil || queued != nil { statementQueue.breaksReplay = true }
+  }
+
+  /// Delivers the signals of all sessions that are not paused.
   func deliverSignals() {
-    while !pendingSignals.isEmpty {
-      let (signal, target) = pendingSignals.removeFirst()
+    while let index = pendingSignals.firstIndex(where: { !isPaused($0.target) }) {
+      let (signal, target) = pendingSignals.remove(at: index)
       if signal == .terminate {
         terminate(target)
       } else if target.run?.wait != nil {
@@ -111,12 +127,13 @@ extension SQLEngine {
     guard !session.activity.isTerminated else { return }
     if session.isDriver { events.append(reason.push, to: session.name) }
     let waitCount = session.run == nil ? 0 : 1 + session.queue.count
+    pulledRows?.abandon(in: session)
     forget(session)
     session.rollBack()
     session.isGrouping = false
     _ = session.notifications.unlisten(nil)
     // Only a damaged catalog can make this fail, and no client is left to report it to.
-    try? session.releaseResources()
+    try? session.releaseResources(dropsTemporaryTables: pausedRuns.allSatisfy(\.isReading))
     session.activity.termination = reason
     for _ in 0..<waitCount {
       events.append(FinishedWait(session: session.name, result: .failure(.terminated)))

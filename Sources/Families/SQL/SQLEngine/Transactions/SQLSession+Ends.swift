@@ -112,6 +112,7 @@ extension SQLSession {
   /// Makes a committed transaction visible to other sessions.
   /// - Parameter process: the sender that its notifications name.
   func publish(_ transaction: Transaction, process: Int) {
+    if transaction.hasWritten { engine.noteCommit(by: self) }
     catalogEditor.publishDefinitions(of: transaction)
     if transaction.hasWritten { database.changeCount += 1 }
     database.transactions.end(transaction.liveIDs, as: .committed)

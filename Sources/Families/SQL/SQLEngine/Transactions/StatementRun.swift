@@ -24,8 +24,15 @@ final class StatementRun {
   var waitsInGuardedBlock = false
   /// Nil unless `pg_stat_statements` counts the statement.
   var sample: StatementSample?
-  /// The plan that it runs, if it is a query without effects.
-  var readingPlan: StatementPlan?
+  /// The plan that it runs, if it is a query without effects outside its session.
+  private(set) var readingPlan: StatementPlan?
+  /// Orders the runs of all sessions by their start.
+  var number = 0
+  /// Whether it has taken the view that its transaction keeps.
+  var hasTakenView = false
+  /// Its wait is over, and the host has yet to continue it.
+  var isUnblocked = false
+  private let queuedMilliseconds: Int64
   /// It has been stopped by a wait, and is run anew.
   var isRepeated = false
   /// What the statement sees, if its transaction does not keep one view for all.
@@ -69,6 +76,12 @@ final class StatementRun {
     journal = session.journal
     journal.clear()
     memory = SessionMemory(of: session)
+    queuedMilliseconds = session.engine.environment.time.queuedMilliseconds
+  }
+
+  func noteReadingPlan(_ plan: StatementPlan) {
+    if case .query(let query) = statement, query.intoClause != nil { return }
+    if statement.givesRowsOfQuery { readingPlan = plan }
   }
 
   func keepSource(_ text: Span<UInt8>) {
@@ -82,7 +95,9 @@ final class StatementRun {
   }
 
   /// When it came, by the environment's clock.
-  var startMilliseconds: Int64 { (memory.statementTime + SQLSession.epochMicroseconds) / 1000 }
+  var startMilliseconds: Int64 {
+    (memory.statementTime + SQLSession.epochMicroseconds) / 1000 - queuedMilliseconds
+  }
 }
 
 /// What a session remembers that a statement may change on its way.

@@ -89,6 +89,8 @@ extension SQLSession: Preparing {
     return transaction.isFailed ? .failed : .open
   }
 
+  var isOnlyReading: Bool { transaction?.hasWritten != true && readingPlan != nil }
+
   var processNumber: Int { number }
 
   var givenSettings: [String: String] {

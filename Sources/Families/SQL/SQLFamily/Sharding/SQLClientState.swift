@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Simulation
 import Topologies
 
@@ -19,6 +20,7 @@ final class SQLClientState {
   /// The shards whose rows of distributed tables the open transaction has read.
   var readNodes = NodeSet()
   var resultForms: ResultForms?
+  var lastStatement: ClientStatement?
   /// A session that still has `resultForms`, because its statement waited for a lock.
   var waitingSession: (any Session)?
 
@@ -63,6 +65,13 @@ extension SQLClientState: Preparing {
   func setting(_ name: String) -> String? { (try? home())?.setting(name) }
   var processNumber: Int { (try? home())?.processNumber ?? 0 }
   var givenSettings: [String: String] { (try? home())?.givenSettings ?? [:] }
+
+  var isOnlyReading: Bool {
+    guard let lastStatement, let statement = try? SQLRequest.parse(lastStatement),
+      case .query = statement
+    else { return false }
+    return client.transaction?.writers.isEmpty != false
+  }
 
   var transactionState: TransactionState {
     guard let transaction = client.transaction, !isImplicit else { return .none }

@@ -51,7 +51,7 @@ final class SQLRouter: ShardRouter {
       cluster.stopWaits(of: client.name)
     }
     state.waitingSession?.preparing?.resultForms = nil
-    state.waitingSession = nil
+    (state.waitingSession, state.lastStatement) = (nil, statement)
     if client.transaction == nil {
       // A shard that crashed took the transaction with it, and that error ended the group.
       if state.wasInTransaction { state.isGrouping = false }

@@ -1,4 +1,5 @@
 import EngineAPI
+import RegularExpressions
 
 /// By-query requests and their tasks. A task has finished by the time that its ID is returned.
 extension Router {
@@ -9,7 +10,8 @@ extension Router {
     ("POST /_delete_by_query/:task/_rethrottle", rethrottle),
     ("POST /_update_by_query/:task/_rethrottle", rethrottle),
     ("POST /_reindex/:task/_rethrottle", rethrottle),
-    ("GET /_tasks/:task", task), ("POST /_tasks/:task/_cancel", cancel),
+    ("GET /_tasks", listTasks), ("GET /_tasks/:task", task),
+    ("POST /_tasks/:task/_cancel", cancel),
   ]
 
   private static func run(_ kind: ByQueryRequest.Kind, _ call: Call) throws(SearchFault) -> Response
@@ -57,6 +59,9 @@ extension Router {
     try call.url.hint(.flag, "wait_for_completion")
     try call.url.hint(.duration, "timeout")
     let (node, number) = try taskID(call)
+    if node == call.nodeID, let task = call.engine.runningTasks.first(where: { $0.id == number }) {
+      return Response(status: 200, ["completed": false, "task": task.json(call, isDetailed: true)])
+    }
     guard node == call.nodeID, let result = call.engine.tasks[number] else {
       throw SearchFault(
         "resource_not_found_exception",
@@ -74,7 +79,32 @@ extension Router {
 
   private static func cancel(_ call: Call) throws(SearchFault) -> Response {
     try call.url.hint(.flag, "wait_for_completion")
-    return try notRunning(call, "is not found")
+    let (node, number) = try taskID(call)
+    guard node == call.nodeID, let task = call.engine.runningTasks.first(where: { $0.id == number })
+    else { return try notRunning(call, "is not found") }
+    guard task.isCancellable else {
+      throw .illegalArgument("task [\(node):\(number)] doesn't support cancellation")
+    }
+    try call.finishReading()
+    task.cancel()
+    return list([task], call, isDetailed: true)
+  }
+
+  private static func listTasks(_ call: Call) throws(SearchFault) -> Response {
+    guard call.catalog.access == nil else { throw .unsupported("the task list in a cluster") }
+    let actions = globs(try call.url.text("actions"))
+    let tasks = call.engine.runningTasks.filter { task in
+      actions.contains { $0.matches(task.action) }
+    }
+    return list(tasks, call, isDetailed: try call.url.flag("detailed") ?? false)
+  }
+
+  private static func list(_ tasks: [RunningTask], _ call: Call, isDetailed: Bool) -> Response {
+    let members = tasks.map {
+      JSON.Member("\(call.nodeID):\($0.id)", $0.json(call, isDetailed: isDetailed))
+    }
+    let node = JSON.Member(call.nodeID, ["tasks": .object(members)])
+    return Response(status: 200, ["nodes": .object(members.isEmpty ? [] : [node])])
   }
 
   private static func notRunning(_ call: Call, _ reason: String) throws(SearchFault) -> Response {

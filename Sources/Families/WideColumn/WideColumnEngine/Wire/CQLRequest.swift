@@ -28,6 +28,7 @@ package struct CQLRequest: Request {
   package let version: UInt8
   /// Nil for a batch and a registration.
   let statement: CQLStatement?
+  package var isSelect: Bool { if case .select? = statement?.tree { true } else { false } }
   /// The keyspace of unqualified names; empty for none.
   package var keyspace = ""
   /// The address that the driver connected to: `127.0.0.1:9042`.

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// Databases, the comments on shared objects, and the sessions of each database.
 extension SystemTables {
   static let databaseTables: [SystemTable] = [
@@ -57,7 +59,13 @@ extension SystemTables {
   }
 
   private static func activity(of session: SQLSession, seenBy viewer: SQLSession) -> [SQLValue] {
-    let (transaction, activity) = (session.transaction, session.activity)
+    let transaction = session.transaction
+    var activity = session.activity
+    let queued = session.engine.statementQueue.statement(of: session)
+    if let queued, case .text(let text, _) = queued.work {
+      let start = session.engine.microseconds - Int64(queued.elapsedMilliseconds) * 1000
+      activity.begin(text.span, atMicroseconds: start)
+    }
     let user = session.roles.connectedRole ?? Role.superuser
     let identity: [SQLValue] = [
       CatalogReader.id(DatabaseDefinition.oid(of: session.databaseID)), .text(session.databaseName),
@@ -75,8 +83,9 @@ extension SystemTables {
       let hidden = [SQLValue](repeating: .null, count: 9)
       return identity + hidden + horizon + [.text("<insufficient privilege>"), .null]
     }
-    let isActive = session === viewer || session.run != nil
-    let event = isActive ? session.run?.wait?.event : (type: "Client", name: "ClientRead")
+    let isActive = session === viewer || session.engine.isActive(session)
+    var event = isActive ? session.run?.wait?.event : (type: "Client", name: "ClientRead")
+    if queued != nil { event = ("Lock", "relation") }
     let idleState =
       transaction.map { $0.isFailed ? "idle in transaction (aborted)" : "idle in transaction" }
     let progress: [SQLValue] = [
