@@ -105,13 +105,9 @@ import Testing
     }
   }
 
-  /// - Parameter isTimed: with the step's own timestamp, not that of now.
-  private static func run(_ step: Step, on harness: Harness, isTimed: Bool = true) throws {
+  private static func run(_ step: Step, on harness: Harness) throws {
     if let statement = statement(step) {
-      let words = statement.split(separator: " ")
-      let place = words.firstIndex(of: "USING") ?? words.count
-      let untimed = words[..<place] + words.dropFirst(place + 3)
-      try harness.execute(isTimed ? statement : untimed.joined(separator: " "))
+      try harness.execute(statement)
       return
     }
     switch step {
@@ -205,7 +201,7 @@ import Testing
       try harness.execute(
         "CREATE MATERIALIZED VIEW mv AS SELECT * FROM t WHERE v IS NOT NULL AND k IS NOT NULL AND"
           + " c IS NOT NULL PRIMARY KEY (v, c, k)")
-      for step in steps { try Self.run(step, on: harness, isTimed: false) }
+      for step in steps { try Self.run(step, on: harness) }
       let base = try harness.rows("SELECT k, c, v FROM t").filter { $0[2] != nil }
       let view = try harness.rows("SELECT k, c, v FROM mv")
       let sorted: ([[String?]]) -> [String] = { rows in

@@ -44,6 +44,9 @@ struct IndexSchema: Equatable, Sendable {
   var id: UInt16
   /// Nil for a legacy secondary index.
   var storageAttached: StorageAttachedIndex?
+  /// A legacy index stores its terms in their ordered form, so that equal values are one term.
+  /// Set for a type with equivalent encodings, except in data of formats 1 to 3.
+  var hasOrderedTerms = false
 
   /// The target as `system_schema.indexes` and DESCRIBE write it: `v`, `keys(m)`.
   var targetText: String {

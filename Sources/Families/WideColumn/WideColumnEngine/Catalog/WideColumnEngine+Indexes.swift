@@ -57,7 +57,8 @@ extension WideColumnEngine {
     }
     let index = IndexSchema(
       name: name.isEmpty ? indexName(table, column) : name, columnName: column,
-      target: kind, id: table.nextIndexID, storageAttached: attached)
+      target: kind, id: table.nextIndexID, storageAttached: attached,
+      hasOrderedTerms: attached == nil && target.column.type.hasEquivalentEncodings)
     try attached?.check(index, on: target.column)
     return (index, table)
   }

@@ -167,8 +167,7 @@ extension WideColumnEngine {
     table.setColumns(table.columns + [column])
   }
 
-  /// Refuses counters beside other columns. Others beside counters are let in, as Cassandra 4.0
-  /// does, though no statement can write them.
+  /// Refuses a mix of counters and other columns.
   private static func checkCounters(
     _ added: [TableDefinition.Column], in table: TableSchema
   ) throws(EngineError) {
@@ -178,11 +177,11 @@ extension WideColumnEngine {
       old.isEmpty
       ? table.dropped.contains { $0.column.type == .counter }
       : old.contains { $0.type == .counter }
-    let new = table.columns.first { names.contains($0.name) && $0.type == .counter }
-    guard !isCounter, let new else { return }
+    let new = table.columns.first { names.contains($0.name) && ($0.type == .counter) != isCounter }
+    guard let new else { return }
+    let (column, kind) = isCounter ? ("non counter", "counter") : ("counter", "non counter")
     throw .configuration(
-      "\(table.qualifiedName): Cannot have a counter column (\"\(new.name)\") in a non counter"
-        + " table")
+      "\(table.qualifiedName): Cannot have a \(column) column (\"\(new.name)\") in a \(kind) table")
   }
 
   /// A view of all columns gets those that are added later.
@@ -268,6 +267,7 @@ extension WideColumnEngine {
     table.renameColumn(renaming.old.text, to: renaming.new.text)
     for var view in schema.views(of: table.name) {
       view.renameColumn(renaming.old.text, to: renaming.new.text)
+      try view.view?.renameColumn(renaming.old.text, to: renaming.new.text)
       schema.tables[view.name] = view
     }
   }

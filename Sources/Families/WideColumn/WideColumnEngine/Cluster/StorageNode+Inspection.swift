@@ -66,7 +66,7 @@ extension StorageNode.Schema {
       let name = row + writer.columnText(place.columnID, path: place.path)
       if cell.end != nil { return "\(name) cleared" }
       if case .tombstone = header.kind { return "\(name) deleted" }
-      let value = PartitionSnapshot.text(place, cell.value, header, table)
+      let value = PartitionSnapshot.text(place, cell.value, table)
       return value.isEmpty ? name : "\(name)=\(value)"
     }
     var shown = Array(texts.prefix(Self.describedCellCountMax + 1))

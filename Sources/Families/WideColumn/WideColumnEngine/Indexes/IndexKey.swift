@@ -10,13 +10,14 @@ enum IndexKey {
   static func prefix(_ index: IndexSchema, on column: CQLType, term: Term) -> [UInt8]? {
     guard term.sizeBytes < Int(UInt16.max) else { return nil }
     var bytes = StorageKey.index(index.id)
-    guard let attached = index.storageAttached else {
+    guard index.storageAttached != nil || index.hasOrderedTerms else {
       for part in term { OrderedEncoding.append(part, to: &bytes) }
       return bytes
     }
-    for (part, type) in zip(term, index.termTypes(of: column)) {
+    for (part, type) in zip(term, index.target.termTypes(of: column)) {
       var ordered: [UInt8] = []
-      type.appendOrdered(attached.analyzed(part), isDescending: false, to: &ordered)
+      let value = index.storageAttached?.analyzed(part) ?? part
+      type.appendOrdered(value, isDescending: false, to: &ordered)
       OrderedEncoding.append(ordered, to: &bytes)
     }
     return bytes

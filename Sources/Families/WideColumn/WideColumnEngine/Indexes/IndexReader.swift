@@ -28,13 +28,17 @@ final class IndexReader {
   private var entries: Entries
 
   /// Returns nil if the table must be read instead: for a term that is too long to be indexed, a
-  /// wide range, or a range in a cluster, whose entries are not in token order.
+  /// wide range, a range in a cluster, whose entries are not in token order, or an index that may
+  /// list an equal value under other bytes.
   init?(
     _ index: IndexSchema, _ restriction: Restriction, _ table: TableSchema,
     _ engine: WideColumnEngine
   ) throws(EngineError) {
     let slot = table.slot(of: index.columnName) ?? restriction.firstSlot
     let column = table.columns[slot]
+    if index.storageAttached == nil, !index.hasOrderedTerms, column.type.hasEquivalentEncodings {
+      return nil
+    }
     self.table = table
     pointsToPartitions = column.isPartition || column.isStatic
     if case .slice(let start, let end) = restriction.kind {

@@ -65,7 +65,7 @@ struct StorageAttachedIndex: Equatable, Sendable {
         "Properties specified [\(unknown.joined(separator: ", "))] are not understood by"
           + " StorageAttachedIndex", hint: "The options are \(known.joined(separator: ", ")).")
     }
-    let types = index.termTypes(of: column.type)
+    let types = index.target.termTypes(of: column.type)
     for option in options {
       if Self.textOptions.contains(option.key) {
         try Self.check(textOption: option, types, column)
@@ -126,10 +126,10 @@ struct StorageAttachedIndex: Equatable, Sendable {
   }
 }
 
-extension IndexSchema {
+extension IndexDefinition.Target.Kind {
   /// The type of the indexed values, or the two types of a map's entries.
   func termTypes(of column: CQLType) -> [CQLType] {
-    switch (target, column) {
+    switch (self, column) {
     case (.values, .list(let type, _)), (.values, .set(let type, _)),
       (.values, .map(_, let type, _)), (.keys, .map(let type, _, _)):
       [type]

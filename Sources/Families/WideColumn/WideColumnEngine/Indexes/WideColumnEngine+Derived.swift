@@ -48,6 +48,8 @@ struct IndexMaintenance {
         continue
       }
       let end = column.isPartition ? place.partitionEnd : place.rowEnd
+      // Several cells can have one entry, which must not expire with the newest of them.
+      let isShared = column.isPrimaryKey || column.type.isMultiCell
       for term in values(of: index, column, place, cell) {
         if column.type.isVector, let similarity = index.storageAttached?.similarity {
           try similarity.checkIndexable(Composite.floats(ofVector: term[0]))
@@ -57,7 +59,7 @@ struct IndexMaintenance {
           throw .indexedValueTooLong(term.sizeBytes, index, of: table)
         }
         let entry = IndexKey.entry(prefix, place: key[..<end])
-        let value = Cell(timestamp: cell.timestamp, expiry: cell.expiry, value: [])
+        let value = Cell(timestamp: cell.timestamp, expiry: isShared ? nil : cell.expiry, value: [])
         entries.append(.put(key: entry, cell: value.stored))
       }
     }

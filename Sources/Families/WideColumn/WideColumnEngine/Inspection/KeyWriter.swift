@@ -42,7 +42,7 @@ struct KeyWriter {
     guard let place = CellPlace(key, table), place.columnID != StorageKey.markerID else {
       return ""
     }
-    return PartitionSnapshot.text(place, cell, header, table)
+    return PartitionSnapshot.text(place, cell, table)
   }
 
   func partitionText(_ partition: PartitionKey) -> String {

@@ -121,9 +121,9 @@ extension PartitionSnapshot {
       timestamp: header.timestamp, millisecondsLeft: nil, source: source)
     switch header.kind {
     case .tombstone(let time): state.graceMilliseconds = time + grace - now
-    case .live: state.value = Self.text(place, stored, header, writer.table)
+    case .live: state.value = Self.text(place, stored, writer.table)
     case .expiring(let end, _):
-      state.value = Self.text(place, stored, header, writer.table)
+      state.value = Self.text(place, stored, writer.table)
       state.millisecondsLeft = end - now
       if end <= now { state.graceMilliseconds = end + grace - now } else { noteExpiry(end - now) }
     }
@@ -145,12 +145,9 @@ extension PartitionSnapshot {
     if milliseconds == nextExpiryMilliseconds { nextExpiryCount += 1 }
   }
 
-  static func text(
-    _ place: CellPlace, _ stored: [UInt8], _ header: StoredCell.Header, _ table: TableSchema
-  ) -> String {
+  static func text(_ place: CellPlace, _ stored: [UInt8], _ table: TableSchema) -> String {
     guard let slot = table.slot(ofID: place.columnID) else { return "" }
-    let isView = table.isView ? 8 : 0
-    let value = Array(stored.dropFirst(header.valueOffset + isView))
+    let value = Cell(stored: stored, at: .min, in: table)?.value ?? []
     let text =
       switch table.columns[slot].type {
       case .set(_, false): ""

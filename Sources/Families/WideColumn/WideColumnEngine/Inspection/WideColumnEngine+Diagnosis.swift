@@ -99,7 +99,7 @@ extension WideColumnEngine {
         guard slot < keyValues.count || isCell else { continue }
         let stored =
           isCell
-          ? PartitionSnapshot.text(place, cell, header, table)
+          ? PartitionSnapshot.text(place, cell, table)
           : column.type.literal(keyValues[slot])
         guard stored != literal, stored.lowercased() == literal.lowercased() else { continue }
         finding = "\(column.name) has the value \(stored), and text comparison is case-sensitive"

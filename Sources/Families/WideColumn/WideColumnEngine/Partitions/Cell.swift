@@ -1,3 +1,4 @@
+import EngineAPI
 import Storage
 
 /// One value with the time of its writing: the least that can be written, deleted or expire.
@@ -7,6 +8,17 @@ struct Cell: Equatable, Sendable {
   /// Nil if the cell stays.
   var expiry: Expiry?
   var value: [UInt8]
+  /// The row's clustering values as they were written, followed by the element of a set or the key
+  /// of a map. Empty unless the cell's key cannot reproduce them: it stores 1.50 as 1.5.
+  var exactKey: [[UInt8]] = []
+
+  /// The flags in the header of a stored cell.
+  enum Flag {
+    /// The value is preceded by ``Cell/exactKey`` as a list, and by the size of that in 4 bytes.
+    static let hasExactKey: UInt8 = 1
+    /// In a materialized view: the value is the whole stored cell of the base table.
+    static let wrapsBaseCell: UInt8 = 2
+  }
 
   /// When a cell goes, and what was said of it.
   struct Expiry: Equatable, Sendable {
@@ -19,10 +31,11 @@ struct Cell: Equatable, Sendable {
     }
   }
 
-  init(timestamp: Int64, expiry: Expiry? = nil, value: [UInt8]) {
+  init(timestamp: Int64, expiry: Expiry? = nil, value: [UInt8], exactKey: [[UInt8]] = []) {
     self.timestamp = timestamp
     self.expiry = expiry
     self.value = value
+    self.exactKey = exactKey
   }
 
   /// Reads a stored cell; nil for a tombstone, an expired cell, or bytes that are no cell.
@@ -34,17 +47,45 @@ struct Cell: Equatable, Sendable {
     if case .expiring(let end, let seconds) = header.kind {
       expiry = Expiry(atMilliseconds: end, timeToLiveSeconds: Int32(clamping: seconds))
     }
-    value = Array(bytes[header.valueOffset...])
+    var start = header.valueOffset
+    if header.flags & Flag.hasExactKey != 0 {
+      guard case let list?? = Composite.part(of: bytes, at: &start) else { return nil }
+      exactKey = Composite.elements(of: list) ?? []
+    }
+    value = Array(bytes[start...])
   }
+
+  /// Reads a stored cell as statements see it. See ``ViewMaintenance`` for the cells of a view.
+  init?(stored bytes: [UInt8], at now: Int64, in table: TableSchema) {
+    guard var cell = Cell(stored: bytes, at: now) else { return nil }
+    if table.isView, (StoredCell.Header(bytes)?.flags ?? 0) & Flag.wrapsBaseCell != 0 {
+      cell = Cell(stored: cell.value, at: .min) ?? cell
+    } else if table.isView, cell.value.count >= 8 {
+      var offset = 0
+      cell.timestamp = OrderedEncoding.readSigned(cell.value[...], at: &offset) ?? cell.timestamp
+      cell.value.removeFirst(8)
+    }
+    self = cell
+  }
+
+  /// When it expires, in milliseconds; the greatest value if it never does.
+  var endMilliseconds: Int64 { expiry?.atMilliseconds ?? .max }
 
   /// The cell as it is stored.
   var stored: [UInt8] {
-    guard let expiry else { return StoredCell.bytes(.live, timestamp: timestamp, value: value) }
-    return StoredCell.bytes(
-      .expiring(
-        atMilliseconds: expiry.atMilliseconds,
-        timeToLiveSeconds: UInt32(clamping: expiry.timeToLiveSeconds)),
-      timestamp: timestamp, value: value)
+    guard !exactKey.isEmpty else { return stored(value, flags: 0) }
+    let prefix = Composite.value(ofFields: [Composite.value(ofElements: exactKey)])
+    return stored(prefix + value, flags: Flag.hasExactKey)
+  }
+
+  /// A stored cell with this timestamp and expiry.
+  func stored(_ value: [UInt8], flags: UInt8) -> [UInt8] {
+    let kind = expiry.map {
+      StoredCell.Kind.expiring(
+        atMilliseconds: $0.atMilliseconds, timeToLiveSeconds: UInt32(clamping: $0.timeToLiveSeconds)
+      )
+    }
+    return StoredCell.bytes(kind ?? .live, timestamp: timestamp, flags: flags, value: value)
   }
 
   /// A deletion as it is stored.
@@ -65,6 +106,18 @@ enum ColumnContents: Equatable, Sendable {
     /// What tells it from the other parts, in the stored form (``CellPath``).
     var path: [UInt8]
     var cell: Cell
+
+    /// The element of a set or the key of a map, as it was written.
+    func key(of type: CQLType) -> [UInt8] { cell.exactKey.last ?? CellPath.value(of: path, type) }
+  }
+
+  /// A simple cell has an empty path.
+  var parts: [Element] {
+    switch self {
+    case .absent: []
+    case .simple(let cell): [Element(path: [], cell: cell)]
+    case .elements(let elements): elements
+    }
   }
 
   /// The column's value as one; nil if there is none.

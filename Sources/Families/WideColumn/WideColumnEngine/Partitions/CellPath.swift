@@ -15,6 +15,15 @@ enum CellPath {
     return path
   }
 
+  /// The type of a set's elements or a map's keys; nil for any other type.
+  static func keyType(of type: CQLType) -> CQLType? {
+    switch type {
+    case .set(let element, false): element
+    case .map(let key, _, false): key
+    default: nil
+    }
+  }
+
   static func field(_ index: Int) -> [UInt8] {
     [UInt8(truncatingIfNeeded: index >> 8), UInt8(truncatingIfNeeded: index)]
   }
@@ -34,10 +43,10 @@ enum CellPath {
     switch type {
     case .list: return Composite.value(ofElements: elements.map(\.cell.value))
     case .set(let element, _):
-      return Composite.value(ofElements: elements.map { value(of: $0.path, element) })
+      return Composite.value(ofElements: elements.map { $0.key(of: element) })
     case .map(let key, _, _):
       return Composite.value(
-        ofEntries: elements.map { .init(key: value(of: $0.path, key), value: $0.cell.value) })
+        ofEntries: elements.map { .init(key: $0.key(of: key), value: $0.cell.value) })
     case .user(let user):
       var fields = [[UInt8]?](repeating: nil, count: user.fields.count)
       for element in elements {
@@ -49,23 +58,24 @@ enum CellPath {
     }
   }
 
-  /// The parts of a whole value, with their paths.
+  /// The parts of a whole value, with their paths, and the keys that those of a set or map encode.
   /// - Parameter stamp: gives the elements of a list their places.
   static func parts(
     of value: [UInt8], _ type: CQLType, stamp: ListStamp
-  ) -> [(path: [UInt8], value: [UInt8])] {
+  ) -> [(path: [UInt8], key: [UInt8]?, value: [UInt8])] {
     switch type {
     case .list:
       let elements = Composite.elements(of: value) ?? []
-      return elements.enumerated().map { (stamp.path(at: $0.offset), $0.element) }
+      return elements.enumerated().map { (stamp.path(at: $0.offset), nil, $0.element) }
     case .set(let element, _):
-      return (Composite.elements(of: value) ?? []).map { (self.element($0, of: element), []) }
+      return (Composite.elements(of: value) ?? []).map { (self.element($0, of: element), $0, []) }
     case .map(let key, _, _):
-      return (Composite.entries(of: value) ?? []).map { (element($0.key, of: key), $0.value) }
+      let entries = Composite.entries(of: value) ?? []
+      return entries.map { (element($0.key, of: key), $0.key, $0.value) }
     case .user(let user):
       let fields = Composite.fields(of: value, count: user.fields.count) ?? []
       return fields.enumerated().compactMap { field in
-        field.element.map { (self.field(field.offset), $0) }
+        field.element.map { (self.field(field.offset), nil, $0) }
       }
     default: return []
     }

@@ -6,6 +6,8 @@ struct Row: Equatable, Sendable {
   var marker: Cell?
   /// By slot, from ``TableSchema/firstValueSlot`` on.
   var columns: [ColumnContents]
+  /// The clustering values come from the first cell that has a ``Cell/exactKey``.
+  private var hasExactClustering = false
 
   init(clustering: [[UInt8]], table: TableSchema) {
     self.clustering = clustering
@@ -20,6 +22,9 @@ struct Row: Equatable, Sendable {
   mutating func add(
     _ cell: Cell, path: [UInt8], columnID: UInt16, of table: TableSchema, isReversed: Bool
   ) {
+    if !cell.exactKey.isEmpty, isReversed || !hasExactClustering {
+      (clustering, hasExactClustering) = (Array(cell.exactKey.prefix(clustering.count)), true)
+    }
     guard columnID != StorageKey.markerID else {
       marker = cell
       return
@@ -67,6 +72,17 @@ extension TableSchema {
     for (value, column) in zip(values, clusteringColumns) {
       column.type.appendOrdered(value, isDescending: column.isDescending, to: &bytes)
     }
+  }
+
+  /// The ``Cell/exactKey`` of a cell.
+  /// - Parameter element: the element of a set or the key of a map, with the column's type.
+  func exactKey(_ clustering: [[UInt8]], element: (key: [UInt8], column: CQLType)? = nil)
+    -> [[UInt8]]
+  {
+    let isNeeded =
+      zip(clustering, clusteringColumns).contains { $1.type.losesScale(of: $0) }
+      || element.flatMap { CellPath.keyType(of: $0.column)?.losesScale(of: $0.key) } == true
+    return isNeeded ? clustering + (element.map { [$0.key] } ?? []) : []
   }
 
   /// What the stored keys of a row begin with.

@@ -90,6 +90,14 @@ package struct KeyRange: Equatable, Sendable {
 
   package var isEmpty: Bool { !lower.lexicographicallyPrecedes(upper) }
 
+  func contains(_ key: [UInt8]) -> Bool {
+    !key.lexicographicallyPrecedes(lower) && key.lexicographicallyPrecedes(upper)
+  }
+
+  func overlaps(_ other: KeyRange) -> Bool {
+    lower.lexicographicallyPrecedes(other.upper) && other.lower.lexicographicallyPrecedes(upper)
+  }
+
   /// Ranges in order, without overlaps, that hold the same keys.
   static func merged(_ ranges: [KeyRange]) -> [KeyRange] {
     var result: [KeyRange] = []

@@ -31,7 +31,10 @@ struct RowFilter {
       -> Bool
     {
       let index = analyzedIndexes.first { $0.columnName == column.name && $0.target == target }
-      guard let attached = index?.storageAttached else { return parts.contains(value) }
+      guard let attached = index?.storageAttached else {
+        let part = target.termTypes(of: type)[0]
+        return parts.contains { part.isEqual($0, value) }
+      }
       return parts.map(attached.analyzed).contains(attached.analyzed(value))
     }
     switch condition {
@@ -45,8 +48,9 @@ struct RowFilter {
     case .containsKey(_, let value):
       return has(value, among: Self.parts(of: found, type).keys, .keys)
     case .entry(_, let key, let value):
+      guard case .map(let keyType, let valueType, _) = type else { return false }
       let entries = Composite.entries(of: found) ?? []
-      return entries.contains { $0.key == key && $0.value == value }
+      return entries.contains { keyType.isEqual($0.key, key) && valueType.isEqual($0.value, value) }
     }
   }
 

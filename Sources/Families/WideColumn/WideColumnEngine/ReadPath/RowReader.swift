@@ -68,27 +68,15 @@ final class RowReader {
     repeat {
       let key = cursor.key
       guard key.starts(with: prefix), key.count >= offset + 2 else { break }
-      if let cell = Cell(stored: cursor.cell, at: now) {
+      if let cell = Cell(stored: cursor.cell, at: now, in: table) {
         let id = UInt16(key[offset]) << 8 | UInt16(key[offset + 1])
         row.add(
-          cell.visible(in: table), path: Array(key[(offset + 2)...]), columnID: id, of: table,
+          cell, path: Array(key[(offset + 2)...]), columnID: id, of: table,
           isReversed: isReversed)
       }
       if isReversed { try cursor.previous() } else { try cursor.next() }
     } while isInRange
     if isReversed { row.reverseElements() }
     return row.isEmpty ? nil : row
-  }
-}
-
-extension Cell {
-  /// The cell as statements see it. A cell of a view has the timestamp of its base in front.
-  func visible(in table: TableSchema) -> Cell {
-    guard table.isView, value.count >= 8 else { return self }
-    var offset = 0
-    var cell = self
-    cell.timestamp = OrderedEncoding.readSigned(value[...], at: &offset) ?? timestamp
-    cell.value = Array(value[8...])
-    return cell
   }
 }

@@ -218,11 +218,12 @@ final class CellStore {
   /// - Parameter filterPrefix: what all keys of interest begin with, of the size that bloom filters
   ///   are built over; nil if they have nothing so long in common.
   func cursor(
-    _ table: UInt32, _ range: KeyRange, filterPrefix: [UInt8]? = nil
+    _ table: UInt32, _ range: KeyRange, filterPrefix: [UInt8]? = nil,
+    includesTombstones: Bool = false
   ) throws(EngineError) -> CellCursor {
     guard let tree = trees[table] else { throw .missingTree(table) }
     var options = ReadOptions(from: range.lower, to: range.upper)
-    options.filterPrefix = filterPrefix
+    (options.filterPrefix, options.includesTombstones) = (filterPrefix, includesTombstones)
     do throws(StorageError) {
       return CellCursor(try tree.tree.iterator(options), range)
     } catch { throw error.engineError }

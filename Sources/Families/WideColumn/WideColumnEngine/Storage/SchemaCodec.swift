@@ -79,6 +79,7 @@ enum SchemaCodec {
       .init("name", .string(index.name)), .init("column", .string(index.columnName)),
       .init("target", .string(index.target.rawValue)), .init("id", .int(index.id)),
     ]
+    if index.hasOrderedTerms { members.append(.init("ordered", .bool(true))) }
     if let attached = index.storageAttached {
       members += [
         .init("class", .string(attached.className)), .init("options", json(attached.options)),
@@ -232,6 +233,7 @@ enum SchemaCodec {
     var index = IndexSchema(
       name: try text("name", of: json), columnName: try text("column", of: json), target: kind,
       id: UInt16(clamping: try number("id", of: json)))
+    index.hasOrderedTerms = json["ordered"] == .bool(true)
     if let className = json["class"]?.stringValue {
       index.storageAttached = StorageAttachedIndex(
         className: className, options: try entries("options", of: json))

@@ -6,6 +6,8 @@ final class TableTree {
   private(set) var table: TableSchema
   let tree: LSMTree
   private let files: PrefixDisk
+  /// No range tombstone is newer than this. Nil until it is needed.
+  private var rangeTombstoneTimestampMax: Int64?
 
   /// - Parameter names: the tree's files that there are.
   init(
@@ -50,6 +52,20 @@ final class TableTree {
   /// Changes whenever the set of SSTables does.
   var mergeCount: Int { tree.writeCounters.flushCount + tree.writeCounters.compactionCount }
 
+  /// The range tombstones that may hide a write with some timestamp to some keys. Listing them is
+  /// slow, and a write with the current time has none.
+  func rangeTombstones(over range: KeyRange, hiding timestamp: Int64) -> [Mutation.Change] {
+    let newest =
+      rangeTombstoneTimestampMax ?? tree.rangeDeletes(from: [], to: [0xFF]).map(\.timestamp).max()
+    rangeTombstoneTimestampMax = newest ?? .min
+    guard let newest, timestamp <= newest else { return [] }
+    return tree.rangeDeletes(from: range.lower, to: range.upper).map {
+      .delete(
+        KeyRange($0.start, $0.end), timestamp: $0.timestamp,
+        atMilliseconds: $0.deletedAtMilliseconds)
+    }
+  }
+
   // MARK: - Writing
 
   /// Does what is due before a write, so that the write itself needs no disk.
@@ -67,6 +83,7 @@ final class TableTree {
       switch change {
       case .put(let key, let cell): batch.put(key, cell)
       case .delete(let range, let timestamp, let time):
+        rangeTombstoneTimestampMax = rangeTombstoneTimestampMax.map { max($0, timestamp) }
         batch.deleteRange(
           from: range.lower, to: range.upper, timestamp: timestamp, deletedAtMilliseconds: time)
       }

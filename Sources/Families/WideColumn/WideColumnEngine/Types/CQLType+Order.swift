@@ -25,6 +25,10 @@ extension CQLType {
     return x == y ? 0 : x.lexicographicallyPrecedes(y) ? -1 : 1
   }
 
+  func isEqual(_ a: [UInt8], _ b: [UInt8]) -> Bool {
+    a == b || hasEquivalentEncodings && compare(a, b) == 0
+  }
+
   /// Appends a value so that the order of bytes is the order of the type, or its reverse.
   ///
   /// The form closes itself: values may follow each other, and none is a prefix of another. A
@@ -54,6 +58,12 @@ extension CQLType {
     guard let value = reader.value(of: self) else { return nil }
     offset = reader.offset
     return value
+  }
+
+  /// Whether the ordered form of a value loses the scale of a decimal. See ``Cell/exactKey``.
+  func losesScale(of value: [UInt8]) -> Bool {
+    guard contains(where: { $0 == .decimal }) else { return false }
+    return CellPath.value(of: CellPath.element(value, of: self), self) != value
   }
 
   /// What precedes a part of an ordered value.

@@ -69,33 +69,32 @@ extension CQLType {
     }
   }
 
-  /// Whether a duration is part of the values: these have no order.
-  var containsDuration: Bool {
-    switch self {
-    case .duration: true
+  /// Whether this type or one of its parts satisfies a predicate.
+  func contains(where predicate: (CQLType) -> Bool) -> Bool {
+    if predicate(self) { return true }
+    return switch self {
     case .list(let element, _), .set(let element, _), .vector(let element, _):
-      element.containsDuration
-    case .map(let key, let value, _): key.containsDuration || value.containsDuration
-    case .tuple(let fields): fields.contains(where: \.containsDuration)
-    case .user(let type): type.fields.contains { $0.type.containsDuration }
+      element.contains(where: predicate)
+    case .map(let key, let value, _):
+      key.contains(where: predicate) || value.contains(where: predicate)
+    case .tuple, .user: fieldTypes.contains { $0.contains(where: predicate) }
     default: false
     }
   }
 
+  /// Whether a duration is part of the values: these have no order.
+  var containsDuration: Bool { contains { $0 == .duration } }
+
   /// Whether a user type is part of the values.
   func contains(userType keyspace: String, _ name: String) -> Bool {
-    switch self {
-    case .list(let element, _), .set(let element, _), .vector(let element, _):
-      element.contains(userType: keyspace, name)
-    case .map(let key, let value, _):
-      key.contains(userType: keyspace, name) || value.contains(userType: keyspace, name)
-    case .tuple(let fields): fields.contains { $0.contains(userType: keyspace, name) }
-    case .user(let type):
-      type.keyspace == keyspace && type.name == name
-        || type.fields.contains { $0.type.contains(userType: keyspace, name) }
-    default: false
+    contains {
+      if case .user(let type) = $0 { type.keyspace == keyspace && type.name == name } else { false }
     }
   }
+
+  /// Whether equal values can have different bytes: the decimals 1.5 and 1.50, or a tuple with and
+  /// without its trailing null fields.
+  var hasEquivalentEncodings: Bool { contains { $0 == .decimal || !$0.fieldTypes.isEmpty } }
 
   /// The number of bytes of every value that is not empty; nil if it varies.
   var fixedSizeBytes: Int? {

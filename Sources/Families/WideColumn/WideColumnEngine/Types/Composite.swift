@@ -72,7 +72,7 @@ enum Composite {
   }
 
   /// One part and its size: nil if the bytes end first, an inner nil for null.
-  private static func part(of bytes: [UInt8], at offset: inout Int) -> [UInt8]?? {
+  static func part(of bytes: [UInt8], at offset: inout Int) -> [UInt8]?? {
     guard bytes.count - offset >= 4 else { return nil }
     let size = bytes[offset..<offset + 4].reduce(Int32(0)) {
       $0 << 8 | Int32(truncatingIfNeeded: $1)

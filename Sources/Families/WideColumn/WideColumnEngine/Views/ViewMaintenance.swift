@@ -4,6 +4,8 @@ import EngineAPI
 ///
 /// Cells of a view are written with timestamps of their own, which always rise, and have the
 /// timestamp of the base's cell in front of their value: so a row can leave the view and come back.
+/// A cell that would outlive its row in the view expires with the row instead. Its value is then
+/// the whole cell of the base, so that `TTL()` is the same in both.
 ///
 /// **Source:** Cassandra, "Materialized Views" (CASSANDRA-6477). **Differs:** Cassandra keeps the
 /// base's timestamps and needs shadowable tombstones for that.
@@ -18,14 +20,15 @@ struct ViewMaintenance {
     of base: TableSchema, _ changes: [Mutation.Change], views: [ViewPlan]
   ) throws(EngineError) -> Mutation {
     var result = Mutation()
-    let overlay = RowOverlay(table: base, now: now)
     let byRow = ChangesByRow(changes, base)
-    for (partition, rows) in try affectedRows(base, changes) {
-      for (prefix, before) in rows {
-        let after = overlay.row(before, prefix: prefix, byRow.changes(of: prefix))
+    for (partition, prefixes) in try affectedRows(base, changes) {
+      for prefix in prefixes {
+        if engine.environment.interrupt.isSet { throw .interrupted() }
+        let row = try RowOverlay(
+          prefix, byRow.changes(of: prefix), of: base, in: engine.store, now: now)
         for plan in views {
-          let old = before.flatMap { plan.row(of: view(base, partition, $0)) }
-          let new = after.flatMap { plan.row(of: view(base, partition, $0)) }
+          let old = row.before.flatMap { plan.row(of: view(base, partition, $0)) }
+          let new = row.after.flatMap { plan.row(of: view(base, partition, $0)) }
           if old != new { try add(old, new, plan.view, to: &result) }
         }
       }
@@ -45,20 +48,20 @@ struct ViewMaintenance {
     RowView(table: base, partition: partition, staticRow: nil, row: row)
   }
 
-  /// The rows that a mutation touches, as they are now, by partition.
+  /// The key prefixes of the rows that a mutation touches, by partition.
   private func affectedRows(
     _ base: TableSchema, _ changes: [Mutation.Change]
-  ) throws(EngineError) -> [(PartitionKey, [(prefix: [UInt8], row: Row?)])] {
-    var result: [(PartitionKey, [(prefix: [UInt8], row: Row?)])] = []
+  ) throws(EngineError) -> [(PartitionKey, [[UInt8]])] {
+    var result: [(PartitionKey, [[UInt8]])] = []
     var places: [[UInt8]: Int] = [:]
     var seen: Set<[UInt8]> = []
-    func add(_ partition: PartitionKey, _ prefix: [UInt8], _ row: Row?) {
+    func add(_ partition: PartitionKey, _ prefix: [UInt8]) {
       guard seen.insert(prefix).inserted else { return }
       if let index = places[partition.bytes] {
-        result[index].1.append((prefix, row))
+        result[index].1.append(prefix)
       } else {
         places[partition.bytes] = result.count
-        result.append((partition, [(prefix, row)]))
+        result.append((partition, [prefix]))
       }
     }
     for change in changes {
@@ -66,30 +69,25 @@ struct ViewMaintenance {
       switch change {
       case .put(let key, _):
         guard let place = CellPlace(key, base), !place.isStatic else { continue }
-        let prefix = Array(key[..<place.rowEnd])
-        if seen.contains(prefix) { continue }
-        let row = try engine.row(
-          of: base, in: place.partition.prefix, clustering: place.clustering, now: now)
-        add(place.partition, prefix, row)
+        add(place.partition, Array(key[..<place.rowEnd]))
       case .delete(let range, _, _):
         var offset = 1
         guard range.lower.first == StorageKey.dataSection,
           let partition = PartitionKey(
             stored: range.lower, columnCount: base.partitionCount, at: &offset)
         else { continue }
-        for row in try rows(of: base, in: partition, range) {
-          add(
-            partition, base.rowPrefix(in: partition.prefix, clustering: row.clustering), row)
+        for clustering in try rows(of: base, in: partition, range) {
+          add(partition, base.rowPrefix(in: partition.prefix, clustering: clustering))
         }
       }
     }
     return result
   }
 
-  /// The rows of which a range deletes something: a range may be a part of one row.
+  /// The clustering values of the rows that a range covers. It may be a part of one row.
   private func rows(
     of base: TableSchema, in partition: PartitionKey, _ range: KeyRange
-  ) throws(EngineError) -> [Row] {
+  ) throws(EngineError) -> [[[UInt8]]] {
     let prefix = partition.prefix
     let all = KeyRange(prefix: StorageKey.rows(in: prefix))
     if range.lower.count > prefix.count + 1 {
@@ -97,12 +95,11 @@ struct ViewMaintenance {
       if let clustering = base.readClustering(range.lower, at: &offset),
         offset < range.lower.count
       {
-        let row = try engine.row(of: base, in: prefix, clustering: clustering, now: now)
-        return row.map { [$0] } ?? []
+        return [clustering]
       }
     }
-    return try engine.rows(
-      of: base, in: prefix, KeyRange.intersection([range], [all]), now: now)
+    let ranges = KeyRange.intersection([range], [all])
+    return try engine.rows(of: base, in: prefix, ranges, now: now).map(\.clustering)
   }
 
   // MARK: - Rows of views
@@ -138,27 +135,22 @@ struct ViewMaintenance {
 /// The changes of a mutation by the rows that they concern, so that a batch is not gone through for
 /// each of its rows.
 private struct ChangesByRow {
-  private typealias Numbered = (number: Int, change: Mutation.Change)
-
   /// By what the row's stored keys begin with.
-  private var puts: [[UInt8]: [Numbered]] = [:]
-  private var deletions: [Numbered] = []
+  private var puts: [[UInt8]: [Mutation.Change]] = [:]
+  private var deletions: [Mutation.Change] = []
 
   init(_ changes: [Mutation.Change], _ table: TableSchema) {
-    for (number, change) in changes.enumerated() {
+    for change in changes {
       switch change {
       case .put(let key, _):
         guard let place = CellPlace(key, table) else { continue }
-        puts[Array(key[..<place.rowEnd]), default: []].append((number, change))
-      case .delete: deletions.append((number, change))
+        puts[Array(key[..<place.rowEnd]), default: []].append(change)
+      case .delete: deletions.append(change)
       }
     }
   }
 
-  /// In their order.
-  func changes(of row: [UInt8]) -> [Mutation.Change] {
-    ((puts[row] ?? []) + deletions).sorted { $0.number < $1.number }.map(\.change)
-  }
+  func changes(of row: [UInt8]) -> [Mutation.Change] { (puts[row] ?? []) + deletions }
 }
 
 /// Writes one row of a view.
@@ -168,41 +160,38 @@ private struct ViewRowWriter {
   let now: Int64
 
   func write(_ row: Row, insteadOf old: Row?, prefix: [UInt8], to result: inout Mutation) {
-    if let marker = row.marker, old?.marker != marker {
-      result.put(
-        StorageKey.column(StorageKey.markerID, in: prefix), stored(marker), in: view.id)
-    }
-    for (index, contents) in row.columns.enumerated() {
-      let before = old?.columns[index] ?? .absent
-      guard before != contents else { continue }
-      let id = view.columns[view.firstValueSlot + index].id
-      let old = cells(before)
-      let new = cells(contents)
-      for (path, cell) in new.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) })
-      where old[path] != cell {
-        result.put(StorageKey.column(id, in: prefix, path: path), stored(cell), in: view.id)
-      }
-      for path in old.keys.sorted(by: { $0.lexicographicallyPrecedes($1) })
-      where new[path] == nil {
-        result.put(
-          StorageKey.column(id, in: prefix, path: path),
-          Cell.tombstone(timestamp: timestamp, at: now), in: view.id)
-      }
+    let (before, after) = (old.map { cells(of: $0, prefix) } ?? [:], cells(of: row, prefix))
+    let keys = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
+    for key in keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
+      result.put(key, after[key] ?? Cell.tombstone(timestamp: timestamp, at: now), in: view.id)
     }
   }
 
-  private func cells(_ contents: ColumnContents) -> [[UInt8]: Cell] {
-    switch contents {
-    case .absent: [:]
-    case .simple(let cell): [[]: cell]
-    case .elements(let elements):
-      Dictionary(elements.map { ($0.path, $0.cell) }, uniquingKeysWith: { $1 })
+  /// The stored cells by their keys.
+  private func cells(of row: Row, _ prefix: [UInt8]) -> [[UInt8]: [UInt8]] {
+    guard var marker = row.marker else { return [:] }
+    marker.exactKey = view.exactKey(row.clustering)
+    var cells = [StorageKey.column(StorageKey.markerID, in: prefix): stored(marker, marker)]
+    for (contents, column) in zip(row.columns, view.regularColumns) {
+      for part in contents.parts {
+        let element = CellPath.keyType(of: column.type).map { (part.key(of: $0), column.type) }
+        var cell = part.cell
+        cell.exactKey = view.exactKey(row.clustering, element: element)
+        cells[StorageKey.column(column.id, in: prefix, path: part.path)] = stored(cell, marker)
+      }
     }
+    return cells
   }
 
-  private func stored(_ cell: Cell) -> [UInt8] {
-    var value: [UInt8] = []
-    OrderedEncoding.append(cell.timestamp, to: &value)
-    return Cell(timestamp: timestamp, expiry: cell.expiry, value: value + cell.value).stored
+  private func stored(_ cell: Cell, _ marker: Cell) -> [UInt8] {
+    guard cell.endMilliseconds <= marker.endMilliseconds else {
+      return Cell(timestamp: timestamp, expiry: marker.expiry, value: [])
+        .stored(cell.stored, flags: Cell.Flag.wrapsBaseCell)
+    }
+    var own = cell
+    (own.timestamp, own.value) = (timestamp, [])
+    OrderedEncoding.append(cell.timestamp, to: &own.value)
+    own.value += cell.value
+    return own.stored
   }
 }

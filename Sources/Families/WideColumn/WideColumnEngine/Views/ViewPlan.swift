@@ -15,15 +15,12 @@ struct ViewPlan {
   ) throws(EngineError) {
     self.base = base
     self.view = view
-    let text = "SELECT * FROM t WHERE \(view.view?.whereClause ?? "")"
+    let (text, relations) = try view.view?.relations() ?? ([], [])
     var quoted = context
-    quoted.text = Array(text.utf8)
+    quoted.text = text
     quoted.evaluation.keyspace = base.keyspace
-    guard case .select(let select) = try CQLParser.parse(Array(text.utf8)).statement else {
-      preconditionFailure("what begins with SELECT is a SELECT")
-    }
     restrictions = try Restrictions(
-      select.relations, table: base, kind: .view, allowsFiltering: true, context: quoted)
+      relations, table: base, kind: .view, allowsFiltering: true, context: quoted)
     filter = try restrictions.filter()
     baseSlots = view.columns.compactMap { base.slot(of: $0.name) }
   }
@@ -54,23 +51,45 @@ struct ViewPlan {
       partition: PartitionKey(values: Array(key[..<view.partitionCount])), row: row)
   }
 
-  /// The view's row lasts as long as the base's, and as the value that became part of its key.
+  /// The view's row expires with the last cell of the base row, or earlier with the first column
+  /// that must not be null.
   private func marker(of row: Row, _ source: RowView) -> Cell {
-    let added = baseSlots[..<view.firstValueSlot].first { !base.columns[$0].isPrimaryKey }
-    if let added, case .simple(let cell) = source.contents(ofSlot: added) {
-      return Cell(timestamp: cell.timestamp, expiry: cell.expiry, value: [])
+    func last(_ cells: [Cell]) -> Cell? { cells.max { $0.endMilliseconds < $1.endMilliseconds } }
+    let slots = (baseSlots[..<view.firstValueSlot] + restrictions.notNullSlots)
+      .filter { !base.columns[$0].isPrimaryKey }
+    let required = slots.compactMap { last(source.contents(ofSlot: $0).parts.map(\.cell)) }
+    let cell =
+      required.min { $0.endMilliseconds < $1.endMilliseconds }
+      ?? last([row.marker].compactMap { $0 } + row.columns.flatMap(\.parts).map(\.cell))
+    return Cell(timestamp: cell?.timestamp ?? 0, expiry: cell?.expiry, value: [])
+  }
+}
+
+extension ViewSchema {
+  private static let statementPrefix = "SELECT * FROM t WHERE "
+
+  /// The parsed WHERE clause, and the text that its spans refer to.
+  fileprivate func relations() throws(EngineError) -> (text: [UInt8], relations: [Relation]) {
+    let text = Array((Self.statementPrefix + whereClause).utf8)
+    guard case .select(let select) = try CQLParser.parse(text).statement else {
+      preconditionFailure("a statement that begins with SELECT is a SELECT")
     }
-    if let marker = row.marker { return marker }
-    let cells = row.columns.compactMap { contents -> Cell? in
-      switch contents {
-      case .absent: nil
-      case .simple(let cell): cell
-      case .elements(let elements): elements.first?.cell
+    return (text, select.relations)
+  }
+
+  mutating func renameColumn(_ old: String, to new: String) throws(EngineError) {
+    let parsed = try relations()
+    var text = parsed.text
+    let names = parsed.relations.flatMap { relation -> [Identifier] in
+      switch relation.left {
+      case .column(let name), .mapEntry(let name, _): [name]
+      case .tuple(let names): names
+      case .token, .index: []
       }
     }
-    let last = cells.max { a, b in
-      a.expiry?.atMilliseconds ?? .max < b.expiry?.atMilliseconds ?? .max
+    for name in names.reversed() where name.text == old {
+      text.replaceSubrange(name.span.start..<name.span.end, with: CQLType.quotedIfNeeded(new).utf8)
     }
-    return Cell(timestamp: last?.timestamp ?? 0, expiry: last?.expiry, value: [])
+    whereClause = String(decoding: text.dropFirst(Self.statementPrefix.utf8.count), as: UTF8.self)
   }
 }

@@ -8,6 +8,12 @@ struct RowWriter {
   private var counts: [[UInt8]: Int64] = [:]
   /// The row being written, as the statement sees it so far; nil if that does not matter.
   private var present: Row?
+  /// Of the row being written; none for the static columns.
+  private var clustering: [[UInt8]] = []
+
+  /// A counter's tombstone hides all increments, even later ones (CASSANDRA-7346). A compaction
+  /// would never purge a tombstone with the highest possible timestamp.
+  private static let counterTombstoneTimestamp = Int64.max - 1
 
   /// The size of the mutation at which the budget is asked for memory next.
   private var nextPollBytes = StatementBudget.batchSizeBytes
@@ -31,6 +37,7 @@ struct RowWriter {
     let staticChanges = plan.changes.filter { plan.table.columns[$0.slot].isStatic }
     if !staticChanges.isEmpty {
       let row = StorageKey.staticRow(in: prefix)
+      clustering = []
       let present = try presentRow(staticChanges, [], plan.table) { () throws(EngineError) in
         try engine.staticRow(of: plan.table, in: prefix, now: time.nowMilliseconds)
       }
@@ -74,10 +81,9 @@ struct RowWriter {
     for clustering in try plan.restrictions.clusteringKeys() {
       try poll()
       let row = table.rowPrefix(in: prefix, clustering: clustering)
+      self.clustering = clustering
       if plan.writesMarker {
-        let cell = Cell(timestamp: time.timestamp, expiry: time.expiry, value: [])
-        mutation.put(
-          StorageKey.column(StorageKey.markerID, in: row), cell.stored, in: table.id)
+        put(StorageKey.column(StorageKey.markerID, in: row), [], table, at: time)
       }
       let present = try presentRow(changes, clustering, table) { () throws(EngineError) in
         try engine.row(
@@ -115,6 +121,10 @@ struct RowWriter {
     let key = StorageKey.column(column.id, in: row)
     switch change.change {
     case .none: break
+    case .set(nil) where column.type == .counter:
+      var time = time
+      time.timestamp = Self.counterTombstoneTimestamp
+      put(key, nil, table, at: time)
     case .set(let value) where !column.type.isMultiCell:
       put(key, value, table, at: time)
     case .set(let value):
@@ -128,11 +138,12 @@ struct RowWriter {
     case .prependElements(let value):
       putParts(of: value, key, column, table, at: time, isPrepending: true)
     case .removeParts(let paths):
-      guard let type = Self.pathType(of: column.type) else { return }
+      guard let type = CellPath.keyType(of: column.type) else { return }
       for path in paths { put(key + CellPath.element(path, of: type), nil, table, at: time) }
     case .setEntry(let entry, let value):
-      guard let type = Self.pathType(of: column.type) else { return }
-      put(key + CellPath.element(entry, of: type), value, table, at: time)
+      guard let type = CellPath.keyType(of: column.type) else { return }
+      let path = CellPath.element(entry, of: type)
+      put(key + path, value, table, at: time, element: (entry, column.type))
     case .setField(let index, let value):
       put(key + CellPath.field(index), value, table, at: time)
     case .removeElements(let values):
@@ -150,24 +161,19 @@ struct RowWriter {
     }
   }
 
-  private static func pathType(of type: CQLType) -> CQLType? {
-    switch type {
-    case .set(let element, _): element
-    case .map(let key, _, _): key
-    default: nil
-    }
-  }
-
   /// A cell, or a tombstone for nil.
   private mutating func put(
-    _ key: [UInt8], _ value: [UInt8]?, _ table: TableSchema, at time: WriteTime
+    _ key: [UInt8], _ value: [UInt8]?, _ table: TableSchema, at time: WriteTime,
+    element: (key: [UInt8], column: CQLType)? = nil
   ) {
     guard let value else {
       mutation.put(
         key, Cell.tombstone(timestamp: time.timestamp, at: time.nowMilliseconds), in: table.id)
       return
     }
-    let cell = Cell(timestamp: time.timestamp, expiry: time.expiry, value: value)
+    let cell = Cell(
+      timestamp: time.timestamp, expiry: time.expiry, value: value,
+      exactKey: table.exactKey(clustering, element: element))
     mutation.put(key, cell.stored, in: table.id)
   }
 
@@ -178,11 +184,15 @@ struct RowWriter {
     var stamp = ListStamp(microseconds: 0, isPrepending: isPrepending)
     if case .list = column.type { stamp.microseconds = engine.clock.nextListStamp() }
     for part in CellPath.parts(of: value, column.type, stamp: stamp) {
-      putElement(part.path, part.value, key, column, table, at: time)
+      if let element = part.key {
+        put(key + part.path, part.value, table, at: time, element: (element, column.type))
+      } else {
+        putElement(part.path, part.value, key, column, table, at: time)
+      }
     }
   }
 
-  /// A part of a collection; what follows in the same statement sees it.
+  /// A part of a list or a user type; what follows in the same statement sees it.
   private mutating func putElement(
     _ path: [UInt8], _ value: [UInt8]?, _ key: [UInt8], _ column: ColumnSchema,
     _ table: TableSchema, at time: WriteTime

@@ -35,7 +35,8 @@ enum CounterShards {
       let old = stored.partitions.first?.cells.first { $0.end == nil }
       let timestamp = max(timestamp(of: cell), old.map { Self.timestamp(of: $0) + 1 } ?? .min)
       let sum = (old.flatMap(value(of:)) ?? 0) &+ amount
-      update.cells.append(ReplicaCell(key: key, value: bytes(sum, timestamp: timestamp)))
+      update.cells.append(
+        ReplicaCell(key: key, value: bytes(sum, timestamp: timestamp, like: cell)))
     }
     return update
   }
@@ -48,7 +49,8 @@ enum CounterShards {
       cell.key = Array(cell.key.prefix(node.layout(ofKey: cell.key, in: table)?.column ?? .max))
       if let last = counters.last, last.key == cell.key {
         let sum = (value(of: last) ?? 0) &+ (value(of: cell) ?? 0)
-        cell.value = bytes(sum, timestamp: max(timestamp(of: last), timestamp(of: cell)))
+        cell.value = bytes(
+          sum, timestamp: max(timestamp(of: last), timestamp(of: cell)), like: cell)
         counters.removeLast()
       }
       counters.append(cell)
@@ -58,17 +60,19 @@ enum CounterShards {
 
   /// Nil for a tombstone.
   private static func value(of cell: ReplicaCell) -> Int64? {
-    guard let header = StoredCell.Header(cell.value), header.kind == .live else { return nil }
-    return cell.value[header.valueOffset...].reduce(0) { $0 << 8 | Int64($1) }
+    guard StoredCell.Header(cell.value)?.kind == .live else { return nil }
+    return cell.value.suffix(8).reduce(0) { $0 << 8 | Int64($1) }
   }
 
   private static func timestamp(of cell: ReplicaCell) -> Int64 {
     StoredCell.Header(cell.value)?.timestamp ?? 0
   }
 
-  private static func bytes(_ value: Int64, timestamp: Int64) -> [UInt8] {
-    var bytes: [UInt8] = []
+  /// A live cell's bytes with another count, which is in the last eight, and another timestamp.
+  private static func bytes(_ value: Int64, timestamp: Int64, like cell: ReplicaCell) -> [UInt8] {
+    var bytes = Array(cell.value.dropFirst(StoredCell.headerSizeBytes).dropLast(8))
     bytes.append(bigEndian: value)
-    return StoredCell.bytes(.live, timestamp: timestamp, value: bytes)
+    let flags = StoredCell.Header(cell.value)?.flags ?? 0
+    return StoredCell.bytes(.live, timestamp: timestamp, flags: flags, value: bytes)
   }
 }
