@@ -54,8 +54,8 @@ import Testing
     #expect(queue.consumerCount == count)
   }
 
-  @Test(arguments: [(UInt8(0), 1), (1, 1), (2, 2)])
-  func `the delivery limit grants extra credit only in new entries`(version: UInt8, count: Int)
+  @Test(arguments: [(UInt8(0), 1), (1, 1), (2, 2), (3, 1)])
+  func `the delivery limit grants extra credit only in version 2`(version: UInt8, count: Int)
     throws
   {
     let message = Message(exchange: "", routingKey: "q", properties: MessageProperties(), body: [])

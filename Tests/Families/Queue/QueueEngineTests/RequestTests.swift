@@ -142,16 +142,6 @@ struct RequestTests {
       ])
   }
 
-  @Test func `an undo image keeps the queues that wait for a channel to close`() {
-    for line in [
-      "queue.declare q x-single-active-consumer=true", "A: consume q prefetch=1 consumer_tag=a",
-      "B: consume q", "publish q first", "publish q second", "A: cancel a", "A: ack",
-    ] { _ = harness.run(line) }
-    harness.host.takeImage()
-    for line in ["queue.declare other", "\\undo"] { _ = harness.run(line) }
-    #expect(harness.run("A: channel.close").contains("second"))
-  }
-
   @Test func `a summary names the targets of a request and no password`() {
     let requests = [
       QueueRequest(.connectionOpen, [.vhost: "v", .user: "u", .password: "secret"]),

@@ -22,6 +22,7 @@ enum AdminTool {
       {
         throw Broker.loginRefused
       }
+      if let account = broker.users[user] { try checkTags(of: account, line) }
       let outcome = try session.engine.withConnection(named: name, user: user, host: host) {
         (session) throws(EngineError) in try run(line, session)
       }
@@ -35,6 +36,22 @@ enum AdminTool {
       error.scope = nil
       throw error
     }
+  }
+
+  /// The real tool calls the management API, so the user needs the tag that the API requires.
+  private static func checkTags(of user: User, _ line: AdminLine) throws(EngineError) {
+    let (tag, hasTag) =
+      switch (line.verb, line.kind) {
+      case (_, "vhost"), (_, "user"), (_, "users"), (_, "permission"), (_, "permissions"),
+        ("close", _):
+        ("administrator", user.isAdministrator)
+      case (_, "policy"): ("policymaker", user.isPolicymaker)
+      default: ("management", user.isManagementUser)
+      }
+    guard !hasTag else { return }
+    throw .amqp(
+      .accessRefused, "user '\(user.name)' does not have the \(tag) tag",
+      hint: "rabbitmqctl set_user_tags \(user.name) \(tag)")
   }
 
   private static func run(_ line: AdminLine, _ session: QueueSession)
@@ -147,16 +164,17 @@ enum AdminTool {
     -> Outcome
   {
     let exchange = line.named("exchange") ?? "amq.default"
-    let outcome = try session.perform(
+    let words =
       [
         "basic.publish", line.named("payload") ?? "",
         "exchange=\(exchange == "amq.default" ? "" : exchange)",
         "routing_key=\(try needed("routing_key", line))",
-      ] + passed(["properties"], line))
-    if case .tag(let words, _) = outcome, words.hasPrefix("dropped") {
-      return .tag("Message published but NOT routed", notices: [])
+      ] + passed(["properties"], line)
+    let request = try QueueRequest(words: words.map { Array($0.utf8) })
+    guard let isRouted = try session.publishConfirmed(request) else {
+      throw .precondition("Unable to publish message. Check queue limits.")
     }
-    return .tag("Message published", notices: [])
+    return .tag(isRouted ? "Message published" : "Message published but NOT routed", notices: [])
   }
 
   /// Fetches messages; they go back to the queue unless `ackmode` says otherwise.

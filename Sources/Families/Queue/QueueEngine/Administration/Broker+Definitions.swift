@@ -38,7 +38,10 @@ extension Broker {
     let name = try definition.text("name")
     let hash: [UInt8]
     if let text = definition.json["password_hash"]?.stringValue {
-      hash = Base64.bytes(of: text) ?? []
+      guard let bytes = Base64.bytes(of: text) else {
+        throw .usage("password_hash is not valid base64")
+      }
+      hash = bytes
     } else {
       hash = Password.hash(
         definition.json["password"]?.stringValue ?? "", salt: drawSalt())
@@ -126,7 +129,7 @@ extension Broker {
   private func addQueue(_ definition: Definition) throws(EngineError) {
     let host = try existingHost(definition)
     let name = try definition.text("name")
-    if host.queues[name] != nil { return }
+    if host.queues[name] != nil || name.isEmpty && isAddingNewDefinition { return }
     var plan = QueuePlan(
       name: name, isDurable: definition.flag("durable"),
       isAutoDelete: definition.flag("auto_delete"), arguments: try definition.table("arguments"))
@@ -157,6 +160,10 @@ extension Broker {
     }
     let arguments = try definition.table("arguments")
     let key = definition.json["routing_key"]?.stringValue ?? ""
+    if isAddingNewDefinition {
+      if destination.name.isEmpty { return }
+      if source.kind == .headers { try HeaderMatch.check(arguments) }
+    }
     guard !source.name.isEmpty, source.bindings[Binding.id(destination, key, arguments)] == nil
     else { return }
     let binding = Binding(

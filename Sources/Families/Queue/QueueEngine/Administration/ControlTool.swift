@@ -351,7 +351,7 @@ extension ControlTool {
     ) { (call) throws(EngineError) in
       var rows = ListRows()
       let user = try call.user(call.words[0])
-      for (host, permissions) in user.permissions.sorted(by: { $0.key < $1.key }) {
+      for (host, permissions) in zip(user.permissions.sortedNames, user.permissions.sortedValues) {
         rows.add([
           ("vhost", host), ("configure", permissions.configure.text),
           ("write", permissions.write.text), ("read", permissions.read.text),

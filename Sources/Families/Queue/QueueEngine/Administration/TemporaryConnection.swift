@@ -32,6 +32,16 @@ extension QueueEngine {
 }
 
 extension QueueSession {
+  /// Publishes with a publisher confirm, so an accepted message is as durable as one over AMQP.
+  /// - Returns: whether it was routed; nil if a queue rejected it.
+  func publishConfirmed(_ request: QueueRequest) throws(EngineError) -> Bool? {
+    try engine.broker.channel(of: name).isConfirming = true
+    if case .records(let records) = try perform(request), records.first?.text("confirm") == "nack" {
+      return nil
+    }
+    return !engine.broker.trace.isUnroutable
+  }
+
   /// Fetches up to `count` messages, and then settles all of them.
   func take(_ count: Int, from queue: String, settlingAs verdict: Transaction.Verdict)
     throws(EngineError) -> [Record]

@@ -14,7 +14,7 @@ struct ToolCall {
     if let host = broker.hosts[hostName] { return host }
     throw ControlTool.refused(
       "Virtual host '\(hostName)' does not exist",
-      hint: NearestName.hint(hostName, among: broker.hosts.keys.sorted()))
+      hint: NearestName.hint(hostName, among: broker.hosts.sortedNames))
   }
 
   func user(_ name: String) throws(EngineError) -> User {

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// Where an exchange passes messages on to.
 enum Destination {
@@ -30,10 +31,10 @@ final class Binding {
   /// What tells the bindings of an exchange apart.
   struct ID: Hashable, Comparable {
     var kind: String
-    var destination: String
-    var routingKey: String
+    var destination: ExactText
+    var routingKey: ExactText
     /// The sorted arguments with their types; empty if there are none.
-    var arguments: String
+    var arguments: ExactText
 
     static func < (a: ID, b: ID) -> Bool {
       (a.destination, a.routingKey, a.arguments, a.kind)
@@ -65,9 +66,10 @@ final class Binding {
   static func id(_ destination: Destination, _ key: String, _ arguments: FieldTable) -> ID {
     var sorted = arguments
     sorted.sortByName()
+    let text = sorted.isEmpty ? "" : sorted.isJSON ? sorted.json.serialized() : sorted.typedText
     return ID(
-      kind: destination.kind, destination: destination.name, routingKey: key,
-      arguments: sorted.isEmpty ? "" : sorted.isJSON ? sorted.json.serialized() : sorted.typedText)
+      kind: destination.kind, destination: ExactText(destination.name), routingKey: ExactText(key),
+      arguments: ExactText(text))
   }
 
   var isDurable: Bool { source.isDurable && destination.isDurable }

@@ -81,14 +81,11 @@ extension Broker {
     guard let consumer = channel.consumers.removeValue(forKey: tag) else { return }
     changeCount += 1
     let queue = consumer.queue
-    let wasActive = queue.activeConsumer === consumer
     detach(consumer)
     guard queue.remote == nil else { return }
     if queue.isAutoDelete, queue.consumerCount == 0 { return delete(queue) }
     touch(queue)
-    guard queue.kind == .classic else { return try dispatch(queue) }
-    // RabbitMQ 3.10 activates the next consumer, but does not send it the ready messages.
-    if wasActive, queue.readyCount > 0 { channel.stalledQueues.append(queue) }
+    try dispatch(queue)
   }
 
   /// A queue forgets a consumer. What that holds stays with its channel.

@@ -60,8 +60,7 @@ extension Broker {
     else { return false }
     var dropped: [Message] = []
     defer {
-      // A quorum queue in RabbitMQ 3.10 dead-letters the messages of one overflow newest first.
-      if queue.kind == .quorum { dropped.reverse() }
+      if queue.kind == .quorum, machineVersion < .singleCredit { dropped.reverse() }
       for message in dropped { bury(message, .maxLength, from: queue) }
     }
     var hasDropped = false

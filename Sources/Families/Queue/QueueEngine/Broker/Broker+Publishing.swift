@@ -68,8 +68,6 @@ extension Broker {
       return true
     }
     defer { queue.updateOverflow() }
-    // A new single active consumer may still have to receive the ready messages.
-    if queue.hasSingleActiveConsumer, queue.kind == .classic { try dispatch(queue) }
     if queue.readyCount == 0, let consumer = nextConsumer(of: queue) {
       hand(message, from: queue, to: consumer)
       return true

@@ -137,8 +137,7 @@ extension Broker {
       trace.note(queue, .overDeliveryLimit)
       forget(entry, of: queue)
       bury(entry.message, .deliveryLimit, from: queue)
-      // RabbitMQ 3.10 grants credit both for removing the message and for its return.
-      if usesFifoCredit(queue) { delivery.consumer?.giveCredit(1) }
+      if machineVersion == .fifoCredit { delivery.consumer?.giveCredit(1) }
     } else if isClosing || queue.settings.deliveryLimit != nil {
       queue.returned.append(entry)
     } else {
@@ -175,8 +174,7 @@ extension Broker {
     let consumers = channel.sortedConsumers
     channel.consumers = [:]
     channel.waitingQueues.removeAll()
-    var queues = channel.stalledQueues
-    channel.stalledQueues.removeAll()
+    var queues = OrderedObjects<Queue>()
     for consumer in consumers {
       detach(consumer)
       queues.append(consumer.queue)

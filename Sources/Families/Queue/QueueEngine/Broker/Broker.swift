@@ -16,8 +16,8 @@ import Storage
 final class Broker {
   let environment: Environment
   let wal: BrokerWAL
-  var hosts: [String: VirtualHost] = [:]
-  var users: [String: User] = [:]
+  var hosts: NameTable<VirtualHost> = [:]
+  var users: NameTable<User> = [:]
   var connections: [String: Connection] = [:] {
     didSet { lastChannel = nil }
   }
@@ -101,12 +101,12 @@ final class Broker {
     if let host = hosts[name] { return host }
     throw .amqp(
       .notAllowed, "vhost \(name) not found",
-      hint: NearestName.hint(name, among: hosts.keys.sorted()))
+      hint: NearestName.hint(name, among: hosts.sortedNames))
   }
 
-  var sortedHosts: [VirtualHost] { hosts.values.sorted { $0.name < $1.name } }
+  var sortedHosts: [VirtualHost] { hosts.sortedValues }
 
-  var sortedUsers: [User] { users.values.sorted { $0.name < $1.name } }
+  var sortedUsers: [User] { users.sortedValues }
 
   var sortedConnections: [Connection] { connections.values.sorted { $0.name < $1.name } }
 

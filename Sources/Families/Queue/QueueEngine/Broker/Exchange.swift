@@ -1,3 +1,5 @@
+import UnicodeText
+
 /// Where messages are published to: it keeps none, and passes each on by its bindings.
 final class Exchange {
   /// How a message's way is found.
@@ -24,7 +26,7 @@ final class Exchange {
   private(set) var bindings: [Binding.ID: Binding] = [:]
   /// What is bound to this exchange as a destination.
   var sources = OrderedObjects<Binding>()
-  private var byKey: [String: BindingList] = [:]
+  private var byKey: NameTable<BindingList> = [:]
   private var trie = TopicTrie()
   private var all = BindingList()
   /// The queues of a fanout exchange in order; nil when they must be sorted anew.
@@ -57,7 +59,7 @@ final class Exchange {
     bindings[binding.id] = binding
     sortedQueues = nil
     switch kind {
-    case .direct: byKey[binding.routingKey, default: BindingList()].add(binding)
+    case .direct: byKey[ExactText(binding.routingKey), default: BindingList()].add(binding)
     case .topic: trie.add(binding)
     case .fanout, .headers: all.add(binding)
     }
@@ -96,12 +98,12 @@ final class Exchange {
   func queuesOfFanout() -> [Queue]? {
     guard kind == .fanout else { return nil }
     if let sortedQueues { return sortedQueues }
-    var queues: [String: Queue] = [:]
+    var queues: NameTable<Queue> = [:]
     for binding in all.bindings {
       guard case .queue(let queue) = binding.destination else { return nil }
       queues[queue.name] = queue
     }
-    let sorted = queues.values.sorted { $0.name < $1.name }
+    let sorted = queues.sortedValues
     sortedQueues = sorted
     return sorted
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// What the headers of a message must have to match a binding of a headers exchange.
 ///
@@ -18,7 +19,10 @@ struct HeaderMatch {
 
   func matches(_ headers: FieldTable) -> Bool {
     let isMet = { (field: TableField) -> Bool in
-      guard let value = headers[field: field.name] else { return false }
+      let name = ExactText(field.name)
+      guard let value = headers.first(where: { ExactText($0.name) == name })?.value else {
+        return false
+      }
       return field.value == .void || Self.areEqual(field.value, value)
     }
     return wantsAll ? wanted.allSatisfy(isMet) : wanted.contains(where: isMet)

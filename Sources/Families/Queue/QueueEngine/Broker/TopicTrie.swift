@@ -12,7 +12,7 @@ struct TopicTrie {
   private final class Node {
     let word: String
     unowned let parent: Node?
-    var children: [String: Node] = [:]
+    var children: NameTable<Node> = [:]
     var bindings = BindingList()
     /// The newest step that reached it, so that no step has it twice.
     var mark = 0
@@ -85,6 +85,8 @@ struct TopicTrie {
 
   /// No word in an empty key; else one more than it has dots.
   private static func words(of key: String) -> [String] {
-    key.isEmpty ? [] : key.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
+    guard !key.isEmpty else { return [] }
+    return key.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+      .map { String(decoding: $0, as: UTF8.self) }
   }
 }

@@ -7,8 +7,8 @@ final class VirtualHost {
   let name: String
   var description: String
   var tags: [String]
-  private(set) var exchanges: [String: Exchange] = [:]
-  private(set) var queues: [String: Queue] = [:]
+  private(set) var exchanges: NameTable<Exchange> = [:]
+  private(set) var queues: NameTable<Queue> = [:]
   var policies: [Policy] = []
   var operatorPolicies: [Policy] = []
 
@@ -39,7 +39,7 @@ final class VirtualHost {
     if let exchange = exchanges[name] { return exchange }
     throw .amqp(
       .notFound, "no exchange '\(name)' in vhost '\(self.name)'",
-      hint: Self.nearest(to: name, among: exchanges.keys))
+      hint: Self.nearest(to: name, among: exchanges))
   }
 
   /// - Throws: 404.
@@ -47,12 +47,12 @@ final class VirtualHost {
     if let queue = queues[name] { return queue }
     throw .amqp(
       .notFound, "no queue '\(name)' in vhost '\(self.name)'",
-      hint: Self.nearest(to: name, among: queues.keys))
+      hint: Self.nearest(to: name, among: queues))
   }
 
   /// Compares only a few hundred names, because clients probe for a queue with a passive declare.
-  private static func nearest(to name: String, among names: some Collection<String>) -> String? {
-    names.count > 300 ? nil : NearestName.hint(name, among: names.sorted())
+  private static func nearest<Value>(to name: String, among names: NameTable<Value>) -> String? {
+    names.count > 300 ? nil : NearestName.hint(name, among: names.sortedNames)
   }
 
   /// How messages name something in it: `queue 'tasks' in vhost '/'`.
@@ -60,7 +60,7 @@ final class VirtualHost {
     "\(kind) '\(name)' in vhost '\(self.name)'"
   }
 
-  var sortedQueues: [Queue] { queues.values.sorted { $0.name < $1.name } }
+  var sortedQueues: [Queue] { queues.sortedValues }
 
-  var sortedExchanges: [Exchange] { exchanges.values.sorted { $0.name < $1.name } }
+  var sortedExchanges: [Exchange] { exchanges.sortedValues }
 }

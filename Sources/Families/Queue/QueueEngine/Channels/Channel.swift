@@ -6,7 +6,7 @@ final class Channel {
   let number: Int
   unowned let connection: Connection
   /// By tag.
-  var consumers: [String: Consumer] = [:]
+  var consumers: NameTable<Consumer> = [:]
   var unacked = UnackedList()
   var nextTag: UInt64 = 1
   /// For consumers that are yet to come.
@@ -17,9 +17,6 @@ final class Channel {
   var sharedCount = 0
   /// Queues that have something for it and wait until it may be given more.
   var waitingQueues = OrderedObjects<Queue>()
-  /// Classic queues that had ready messages when it canceled their single active consumer. They
-  /// deliver again when it closes, if not earlier.
-  var stalledQueues = OrderedObjects<Queue>()
   /// Messages sent since its session last said something.
   var sentCount = 0
   /// For each quorum queue that it has published to, by queue number; see ``OverflowState/mark``.
@@ -57,7 +54,7 @@ final class Channel {
     return nextTag
   }
 
-  var sortedConsumers: [Consumer] { consumers.values.sorted { $0.tag < $1.tag } }
+  var sortedConsumers: [Consumer] { consumers.sortedValues }
 }
 
 /// Where answers go that need no queue.

@@ -10,7 +10,7 @@ final class User {
   var passwordHash: [UInt8]
   var tags: [String]
   /// By virtual host.
-  var permissions: [String: Permissions] = [:]
+  var permissions: NameTable<Permissions> = [:]
 
   init(name: String, passwordHash: [UInt8], tags: [String] = []) {
     self.name = name

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// One version of a definition, or the tombstone of that version.
 package struct CatalogEntry {
@@ -62,7 +63,7 @@ package struct CatalogEntry {
 /// a peer's. Here it does so only after a partition. Otherwise two copies are merged, and the later
 /// version of each definition wins.
 struct Catalog {
-  private(set) var entries: [String: CatalogEntry] = [:]
+  private(set) var entries: NameTable<CatalogEntry> = [:]
   private(set) var latestTime: Int64 = 0
   /// The IDs of quorum queues that this node has deleted, along with its Raft logs.
   private(set) var deletedQuorumQueues: Set<String> = []
@@ -85,7 +86,7 @@ struct Catalog {
   }
 
   /// In an order in which they can be added.
-  var sorted: [CatalogEntry] { entries.sorted { $0.key < $1.key }.map(\.value) }
+  var sorted: [CatalogEntry] { entries.sortedValues }
 
   /// - Returns: false if the catalog has this version or a later one.
   @discardableResult
@@ -122,9 +123,9 @@ struct Catalog {
 
 extension Definition {
   /// Equal for all versions of a definition. Keys sort by kind first.
-  var key: String {
+  var key: ExactText {
     let identity: JSON =
       kind == .binding ? json : .array(["vhost", "name", "user"].map { json[$0] ?? .null })
-    return "\(kind.rawValue)\(identity.serialized())"
+    return ExactText("\(kind.rawValue)\(identity.serialized())")
   }
 }

@@ -1,5 +1,6 @@
 import EngineAPI
 import Storage
+import UnicodeText
 
 /// Keeps the broker's definitions equal to its ``Catalog``.
 extension NodeBroker {

@@ -61,9 +61,9 @@ struct BrokerSnapshot: Snapshot {
   private mutating func addLinks(of exchange: Exchange, _ broker: Broker) {
     let base = Link(exchange: exchange.name, kind: exchange.typeName, key: "", destination: "")
     linkCount += exchange.bindings.count
-    for (id, binding) in Self.smallest(room, of: exchange.bindings, by: { $0.key < $1.key }) {
+    for (_, binding) in Self.smallest(room, of: exchange.bindings, by: { $0.key < $1.key }) {
       var link = base
-      (link.key, link.destination) = (id.routingKey, id.destination)
+      (link.key, link.destination) = (binding.routingKey, binding.destination.name)
       if case .queue(let queue) = binding.destination { link.queue = QueueState(queue, broker) }
       if exchange.kind == .headers { link.arguments = binding.arguments.json.serialized() }
       links.append(link)

@@ -72,7 +72,7 @@ extension QueueEngine {
     case "queue.broker" where words.isEmpty: return hosts
     case "queue.queue" where words.isEmpty:
       let queues = broker.hosts[VirtualHost.defaultName]?.queues ?? [:]
-      return Array(queues.keys.sorted().prefix(Self.argumentCountMax))
+      return Array(queues.sortedNames.prefix(Self.argumentCountMax))
     default: return []
     }
   }

@@ -46,7 +46,7 @@ extension QueueSnapshot {
       holders.append(
         Holder(
           session: channel.clientSession, consumer: consumer.tag,
-          prefetchCount: consumer.effectivePrefetchCount,
+          prefetchCount: consumer.prefetchCount,
           heldCount: consumer.unackedCount,
           isActive: !queue.hasSingleActiveConsumer || queue.activeConsumer === consumer,
           isAutomatic: consumer.isAutomatic, isChannelFull: channel.isFull,

@@ -85,21 +85,10 @@ extension QueueSnapshot {
     guard readyCount > 0 else { return nil }
     let waiting = counted(readyCount, "message is waiting", "messages are waiting")
     let expiry = settings.messageLifetime.map { "; messages expire within \($0) ms" } ?? ""
+    let reason = consumerCount > 0 ? "no consumers can accept more" : "the queue has no consumers"
     return Claim(
       "\(waiting) because \(reason)\(expiry)",
       shownBy: [look("consumerCount", due: consumerCount), look("readyCount", due: readyCount)])
-  }
-
-  /// Why ready messages are not delivered.
-  private var reason: String {
-    guard consumerCount > 0 else { return "the queue has no consumers" }
-    let isStalled = holders.contains {
-      !$0.consumer.isEmpty && $0.isActive && !$0.isChannelFull
-        && ($0.prefetchCount == 0 || $0.heldCount < $0.prefetchCount)
-    }
-    return isStalled
-      ? "canceling the active consumer does not start deliveries to the next one"
-      : "no consumers can accept more"
   }
 
   private func claim(about failure: Failure) -> Claim {

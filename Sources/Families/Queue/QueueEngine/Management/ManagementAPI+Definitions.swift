@@ -122,7 +122,7 @@ extension ManagementAPI {
     Definition.user(try call.found(call.broker.users[call["user"]])).json
   }
 
-  /// As in RabbitMQ 3.10, a body without a password or a hash removes the user's password.
+  /// As in RabbitMQ, a body without a password or a hash removes the user's password.
   private static func putUser(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
     guard let tags = call.body["tags"] else { throw .usage("tags_not_present") }
     try call.refuse("hashing_algorithm", unless: "rabbit_password_hashing_sha256", "")
@@ -130,7 +130,6 @@ extension ManagementAPI {
     guard password.isEmpty || hash.isEmpty else {
       throw .usage("both_password_and_password_hash_are_provided")
     }
-    guard Base64.bytes(of: hash) != nil else { throw .usage("password_hash is not valid base64") }
     let secret: JSON =
       password.isEmpty ? ["password_hash": .string(hash)] : ["password": .string(password)]
     let isNew = call.broker.users[call["user"]] == nil

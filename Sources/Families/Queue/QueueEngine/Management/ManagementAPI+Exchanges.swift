@@ -50,7 +50,6 @@ extension ManagementAPI {
     return .noContent
   }
 
-  /// Publishes with a confirm, so the response is as durable as a publisher confirm.
   private static func publish(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
     try call.require("routing_key", "properties", "payload", "payload_encoding")
     var request = QueueRequest(
@@ -61,14 +60,10 @@ extension ManagementAPI {
       try request.properties.set(field.name, field.value == .array([]) ? .table([]) : field.value)
     }
     do throws(EngineError) {
-      let outcome = try call.connected { (session) throws(EngineError) in
-        try call.broker.channel(of: session.name).isConfirming = true
-        return try session.perform(request)
+      let isRouted = try call.connected { (session) throws(EngineError) in
+        try session.publishConfirmed(request)
       }
-      if case .records(let records) = outcome, records.first?.text("confirm") == "nack" {
-        return .rejectedMessage
-      }
-      return ManagementResponse(200, ["routed": .bool(!call.broker.trace.isUnroutable)])
+      return isRouted.map { ManagementResponse(200, ["routed": .bool($0)]) } ?? .rejectedMessage
     } catch {
       guard error.scope == .channel else { throw error }
       throw .usage("\(error.code) \(error.message)")

@@ -133,7 +133,7 @@ extension Broker {
   func definitions(ofDurableOnly isDurableOnly: Bool) -> [Definition] {
     var all: [Definition] = sortedHosts.map { .host($0) } + sortedUsers.map { .user($0) }
     for user in sortedUsers {
-      for (host, permissions) in user.permissions.sorted(by: { $0.key < $1.key }) {
+      for (host, permissions) in zip(user.permissions.sortedNames, user.permissions.sortedValues) {
         all.append(.permission(permissions, of: user, in: host))
       }
     }

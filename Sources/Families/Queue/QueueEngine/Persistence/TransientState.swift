@@ -97,10 +97,9 @@ struct TransientStateWriter {
     }
     bytes.append(number: broker.lastUsedQueueNumber)
     writeOverflow(of: queues, channels)
-    writeStalledQueues(of: channels)
   }
 
-  /// This follows the rest, because older Raft snapshots do not have it.
+  /// This comes last, because older Raft snapshots do not have it.
   private mutating func writeOverflow(of queues: [Queue], _ channels: [Channel]) {
     bytes.append(list: queues.filter { $0.overflow != OverflowState() }) { bytes, queue in
       bytes.append(number: queue.number)
@@ -113,16 +112,6 @@ struct TransientStateWriter {
         bytes.append(number: item.key)
         bytes.append(number: item.value)
       }
-    }
-  }
-
-  /// Omitted if there are none, as always in a Raft snapshot.
-  private mutating func writeStalledQueues(of channels: [Channel]) {
-    let channels = channels.filter { !$0.stalledQueues.isEmpty }
-    guard !channels.isEmpty else { return }
-    bytes.append(list: channels) { bytes, channel in
-      bytes.append(text: channel.session)
-      Self.append(channel.stalledQueues, to: &bytes)
     }
   }
 

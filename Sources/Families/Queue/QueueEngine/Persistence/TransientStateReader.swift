@@ -74,16 +74,6 @@ struct TransientStateReader {
     broker.lastBlockNumber = numbers[2]
     broker.lastUsedQueueNumber = try reader.number()
     if !reader.isAtEnd { try readOverflow(&reader) }
-    if !reader.isAtEnd { try readStalledQueues(&reader) }
-  }
-
-  private func readStalledQueues(_ reader: inout RecordReader) throws(RecordFault) {
-    for _ in 0..<(try reader.count()) {
-      let channel = try channel(try reader.text(), reader)
-      for _ in 0..<(try reader.count()) {
-        channel.stalledQueues.append(try queue(try reader.number(), reader))
-      }
-    }
   }
 
   private func readOverflow(_ reader: inout RecordReader) throws(RecordFault) {

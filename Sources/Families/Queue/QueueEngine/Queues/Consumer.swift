@@ -44,11 +44,6 @@ final class Consumer {
     credit = prefetchCount == 0 || isAutomatic ? .max : prefetchCount
   }
 
-  /// The prefetch limit, with the extra credit that a quorum queue's delivery limit has granted.
-  var effectivePrefetchCount: Int {
-    queue.kind == .quorum && credit != .max ? credit + unackedCount : prefetchCount
-  }
-
   var hasCredit: Bool { credit > 0 }
 
   /// Why the consumer gets no delivery now, for `\why`.

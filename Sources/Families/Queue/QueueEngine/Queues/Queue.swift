@@ -5,8 +5,7 @@
 ///                  └── comes back ┘ └─► rejected ─► dead letter exchange
 ///
 /// Invariants:
-/// 1. While messages are ready, no consumer that could take one is in ``consumers``, except in
-///    the ``Channel/stalledQueues``.
+/// 1. While messages are ready, no consumer that could take one is in ``consumers``.
 /// 2. Sequence numbers never fall, and no two messages of a queue share one.
 final class Queue {
   /// How messages are kept, and in which order they come back.

@@ -7,6 +7,7 @@ extension Broker {
     throws(EngineError) -> Outcome
   {
     let connection = channel.connection
+    let request = Self.removingLineBreaks(from: request, in: connection.host)
     switch request.method {
     case .connectionOpen: try logIn(request, as: connection.name)
     case .connectionClose: try close(connection)
@@ -50,6 +51,30 @@ extension Broker {
       channel.unacked.putBack(transaction.verdicts.flatMap(\.deliveries))
     }
     return .tag(request.method.rawValue + "-ok", notices: [])
+  }
+
+  /// RabbitMQ removes line breaks from the names of the queues and exchanges that a client
+  /// declares, binds or deletes. A name that an import has created stays usable.
+  private static func removingLineBreaks(from request: QueueRequest, in host: VirtualHost)
+    -> QueueRequest
+  {
+    let names: [AMQPMethod.Name]
+    switch request.method {
+    case .queueDeclare, .queueDelete: names = [.queue]
+    case .exchangeDeclare, .exchangeDelete: names = [.exchange]
+    case .queueBind, .queueUnbind: names = [.queue, .exchange]
+    case .exchangeBind, .exchangeUnbind: names = [.source, .destination]
+    default: return request
+    }
+    var request = request
+    for name in names {
+      let text = request[name]
+      guard name == .queue ? host.queues[text] == nil : host.exchanges[text] == nil else {
+        continue
+      }
+      request[name] = String(decoding: text.utf8.filter { $0 != 0x0A && $0 != 0x0D }, as: UTF8.self)
+    }
+    return request
   }
 
   private func logIn(_ request: QueueRequest, as connection: String) throws(EngineError) {
@@ -96,11 +121,9 @@ extension Broker {
     }
     let (readyCount, consumerCount) = try counts(of: queue)
     channel.lastQueue = queue.name
-    // Clients wait for the exact bytes that they sent, and equal strings can differ in bytes.
-    let name = request[.queue].isEmpty ? queue.name : request[.queue]
     return .records([
       [
-        "queue": .text(name), "messages": .int64(Int64(readyCount)),
+        "queue": .text(queue.name), "messages": .int64(Int64(readyCount)),
         "consumers": .int64(Int64(consumerCount)),
       ]
     ])

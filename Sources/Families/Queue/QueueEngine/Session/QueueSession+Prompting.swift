@@ -77,10 +77,10 @@ extension QueueSession: Prompting {
   private func names(for word: Command.Word) -> [String] {
     guard let host = openHost else { return [] }
     switch word {
-    case .queue: return host.queues.keys.sorted()
-    case .exchange, .source: return host.exchanges.keys.filter { !$0.isEmpty }.sorted()
+    case .queue: return host.queues.sortedNames
+    case .exchange, .source: return host.exchanges.sortedNames.filter { !$0.isEmpty }
     case .destination:
-      return (host.queues.keys + host.exchanges.keys.filter { !$0.isEmpty }).sorted()
+      return (host.queues.sortedNames + host.exchanges.sortedNames.filter { !$0.isEmpty }).sorted()
     case .mode: return BrokerWAL.SyncPolicy.allCases.map(\.rawValue)
     default: return []
     }

@@ -5,7 +5,7 @@ import Storage
 /// credit. Only retention deletes messages.
 extension Broker {
   func append(_ message: Message, to log: StreamLog, of queue: Queue) throws(EngineError) {
-    let stored = Self.storedInStream(message)
+    let stored = storedInStream(message)
     needsMajority = true
     trace.note(queue, .appended(offset: log.nextOffset))
     wal.write { $0.append(stored, at: now, to: queue) }
@@ -17,14 +17,17 @@ extension Broker {
     applyRetention(to: queue)
   }
 
-  /// RabbitMQ stores a stream's messages in the AMQP 1.0 format, and 3.10 drops what does not fit
-  /// it: `cluster_id`, and headers that are arrays or tables.
-  private static func storedInStream(_ message: Message) -> Message {
+  /// RabbitMQ stores a stream's messages in the AMQP 1.0 format, which has no `cluster_id`. A
+  /// header can be an array or a table only if its name begins with `x-`.
+  private func storedInStream(_ message: Message) -> Message {
     var properties = message.properties
     guard !properties.fields.isEmpty else { return message }
     properties.fields.remove("cluster_id")
     let headers = properties.headers.filter { field in
-      if case .array = field.value { false } else { field.value.table == nil }
+      switch field.value {
+      case .array, .table: field.name.hasPrefix("x-") && machineVersion >= .singleCredit
+      default: true
+      }
     }
     if headers.count < properties.headers.count { properties.headers = headers }
     return Message(
