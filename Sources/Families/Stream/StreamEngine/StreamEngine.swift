@@ -59,7 +59,7 @@ final class StreamEngine: Engine {
 
   /// Rebuilds the queries from their definitions, offsets and changelogs.
   func reloadQueries() {
-    queries = QueryRunner(self)
+    queries = QueryRunner(self, replacing: queries.running)
     wakeQueries()
   }
 

@@ -82,6 +82,18 @@ import Testing
     #expect(try client.values(of: "t")[0].isEmpty == (row.code != 0))
   }
 
+  @Test func `a retry is recognized even if its records are more than a day old`() throws {
+    try client.run("topic create t retention.ms=-1")
+    client.clock.advance(byMilliseconds: 2 * ProducerTable.expirationMilliseconds)
+    let producer = try #require(try ask("InitProducerId", 4, [:])).integer("producer")
+    func send(_ sequence: Int32) throws -> [Int64]? {
+      _ = try client.engine.perform(.checkpoint)
+      let answer = try produce(Self.batch(["a"], producer: producer, sequence: sequence))
+      return answer.map { [$0.integer("error"), $0.integer("offset")] }
+    }
+    #expect(try [send(0), send(0), send(2), send(1)] == [[0, 0], [0, 0], [45, -1], [0, 1]])
+  }
+
   @Test func `a batch that comes again is there once`() throws {
     try client.run("topic create t")
     let producer = try #require(try ask("InitProducerId", 4, [:])).integer("producer")

@@ -26,6 +26,28 @@ struct Placement: Equatable {
   var isDuplicate = false
 }
 
+/// The checks of produced records, whether a driver, a command, a tool or a query sends them.
+///
+/// **Source:** Kafka's `LogValidator` and `UnifiedLog.analyzeAndValidateRecords`.
+extension PartitionLog {
+  func checkRecord(hasKey: Bool, timestamp: Int64, now: Int64) throws(EngineError) {
+    guard place.topicNumber >= StreamTopic.firstNumber else { throw .readOnlyInternalTopic }
+    guard hasKey || !settings.isCompacted else {
+      throw .kafka(
+        "InvalidRecordException", .constraint,
+        "Compacted topic cannot accept message without key in topic partition \(name).",
+        hint: "Give every record a key, as in `produce \(name.topic) key=K VALUE`.")
+    }
+    try settings.check(timestamp: timestamp, now: now)
+  }
+
+  func checkBatch(sizeBytes: Int) throws(EngineError) {
+    guard sizeBytes <= settings.maxMessageSizeBytes else {
+      throw .recordTooLarge(sizeBytes, limit: settings.maxMessageSizeBytes)
+    }
+  }
+}
+
 /// Appending what producers send.
 extension Broker {
   /// Batches from this size on are not written twice.
@@ -37,6 +59,7 @@ extension Broker {
     var builder = BatchBuilder(
       capacity: outgoing.messages.reduce(BatchHeader.headSizeBytes + 64) { $0 + $1.sizeBytes + 16 })
     for var message in outgoing.messages {
+      try partition.checkRecord(hasKey: message.key != nil, timestamp: message.timestamp, now: now)
       if settings.usesAppendTime { message.timestamp = now }
       builder.append(message)
     }
@@ -45,9 +68,7 @@ extension Broker {
     if settings.usesAppendTime { attributes.insert(.logAppendTime) }
     if outgoing.isTransactional { attributes.insert(.transactional) }
     builder.compress(compression)
-    guard builder.sizeBytes <= settings.maxMessageSizeBytes else {
-      throw .recordTooLarge(builder.sizeBytes, limit: settings.maxMessageSizeBytes)
-    }
+    try partition.checkBatch(sizeBytes: builder.sizeBytes)
     builder.finish(
       BatchBuilder.Frame(
         baseOffset: partition.endOffset, attributes: attributes,
@@ -68,7 +89,7 @@ extension Broker {
     }
     if header.hasProducer,
       case .duplicate(let offset) = try partition.producers.verdict(
-        on: header, in: partition.name, now: now)
+        on: header, in: partition.name)
     {
       return Placement(
         partition: partition.place.partition, baseOffset: offset,
@@ -127,7 +148,7 @@ extension Broker {
     in set: inout ChangeSet
   ) throws(EngineError) -> Int64 {
     try partition.producers.checkMarker(
-      marker, producerID: producer.id, epoch: producer.epoch, in: partition.name, now: now)
+      marker, producerID: producer.id, epoch: producer.epoch, in: partition.name)
     let batch = marker.batch(
       at: partition.endOffset, producerID: producer.id, producerEpoch: producer.epoch,
       timestamp: now)

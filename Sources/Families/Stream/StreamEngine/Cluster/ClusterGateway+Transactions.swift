@@ -16,8 +16,7 @@ extension ClusterGateway {
     guard mayHavePreparedTransactions, let log = broker.transactionsLog, log.isLeader else {
       return
     }
-    for state in broker.transactions.states.values.filter(\.isPrepared).sorted(by: { $0.id < $1.id }
-    ) {
+    for state in broker.transactions.states.filter(\.value.isPrepared).sortedValues {
       var completion = completions[state.id] ?? TransactionCompletion(decisionEnd: log.endOffset)
       // After an error, the next call continues with the markers that are missing.
       let isDone =
@@ -36,15 +35,13 @@ extension ClusterGateway {
     for name in state.partitions {
       guard let log = broker.existingPartition(name) else { continue }
       if completion.markers[name].map({ status(of: $0) == .lost }) ?? true,
-        let replica = log.replica, let node = replica.broker?.node
+        log.replica?.broker != nil
       {
         var set = ChangeSet()
         let marker = TransactionMarker(isCommit: isCommit)
         let offset = try broker.stage(marker, of: producer, for: log, in: &set)
         try broker.commit(set)
-        completion.markers[name] = AppendReceipt(
-          name: name, place: log.place, node: node, leaderEpoch: replica.state.leaderEpoch,
-          offsets: offset..<offset + 1)
+        completion.markers[name] = log.receipt(for: offset..<offset + 1)
       }
       if completion.markers[name].map({ status(of: $0) }) != .committed { isDone = false }
     }

@@ -12,6 +12,16 @@ struct AppendReceipt: Equatable {
   var isInternal: Bool { place.topicNumber < StreamTopic.firstNumber }
 }
 
+extension PartitionLog {
+  /// The receipt for records that were just appended; nil unless a broker of a cluster has the log.
+  func receipt(for offsets: Range<Int64>) -> AppendReceipt? {
+    guard let replica, let node = replica.broker?.node else { return nil }
+    return AppendReceipt(
+      name: name, place: place, node: node, leaderEpoch: replica.state.leaderEpoch, offsets: offsets
+    )
+  }
+}
+
 /// What must be replicated before a statement is acknowledged.
 package struct StatementEffects {
   /// Changes for the controller, in order.

@@ -36,7 +36,7 @@ package final class ClusterGateway {
   var background = StatementEffects()
   /// Metadata records that have taken effect here and await the controller.
   var proposalCount = 0
-  var completions: [String: TransactionCompletion] = [:]
+  var completions: NameTable<TransactionCompletion> = [:]
   var mayHavePreparedTransactions = false
   /// Queries must not run before they have reloaded their state.
   private(set) var needsQueryReload = true

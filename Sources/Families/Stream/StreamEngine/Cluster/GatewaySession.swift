@@ -6,7 +6,7 @@ package final class GatewaySession {
   /// The producer and the consumers' positions before a statement.
   package struct Savepoint {
     fileprivate var producer: Producer
-    fileprivate var positions: [String: [TopicPartition: Int64]]
+    fileprivate var positions: NameTable<[TopicPartition: Int64]>
   }
 
   private static let brokerRequests: Set<String> = [

@@ -295,7 +295,7 @@ enum ConsumerCommands {
     call.engine.die(consumer)
     call.broker.focus.use(group: consumer.group)
     call.session.consumers[consumer.group] = nil
-    call.session.currentGroup = call.session.consumers.keys.min()
+    call.session.currentGroup = call.session.consumers.sortedNames.first
     let timeout = consumer.configuration.number(ClientKeys.sessionTimeout)
     return call.done(
       "",

@@ -19,7 +19,11 @@ enum PerformanceCommands {
 
   private static func produce(_ call: Call) throws(EngineError) -> Outcome {
     let topic = try call.topic()
-    guard !topic.isInternal else { throw .readOnlyInternalTopic }
+    try topic.partitions.first?.checkRecord(hasKey: false, timestamp: call.now, now: call.now)
+    guard !call.session.producer.isInTransaction else {
+      throw .invalidTransactionState(
+        "a performance test can't run within a transaction", hint: "`commit` or `abort` ends it")
+    }
     let count = try call.arguments.number("records", as: Int.self, atLeast: 1) ?? 1_000_000
     let size = try call.arguments.number("size", as: Int.self, atLeast: 1) ?? 100
     guard size <= letterCount else { throw .usage("size must be at most \(letterCount)") }
@@ -97,17 +101,19 @@ enum PerformanceCommands {
 
     func run(_ count: Int) throws(EngineError) {
       var builder = BatchBuilder(capacity: delivery.batchSizeBytes + size + 256)
+      let compression = topic.settings.compression ?? delivery.compression
+      var attributes = BatchAttributes(compression)
+      if topic.settings.usesAppendTime { attributes.insert(.logAppendTime) }
       var next = 0
       var turn = 0
       while next < count {
         next = fill(&builder, from: next, to: count)
         try engine.environment.budget.charge(builder.sizeBytes)
-        builder.compress(delivery.compression)
+        builder.compress(compression)
         let log = topic.partitions[turn % topic.partitions.count]
         turn += 1
-        builder.finish(
-          BatchBuilder.Frame(
-            baseOffset: log.endOffset, attributes: BatchAttributes(delivery.compression)))
+        try log.checkBatch(sizeBytes: builder.sizeBytes)
+        builder.finish(BatchBuilder.Frame(baseOffset: log.endOffset, attributes: attributes))
         try engine.broker.appendMany(builder.bytes, to: log, isSynced: delivery.isSynced)
       }
     }
@@ -115,11 +121,12 @@ enum PerformanceCommands {
     /// - Returns: the number of the first record that has no room.
     private func fill(_ builder: inout BatchBuilder, from start: Int, to end: Int) -> Int {
       builder.removeAll()
+      let sizeMax = min(delivery.batchSizeBytes, topic.settings.maxMessageSizeBytes)
       var next = start
       letters.withUnsafeBytes { letters in
         BatchBuilder.noHeaders.withUnsafeBytes { headers in
           while next < end,
-            next == start || builder.sizeBytes + size + 16 <= delivery.batchSizeBytes
+            next == start || builder.sizeBytes + size + 16 <= sizeMax
           {
             let place = (next &* 31) & (letterCount - 1)
             builder.append(

@@ -80,7 +80,8 @@ enum ProduceCommands {
     let isNew = !set.isEmpty
     var message = try message(call)
     let log = try choosePartition(for: message, topic, call)
-    try check(message, log, call)
+    // A record that lingers is refused now, not when it is sent.
+    try log.checkRecord(hasKey: message.key != nil, timestamp: message.timestamp, now: call.now)
     let configuration = try call.settings(settings)
     let delivery = call.session.delivery(configuration)
     if let count = try call.arguments.number("count", as: Int.self, atLeast: 1) {
@@ -158,18 +159,6 @@ enum ProduceCommands {
     return try call.broker.newTopic(
       name, partitionCount: Int(configuration.number(BrokerKeys.partitionCount)),
       configuration: [], in: &set)
-  }
-
-  private static func check(_ message: Message, _ log: PartitionLog, _ call: Call)
-    throws(EngineError)
-  {
-    if log.settings.isCompacted, message.key == nil {
-      throw .kafka(
-        "InvalidRecordException", .constraint,
-        "Compacted topic cannot accept message without key in topic partition \(log.name).",
-        hint: "produce \(log.name.topic) key=K VALUE")
-    }
-    try log.settings.check(timestamp: message.timestamp, now: call.now)
   }
 
   /// By the partition that is said, by the key, or where other records without one went last.

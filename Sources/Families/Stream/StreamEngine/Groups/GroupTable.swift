@@ -1,24 +1,25 @@
 import EngineAPI
+import UnicodeText
 
 /// All consumer groups: what `__consumer_offsets` says, and their members.
 final class GroupTable {
-  private(set) var groups: [String: ConsumerGroup] = [:]
+  private(set) var groups: NameTable<ConsumerGroup> = [:]
   /// Offsets that count once the transaction of a producer is committed.
   private var pending: [Int64: [(group: String, TopicPartition, CommittedOffset)]] = [:]
   /// For each topic, the partitions of which each group has an offset.
   private var commits: [String: Set<Commit>] = [:]
   private let deadlines = GroupDeadlines()
   /// Groups whose members have changed since their timers were set.
-  private var changed: [String: ConsumerGroup] = [:]
-  private var withMembers: [String: ConsumerGroup] = [:]
+  private var changed: NameTable<ConsumerGroup> = [:]
+  private var withMembers: NameTable<ConsumerGroup> = [:]
 
   private struct Commit: Hashable {
-    var group: String
+    var group: ExactText
     var partition: TopicPartition
   }
 
   /// By name.
-  var sorted: [ConsumerGroup] { groups.values.sorted { $0.name < $1.name } }
+  var sorted: [ConsumerGroup] { groups.sortedValues }
 
   subscript(name: String) -> ConsumerGroup? { groups[name] }
 
@@ -32,7 +33,7 @@ final class GroupTable {
 
   /// Forgets what the disk has: it is about to be read again.
   func removeAll() {
-    for name in Array(groups.keys) { remove(name) }
+    for name in groups.sortedNames { remove(name) }
     pending.removeAll()
   }
 
@@ -70,27 +71,28 @@ final class GroupTable {
 
   /// The groups with a member that is subscribed to a topic, by name.
   func subscribed(to topic: String) -> [ConsumerGroup] {
-    withMembers.values.filter { $0.members.contains { $0.topics.contains(topic) } }
-      .sorted { $0.name < $1.name }
+    withMembers.filter { $0.value.members.contains { $0.topics.contains(topic) } }.sortedValues
   }
 
   // MARK: - Offsets
 
   /// The partitions of a topic for which groups have committed offsets, by group and partition.
   func committedPartitions(of topic: String) -> [(group: String, partition: TopicPartition)] {
-    (commits[topic] ?? []).map { (group: $0.group, partition: $0.partition) }.sorted { $0 < $1 }
+    (commits[topic] ?? []).sorted { ($0.group, $0.partition) < ($1.group, $1.partition) }
+      .map { ($0.group.text, $0.partition) }
   }
 
   private func set(_ offset: CommittedOffset, of partition: TopicPartition, by name: String) {
     let group = group(name)
     if group.offsets[partition] == nil {
-      commits[partition.topic, default: []].insert(Commit(group: name, partition: partition))
+      commits[partition.topic, default: []].insert(
+        Commit(group: ExactText(name), partition: partition))
     }
     group.set(offset, of: partition)
   }
 
   private func forgetCommit(of partition: TopicPartition, by name: String) {
-    commits[partition.topic]?.remove(Commit(group: name, partition: partition))
+    commits[partition.topic]?.remove(Commit(group: ExactText(name), partition: partition))
     if commits[partition.topic]?.isEmpty == true { commits[partition.topic] = nil }
   }
 

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import UnicodeText
 
 /// A query at work: takes records in, gives rows out, and keeps what it must remember in between.
 ///
@@ -22,7 +23,7 @@ final class QueryPipeline {
 
   /// A group, in one window if there are windows.
   struct GroupKey: Hashable, Comparable {
-    var text: String
+    var text: ExactText
     var start: Int64
 
     static func < (a: GroupKey, b: GroupKey) -> Bool { (a.text, a.start) < (b.text, b.start) }
@@ -39,7 +40,7 @@ final class QueryPipeline {
   private let meter: QueryMeter
   private(set) var groups: [GroupKey: Group] = [:]
   /// Where the sessions of a key begin, ascending. They do not overlap.
-  private var sessions: [String: [Int64]] = [:]
+  private var sessions: NameTable<[Int64]> = [:]
   private var closings = ClosingQueue()
   private var streams: StreamJoiner
   private var tables: TableJoiner
@@ -181,7 +182,7 @@ final class QueryPipeline {
     let keys = grouping.keys.map { $0.value(row, meter) }
     // What can't be named is in no group.
     guard keys.contains(where: { !$0.isNull }) else { return [] }
-    let text = keys.map { $0.plainText ?? "null" }.joined(separator: "|+|")
+    let text = ExactText(keys.map { $0.plainText ?? "null" }.joined(separator: "|+|"))
     streamTime = max(streamTime, time)
     let rows: [(GroupKey, Group?)]
     switch grouping.window {
@@ -232,7 +233,7 @@ final class QueryPipeline {
   /// A session takes in all others that are near enough.
   /// - Returns: the sessions that are gone, as they were but without a row, and the new one.
   private func addToSession(
-    _ row: [QueryValue], _ text: String, _ keys: [QueryValue], _ gap: Int64,
+    _ row: [QueryValue], _ text: ExactText, _ keys: [QueryValue], _ gap: Int64,
     _ grouping: QueryPlan.Grouping, _ time: Int64
   ) -> [(GroupKey, Group?)] {
     guard time.later(by: gap + grouping.graceMilliseconds) > streamTime else { return [] }
@@ -260,7 +261,7 @@ final class QueryPipeline {
   }
 
   /// Where the sessions of a key begin that are at most a gap away from a time, ascending.
-  private func sessionStarts(of text: String, within gap: Int64, of time: Int64) -> [Int64] {
+  private func sessionStarts(of text: ExactText, within gap: Int64, of time: Int64) -> [Int64] {
     let starts = sessions[text] ?? []
     let end = starts.partitionPoint { $0 <= time.later(by: gap) }
     let near = starts[..<end].reversed().prefix { start in

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import UnicodeText
 
 /// Queries that are asked once, and what there is.
 extension QueryRunner {
@@ -51,7 +52,7 @@ extension QueryRunner {
   /// What a table holds in the end: of each key the newest row.
   private struct NewestRows {
     private struct Key: Hashable, Comparable {
-      var text: String
+      var text: ExactText
       var window: QueryKey.Span
 
       static func < (a: Key, b: Key) -> Bool { (a.text, a.window) < (b.text, b.window) }
@@ -61,7 +62,7 @@ extension QueryRunner {
 
     mutating func take(_ row: QueryPipeline.Row) {
       let text = (row.keys + row.sourceKeys).map { $0.plainText ?? "" }.joined(separator: "\u{0}")
-      rows[Key(text: text, window: row.window ?? .init(start: 0, end: 0))] = row.values
+      rows[Key(text: ExactText(text), window: row.window ?? .init(start: 0, end: 0))] = row.values
     }
 
     var sorted: [[QueryValue]] { rows.sorted { $0.key < $1.key }.map(\.value) }

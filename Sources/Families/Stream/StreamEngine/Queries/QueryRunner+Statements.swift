@@ -141,7 +141,6 @@ extension QueryRunner {
     set.add(.defined(name: query.id, statement: query.statement))
     try broker.commit(set)
     if query.insertedOutputs == nil { add(query.sink) }
-    try query.restore(broker)
     add(query)
     goOn()
     let hasPast = query.sourceTopics.contains { name in

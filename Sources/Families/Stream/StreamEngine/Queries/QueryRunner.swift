@@ -20,10 +20,14 @@ final class QueryRunner {
   /// For the tables that have had a pull query by key, by name.
   private var indexes: [String: TableIndex] = [:]
 
-  init(_ engine: StreamEngine) {
+  /// - Parameter old: the queries that these replace.
+  init(_ engine: StreamEngine, replacing old: [RunningQuery] = []) {
     self.engine = engine
     for (name, statement) in engine.broker.definitions {
       do throws(EngineError) { try take(up: name, statement) } catch { failures[name] = error }
+    }
+    for query in running {
+      old.first { $0.id == query.id && $0.statement == query.statement }.map(query.succeed)
     }
   }
 
@@ -38,11 +42,9 @@ final class QueryRunner {
       let query = try query(definition, id: name, statement)
       query.sink = withSchema(query.sink)
       sources[definition.name] = query.sink
-      try query.restore(broker)
       running.append(query)
     case .insertAs(let target, let select):
       let query = try insertion(into: target, select, id: name, statement)
-      try query.restore(broker)
       running.append(query)
     default: break
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// A value of the query language. What is nested stays JSON until an expression looks inside.
 enum QueryValue: Equatable, Sendable {
@@ -64,14 +65,28 @@ enum QueryValue: Equatable, Sendable {
     }
   }
 
+  /// Texts are equal only if their bytes are.
+  static func == (a: QueryValue, b: QueryValue) -> Bool {
+    switch (a, b) {
+    case (.null, .null): true
+    case (.boolean(let a), .boolean(let b)): a == b
+    case (.integer(let a), .integer(let b)): a == b
+    case (.double(let a), .double(let b)): a == b
+    case (.text(let a), .text(let b)): ExactText(a) == ExactText(b)
+    case (.nested(let a), .nested(let b)):
+      a == b && ExactText(a.serialized()) == ExactText(b.serialized())
+    default: false
+    }
+  }
+
   /// Less than, equal to or greater than 0; nil where the two can't be compared.
   func compare(_ other: QueryValue) -> Int? {
     switch (self, other) {
     case (.null, _), (_, .null): return nil
     case (.integer(let a), .integer(let b)): return a < b ? -1 : a == b ? 0 : 1
-    case (.text(let a), .text(let b)): return a < b ? -1 : a == b ? 0 : 1
+    case (.text(let a), .text(let b)): return ExactText(a).compare(ExactText(b)).signum()
     case (.boolean(let a), .boolean(let b)): return a == b ? 0 : a ? 1 : -1
-    case (.nested(let a), .nested(let b)): return a == b ? 0 : nil
+    case (.nested, .nested): return self == other ? 0 : nil
     default:
       guard let a = number, let b = other.number else { return nil }
       return a < b ? -1 : a == b ? 0 : 1

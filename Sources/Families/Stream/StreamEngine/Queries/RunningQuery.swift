@@ -1,10 +1,13 @@
 import EngineAPI
+import UnicodeText
 
 /// A query that goes on by itself: it reads what comes, and writes what follows from it.
 ///
 ///     source topics ─► pipeline ─┬─► topic of the result
 ///          ▲                     ├─► changelog of its groups
 ///          └── offsets ◄─────────┘   all three in one step, so each record counts once
+///
+/// In a cluster the three have different leaders, and go through a ``QueryOutbox``.
 final class RunningQuery {
   /// A step ends after so many records, or so many bytes that came out.
   private static let recordsPerStep = 500
@@ -20,6 +23,9 @@ final class RunningQuery {
   let pipeline: QueryPipeline
   /// What joins remember is not what has been written.
   private var isMemoryStale = false
+  /// The pipeline has yet to be restored from the changelog and the sources.
+  private var needsRestore = true
+  private var outbox = QueryOutbox()
   var isPaused = false
   private(set) var processedCount = 0
 
@@ -40,11 +46,26 @@ final class RunningQuery {
   var plan: QueryPlan { pipeline.plan }
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
+  /// Continues the work of the query that this one replaces after a change of coordinator.
+  func succeed(_ old: RunningQuery) {
+    (outbox, isPaused, processedCount) = (old.outbox, old.isPaused, old.processedCount)
+  }
+
+  /// How far the sources have been read.
+  private func offsets(_ broker: Broker) -> [TopicPartition: CommittedOffset] {
+    (broker.groups[group]?.offsets ?? [:]).merging(outbox.offsets) { $1 }
+  }
+
   // MARK: - Steps
 
   /// Takes the next records.
   /// - Returns: false if there are none.
   func step(_ broker: Broker) throws(EngineError) -> Bool {
+    if let gateway = broker.gateway { try outbox.send(gateway) }
+    if needsRestore {
+      guard outbox.isEmpty else { return false }
+      try restore(broker)
+    }
     guard !isPaused, let reader = reader(broker) else { return false }
     if isMemoryStale { try restoreJoins(broker) }
     var source = reader
@@ -71,7 +92,7 @@ final class RunningQuery {
   }
 
   private func reader(_ broker: Broker) -> SourceReader? {
-    let offsets = broker.groups[group]?.offsets ?? [:]
+    let offsets = offsets(broker)
     var reader = SourceReader()
     var hasMore = false
     for (index, source) in plan.sources.enumerated() {
@@ -88,32 +109,39 @@ final class RunningQuery {
   private func commit(
     _ rows: [QueryPipeline.Row], _ source: SourceReader, _ broker: Broker
   ) throws(EngineError) {
-    var set = ChangeSet()
-    try stageRows(rows, broker, in: &set)
+    var writes = results(of: rows, broker)
     if let log = broker.topics[changelog]?.partitions.first {
       let messages = pipeline.changedGroups.keys.sorted().map { key in
         GroupRecord(key: key, group: pipeline.groups[key]).message(now: broker.now)
       }
-      if !messages.isEmpty {
-        _ = try broker.stage(Outgoing(messages: messages), for: log, in: &set)
-      }
+      if !messages.isEmpty { writes.append((log, messages)) }
     }
     let metadata = pipeline.streamTime == .min ? "" : "\(pipeline.streamTime)"
     let offsets = source.positions.map { partition, offset in
-      OffsetRecord.offset(
-        group: group, partition,
+      (
+        partition,
         CommittedOffset(offset: offset, metadata: metadata, commitMilliseconds: broker.now)
-      ).message(now: broker.now)
+      )
     }
-    try broker.stage(offsets, for: broker.offsetsLog, in: &set)
+    let records = offsets.map { OffsetRecord.offset(group: group, $0, $1).message(now: broker.now) }
+    if broker.gateway != nil, let offsetsLog = broker.offsetsLog {
+      // A batch that its topic refuses must not get into the outbox.
+      for (log, messages) in writes { _ = try broker.batch(Outgoing(messages: messages), for: log) }
+      return outbox.add(writes, offsets: offsets, as: records, in: offsetsLog)
+    }
+    var set = ChangeSet()
+    for (log, messages) in writes {
+      _ = try broker.stage(Outgoing(messages: messages), for: log, in: &set)
+    }
+    try broker.stage(records, for: broker.offsetsLog, in: &set)
     try broker.commit(set)
   }
 
-  private func stageRows(
-    _ rows: [QueryPipeline.Row], _ broker: Broker, in set: inout ChangeSet
-  ) throws(EngineError) {
+  private func results(of rows: [QueryPipeline.Row], _ broker: Broker)
+    -> [(log: PartitionLog, messages: [Message])]
+  {
     guard let partitions = broker.topics[sink.topic]?.partitions, !partitions.isEmpty else {
-      return
+      return []
     }
     var messages = partitions.map { _ in [Message]() }
     for row in rows {
@@ -123,6 +151,8 @@ final class RunningQuery {
         keys = zip(sink.columns, cells ?? []).filter(\.0.isKey).map(\.1)
       }
       let key = sink.encodedKey(keys, row.window)
+      // As in ksqlDB, a record without a key is not a row of a table.
+      guard key != nil || !sink.isTable else { continue }
       let values = cells.map { zip(sink.columns, $0).filter { !$0.0.isKey }.map(\.1) }
       let number =
         key.map { Murmur2.partition(of: $0, among: partitions.count) }
@@ -130,34 +160,35 @@ final class RunningQuery {
       messages[number].append(
         Message(timestamp: row.timestamp, key: key, value: values.map(sink.encoded)))
     }
-    for (log, messages) in zip(partitions, messages) where !messages.isEmpty {
-      _ = try broker.stage(Outgoing(messages: messages), for: log, in: &set)
-    }
+    return zip(partitions, messages).filter { !$1.isEmpty }
   }
 
   // MARK: - Taking up
 
   /// Brings the pipeline to where it was: groups from their changelog, what is joined from its
   /// topics.
-  func restore(_ broker: Broker) throws(EngineError) {
-    let offsets = broker.groups[group]?.offsets ?? [:]
+  private func restore(_ broker: Broker) throws(EngineError) {
+    let offsets = offsets(broker)
     pipeline.streamTime = offsets.values.compactMap { Int64($0.metadata) }.max() ?? .min
     if let log = broker.topics[changelog]?.partitions.first {
+      try log.checkLeader()
       try log.visitRecords { record in
         if let record = GroupRecord(record) { pipeline.restore(record.key, record.group) }
       }
     }
     try restoreJoins(broker)
     pipeline.beginStep()
+    needsRestore = false
   }
 
   private func restoreJoins(_ broker: Broker) throws(EngineError) {
     pipeline.forgetJoins()
-    let offsets = broker.groups[group]?.offsets ?? [:]
+    let offsets = offsets(broker)
     for (index, source) in plan.sources.enumerated() where !plan.joins.isEmpty {
       // Of a stream that only looks up, nothing is remembered.
       guard index > 0 || source.isTable || plan.joins[0].kind != .table else { continue }
       for log in broker.topics[source.topic]?.partitions ?? [] {
+        try log.checkLeader()
         let end = offsets[log.name]?.offset ?? 0
         try log.visitRecords { record in
           guard record.offset < end else { return }
@@ -198,7 +229,7 @@ private struct GroupRecord {
   }
 
   func message(now: Int64) -> Message {
-    let key: JSON = ["group": .string(key.text), "start": .int(key.start)]
+    let key: JSON = ["group": .string(key.text.text), "start": .int(key.start)]
     let value = group.map { group -> JSON in
       [
         "keys": .array(group.keys.map(\.json)),
@@ -214,7 +245,7 @@ private struct GroupRecord {
     guard let bytes = record.key, let json = try? JSON(parsing: Array(bytes)),
       let text = json["group"]?.stringValue, case .number(let start)? = json["start"]
     else { return nil }
-    key = QueryPipeline.GroupKey(text: text, start: Int64(start) ?? 0)
+    key = QueryPipeline.GroupKey(text: ExactText(text), start: Int64(start) ?? 0)
     guard let value = record.value else { return }
     guard let json = try? JSON(parsing: Array(value)), case .array(let keys)? = json["keys"],
       case .array(let states)? = json["states"], case .number(let end)? = json["end"]

@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// The offset of each row of a table, by key, so that a pull query by key reads only its rows.
 ///
@@ -12,7 +13,7 @@ final class TableIndex {
 
   /// Tells the rows under one key apart: by window, and by the key before its conversion.
   private struct RowID: Hashable {
-    var writtenKey: [String]
+    var writtenKey: [ExactText]
     var window: QueryKey.Span?
   }
 
@@ -84,7 +85,8 @@ final class TableIndex {
       let values = source.keyValues(message.key)
       let key = zip(types, values).map { $0.convert($1).plainText ?? "" }
       let row = RowID(
-        writtenKey: values.map { $0.plainText ?? "" }, window: source.span(of: message.key))
+        writtenKey: values.map { ExactText($0.plainText ?? "") },
+        window: source.span(of: message.key))
       partitions[number].offsets[key, default: [:]][row] = message.offset
     }
     if let end = reader.positions.first?.1 { partitions[number].position = end }

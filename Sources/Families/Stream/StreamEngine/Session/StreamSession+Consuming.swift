@@ -42,7 +42,7 @@ extension StreamSession {
   /// Ends the session's consumer in a group.
   func unsubscribe(from group: String, isCommitting: Bool = true) throws(EngineError) {
     guard let consumer = consumers.removeValue(forKey: group) else { return }
-    if currentGroup == group { currentGroup = consumers.keys.min() }
+    if currentGroup == group { currentGroup = consumers.sortedNames.first }
     try engine.leave(consumer, isCommitting: isCommitting)
   }
 }

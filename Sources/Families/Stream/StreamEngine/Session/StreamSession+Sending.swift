@@ -30,6 +30,13 @@ extension StreamSession {
   ) throws(EngineError) -> [Placement] {
     var set = set
     try demandReplicas(of: shipments, delivery)
+    // Many records go out in several batches, of which none may be stored if one is invalid.
+    for shipment in shipments {
+      for message in shipment.messages {
+        try shipment.log.checkRecord(
+          hasKey: message.key != nil, timestamp: message.timestamp, now: engine.now)
+      }
+    }
     if let last = shipments.last { engine.broker.focus.write(to: last.log.place) }
     let producer = try identify(delivery, in: &set)
     if self.producer.isInTransaction, let producer {

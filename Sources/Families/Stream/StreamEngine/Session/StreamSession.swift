@@ -9,7 +9,7 @@ final class StreamSession: Session {
   var configuration = Configuration()
   var producer = Producer()
   /// By group.
-  var consumers: [String: Consumer] = [:]
+  var consumers: NameTable<Consumer> = [:]
   /// The group that `poll` and `commit` mean where they name none.
   var currentGroup: String?
   /// What the last statement did, for `\why`.
@@ -130,7 +130,7 @@ final class StreamSession: Session {
         try engine.broker.endTransaction(of: identity, isCommit: false)
       } catch {}
     }
-    for consumer in consumers.values.sorted(by: { $0.group < $1.group }) {
+    for consumer in consumers.sortedValues {
       do throws(EngineError) { try engine.leave(consumer) } catch {}
     }
     consumers.removeAll()
@@ -149,7 +149,7 @@ final class StreamSession: Session {
     var output: [UInt8] = []
     configuration.encode(to: &output)
     producer.encode(to: &output)
-    output.append(list: consumers.values.sorted { $0.group < $1.group }) { $1.encode(to: &$0) }
+    output.append(list: consumers.sortedValues) { $1.encode(to: &$0) }
     output.append(optional: currentGroup) { $0.append(text: $1) }
     return output
   }

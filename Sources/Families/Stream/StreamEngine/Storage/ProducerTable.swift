@@ -13,6 +13,9 @@ struct ProducerTable: Equatable, Sendable {
   static let batchCountMax = 5
   /// `producer.id.expiration.ms`
   static let expirationMilliseconds: Int64 = 86_400_000
+  /// Expiry goes by the timestamps of a producer's records, so one that sends old records looks
+  /// expired while it is active. This many are kept, and their retries are still recognized.
+  static let expiredCountMax = 1000
 
   /// A batch that the producer has sent.
   struct Batch: Equatable, Sendable {
@@ -46,7 +49,7 @@ struct ProducerTable: Equatable, Sendable {
   /// Where the first open transaction begins; nil if there is none.
   var firstUnstableOffset: Int64? { transactionStarts.values.min() }
 
-  /// What is known of a producer; one that has been silent for a day is forgotten.
+  /// The state of a producer, unless its newest record is a day old.
   func entry(of producerID: Int64, now: Int64) -> Entry? {
     guard let entry = entries[producerID] else { return nil }
     let isExpired =
@@ -56,10 +59,8 @@ struct ProducerTable: Equatable, Sendable {
   }
 
   /// Whether a batch may be appended.
-  func verdict(on header: BatchHeader, in log: TopicPartition, now: Int64) throws(EngineError)
-    -> Verdict
-  {
-    guard let entry = entry(of: header.producerID, now: now) else { return .fresh }
+  func verdict(on header: BatchHeader, in log: TopicPartition) throws(EngineError) -> Verdict {
+    guard let entry = entries[header.producerID] else { return .fresh }
     if entry.epoch == header.producerEpoch,
       let twin = entry.batches.last(where: {
         $0.firstSequence == header.baseSequence && $0.lastSequence == header.lastSequence
@@ -105,9 +106,9 @@ struct ProducerTable: Equatable, Sendable {
 
   /// Whether a transaction may be ended.
   func checkMarker(
-    _ marker: TransactionMarker, producerID: Int64, epoch: Int16, in log: TopicPartition, now: Int64
+    _ marker: TransactionMarker, producerID: Int64, epoch: Int16, in log: TopicPartition
   ) throws(EngineError) {
-    guard let entry = entry(of: producerID, now: now) else { return }
+    guard let entry = entries[producerID] else { return }
     try checkEpoch(producerID, epoch, entry, log)
     guard marker.coordinatorEpoch < entry.coordinatorEpoch else { return }
     throw .coordinatorFenced(
@@ -161,10 +162,11 @@ struct ProducerTable: Equatable, Sendable {
     transactionStarts[producerID] = entry.transactionStart
   }
 
-  /// Forgets producers that have been silent for long.
+  /// Forgets the expired producers, except those that have appended most recently.
   mutating func removeExpired(now: Int64) {
-    let expired = entries.keys.filter { entry(of: $0, now: now) == nil }
-    for producerID in expired { entries[producerID] = nil }
+    let expired = entries.filter { entry(of: $0.key, now: now) == nil }
+      .map { (offset: $0.value.batches.last?.lastOffset ?? -1, id: $0.key) }
+    for (_, id) in expired.sorted(by: >).dropFirst(Self.expiredCountMax) { entries[id] = nil }
   }
 }
 

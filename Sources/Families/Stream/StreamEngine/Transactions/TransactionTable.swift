@@ -2,13 +2,13 @@ import EngineAPI
 
 /// All transactional ids: what `__transaction_state` says.
 final class TransactionTable {
-  private(set) var states: [String: TransactionState] = [:]
+  private(set) var states: NameTable<TransactionState> = [:]
   private var idsByProducer: [Int64: String] = [:]
   /// When each open transaction times out, by id.
-  private var deadlines: [String: Int64] = [:]
+  private var deadlines: NameTable<Int64> = [:]
 
   /// By id.
-  var sorted: [TransactionState] { states.values.sorted { $0.id < $1.id } }
+  var sorted: [TransactionState] { states.sortedValues }
 
   subscript(id: String) -> TransactionState? { states[id] }
 
@@ -28,7 +28,7 @@ final class TransactionTable {
 
   /// The open transactions that have timed out, by id.
   func expired(now: Int64) -> [TransactionState] {
-    deadlines.filter { $0.value <= now }.keys.sorted().compactMap { states[$0] }
+    deadlines.filter { $0.value <= now }.sortedNames.compactMap { states[$0] }
   }
 
   /// Takes notice of a batch of `__transaction_state`.

@@ -67,7 +67,7 @@ extension Broker {
     let header = sent.header
     if header.isTransactional { try checkTransaction(of: header, in: log) }
     if header.hasProducer,
-      case .duplicate(let offset) = try log.producers.verdict(on: header, in: log.name, now: now)
+      case .duplicate(let offset) = try log.producers.verdict(on: header, in: log.name)
     {
       return Placement(
         partition: log.place.partition, baseOffset: offset,

@@ -26,9 +26,7 @@ struct SentBatch {
       setHead(baseOffset: log.endOffset, attributes, maxTimestamp: latest)
     }
     header = try Self.header(of: bytes)
-    guard bytes.count <= settings.maxMessageSizeBytes else {
-      throw .recordTooLarge(bytes.count, limit: settings.maxMessageSizeBytes)
-    }
+    try log.checkBatch(sizeBytes: bytes.count)
   }
 
   private static func invalid(_ reason: String) -> EngineError {
@@ -80,7 +78,7 @@ struct SentBatch {
             while let record = try cursor.next() {
               guard record.offset == next else { throw invalid("The offsets have gaps") }
               next += 1
-              try check(record, log, now: now)
+              try log.checkRecord(hasKey: record.key != nil, timestamp: record.timestamp, now: now)
               latest = max(latest, record.timestamp)
               if isRepacked { messages.append(record.message) }
             }
@@ -89,16 +87,6 @@ struct SentBatch {
       } catch { return .failure(error) }
     }
     return try result.get()
-  }
-
-  private static func check(_ record: RecordCursor.View, _ log: PartitionLog, now: Int64)
-    throws(EngineError)
-  {
-    if log.settings.isCompacted, record.key == nil {
-      throw invalid(
-        "Compacted topic cannot accept message without key in topic partition \(log.name).")
-    }
-    try log.settings.check(timestamp: record.timestamp, now: now)
   }
 
   private mutating func pack(

@@ -10,7 +10,7 @@ struct StreamJoiner {
   private let plan: QueryPlan
   private let meter: QueryMeter
   /// Rows of the joined tables, by key.
-  private var tables: [[String: [QueryValue]]]
+  private var tables: [NameTable<[QueryValue]>]
   private var left = StreamWindow()
   private var right = StreamWindow()
   private var time: Int64 = .min

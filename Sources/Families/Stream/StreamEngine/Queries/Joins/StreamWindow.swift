@@ -1,4 +1,5 @@
 import EngineAPI
+import UnicodeText
 
 /// The records of one side of a join that may still find a partner, by key.
 struct StreamWindow {
@@ -11,13 +12,14 @@ struct StreamWindow {
 
   private var count = 0
   /// Each list is sorted by time.
-  private var entries: [String: [Entry]] = [:]
+  private var entries: NameTable<[Entry]> = [:]
   /// When it was last tidied.
   private var tidied: Int64 = .min
 
   mutating func add(_ row: [QueryValue], at time: Int64, for key: String) {
     let position = entries[key]?.partitionPoint { $0.time <= time } ?? 0
-    entries[key, default: []].insert(Entry(time: time, row: row, number: count), at: position)
+    entries[ExactText(key), default: []].insert(
+      Entry(time: time, row: row, number: count), at: position)
     count += 1
   }
 

@@ -1,3 +1,5 @@
+import UnicodeText
+
 /// Joins tables: a change on any side changes the rows that stand on it.
 struct TableJoiner {
   struct Change {
@@ -17,10 +19,10 @@ struct TableJoiner {
 
   private let plan: QueryPlan
   private let meter: QueryMeter
-  private var rows: [String: Left] = [:]
-  private var tables: [[String: [QueryValue]]]
+  private var rows: NameTable<Left> = [:]
+  private var tables: [NameTable<[QueryValue]>]
   /// For each joined table the rows that look up a key.
-  private var readers: [[String: Set<String>]]
+  private var readers: [NameTable<Set<ExactText>>]
 
   init(_ plan: QueryPlan, _ meter: QueryMeter) {
     self.meter = meter
@@ -34,7 +36,7 @@ struct TableJoiner {
   mutating func update(_ message: Message, partition: Int, input: Int) -> [Change]? {
     let source = plan.sources[input]
     let keys = source.keyValues(message.key)
-    let name = keys.map { $0.plainText ?? "" }.joined(separator: "\u{0}")
+    let name = ExactText(keys.map { $0.plainText ?? "" }.joined(separator: "\u{0}"))
     let row = source.row(message, partition: partition)
     guard row != nil || message.value == nil else { return nil }
     guard !plan.joins.isEmpty else { return [Change(keys: keys, row: row)] }
@@ -57,7 +59,7 @@ struct TableJoiner {
     return left.isJoined ? [Change(keys: keys, row: nil)] : []
   }
 
-  private mutating func forget(_ lookups: [String?], of name: String) {
+  private mutating func forget(_ lookups: [String?], of name: ExactText) {
     for (index, key) in lookups.enumerated() {
       if let key { readers[index][key]?.remove(name) }
     }
@@ -65,7 +67,7 @@ struct TableJoiner {
 
   /// Joins a row anew.
   /// - Returns: nil if it has been in no result, and is in none now.
-  private mutating func join(_ name: String) -> Change? {
+  private mutating func join(_ name: ExactText) -> Change? {
     guard var left = rows[name] else { return nil }
     forget(left.lookups, of: name)
     left.lookups = []
@@ -74,7 +76,7 @@ struct TableJoiner {
       guard let row = joined else { break }
       let key = join.leftKey.value(row, meter).plainText
       left.lookups.append(key)
-      if let key { readers[index][key, default: []].insert(name) }
+      if let key { readers[index][ExactText(key), default: []].insert(name) }
       let found = key.flatMap { tables[index][$0] }
       joined =
         found != nil || join.keepsLeft ? row + (found ?? StreamJoiner.nothing(join.source)) : nil

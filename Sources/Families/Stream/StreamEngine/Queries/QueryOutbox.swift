@@ -1,0 +1,67 @@
+import EngineAPI
+
+/// The writes of a query in a cluster that are not replicated yet.
+///
+/// Results, changelog and offsets go to different leaders, and a failover can lose any of them.
+/// Like an idempotent producer, the outbox sends a batch again only if the new leader lacks it.
+///
+/// Invariants:
+/// 1. The batches of a partition are appended in their order.
+/// 2. Offsets are sent only when all results of the records before them are replicated.
+struct QueryOutbox {
+  private struct Batch {
+    let place: LogPlace
+    let messages: [Message]
+    /// One for each attempt. A later leader can turn out to have any one of them.
+    var receipts: [AppendReceipt] = []
+
+    /// Appends the batch unless a leader has it.
+    /// - Returns: whether it is replicated, or its topic is gone.
+    mutating func send(_ gateway: ClusterGateway) throws(EngineError) -> Bool {
+      let broker = gateway.broker
+      guard let log = broker.partition(at: place) else { return true }
+      let statuses = receipts.map { gateway.status(of: $0) }
+      guard statuses.allSatisfy({ $0 == .lost }) else { return statuses.contains(.committed) }
+      try log.checkLeader()
+      let start = log.endOffset
+      var set = ChangeSet()
+      if log === broker.offsetsLog {
+        try broker.stage(messages, for: log, in: &set)
+      } else {
+        _ = try broker.stage(Outgoing(messages: messages), for: log, in: &set)
+      }
+      try broker.commit(set)
+      guard let receipt = log.receipt(for: start..<start + Int64(messages.count)) else {
+        return false
+      }
+      receipts.append(receipt)
+      return gateway.status(of: receipt) == .committed
+    }
+  }
+
+  /// How far the query has read. Empty once the coordinator has replicated that.
+  private(set) var offsets: [TopicPartition: CommittedOffset] = [:]
+  private var results: [Batch] = []
+  private var commit: Batch?
+
+  var isEmpty: Bool { commit == nil }
+
+  /// Takes the writes of one step.
+  mutating func add(
+    _ writes: [(log: PartitionLog, messages: [Message])],
+    offsets: [(TopicPartition, CommittedOffset)], as records: [Message], in log: PartitionLog
+  ) {
+    results += writes.map { Batch(place: $0.log.place, messages: $0.messages) }
+    for (partition, offset) in offsets { self.offsets[partition] = offset }
+    commit = Batch(place: log.place, messages: records)
+  }
+
+  /// Sends the batches that no leader has, and forgets those that are replicated.
+  mutating func send(_ gateway: ClusterGateway) throws(EngineError) {
+    var index = 0
+    while index < results.count {
+      if try results[index].send(gateway) { results.remove(at: index) } else { index += 1 }
+    }
+    if results.isEmpty, try commit?.send(gateway) == true { self = QueryOutbox() }
+  }
+}
