@@ -26,6 +26,8 @@ package protocol ShardRouter: AnyObject {
   /// Looks at what there is when it is spread for the first time, on every shard all of it.
   /// - Throws: `unsupported` for what can't be spread.
   func prepare(_ cluster: ShardedEngine) throws(EngineError)
+  /// A shard's engine has been opened.
+  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine)
   /// The router's own session for a client, which becomes ``ShardClient/routerSession``.
   /// - Returns: nil if the shards' sessions hold all of a client's state.
   func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
@@ -73,6 +75,7 @@ extension ShardRouter {
   package var hasEqualSeeds: Bool { false }
   package var hasTransactions: Bool { false }
   package func prepare(_ cluster: ShardedEngine) throws(EngineError) {}
+  package func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine) {}
   package func openSession(named name: String, on cluster: ShardedEngine) throws(EngineError)
     -> (any Session)?
   { nil }

@@ -193,6 +193,7 @@ package final class ShardedEngine: ClusterEngine {
         time: clock, disk: shards[node].disk, budget: environment.budget, seed: seed,
         callDepthMax: environment.callDepthMax))
     shards[node].running = Shard.Running(engine: engine, clock: clock)
+    router.didStart(engine, at: node, of: self)
     try takeUpParts(at: node)
   }
 }

@@ -5,9 +5,6 @@ extension CommandTable {
   static let publishSubscribe: [Command] = [
     Command("publish", 3, [.publishSubscribe, .fast], .none) { call in
       let (channel, message) = (call[1].copied, call[2].copied)
-      if call.client.engine.delegate == nil {
-        call.client.engine.clusterMode?.published.append((channel, message))
-      }
       call.propagatePublication(.publication)
       return .integer(Int64(call.keyspace.publications.publish(message, to: channel)))
     },

@@ -8,10 +8,18 @@ final class Publications {
   private var patterns: [(pattern: [UInt8], session: KeyValueSession)] = []
   /// Channels of the sharded kind: names of their own, and no pattern matches them.
   private var shardChannels: [[UInt8]: [KeyValueSession]] = [:]
+  /// Set on a shard, whose subscribers may be at another one.
+  var relay: (([UInt8], [UInt8]) -> Void)?
 
-  /// - Returns: how many sessions got the message; one that listens twice counts twice.
+  /// - Returns: how many sessions got the message here; one that listens twice counts twice.
   @discardableResult
   func publish(_ message: [UInt8], to channel: [UInt8]) -> Int {
+    relay?(message, channel)
+    return deliver(message, to: channel)
+  }
+
+  @discardableResult
+  func deliver(_ message: [UInt8], to channel: [UInt8]) -> Int {
     var count = 0
     for session in channels[channel] ?? [] {
       session.push([.text("message"), .bulk(channel), .bulk(message)])

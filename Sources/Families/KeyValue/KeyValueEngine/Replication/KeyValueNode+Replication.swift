@@ -113,6 +113,17 @@ extension KeyValueNode {
     base.keyspace.publications.publish(message, to: channel)
   }
 
+  /// Unsubscribes all clients from some shard channels, and notifies them.
+  package func endShardSubscriptions(where isEnded: ([UInt8]) -> Bool) {
+    for session in base.sessions {
+      for channel in session.shardChannels where isEnded(channel) {
+        base.keyspace.publications.unsubscribe(session, fromShard: channel)
+        let count = Int64(session.shardChannels.count)
+        session.push([.text("sunsubscribe"), .bulk(channel), .integer(count)])
+      }
+    }
+  }
+
   /// Fails the blocked commands for whose keys there is an error.
   package func endWaits(_ error: ([[UInt8]]) -> EngineError?) {
     for session in base.sessions {

@@ -9,8 +9,6 @@ import EngineAPI
 package final class ClusterMode {
   /// The hash slot of a key; nil if another shard owns the key.
   let localSlot: ([UInt8]) -> Int?
-  /// Messages for the router to forward to subscribers at other shards.
-  package var published: [(channel: [UInt8], message: [UInt8])] = []
 
   package init(localSlot: @escaping ([UInt8]) -> Int?) { self.localSlot = localSlot }
 
@@ -29,6 +27,32 @@ package final class ClusterMode {
         "ERR Script attempted to access keys that do not hash to the same slot", .constraint)
     }
     return slot
+  }
+}
+
+/// What a shard router needs from a shard's engine to give subscribers the messages of all shards.
+package protocol PublishingEngine: AnyObject {
+  /// Also gets each message of PUBLISH, and each keyspace notification.
+  var relay: ((_ message: [UInt8], _ channel: [UInt8]) -> Void)? { get set }
+  /// Delivers a message to this engine's subscribers only.
+  func deliver(_ message: [UInt8], to channel: [UInt8])
+  /// The setting `notify-keyspace-events`, as a bit mask.
+  var notificationMask: Int { get set }
+}
+
+extension KeyValueEngine: PublishingEngine {
+  var relay: (([UInt8], [UInt8]) -> Void)? {
+    get { keyspace.publications.relay }
+    set { keyspace.publications.relay = newValue }
+  }
+
+  func deliver(_ message: [UInt8], to channel: [UInt8]) {
+    keyspace.publications.deliver(message, to: channel)
+  }
+
+  var notificationMask: Int {
+    get { keyspace.settings.pointee.notifications.rawValue }
+    set { keyspace.settings.pointee.notifications = EventClass(rawValue: newValue) }
   }
 }
 

@@ -64,16 +64,12 @@ final class KeyValueRouter: ShardRouter {
   }
 
   /// Tells a shard which keys it owns. A split changes that, and a restart makes a new engine.
-  @discardableResult
-  private func enterClusterMode(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
-    -> ClusterMode
-  {
+  private func enterClusterMode(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
     let mode = ClusterMode { [map = cluster.map] name in
       let key = map.key(of: name)
       return map.shard(of: key) == node ? map.slot(of: key) : nil
     }
     try keeper(at: node, cluster).enter(mode)
-    return mode
   }
 
   func run(
@@ -81,19 +77,40 @@ final class KeyValueRouter: ShardRouter {
   ) throws(EngineError) -> Outcome {
     let answers = cluster.ask([node], statement.label, for: client) {
       (node) throws(EngineError) in
-      let mode = try enterClusterMode(at: node, cluster)
-      defer { forward(mode, from: node, cluster) }
+      try enterClusterMode(at: node, cluster)
       return try cluster.run(statement, at: node, for: client)
     }
     return try cluster.results(answers)[0]
   }
 
-  /// Subscribers are at the home shard, and a script or a transaction can publish at another one.
-  private func forward(_ mode: ClusterMode, from node: Int, _ cluster: ShardedEngine) {
-    guard let home = try? cluster.home(), home != node else { return }
-    for (channel, message) in mode.published {
-      _ = try? cluster.keeper(at: home).execute(words: [Array("PUBLISH".utf8), channel, message])
+  /// Subscribers are at the home shard. Any other shard relays its keyspace notifications, and the
+  /// messages that its scripts and transactions publish.
+  func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine) {
+    guard let engine = engine as? any PublishingEngine else { return }
+    engine.relay = { [weak cluster] message, channel in
+      guard let cluster, let home = try? cluster.home(), home != node else { return }
+      Self.engine(at: home, cluster)?.deliver(message, to: channel)
     }
+    // CONFIG SET is not stored, so a new or restarted shard takes the setting from another one.
+    let others = cluster.serving.lazy.filter { $0 != node }.compactMap {
+      Self.engine(at: $0, cluster)
+    }
+    if let other = others.first { engine.notificationMask = other.notificationMask }
+  }
+
+  /// Nil for a shard that is not running.
+  private static func engine(at node: Int, _ cluster: ShardedEngine) -> (any PublishingEngine)? {
+    (try? cluster.running(at: node))?.engine as? any PublishingEngine
+  }
+
+  /// Runs a command that moves keys. To clients they have not changed, so it sends no notification.
+  private func move(_ words: [[UInt8]], at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  {
+    let engine = Self.engine(at: node, cluster)
+    let mask = engine?.notificationMask ?? 0
+    engine?.notificationMask = 0
+    defer { engine?.notificationMask = mask }
+    _ = try cluster.keeper(at: node).execute(words: words)
   }
 
   /// - Returns: nil for a command that one shard runs.
@@ -231,27 +248,26 @@ final class KeyValueRouter: ShardRouter {
     let foreign = try names(at: node, cluster).filter {
       cluster.map.shard(of: cluster.map.key(of: $0)) != node
     }
-    let keeper = try cluster.keeper(at: node)
     for start in stride(from: 0, to: foreign.count, by: Self.countPerDeletion) {
       let names = foreign[start..<min(foreign.count, start + Self.countPerDeletion)]
-      _ = try keeper.execute(words: [Array("DEL".utf8)] + names)
+      try move([Array("DEL".utf8)] + names, at: node, cluster)
     }
     return !foreign.isEmpty
   }
 
   func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
-    let (old, new) = (try cluster.keeper(at: source), try cluster.keeper(at: target))
+    let old = try cluster.keeper(at: source)
     for name in try names(at: source, cluster) {
       guard case .reply(.bulk(let value)) = try old.execute(words: [Array("DUMP".utf8), name]),
         case .reply(let end) = try old.execute(words: [Array("PEXPIRETIME".utf8), name])
       else { continue }
       // 0 is for ever.
       let milliseconds = Array("\(max(0, end.count ?? 0))".utf8)
-      _ = try new.execute(
-        words: [
+      try move(
+        [
           Array("RESTORE".utf8), name, milliseconds, value, Array("REPLACE".utf8),
           Array("ABSTTL".utf8),
-        ])
+        ], at: target, cluster)
     }
   }
 }

@@ -249,7 +249,14 @@ final class ClusterBus {
     }
     server.save()
     updateState()
-    if !lost.isEmpty { redirectBlockedClients() }
+    guard !lost.isEmpty else { return }
+    redirectBlockedClients()
+    endForeignSubscriptions()
+  }
+
+  /// A shard channel's messages reach only the shard that owns its slot.
+  private func endForeignSubscriptions() {
+    server.node.endShardSubscriptions { slots.owner(of: SlotMap.slot(of: $0)) != shardPrimary }
   }
 
   /// Makes this node a replica.
@@ -259,6 +266,7 @@ final class ClusterBus {
     (election, manualFailover) = (nil, nil)
     server.replicate(primary)
     updateState()
+    endForeignSubscriptions()
     resumeWrites.take()?()
     broadcast()
   }
