@@ -11,10 +11,13 @@ import Testing
   ]
 
   @Test func `a query processes each record exactly once through failovers`() {
-    forAll(seeds: 0..<4) { random in
+    forAll(seeds: 0..<20) { random in
       let bench = try ClusterBench(streamFamily, "cluster")
+      // With two replicas, a source partition still commits records while a third broker, which
+      // leads a partition of the results, is cut off.
       var lines = [
-        "CREATE STREAM s (k INT, v INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON', PARTITIONS=3);",
+        "topic create s partitions=3 replication.factor=2",
+        "CREATE STREAM s (k INT, v INT) WITH (KAFKA_TOPIC='s', VALUE_FORMAT='JSON');",
         "CREATE STREAM copy AS SELECT * FROM s PARTITION BY v;",
         "CREATE TABLE counts AS SELECT k, COUNT(*) AS n FROM s GROUP BY k;",
       ]
