@@ -8,7 +8,8 @@ import Synchronization
 /// one before in base 36, and after the dot which kind begins, from 0); it goes on in lines that
 /// begin with blanks.
 ///
-/// **Source:** IANA time zone database, 2025.
+/// **Source:** the IANA time zone database. `Scripts/time-zones` generates the files in `Zones/`,
+/// whose first lines name the release.
 public enum TimeZoneTable {
   /// A zone by its name in any case, with its proper name.
   public static func zone(named name: String) -> (name: String, rules: TimeZoneRules)? {
@@ -23,11 +24,6 @@ public enum TimeZoneTable {
     entries.values.map(\.name.string).sorted()
   }
 
-  private static let regions = [
-    africa, america1, america2, america3, antarctica, asia, asiaToAustralia, europe,
-    europeAndIndian, pacificToOther,
-  ]
-
   private struct Entry: Sendable {
     var name: Place
     var zone: Zone
@@ -37,10 +33,10 @@ public enum TimeZoneTable {
   private static let entries: [UInt64: Entry] = {
     var result: [UInt64: Entry] = [:]
     result.reserveCapacity(800)
-    for region in regions {
-      for row in rows(of: region) {
+    for part in parts {
+      for row in rows(of: part) {
         let name = row.prefix { $0 != UInt8(ascii: " ") }
-        let rest = Place(text: region, range: name.range.upperBound..<row.range.upperBound)
+        let rest = Place(text: part, range: name.range.upperBound..<row.range.upperBound)
         result[hash(name.bytes)] = Entry(name: name, zone: Zone(rest))
       }
     }

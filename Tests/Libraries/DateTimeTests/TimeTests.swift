@@ -44,6 +44,16 @@ import Testing
     }
   }
 
+  /// The expected values are from Python's `zoneinfo`.
+  @Test(arguments: [
+    ("America/Vancouver", 1_797_336_000, -25_200), ("America/Vancouver", 1_765_800_000, -28_800),
+    ("Europe/Amsterdam", -1_262_304_000, 1172), ("Europe/Berlin", 813_715_200, 3600),
+    ("Europe/Berlin", 845_337_600, 7200),
+  ])
+  func `zones have recent rules and their own history`(name: String, moment: Int64, east: Int64) {
+    #expect(TimeZone(region: name)?.secondsEast(at: moment) == east)
+  }
+
   @Test func `a rule for a zone is read whole, or refused`() throws {
     for (text, moment, due) in [
       ("EST5EDT", 1_720_000_000, "EDT -14400"), ("<+03>-3", 0, "+03 10800"),
