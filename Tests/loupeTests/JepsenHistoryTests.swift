@@ -67,6 +67,35 @@ import Testing
       "\(output)")
   }
 
+  @Test(arguments: [
+    ("{:a 1 :b {:c 2 :d 3}}", "{:b {:d 3 :c 2} :a 1}", true), ("#{1 2 :x}", "#{:x 2 1}", true),
+    ("{#{1 2} [3]}", "{#{2 1} (3)}", true), ("1.50", "15e-1", true), ("7N", "+7", true),
+    ("[1 2 3]", "[3 2 1]", false), ("#{1 2 3}", "[1 2 3]", false), ("1", "1.0", false),
+    ("\"a\"", ":a", false), ("{:a 1}", "{\"a\" 1}", false), ("[1 2 3]", "\"[1,2,3]\"", false),
+  ])
+  func `values are compared as EDN defines it`(written: String, read: String, isEqual: Bool) throws
+  {
+    let history = Self.edn(
+      "0 invoke write \(written) / 0 ok write \(written) / 1 invoke read nil / 1 ok read \(read)")
+    let output = try ScratchHome(["h": history]).run(["histories", "h"]).output
+    #expect(output.contains(isEqual ? Self.valid : Self.invalid), "\(output)")
+  }
+
+  @Test(arguments: [
+    #"""
+    {"process": 0, "type": "invoke", "f": "write", "value": {"a": 1, "b": 2.50}}
+    {"process": 0, "type": "ok", "f": "write", "value": {"a": 1, "b": 2.50}}
+    {"process": 1, "type": "invoke", "f": "read", "value": null}
+    {"process": 1, "type": "ok", "f": "read", "value": {"b": 2.5, "a": 1.0}}
+    """#,
+    #"{"model": "rw-register", "txns": [{"type": "ok", "start": 0, "end": 1, "ops": "#
+      + #"[["w", "x", {"a": 1, "b": 2}], ["r", "x", {"b": 2, "a": 1}]]}]}"#,
+  ])
+  func `JSON values are equal in any order and spelling`(history: String) throws {
+    let output = try ScratchHome(["h": history]).run(["histories", "h"]).output
+    #expect(output.contains("izable\":true") && !output.contains("false"), "\(output)")
+  }
+
   @Test func `a pipe gets only the verdicts`() throws {
     let output = try ScratchHome(["h": Self.stale]).run(["histories", "h"]).output
     #expect(output.split(separator: "\n").count == 1)

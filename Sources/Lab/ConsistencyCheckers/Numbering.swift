@@ -7,7 +7,7 @@ struct Numbering {
   var count: Int { numbers.count }
 
   mutating func number(of name: JSON) -> Int {
-    let text = name.serialized()
+    let text = name.canonical.serialized()
     if let number = numbers[text] { return number }
     numbers[text] = numbers.count
     return numbers.count - 1

@@ -2,7 +2,9 @@ import Core
 
 /// Reads EDN, Clojure's data notation, as JSON values.
 ///
-/// Keywords, symbols and characters become strings, and lists and sets become arrays. A tag such as
+/// Equal values get the same form, whatever the order of a map or a set. Lists become arrays, and
+/// a set becomes `{"#set": […]}`. Keywords, symbols, characters and floating-point numbers become
+/// strings; a string that has the text of one of them keeps its quotes. A tag such as
 /// `#jepsen.history.Op` is dropped, and its value is kept.
 ///
 /// **Source:** the specification at github.com/edn-format/edn.
@@ -12,11 +14,21 @@ struct EDNReader {
 
   private let bytes: [UInt8]
   private var offset = 0
+  /// Whether the reader is inside an event's `:value`.
+  private var isInValue = false
+  /// The texts that occur there with quotes, and without.
+  private var (quoted, unquoted) = (Set<String>(), Set<String>())
 
   init(_ bytes: [UInt8]) { self.bytes = bytes }
 
   /// All top-level values.
-  mutating func readAll() throws(EngineError) -> [JSON] { try values(until: nil, depth: 0) }
+  mutating func readAll() throws(EngineError) -> [JSON] {
+    let all = try values(until: nil, depth: 0)
+    guard !quoted.isDisjoint(with: unquoted) else { return all }
+    // A string may have come before the keyword with the same text.
+    offset = 0
+    return try values(until: nil, depth: 0)
+  }
 
   private mutating func values(until close: Character?, depth: Int) throws(EngineError) -> [JSON] {
     let start = offset
@@ -28,7 +40,10 @@ struct EDNReader {
       }
       let isDiscarded = bytes[offset...].starts(with: "#_".utf8)
       if isDiscarded { offset += 2 }
+      let wasInValue = isInValue
+      if close == "}", values.count % 2 == 1, values.last == "value" { isInValue = true }
       let value = try value(depth: depth + 1)
+      isInValue = wasInValue
       if !isDiscarded { values.append(value) }
     }
     if let close { throw error("'\(close)' is missing for the collection that starts here", start) }
@@ -46,31 +61,46 @@ struct EDNReader {
     case "{":
       let items = try values(until: "}", depth: depth)
       guard items.count.isMultiple(of: 2) else { throw error("a map key has no value", start) }
-      return .object(
-        stride(from: 0, to: items.count, by: 2).map { JSON.Member(items[$0].text, items[$0 + 1]) })
+      let members = stride(from: 0, to: items.count, by: 2).map {
+        JSON.Member(items[$0].text, items[$0 + 1])
+      }
+      return .object(members.sorted { $0.name < $1.name })
     case "]", ")", "}": throw error("unexpected '\(Unicode.Scalar(byte))'", start)
-    case "\"": return try string()
-    case ":": return .string(token(from: offset))
+    case "\"":
+      let string = try string()
+      guard isInValue else { return string }
+      quoted.insert(string.text)
+      return unquoted.contains(string.text) ? .string(string.serialized()) : string
+    case ":": return word(token(from: offset))
     case "\\":
       offset = min(bytes.count, offset + 1)
-      return .string(token(from: start + 1))
+      return word(token(from: start + 1))
     case "#" where bytes[offset...].first == UInt8(ascii: "{"):
       offset += 1
-      return .array(try values(until: "}", depth: depth))
+      let elements = try values(until: "}", depth: depth).map { (text: $0.serialized(), value: $0) }
+      return ["#set": .array(elements.sorted { $0.text < $1.text }.map(\.value))]
     case "#":
       let tag = token(from: offset)
       return tag.hasPrefix("#") ? .string(tag) : try value(depth: depth + 1)
-    default: return Self.scalar(token(from: start))
+    default: return scalar(token(from: start))
     }
   }
 
-  private static func scalar(_ token: String) -> JSON {
+  private mutating func word(_ text: String) -> JSON {
+    if isInValue { unquoted.insert(text) }
+    return .string(text)
+  }
+
+  private mutating func scalar(_ token: String) -> JSON {
     if token == "nil" { return .null }
     if let flag = Bool(token) { return .bool(flag) }
-    if let number = Int(token.hasSuffix("N") ? token.dropLast() : token[...]) {
-      return .int(number)
+    guard token.utf8.drop(while: "+-".utf8.contains).first.map(ASCII.isDigit) == true else {
+      return word(token)
     }
-    return .string(token)
+    let digits = token.dropLast(token.hasSuffix("N") ? 1 : 0).drop { $0 == "+" }
+    if let number = Int(digits) { return .int(number) }
+    if digits.utf8.dropFirst().allSatisfy(ASCII.isDigit) { return .number(String(digits)) }
+    return word(Double(token).map { "\($0)" } ?? token)
   }
 
   private mutating func token(from start: Int) -> String {
@@ -115,5 +145,8 @@ extension JSON {
   /// A string without its quotes, or any other value as JSON.
   var text: String { stringValue ?? serialized() }
 
-  var elements: [JSON]? { if case .array(let elements) = self { elements } else { nil } }
+  /// The elements of an array or of an EDN set.
+  var elements: [JSON]? {
+    if case .array(let elements) = self["#set"] ?? self { elements } else { nil }
+  }
 }

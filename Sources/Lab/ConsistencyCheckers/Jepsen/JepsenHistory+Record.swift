@@ -18,6 +18,9 @@ extension JepsenHistory {
       case ("g-set", _), ("fifo-queue", _): hasNumbers ? value : .int(elements.number(of: value))
       case (_, .array), (_, .object): .string(value.serialized())
       case (_, .number(let digits)) where Int(digits) == nil: .string(digits)
+      // A string must differ from the collection or the number with the same text.
+      case ("cas-register", .string(let text)) where (try? JSON(parsing: text)) != nil:
+        .string(value.serialized())
       default: value
       }
     }
@@ -43,7 +46,7 @@ extension JepsenHistory {
   private func model(of calls: [Call]) throws(EngineError) -> String {
     let functions = Set(self.calls.map(\.function))
     let reads = calls.filter { $0.function == "read" && $0.type == "ok" }.map(\.result)
-    let hasBalances = reads.contains { if case .object = $0 { true } else { false } }
+    let hasBalances = reads.contains { if case .object = $0 { $0.elements == nil } else { false } }
     let hasSets = reads.contains { $0.elements != nil }
     let models: [(name: String, functions: Set<String>, fits: Bool)] = [
       ("bank", ["read", "transfer"], functions.contains("transfer") || hasBalances),
@@ -70,7 +73,7 @@ extension JepsenHistory {
   private func withKeys() -> [Call] {
     let isIndependent = calls.allSatisfy { call in
       let value = call.type == "ok" && call.argument == .null ? call.result : call.argument
-      guard let pair = value.elements else { return value == .null && call.type != "ok" }
+      guard case .array(let pair) = value else { return value == .null && call.type != "ok" }
       return pair.count == 2 && (call.function != "cas" || pair[1].elements != nil)
     }
     guard isIndependent else { return calls }

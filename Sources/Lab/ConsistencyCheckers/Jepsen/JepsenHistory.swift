@@ -29,7 +29,7 @@ struct JepsenHistory {
   init?(_ bytes: [UInt8]) throws(EngineError) {
     guard let values = try Self.values(in: bytes) else { return nil }
     var open: [String: [Int]] = [:]
-    for (time, event) in values.flatMap({ $0.elements ?? [$0] }).enumerated() {
+    for (time, event) in values.flatMap({ $0.elements ?? [$0] }).map(\.canonical).enumerated() {
       guard let type = event["type"]?.stringValue, ["invoke", "ok", "fail", "info"].contains(type)
       else { throw .history("event \(time + 1) has no type (invoke, ok, fail or info)") }
       let (process, value) = (event["process"] ?? .null, event["value"] ?? .null)
