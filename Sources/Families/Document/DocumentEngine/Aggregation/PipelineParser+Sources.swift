@@ -48,7 +48,7 @@ extension PipelineParser {
       options: PlanOptions(limit: max(1, limit ?? .max)))
     if !context.parsesStoredDefinition { try query.filter.checkIsPlain(allowsText: true) }
     if !sort.isEmpty, !query.plan.needsSort { used += 1 }
-    let first = try build(Array(stages[used...]), into: results)
+    let first = try query.checkingOrder(sort, try build(Array(stages[used...]), into: results))
     if let command { query.trace(command, filter) }
     return (DocumentStream(try query.producer(), first, results), query)
   }

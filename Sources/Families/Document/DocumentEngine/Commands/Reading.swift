@@ -73,6 +73,7 @@ enum Reading {
       next = try sorting(sort, limit: limit == 0 ? .max : limit.saturatingAdd(skip), context, next)
     } else if !sort.isEmpty, sort["$natural"] == nil {
       _ = try SortPattern(sort)
+      next = try query.checkingOrder(sort, next)
     }
     query.trace(command, filter)
     return (DocumentStream(try query.producer(), next, results), query)

@@ -104,6 +104,7 @@ struct OrderedScan {
     for isDescending in order.passes where wantsMore {
       frame.slots[counter] = .integer(0)
       var lastKey: [UInt8]?
+      var lastNode: UInt32?
       try forEach(in: keys, of: entries, isDescending: isDescending, frame) {
         (entry) throws(EngineError) in
         if case .integer(let count) = frame.slots[counter], count >= wanted,
@@ -111,12 +112,26 @@ struct OrderedScan {
         {
           return false
         }
-        lastKey = entry.key
+        assert(
+          lastNode.map { isInOrder($0, entry.number, isDescending: isDescending, store) } ?? true,
+          "an index scan is out of order")
+        (lastKey, lastNode) = (entry.key, entry.number)
         wantsMore = try take(entry.number)
         return wantsMore
       }
     }
     return wantsMore
+  }
+
+  /// Whether ORDER BY can put the first node before the second.
+  private func isInOrder(_ first: UInt32, _ second: UInt32, isDescending: Bool, _ store: GraphStore)
+    -> Bool
+  {
+    let values = [first, second].map {
+      store.nodeProperties[Int($0)].find(store.indexes[index].keys[0])?.pointee.value ?? .null
+    }
+    let order = GraphValue.compare(values[0], values[1])
+    return order == 0 || (order > 0) == isDescending
   }
 
   /// Visits the nodes in the order of ORDER BY, where null is the greatest value. Nodes without the

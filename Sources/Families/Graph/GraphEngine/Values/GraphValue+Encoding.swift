@@ -21,7 +21,8 @@ extension GraphValue {
       let rounded = Double(value)
       OrderedEncoding.append(rounded, to: &bytes)
       // What the double has lost, so that large integers stay apart.
-      let back = Int64(exactly: rounded) ?? .max
+      // The largest integers round to 2^63, which wraps to `min`.
+      let back = Int64(exactly: rounded) ?? .min
       OrderedEncoding.append(value &- back, to: &bytes)
     case .float(let value):
       if value.isNaN { return bytes.append(Tag.notANumber.rawValue) }
