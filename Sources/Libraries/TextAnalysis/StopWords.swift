@@ -10,6 +10,13 @@ public enum StopWords {
     Set((others[name] ?? "").split(whereSeparator: \.isWhitespace).map { Array($0.utf8) })
   }
 
+  /// Lucene's list for English, which is shorter than Snowball's.
+  public static let luceneEnglish = Set(
+    """
+    a an and are as at be but by for if in into is it no not of on or such that the their then there
+    these they this to was will with
+    """.split(whereSeparator: \.isWhitespace).map { Array($0.utf8) })
+
   private static let others: [String: String] = [
     "arabic": "من في على و فى يا عن مع ان هو هذا والتى كما لها منذ وقد ولا هناك وقال وكان قال",
     "bulgarian": """

@@ -23,7 +23,25 @@ struct FullTextAnalyzer: Sendable {
         { $0.split(whereSeparator: ASCII.isSpace).enumerated().map { (Array($1), $0) } }
       },
     ]
-    + Language.allCases.map { words($0.rawValue, "stemmed words, without stop words", $0) }
+    + Language.allCases.map { language in
+      let summary = "stemmed words, without stop words"
+      return language == .english
+        ? FullTextAnalyzer(name: language.rawValue, summary: summary, make: english)
+        : words(language.rawValue, summary, language)
+    }
+
+  /// As Lucene's `EnglishAnalyzer`, which Neo4j uses.
+  @Sendable
+  private static func english() -> ([UInt8]) -> [Term] {
+    let words = TextAnalyzer(language: nil)
+    return { text in
+      words.terms(in: text.span).compactMap { term in
+        let word = PorterStemmer.withoutPossessive(term.bytes)
+        guard !StopWords.luceneEnglish.contains(word) else { return nil }
+        return (PorterStemmer.stem(of: word), term.position)
+      }
+    }
+  }
 
   static func named(_ name: String) -> FullTextAnalyzer? {
     let name = Language(named: name)?.rawValue ?? name

@@ -90,7 +90,8 @@ enum BuiltInAnalyzers {
       "italian":
         "elision:c,l,all,dall,dell,nell,sull,coll,pell,gl,agl,dagl,degl,negl,sugl,un,m,t,s,v,d "
         + "lowercase stop stem:light_italian",
-      "persian": "lowercase decimal_digit arabic_normalization persian_normalization stop",
+      "persian":
+        "lowercase decimal_digit arabic_normalization persian_normalization stop stem:persian",
       "portuguese": "lowercase stop stem:light_portuguese",
       "sorani": "sorani_normalization lowercase decimal_digit stop stem:sorani",
       "spanish": "lowercase stop stem:light_spanish", "thai": "lowercase decimal_digit stop",

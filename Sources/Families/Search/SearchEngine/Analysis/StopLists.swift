@@ -2,9 +2,6 @@ import EngineAPI
 import TextAnalysis
 
 /// The named lists of stop words, such as `_english_`.
-///
-/// The lists here have the words that Elasticsearch removes. Those of the other languages come from
-/// ``StopWords`` and are shorter than Elasticsearch's.
 enum StopLists {
   /// Reads `stopwords`, a list of words and names of lists.
   static func words(_ options: Options, default standard: String, caseOption: String)
@@ -19,20 +16,17 @@ enum StopLists {
     guard item.count > 2, item.hasPrefix("_"), item.hasSuffix("_") else {
       return [Array(item.utf8)]
     }
-    let name = item == "_brazilian_" ? "portuguese" : String(item.dropFirst().dropLast())
-    if let list = lists[name] {
-      return list.split(whereSeparator: \.isWhitespace).map { Array($0.utf8) }
+    let name = String(item.dropFirst().dropLast())
+    let english = Array(StopWords.luceneEnglish)
+    if name == "english" { return english }
+    if name == "cjk" {
+      return english.filter { $0 != Array("an".utf8) } + ["s", "t", "www"].map { Array($0.utf8) }
     }
-    return Array(Language(named: name).map(StopWords.of) ?? StopWords.named(name))
+    guard let list = lists[name] ?? moreLists[name] else { return [] }
+    return list.utf8.split(whereSeparator: ASCII.isSpace).map(Array.init)
   }
 
-  private static let english = """
-    a and are as at be but by for if in into is it no not of on or such that the their then there
-    these they this to was will with
-    """
-
   private static let lists = [
-    "english": english + " an", "cjk": english + " s t www",
     "german": """
     aber alle allem allen aller alles als also am an ander andere anderem anderen anderer anderes
     anderm andern anderr anders auch auf aus bei bin bis bist da damit dann das dasselbe dazu daß

@@ -1,4 +1,5 @@
 import EngineAPI
+import TextAnalysis
 
 /// Elasticsearch's token filters that change or remove single tokens.
 enum TokenFilters {
@@ -70,7 +71,7 @@ enum TokenFilters {
     .expanding { token, _, add in
       var bytes = token.bytes
       if token.type == "<ACRONYM>" { bytes.removeAll { $0 == 0x2E } }
-      if token.type == "<APOSTROPHE>" { bytes = Stemmers.withoutPossessive(bytes) }
+      if token.type == "<APOSTROPHE>" { bytes = PorterStemmer.withoutPossessive(bytes) }
       _ = add(token.with(bytes))
     }
   }

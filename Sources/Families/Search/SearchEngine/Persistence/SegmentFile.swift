@@ -11,7 +11,7 @@ import Storage
 enum SegmentFile {
   /// The version changes whenever a release analyzes text differently, so that documents are
   /// indexed again with the terms that its queries look for.
-  static let format = CheckpointFormat(name: "segments", magic: "LOUPESS3")
+  static let format = CheckpointFormat(name: "segments", magic: "LOUPESS4")
 
   /// Segments of an index, and the documents that they need.
   struct Entry {

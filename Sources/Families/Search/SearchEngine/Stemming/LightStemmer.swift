@@ -141,7 +141,7 @@ struct LightStemmer: Sendable {
       folding("aäàáâ oöòóô iïìíî uüùúû"), endings("5 ern 4 em en er es 3 e " + afterConsonant("s")),
       endings("5 est 4 er en " + afterConsonant("st"))),
     "minimal_german": LightStemmer(
-      longer(than: 4, folding("aä oö uü"), endings("6 nnen>n 5 en se es er 0 n e s r"))),
+      longer(than: 4, folding("aä oö uü"), endings("6 nen 5 en se es er 0 n e s r"))),
     "light_spanish": LightStemmer(
       longer(than: 4, folding(vowels), endings("o a e eses>es ces>z os as es"))),
     "light_italian": LightStemmer(
@@ -159,6 +159,9 @@ struct LightStemmer: Sendable {
           7 inha>inho iaca>iaco eira>eiro 6 osa>oso ica>ico ida>ido ada>ado iva>ivo ama>amo ona>ão
           ora>or esa>ês na>no
           """), endings("4 e a o"), folding(vowels + " aã oõ cç"))),
+    "persian": LightStemmer(
+      endings("3 ات"), endings("3 ان"), endings("5 ترين"), endings("3 تر"), endings("3 يي"),
+      endings("2 ي"), endings("3 ها"), endings("2 \u{200C}")),
     "light_swedish": LightStemmer(
       endings("4 s"),
       endings(

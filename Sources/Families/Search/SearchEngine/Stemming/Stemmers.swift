@@ -53,7 +53,7 @@ enum Stemmers {
 
   /// A stemmer by its name in the `stemmer` filter.
   static func filter(_ name: String) throws(SearchFault) -> TokenFilter {
-    if name == "possessive_english" { return .each(withoutPossessive) }
+    if name == "possessive_english" { return .each(PorterStemmer.withoutPossessive) }
     if let light = LightStemmer.all[name] { return .each(skipsKeywords: true, light.stem) }
     if let stem = LanguageStemmers.named(name) { return .each(skipsKeywords: true, stem) }
     var algorithm =
@@ -64,25 +64,14 @@ enum Stemmers {
       let language = String(name.split(separator: "_").last ?? "")
       algorithm = ["kstem": "english", "galician": "portuguese"][language] ?? language
     }
-    guard let stem = snowball(algorithm) else {
+    guard let stem = algorithm == "porter" ? PorterStemmer.stem(of:) : snowball(algorithm) else {
       throw .illegalArgument("Invalid stemmer class specified: \(name)")
     }
-    guard algorithm == "porter" else { return .each(skipsKeywords: true, stem) }
-    // Lucene's own Porter stemmer leaves short words as they are.
-    return .each(skipsKeywords: true) { $0.utf16Count < 3 ? $0 : stem($0) }
+    return .each(skipsKeywords: true, stem)
   }
 
   private static func snowball(_ algorithm: String) -> Stem? {
-    Stemmer(algorithm: algorithm).map { stemmer in { stemmer.stem(of: $0) } }
-  }
-
-  static func withoutPossessive(_ word: [UInt8]) -> [UInt8] {
-    guard word.last.map({ $0 | 0x20 }) == 0x73 else { return word }
-    for mark in ["'", "’", "＇"]
-    where word.dropLast().suffix(mark.utf8.count).elementsEqual(mark.utf8) {
-      return word.dropLast(mark.utf8.count + 1)
-    }
-    return word
+    Stemmer(algorithm: algorithm).map { SnowballRevisions.revised($0.stem, algorithm) }
   }
 
   /// Rules such as `mice, mouse => mouse`. Their results are keywords.
