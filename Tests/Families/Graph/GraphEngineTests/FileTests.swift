@@ -60,8 +60,20 @@ import Testing
   }
 
   @Test(arguments: [
+    "LOAD CSV FROM 'https://example.org/a.csv' AS r RETURN r;",
+    "LOAD CSV FROM 's3://bucket/a.csv' AS r RETURN r;",
+    "CALL apoc.load.json('HTTP://example.org/a.json');",
+  ])
+  func `a remote URL is refused`(query: String) throws {
+    let database = try GraphDatabase(
+      Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
+    let error = #expect(throws: EngineError.self) { try Rows.sorted(query, in: database) }
+    #expect(error?.message.hasSuffix("URLs is not supported") == true)
+  }
+
+  @Test(arguments: [
     ("LOAD CSV FROM 'file:///a.csv' AS r RETURN r;", ["a.csv"]),
-    ("LOAD CSV FROM 'https://example.org/x/a.csv?raw=1' AS r RETURN r;", ["a.csv"]),
+    ("LOAD CSV FROM 'https://example.org/x/a.csv?raw=1' AS r RETURN r;", []),
     ("WITH 'b.json' AS f CALL apoc.load.json(f) YIELD value RETURN value;", ["b.json"]),
     ("WITH 'b' AS f CALL { WITH f LOAD CSV FROM f + '.csv' AS r RETURN r } RETURN r;", ["b.csv"]),
     (

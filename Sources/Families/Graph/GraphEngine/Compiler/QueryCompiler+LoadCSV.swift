@@ -18,7 +18,7 @@ extension QueryCompiler {
       let url = try address.evaluate(frame)
       let file = Self.doublingEscapedQuotes(
         try frame.context.files.content(of: url), load.separator)
-      let path = GraphValue.text("/" + StatementFiles.path(of: ValueText.plain(url)))
+      let path = try GraphValue.text("/" + StatementFiles.path(of: ValueText.plain(url)))
       var reader = CSVReader(file, CSVDialect(delimiter: load.separator))
       let names = load.hasHeaders ? reader.names() : []
       var lineNumber: Int64 = load.hasHeaders ? 1 : 0

@@ -31,16 +31,18 @@ struct StatementFiles {
   }
 
   /// The path that an address stands for: `file:///people.csv` is `people.csv` in this folder, as
-  /// Neo4j has a folder for them. Nothing is fetched from the net: of an address there, the file
-  /// that has its name is meant.
-  static func path(of address: String) -> String {
-    if address.hasPrefix("file:") {
+  /// Neo4j has a folder for them.
+  /// - Throws: for any other URL, because an engine does not use the network.
+  static func path(of address: String) throws(EngineError) -> String {
+    if address.prefix(5).lowercased() == "file:" {
       let path = address.dropFirst(5).drop { $0 == "/" }
       return path.isEmpty ? address : String(path)
     }
-    guard address.hasPrefix("http://") || address.hasPrefix("https://") else { return address }
-    let path = address.prefix { $0 != "?" && $0 != "#" }
-    return path.split(separator: "/").last.map(String.init) ?? address
+    let scheme = address.prefix { $0.isLetter || $0.isNumber }
+    guard address[scheme.endIndex...].hasPrefix("://") else { return address }
+    throw EngineError(
+      "ExternalResourceFailed", .unsupported, "loading from \(scheme):// URLs is not supported",
+      hint: "Download the file into the current folder, and load it as 'file:///NAME'.")
   }
 
   func content(of address: GraphValue) throws(EngineError) -> [UInt8] {
@@ -48,7 +50,7 @@ struct StatementFiles {
       throw .type("A file URL must be a String, not \(address.typeNameWithArticle)")
     }
     if let only { return only }
-    let path = Self.path(of: String(decoding: text, as: UTF8.self))
+    let path = try Self.path(of: String(decoding: text, as: UTF8.self))
     guard let file = files.first(where: { $0.name == path }) else {
       throw EngineError(
         "ExternalResourceFailed", .unsupported, "cannot open the file: \(path)",
@@ -130,9 +132,9 @@ struct FileFinder {
     // A replay has the files already, and looks for none: so nothing may be drawn for this.
     guard address.freeVariables.isEmpty,
       case .text(let text)? = try? session.value(
-        of: address, session.parameters, random: SeededRandom(seed: 0))
+        of: address, session.parameters, random: SeededRandom(seed: 0)),
+      let path = try? StatementFiles.path(of: String(decoding: text, as: UTF8.self))
     else { return }
-    let path = StatementFiles.path(of: String(decoding: text, as: UTF8.self))
     if !paths.contains(path) { paths.append(path) }
   }
 }

@@ -46,7 +46,7 @@ struct XMLElement {
 
   /// Lines without the blanks around them.
   private static func trimmed(_ text: String) -> String {
-    text.split(separator: "\n").map { line in
+    text.split(whereSeparator: \.isNewline).map { line in
       String(
         decoding: Texts.trim(Array(line.utf8), left: true, right: true), as: UTF8.self)
     }.filter { !$0.isEmpty }.joined(separator: " ")

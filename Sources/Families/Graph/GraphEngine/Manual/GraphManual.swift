@@ -62,8 +62,7 @@ enum GraphManual {
       "LOAD CSV", group: "reading",
       syntax: "[WITH HEADERS] FROM 'file:///people.csv' AS row [FIELDTERMINATOR ';']",
       summary:
-        "Returns one row per line of a file in the current folder. For a web URL, it reads the "
-        + "local file with the same name."),
+        "Returns one row per line of a file in the current folder. Web URLs are not supported."),
   ]
 
   private static let writing: [ManualPage] = [

@@ -27,7 +27,7 @@ extension GraphSession: ImportExportSupport {
           "\\copy LOAD CSV WITH HEADERS FROM 'people.csv' AS row CREATE (:Person {name: row.name})"
       )
     }
-    let name = StatementFiles.path(of: String(word(from + 1).dropFirst().dropLast()))
+    let name = try StatementFiles.path(of: String(word(from + 1).dropFirst().dropLast()))
     var statement = text
     while let last = statement.last, last.isWhitespace || last == ";" { statement.removeLast() }
     return FileTransfer(.intoSession, path: name, statement: statement + ";")
