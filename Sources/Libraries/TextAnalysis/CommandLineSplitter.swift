@@ -52,6 +52,7 @@ public struct CommandLineSplitter {
         UInt8(ascii: "[") where beginsValue(bytes, start):
         takeJSON(into: &bytes)
       case UInt8(ascii: "\\") where escapes == .shell && scanner.offset + 1 < scanner.bytes.count:
+        if scanner.peek(1) == 0x0D, scanner.peek(2) == 0x0A { scanner.advance() }
         if scanner.peek(1) != 0x0A { bytes.append(scanner.peek(1)) }
         scanner.advance(by: 2)
       case UInt8(ascii: "{"), UInt8(ascii: "["), UInt8(ascii: "\\"):

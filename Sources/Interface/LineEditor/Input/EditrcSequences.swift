@@ -5,7 +5,7 @@ enum EditrcSequences {
   /// - Returns: the keys that start with an escape, as bytes.
   static func bound(in text: String) -> Set<[UInt8]> {
     var found: Set<[UInt8]> = []
-    for line in text.split(separator: "\n") {
+    for line in text.split(whereSeparator: \.isNewline) {
       let words = line.split { $0 == " " || $0 == "\t" }.map(String.init)
       guard let bind = words.firstIndex(where: { $0 == "bind" || $0.hasSuffix(":bind") }) else {
         continue

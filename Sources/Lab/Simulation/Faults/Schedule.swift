@@ -44,7 +44,7 @@ package struct Schedule: Shrinkable, Equatable, Sendable {
 
   /// - Throws: `usage`, with the line.
   package init(parsing text: String) throws(EngineError) {
-    let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+    let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     guard lines.first.map({ $0.hasPrefix(Self.heading) }) == true else {
       throw .cluster("a schedule must begin with '\(Self.heading)'")
     }

@@ -152,7 +152,7 @@ extension ClusterSchedule {
   static func parse(_ text: String, among families: [Family], _ budget: StatementBudget)
     throws(EngineError) -> (ClusterSchedule, any ShakeTarget)?
   {
-    var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+    var lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     guard let index = lines.firstIndex(where: { $0.hasPrefix(subjectPrefix) }) else { return nil }
     guard !lines.contains(where: { $0.hasPrefix("protocol") || $0.hasPrefix("nodes") }) else {
       throw .cluster(

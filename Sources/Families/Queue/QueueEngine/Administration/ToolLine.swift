@@ -49,7 +49,7 @@ enum ToolLine {
       let byte = text[index]
       index += 1
       if byte == UInt8(ascii: "\\"), quote != UInt8(ascii: "'") {
-        index += 1
+        index += text[index...].starts(with: "\r\n".utf8) ? 2 : 1
       } else if let open = quote {
         if byte == open { quote = nil }
       } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
@@ -64,9 +64,10 @@ enum ToolLine {
   /// The line with blanks in place of each `\` at an end.
   static func joined(_ line: [UInt8]) -> [UInt8] {
     var line = line
-    for index in line.indices.dropLast()
-    where line[index] == UInt8(ascii: "\\") && line[index + 1] == 0x0A {
-      (line[index], line[index + 1]) = (0x20, 0x20)
+    for index in line.indices where line[index] == UInt8(ascii: "\\") {
+      let end = line[(index + 1)...].starts(with: "\r\n".utf8) ? index + 2 : index + 1
+      guard end < line.count, line[end] == 0x0A else { continue }
+      line.replaceSubrange(index...end, with: repeatElement(0x20, count: end - index + 1))
     }
     return line
   }

@@ -124,7 +124,7 @@ struct ConsoleExtent {
     while place < text.count {
       let byte = text[place]
       if byte == UInt8(ascii: "\\"), quote != UInt8(ascii: "'") {
-        place += 1
+        place += text[(place + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
       } else if let open = quote {
         if byte == open { quote = nil }
       } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {

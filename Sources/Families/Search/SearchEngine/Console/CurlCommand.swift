@@ -112,6 +112,7 @@ enum CurlCommand {
         quote = byte
         word = word ?? []
       } else if byte == UInt8(ascii: "\\"), index < text.count {
+        if text[index...].starts(with: "\r\n".utf8) { index += 1 }
         if text[index] != 0x0A { word = (word ?? []) + [text[index]] }
         index += 1
       } else if "|<>;".utf8.contains(byte) || byte == UInt8(ascii: "&") && word == nil {

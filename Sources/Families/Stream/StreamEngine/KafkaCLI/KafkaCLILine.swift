@@ -52,7 +52,7 @@ struct KafkaCLILine {
     let end = Self.endOfCommand(text[...])
     var words = try WordSplitter.words(of: Array(text[..<end]))
     var input = text[end...].split(separator: 0x0A, omittingEmptySubsequences: false)
-      .map { Array($0) }
+      .map { Array($0.withoutCarriageReturn) }
     if let pipe = words.lastIndex(where: { $0.text == "|" && !$0.isQuoted }) {
       input = try Self.output(of: words[..<pipe])
       words.removeSubrange(...pipe)
@@ -179,7 +179,7 @@ struct KafkaCLILine {
     var place = text.startIndex
     while place < text.endIndex {
       if text[place] == UInt8(ascii: "\\") {
-        place += 1
+        place += text[(place + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
       } else if text[place] == 0x0A {
         return place + 1
       }
@@ -187,4 +187,9 @@ struct KafkaCLILine {
     }
     return text.endIndex
   }
+}
+
+extension ArraySlice<UInt8> {
+  /// A line without the CR of a Windows line ending.
+  var withoutCarriageReturn: ArraySlice<UInt8> { last == 0x0D ? dropLast() : self }
 }

@@ -86,7 +86,7 @@ enum StatementScanner {
     while place < text.count {
       switch text[place] {
       case 0x0A: return place + 1
-      case UInt8(ascii: "\\"): place += 1
+      case UInt8(ascii: "\\"): place += text[(place + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
       case UInt8(ascii: "'"), UInt8(ascii: "\""):
         let quote = text[place]
         place += 1
@@ -131,7 +131,7 @@ enum StatementScanner {
     while place < text.count {
       let end = text[place...].firstIndex(of: 0x0A) ?? text.count
       guard end < text.count || isAtEnd else { return nil }
-      let line = text[place..<end]
+      let line = text[place..<end].withoutCarriageReturn
       if let mark {
         if line.elementsEqual(mark) { return min(end + 1, text.count) }
       } else if line.isEmpty {

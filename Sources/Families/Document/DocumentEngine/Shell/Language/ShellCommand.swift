@@ -21,11 +21,10 @@ enum ShellCommand: Equatable {
     guard text.count - start < 400, start < text.count,
       "ius".utf8.contains(text[start])
     else { return nil }
-    let words = String(decoding: text[start...], as: UTF8.self).split {
-      $0 == " " || $0 == "\n" || $0 == "\t" || $0 == "\r" || $0 == ";"
-    }
+    let words = text[start...].split { ASCII.isSpace($0) || $0 == UInt8(ascii: ";") }
+      .map { String(decoding: $0, as: UTF8.self) }
     switch (words.first, words.count) {
-    case ("use", 2): self = .use(String(words[1]))
+    case ("use", 2): self = .use(words[1])
     case ("show", 2), ("show", 3): self = .show(words.dropFirst().joined(separator: " "))
     case ("it", 1): self = .more
     default: return nil
