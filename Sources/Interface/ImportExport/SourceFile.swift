@@ -74,11 +74,12 @@ public final class SourceFile {
   }
 
   /// The first bytes of a source, and whether more may follow.
-  static func head(of source: any InputSource) throws(EngineError) -> (bytes: [UInt8], isCut: Bool)
+  static func head(of source: any InputSource, sizeBytes: Int = DialectGuess.sampleSizeBytes)
+    throws(EngineError) -> (bytes: [UInt8], isCut: Bool)
   {
     var bytes: [UInt8] = []
     var piece = [UInt8](repeating: 0, count: 64 << 10)
-    while bytes.count < DialectGuess.sampleSizeBytes {
+    while bytes.count < sizeBytes {
       let count = piece.withUnsafeMutableBytes { source.read(into: $0) }
       if count == 0 {
         if let failure = source.failure { throw failure }

@@ -88,8 +88,9 @@ public final class TableFile {
           ? .documents(member: member, encoding) : .json(names: [], member: member, encoding)
         layout = Layout()
       } else {
-        let sample = try SourceFile.head(of: decoded(encoding))
-        let guess = DialectGuess(sample.bytes, isCut: sample.isCut, options)
+        let guess = try DialectGuess(options, source.budget) { () throws(EngineError) in
+          try decoded(encoding)
+        }
         way = .delimited(guess.dialect, encoding)
         layout = Layout(guess.records, options)
       }

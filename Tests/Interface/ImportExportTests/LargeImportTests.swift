@@ -10,6 +10,26 @@ import Testing
     return bytes
   }
 
+  private static let long = String(repeating: "y", count: 300_000)
+  private static let filler = String(
+    repeating: "1\t\(String(repeating: "x", count: 99))\n", count: 3000)
+
+  /// Each file has a row that ends after the first 256 KiB.
+  @Test(arguments: 0..<5)
+  func `the form of a file does not depend on its first bytes`(index: Int) {
+    let (file, query, expected) = [
+      ("\(Self.long)1;b\n1;2\n", "sum(b)", "2"), ("a;b\n\"\(Self.long)\";2\nx;3\n", "sum(b)", "5"),
+      ("\(Self.long),2\n\(Self.long),3\n", "sum(column2)", "5"),
+      ("a\tb\n2\t\\N\n\(Self.filler)3\tC:\\dir\n", "min(b)", "C:\\\\dir"),
+      ("a\tb\n2\tp\\tq\n\(Self.filler)3\t\\N\n", "min(length(b))", "3"),
+    ][index]
+    let stage = ImportStage()
+    stage.files.contents["t.csv"] = Array(file.utf8)
+    let report = stage.reply("sql\n\\import t.csv")
+    #expect(
+      stage.reply("SELECT \(query) AS r FROM t;") == "r\n" + expected, "\(report.prefix(200))")
+  }
+
   static let families = [
     ("sql", "select count(*) from big", "select count(*) from before"),
     ("kv", "EXISTS big:7", "EXISTS before:1"),

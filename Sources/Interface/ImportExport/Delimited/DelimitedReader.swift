@@ -102,9 +102,13 @@ final class DelimitedReader {
       let field = buffer.withUnsafeBufferPointer {
         csv.field(in: UnsafeBufferPointer(rebasing: $0[..<end]), from: place, scratch: &scratch)
       }
+      if field.isQuoted, field.range.count > Self.cellSizeBytesMax {
+        throw .file(
+          line: line, "a quoted cell is longer than 64 MiB, or its quote is never closed")
+      }
       if field.end < end { return field }
       if let failure = source.failure { throw failure }
-      if field.isUnterminated, isAtEnd || field.range.count > Self.cellSizeBytesMax {
+      if field.isUnterminated, isAtEnd {
         throw .file(
           line: line, "a quote is opened and never closed",
           hint: "To start a cell with a literal quote, write three quotes: \"\"\".")

@@ -4,16 +4,41 @@ import EngineAPI
 ///
 /// The separator is the one that gives the most rows the same number of cells.
 struct DialectGuess {
-  /// As much of a file is looked at.
+  /// The size of the sample, which grows until it has `recordCountMin` whole rows.
   static let sampleSizeBytes = 256 << 10
+  private static let sampleSizeBytesMax = 64 << 20
+  private static let recordCountMin = 20
   static let recordCountMax = 1000
 
   var dialect = Dialect()
   /// The rows of the sample as the dialect reads them; the last one is left out if it was cut.
   var records: [Record] = []
 
-  /// - Parameter isCut: the file goes on behind the sample.
-  init(_ sample: [UInt8], isCut: Bool, _ options: ImportOptions) {
+  /// - Parameter open: opens the file's text at its beginning.
+  init(_ options: ImportOptions, _ budget: StatementBudget, open: SourceFile.Opening)
+    throws(EngineError)
+  {
+    var sizeBytes = Self.sampleSizeBytes
+    while true {
+      try budget.checkLimits(taking: 4 * sizeBytes)
+      let (sample, isCut) = try SourceFile.head(of: try open(), sizeBytes: sizeBytes)
+      findSeparator(sample, isCut, options)
+      if dialect.separator == 9 {
+        dialect.hasBackslashes = try Self.hasBackslashes(try open(), budget)
+      }
+      readRecords(sample, isCut)
+      if !isCut || records.count >= Self.recordCountMin { return }
+      guard sizeBytes < Self.sampleSizeBytesMax else {
+        guard records.isEmpty else { return }
+        throw .file(line: 1, "the row is longer than 64 MiB, or has a quote that is never closed")
+      }
+      sizeBytes *= 4
+    }
+  }
+
+  /// - Parameter isCut: the file continues after the sample.
+  private mutating func findSeparator(_ sample: [UInt8], _ isCut: Bool, _ options: ImportOptions) {
+    dialect = Dialect()
     dialect.lineEnd = Self.lineEnd(of: sample)
     dialect.separator = readSeparatorLine(sample)
     switch options.separator {
@@ -22,7 +47,9 @@ struct DialectGuess {
     case nil where dialect.hasSeparatorLine: break
     case nil: dialect.separator = Self.separator(sample, isCut, dialect)
     }
-    if dialect.separator == 9 { dialect.hasBackslashes = Self.hasBackslashes(sample) }
+  }
+
+  private mutating func readRecords(_ sample: [UInt8], _ isCut: Bool) {
     let (records, unquotedCount, quotedCount) = Self.read(sample, isCut, dialect)
     self.records = records
     if unquotedCount == 0, quotedCount > 0 {
@@ -53,10 +80,11 @@ struct DialectGuess {
     var records: [Record] = []
     var record = Record()
     // An open quote ends the sample; reading the file tells of it.
-    while records.count < recordCountMax, (try? reader.next(&record)) == true {
-      records.append(record)
+    var isAtEnd = false
+    while !isAtEnd, records.count < recordCountMax, let isRow = try? reader.next(&record) {
+      if isRow { records.append(record) } else { isAtEnd = true }
     }
-    if isCut, records.count > 1, records.count < recordCountMax { records.removeLast() }
+    if isCut, isAtEnd { _ = records.popLast() }
     return (records, reader.unquotedCount, reader.quotedCount)
   }
 
@@ -84,30 +112,31 @@ struct DialectGuess {
 
   /// Whether backslashes are written as databases do it: no quotes, no backslash that means
   /// nothing, and one at least that can't be part of a path.
-  private static func hasBackslashes(_ sample: [UInt8]) -> Bool {
-    guard sample.contains(UInt8(ascii: "\\")), !sample.contains(UInt8(ascii: "\"")) else {
-      return false
-    }
-    var isProven = false
-    var place = 0
-    while place + 1 < sample.count {
-      if sample[place] == UInt8(ascii: "\\") {
-        place += 1
-        let letter = sample[place]
-        if letter == UInt8(ascii: "\\") || letter == UInt8(ascii: "N") && isAlone(place, sample) {
-          isProven = true
-        } else if !DelimitedReader.escapes.contains(where: { $0.letter == letter }) {
-          return false
+  private static func hasBackslashes(_ source: any InputSource, _ budget: StatementBudget)
+    throws(EngineError) -> Bool
+  {
+    let backslash = UInt8(ascii: "\\")
+    var piece = [UInt8](repeating: 0, count: 64 << 10)
+    var (isProven, isEscaped, startsCell, mayBeNull) = (false, false, true, false)
+    while true {
+      try budget.checkLimits()
+      let count = piece.withUnsafeMutableBytes { source.read(into: $0) }
+      guard count > 0 else { return isProven || mayBeNull }
+      for byte in piece[..<count] {
+        if byte == UInt8(ascii: "\"") || mayBeNull && byte >= 0x20 { return false }
+        if mayBeNull { (isProven, mayBeNull) = (true, false) }
+        if isEscaped {
+          mayBeNull = byte == UInt8(ascii: "N") && startsCell
+          guard mayBeNull || DelimitedReader.escapes.contains(where: { $0.letter == byte }) else {
+            return false
+          }
+          (isProven, isEscaped, startsCell) = (isProven || byte == backslash, false, false)
+        } else if byte == backslash {
+          isEscaped = true
+        } else {
+          startsCell = byte < 0x20
         }
       }
-      place += 1
     }
-    return isProven
-  }
-
-  /// Whether a letter and the backslash before it are a whole cell.
-  private static func isAlone(_ place: Int, _ sample: [UInt8]) -> Bool {
-    let startsCell = place < 2 || sample[place - 2] < 0x20
-    return startsCell && (place + 1 == sample.count || sample[place + 1] < 0x20)
   }
 }

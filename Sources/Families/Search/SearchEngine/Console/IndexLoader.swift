@@ -3,8 +3,8 @@ import EngineAPI
 
 /// Sends the rows of a file to `_import`, which writes all documents of a request or none.
 ///
-/// A new index gets a table batch by batch, and is deleted if the import fails. Everything else is
-/// sent as one request.
+/// A new index gets a table of scalar values batch by batch, and is deleted if the import fails.
+/// Everything else is sent as one request.
 final class IndexLoader: DetailedLoader {
   let target: String
   let columns: [TableShape.Column]
@@ -93,7 +93,8 @@ final class IndexLoader: DetailedLoader {
         add(row, of: batch)
       }
     }
-    guard isNew, !table.holdsDocuments else { return [] }
+    // The fields inside JSON values get their types from all documents of one request.
+    guard isNew, !columns.contains(where: { $0.type == .json }) else { return [] }
     defer { body = [] }
     return [request]
   }

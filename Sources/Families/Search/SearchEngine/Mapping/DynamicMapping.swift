@@ -6,6 +6,8 @@ struct DynamicMapping {
   private static let slashFormat = "yyyy/MM/dd HH:mm:ss||yyyy/MM/dd||epoch_millis"
 
   private let mapping: Mapping
+  /// See ``WriteOptions/doubleFields``.
+  private let doubleFields: Set<String>
   /// The new fields and objects by their full names, in the order in which they were found.
   private var found: [JSON.Member] = []
   private var positions: [String: Int] = [:]
@@ -17,10 +19,12 @@ struct DynamicMapping {
   }
 
   /// - Returns: the mapping to merge; nil if the document has no new field.
-  static func additions(for source: JSON, to mapping: Mapping) throws(SearchFault) -> JSON? {
+  static func additions(for source: JSON, to mapping: Mapping, _ doubleFields: Set<String>)
+    throws(SearchFault) -> JSON?
+  {
     // Most documents bring nothing new.
     if source.members.allSatisfy({ mapping.field($0.name)?.isSettled ?? false }) { return nil }
-    var reader = DynamicMapping(mapping)
+    var reader = DynamicMapping(mapping, doubleFields)
     guard let root = mapping.objects[""], root.isEnabled else { return nil }
     try reader.read(source, path: "", root.dynamic)
     var additions = JSON.object([])
@@ -29,7 +33,9 @@ struct DynamicMapping {
     return additions.members.isEmpty ? nil : additions
   }
 
-  private init(_ mapping: Mapping) { self.mapping = mapping }
+  private init(_ mapping: Mapping, _ doubleFields: Set<String>) {
+    (self.mapping, self.doubleFields) = (mapping, doubleFields)
+  }
 
   private mutating func read(_ object: JSON, path: String, _ dynamic: Mapping.Dynamic)
     throws(SearchFault)
@@ -131,7 +137,9 @@ struct DynamicMapping {
         "Field [\(name)] is a metadata field and cannot be added inside a document. Use the index "
           + "API request parameters.")
     }
-    let (type, format) = try kind(of: value)
+    var (type, format) = try kind(of: value)
+    let isDouble = (type == "long" || type == "double") && doubleFields.contains(name)
+    if isDouble { type = "double" }
     var (description, isRuntime) = (JSON.null, dynamic == .runtime)
     for template in templates where description == .null {
       guard try template.matches(name, type: type) else { continue }
@@ -139,7 +147,7 @@ struct DynamicMapping {
     }
     if description == .null {
       if isRuntime, type == "object" { return }
-      description = Self.standard(type, isRuntime: isRuntime)
+      description = isDouble ? ["type": "double"] : Self.standard(type, isRuntime: isRuntime)
     }
     if let format, description["type"] == "date", description["format"] == nil {
       description.set("format", .string(format))

@@ -83,8 +83,11 @@ struct Mapping {
   }
 
   /// - Returns: nil if the mapping has all fields of a document.
-  func grown(by document: JSON) throws(SearchFault) -> (mapping: Mapping, additions: JSON)? {
-    guard let additions = try DynamicMapping.additions(for: document, to: self) else { return nil }
+  func grown(by document: JSON, doubleFields: Set<String> = []) throws(SearchFault) -> (
+    mapping: Mapping, additions: JSON
+  )? {
+    let additions = try DynamicMapping.additions(for: document, to: self, doubleFields)
+    guard let additions else { return nil }
     return (try adding(dynamic: additions), additions)
   }
 

@@ -151,7 +151,7 @@ struct DocumentWriter {
     let version = try version(id, current, index, options)
     if index.isInDataStream { try DataStream.checkTimestamp(of: json) }
     // A document that is refused leaves no field behind.
-    let grown = try index.mapping.grown(by: json)
+    let grown = try index.mapping.grown(by: json, doubleFields: options.doubleFields)
     let mapping = grown?.mapping ?? index.mapping
     let parsed = try DocumentParser.parse(json, id: id, mapping)
     if !mapping.queryFields.isEmpty {

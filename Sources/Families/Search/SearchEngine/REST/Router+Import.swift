@@ -13,6 +13,16 @@ extension Router {
     let isStream = call.catalog.dataStream(name) != nil
     var options = try WriteOptions(url: call.url)
     try options.readDestination(call.url)
+    for item in items {
+      switch item {
+      case .document(_, let source, _): addFractionPaths(in: source, "", to: &options.doubleFields)
+      case .update(_, let body):
+        for source in [body["doc"], body["upsert"]] {
+          addFractionPaths(in: source ?? .null, "", to: &options.doubleFields)
+        }
+      case .deletion: break
+      }
+    }
     // The session has read the file, and an import always refreshes.
     try call.url.hint(.text, "file", "refresh")
     // The client deletes a new index if the import fails.
@@ -44,6 +54,24 @@ extension Router {
       call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
     }
     return Response(status: 200, ["imported": .int(items.count), "index": .string(name)])
+  }
+
+  /// Collects the paths of numbers that a `long` field would truncate or reject, quoted or not.
+  private static func addFractionPaths(in value: JSON, _ path: String, to paths: inout Set<String>)
+  {
+    switch value {
+    case .number(let text), .string(let text):
+      if text.utf8.last.map(ASCII.isDigit) == true, Int64(text) == nil, Double(text) != nil {
+        paths.insert(path)
+      }
+    case .array(let values): for value in values { addFractionPaths(in: value, path, to: &paths) }
+    case .object(let members):
+      for member in members {
+        let name = path.isEmpty ? member.name : path + "." + member.name
+        addFractionPaths(in: member.value, name, to: &paths)
+      }
+    default: break
+    }
   }
 
   private static func write(

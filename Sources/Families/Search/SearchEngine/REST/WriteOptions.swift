@@ -25,6 +25,8 @@ struct WriteOptions {
   /// `wait_for_active_shards`: `all` or a number.
   var activeShards: String?
   var timeout = "1m"
+  /// New fields that an import maps as `double`, because some of their values have a fraction.
+  var doubleFields: Set<String> = []
 
   init() {}
 
