@@ -127,7 +127,8 @@ extension Aggregator {
       for part in found {
         let scores = needsScore ? try runner.matches(in: part) : nil
         for document in part.documents {
-          var variables = DocumentValues.variables(part.reader.segment, document)
+          var variables = DocumentValues.variables(
+            part.reader.segment, document, part.index.mapping)
           variables["state"] = state
           if let scores { variables["_score"] = .double(Double(scores.score(of: document) ?? 0)) }
           try map.run(variables, parameters: parameters)

@@ -151,7 +151,7 @@ struct ValueSource {
         keys.append(key)
       }
       if let script {
-        var variables = DocumentValues.variables(part.reader.segment, document)
+        var variables = DocumentValues.variables(part.reader.segment, document, part.index.mapping)
         if let scores { variables["_score"] = .double(Double(scores.score(of: document) ?? 0)) }
         keys = try run(script, variables, on: keys)
       }

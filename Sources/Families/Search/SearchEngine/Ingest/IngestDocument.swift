@@ -150,46 +150,37 @@ struct IngestDocument {
   mutating func read(_ context: ScriptMap) throws(SearchFault) {
     var (own, others): ([JSON.Member], [JSON.Member]) = ([], [])
     for (name, value) in context.entries {
-      let member = JSON.Member(name, try value.json())
+      let member = JSON.Member(ScriptMap.key(named: name).text, try value.json())
       if Self.metadataNames.contains(name) { others.append(member) } else { own.append(member) }
     }
     (source, metadata) = (.object(own), .object(others))
   }
 
-  /// Values with `{{field}}` in them filled in.
-  func filled(_ value: JSON) throws(SearchFault) -> JSON {
+  /// Renders the templates, such as `{{field}}`, in a value.
+  /// - Parameter escapes: whether `{{field}}` escapes its value as in a JSON string.
+  func filled(_ value: JSON, escapes: Bool = true) throws(SearchFault) -> JSON {
     switch value {
-    case .string(let text): return .string(try filled(text))
+    case .string(let text): return .string(try filled(text, escapes: escapes))
     case .array(let values):
-      return .array(try values.map { (value) throws(SearchFault) in try filled(value) })
+      return .array(
+        try values.map { (value) throws(SearchFault) in try filled(value, escapes: escapes) })
     case .object(let members):
       return .object(
         try members.map { (member) throws(SearchFault) in
-          .init(try filled(member.name), try filled(member.value))
+          .init(
+            try filled(member.name, escapes: escapes), try filled(member.value, escapes: escapes))
         })
     default: return value
     }
   }
 
-  func filled(_ text: String) throws(SearchFault) -> String {
-    let parts = text.components(separatedBy: "{{")
-    guard parts.count > 1 else { return text }
-    var result = parts[0]
-    for part in parts.dropFirst() {
-      let sides = part.components(separatedBy: "}}")
-      guard sides.count > 1 else {
-        result += "{{" + part
-        continue
-      }
-      // `{{{field}}}` has a brace more at both ends.
-      let isWhole = sides[0].hasPrefix("{")
-      let rest = sides.dropFirst().joined(separator: "}}")
-      let value = try? self.value(at: sides[0].drop { "{& ".contains($0) }.trimmed)
-      result += value.map { $0 == .null ? "" : $0.text ?? $0.javaText } ?? ""
-      result += isWhole && rest.hasPrefix("}") ? String(rest.dropFirst()) : rest
-      guard result.utf8.count <= Self.sizeBytesMax else { throw Self.tooLarge }
-    }
-    return result
+  func filled(_ text: String, escapes: Bool = true) throws(SearchFault) -> String {
+    guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
+    var template = try MustacheTemplate(text)
+    (template.escapes, template.sizeBytesMax) = (escapes, Self.sizeBytesMax)
+    template.collectionText = { $0.javaText }
+    template.outerValue = { try? value(at: $0) }
+    return try template.text(nil)
   }
 }
 

@@ -18,7 +18,7 @@ extension Processor {
     }
     let overrides = try options.flag("override") ?? true
     let ignoresEmpty = try options.flag("ignore_empty_value") ?? false
-    try checkMediaType(options)
+    let escapes = try escapesValues(options)
     return { (document, _) throws(SearchFault) in
       let path = try document.filled(field)
       if !overrides, let old = try? document.value(at: path), old != .null { return }
@@ -26,16 +26,18 @@ extension Processor {
       if let source {
         new = try document.value(at: source)
       } else {
-        new = try document.filled(value)
+        new = try document.filled(value, escapes: escapes)
       }
       if ignoresEmpty, new == .null || new.stringValue == "" { return }
       try document.set(path, new)
     }
   }
 
-  /// Templates insert values without escaping them.
-  private static func checkMediaType(_ options: Options) throws(SearchFault) {
-    if try options.text("media_type") != "text/plain" { try options.unsupported("media_type") }
+  /// Whether `media_type` asks templates to escape values.
+  private static func escapesValues(_ options: Options) throws(SearchFault) -> Bool {
+    let type = try options.text("media_type")
+    if type != "text/plain", type != "application/json" { try options.unsupported("media_type") }
+    return type != "text/plain"
   }
 
   private static func append(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
@@ -44,9 +46,9 @@ extension Processor {
     let field = try options.requiredText("field")
     let value = try options.required("value")
     let allowsDuplicates = try options.flag("allow_duplicates") ?? true
-    try checkMediaType(options)
+    let escapes = try escapesValues(options)
     return { (document, _) throws(SearchFault) in
-      let added = try document.filled(value).list
+      let added = try document.filled(value, escapes: escapes).list
       try document.change(document.filled(field)) { old in
         let own = old?.list ?? []
         return .array(own + added.filter { allowsDuplicates || !own.contains($0) })

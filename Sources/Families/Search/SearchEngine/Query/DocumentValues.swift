@@ -5,9 +5,13 @@ import Geo
 /// The values of a document's fields as requests and scripts see them.
 enum DocumentValues {
   /// `doc['price'].value`
-  static func variables(_ segment: Segment, _ document: UInt32) -> [String: ScriptValue] {
+  static func variables(_ segment: Segment, _ document: UInt32, _ mapping: Mapping) -> [String:
+    ScriptValue]
+  {
     let map = ScriptMap { name in
-      guard let index = segment.fields[name] else { return nil }
+      guard let index = segment.fields[mapping.field(name)?.name ?? name] else {
+        return mapping.field(name) == nil ? nil : .list(ScriptList())
+      }
       if let vector = index.vectors?[document] {
         return .list(ScriptList(vector.map { .double(Double($0)) }))
       }
@@ -21,7 +25,8 @@ enum DocumentValues {
             }))
       }
       guard let numbers = index.numbers?[document], index.field.type != .boolean else {
-        return .list(ScriptList(values(name, segment, document).map { ScriptValue($0) }))
+        return .list(
+          ScriptList(values(index.field.name, segment, document).map { ScriptValue($0) }))
       }
       let field = index.field
       return .list(

@@ -52,8 +52,8 @@ extension QueryCompiler {
     let script = try context.script(json)
     let found = Plan.scored(
       .all(score: 0),
-      { (reader, document, _) throws(SearchFault) in
-        try script.run(DocumentValues.variables(reader.segment, document)).isTrue ? 0 : -1
+      { [mapping] (reader, document, _) throws(SearchFault) in
+        try script.run(DocumentValues.variables(reader.segment, document, mapping)).isTrue ? 0 : -1
       }, least: 0)
     return .constant(found, score: boost)
   }
@@ -73,8 +73,8 @@ extension QueryCompiler {
 
   private func scripted(_ json: JSON) throws(SearchFault) -> ScoreFunction {
     let script = try context.script(json)
-    return { (reader, document, score) throws(SearchFault) in
-      var variables = DocumentValues.variables(reader.segment, document)
+    return { [mapping] (reader, document, score) throws(SearchFault) in
+      var variables = DocumentValues.variables(reader.segment, document, mapping)
       variables["_score"] = .double(Double(score))
       guard let value = try script.run(variables).number, value >= 0 else {
         throw .illegalArgument("script score query returned an invalid score")

@@ -87,8 +87,9 @@ extension QueryCompiler {
     if let json = options.json("minimum_should_match_script") {
       let script = try context.script(json)
       let parameters = ScriptMap([("num_terms", ScriptValue(.int(termCount)))])
-      return { (segment, document) throws(SearchFault) in
-        try script.run(DocumentValues.variables(segment, document), parameters: parameters).number
+      return { [mapping] (segment, document) throws(SearchFault) in
+        try script.run(DocumentValues.variables(segment, document, mapping), parameters: parameters)
+          .number
       }
     }
     guard let count = try MinimumMatch(options)?.count(of: termCount) else {

@@ -20,7 +20,15 @@ final class ScriptList {
     case stream, optional, entry, iterator
   }
 
-  var values: [ScriptValue]
+  var values: [ScriptValue] {
+    didSet {
+      version &+= 1
+      if window != nil { writeThrough() }
+    }
+  }
+  private var version = 0
+  /// For a `subList`, the range that it shows of a list, and that list's version at the last read.
+  private var window: (list: ScriptList, range: Range<Int>, version: Int)?
   let kind: Kind
   /// The map of a view.
   var viewed: ScriptMap?
@@ -45,8 +53,25 @@ final class ScriptList {
     update()
   }
 
+  /// A `subList`. Changes to it also change the list.
+  init(_ range: Range<Int>, of list: ScriptList) {
+    (kind, values) = (.list, Array(list.values[range]))
+    let (root, start) = (list.window?.list ?? list, list.window?.range.lowerBound ?? 0)
+    window = (root, start + range.lowerBound..<start + range.upperBound, root.version)
+  }
+
+  private func writeThrough() {
+    guard let (list, old, _) = window else { return }
+    let range = old.clamped(to: list.values.indices)
+    list.values.replaceSubrange(range, with: values)
+    window = (list, range.lowerBound..<range.lowerBound + values.count, list.version)
+  }
+
+  /// Separates a `subList` from its list, and returns that list.
+  func detach() -> ScriptList? { window.take()?.list }
+
   deinit {
-    guard viewed != nil || values.contains(where: \.isContainer) else { return }
+    guard viewed != nil || window != nil || values.contains(where: \.isContainer) else { return }
     var release = ScriptRelease()
     release.take(from: self)
     release.run()
@@ -57,12 +82,17 @@ final class ScriptList {
   }
   var isSet: Bool { kind != .list && kind != .values && isCollection }
 
-  /// Makes a view show what its map holds now.
+  /// Makes a view show what its map or list holds now.
   func update() {
+    if let (list, range, version) = window, version != list.version {
+      window = nil
+      values = Array(list.values[range.clamped(to: list.values.indices)])
+      window = (list, range, list.version)
+    }
     guard let viewed, kind != .entry else { return }
     values = viewed.entries.map { name, value in
-      guard kind == .entries else { return kind == .keys ? .string(name) : value }
-      let entry = ScriptList(.entry, values: [.string(name), value])
+      guard kind == .entries else { return kind == .keys ? ScriptMap.key(named: name) : value }
+      let entry = ScriptList(.entry, values: [ScriptMap.key(named: name), value])
       entry.viewed = viewed
       return .list(entry)
     }
@@ -146,7 +176,7 @@ final class ScriptList {
     func folded(_ bits: UInt64) -> UInt32 { UInt32(truncatingIfNeeded: bits ^ bits >> 32) }
     let hash: UInt32 =
       switch value {
-      case .string(let text): text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
+      case .string, .char: value.text.utf16.reduce(0) { $0 &* 31 &+ UInt32($1) }
       case .int(let number), .long(let number):
         Int32(exactly: number).map { UInt32(bitPattern: $0) } ?? folded(UInt64(bitPattern: number))
       case .double(let number): folded(number.bitPattern)

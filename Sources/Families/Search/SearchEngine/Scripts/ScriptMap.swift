@@ -1,4 +1,6 @@
-/// A map of a script, with strings as keys.
+import Core
+
+/// A map of a script. It stores each key as a string, its *name*.
 final class ScriptMap {
   /// Building ``places`` costs about as much as this many scans.
   private static let scanCountMax = 16
@@ -17,6 +19,16 @@ final class ScriptMap {
   ) {
     storage = entries
     self.find = find
+  }
+
+  /// The name of a number or a boolean, which a leading NUL distinguishes from a string key.
+  static func name(of key: ScriptValue) -> String? { key.number == nil ? nil : "\0" + key.text }
+
+  static func key(named name: String) -> ScriptValue {
+    guard name.utf8.first == 0, let json = try? JSON(parsing: Array(name.utf8.dropFirst())) else {
+      return .string(name)
+    }
+    return ScriptValue(json)
   }
 
   var entries: [(name: String, value: ScriptValue)] {

@@ -92,7 +92,7 @@ enum ScriptMethods {
     case ("concat", 1): return .string(text + first)
     case ("hashCode", 0): return .int(Int64(text.utf16.reduce(Int32(0)) { $0 &* 31 &+ Int32($1) }))
     case ("toCharArray", 0):
-      return .list(ScriptList(text.unicodeScalars.map { .string(String($0)) }))
+      return .list(ScriptList(text.unicodeScalars.map { .char($0) }))
     case ("lastIndexOf", 1):
       let parts = String(text.reversed()).components(separatedBy: String(first.reversed()))
       let distance = first.isEmpty ? 0 : parts[0].utf16.count + first.utf16.count
@@ -135,7 +135,7 @@ enum ScriptMethods {
       return .int(parts.count > 1 ? Int64(start + parts[0].utf16.count) : -1)
     case ("charAt", 1):
       guard let index = integer(0, or: 0), 0..<text.utf16.count ~= index else { return nil }
-      return .string(String(decoding: text.utf16.dropFirst(index).prefix(1), as: UTF16.self))
+      return text.utf16.dropFirst(index).first.map { .char(Unicode.Scalar($0) ?? "\u{FFFD}") }
     case ("substring", 1...2):
       guard let start = integer(0, or: 0), let end = integer(1, or: text.utf16.count),
         0 <= start, start <= end, end <= text.utf16.count

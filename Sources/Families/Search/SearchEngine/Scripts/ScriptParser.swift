@@ -20,9 +20,11 @@ struct ScriptParser {
   private(set) var functions: [String: ScriptFunction] = [:]
   private let source: String
 
-  private static let numbers: Set<String> = ["int", "long", "double", "float", "byte", "short"]
+  private static let numbers: Set<String> = [
+    "int", "long", "double", "float", "byte", "short", "char",
+  ]
   static let types = ScriptRunner.constructible.union(numbers).union([
-    "def", "boolean", "char", "void", "var", "Object", "String", "CharSequence", "Number",
+    "def", "boolean", "void", "var", "Object", "String", "CharSequence", "Number",
     "Integer",
     "Long", "Double", "Float", "Boolean", "Iterable", "Collection", "List", "Set", "SortedSet",
     "Map",

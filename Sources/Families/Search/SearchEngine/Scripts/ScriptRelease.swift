@@ -5,6 +5,7 @@ struct ScriptRelease {
   private var maps: [ScriptMap] = []
 
   mutating func take(from list: ScriptList) {
+    if let whole = list.detach() { lists.append(whole) }
     for value in list.values { add(value) }
     list.values = []
     if let map = list.viewed { maps.append(map) }

@@ -142,7 +142,7 @@ extension ScriptRunner {
     case .list(let list): result = try call(name, on: list, values)
     case .map(let map): result = try call(name, on: map, values)
     case .builder(let builder): result = try call(name, on: builder, values)
-    case .string(let text): result = try call(name, onText: text, values)
+    case .string, .char: result = try call(name, onText: target.text, values)
     case .object(let object): result = try call(name, on: object, values)
     case .date: result = target.time?.call(name, values)
     default:
@@ -291,6 +291,8 @@ extension ScriptValue {
     }
   }
 
-  /// Methods take a long as they take an int.
-  var plainNumber: ScriptValue { integer.map { .int($0) } ?? self }
+  /// Methods take a long as they take an int, and a char as they take a string.
+  var plainNumber: ScriptValue {
+    if case .char = self { plain } else { integer.map { .int($0) } ?? self }
+  }
 }

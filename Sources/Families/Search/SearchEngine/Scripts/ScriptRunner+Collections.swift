@@ -90,10 +90,11 @@ extension ScriptRunner {
     }
   }
 
-  /// A value as the key of a new entry.
+  /// The name under which a map stores a key.
   func key(_ value: ScriptValue, in map: ScriptMap) throws(SearchFault) -> String {
-    if case .string(let text) = value { return text }
+    if case .string(let text) = value.plain { return text }
     guard !map.isSorted else { throw fault("only strings are supported as keys of a TreeMap") }
+    if let name = ScriptMap.name(of: value) { return name }
     return try text(of: value)
   }
 
@@ -142,8 +143,7 @@ extension ScriptRunner {
     case ("subList", 2):
       let end = try position(arguments[1], in: list, below: count + 1)
       try take(sizeBytes: end * MemoryLayout<ScriptValue>.stride)
-      return .list(
-        ScriptList(Array(list.values[try position(first, in: list, below: end + 1)..<end])))
+      return .list(ScriptList(try position(first, in: list, below: end + 1)..<end, of: list))
     case ("clear", 0):
       list.values = []
       list.viewed?.entries = []

@@ -116,7 +116,9 @@ extension ScriptRunner {
     for value in values {
       let key = try key(invoke(.object(keyFunction), value), in: map)
       if kind == "toMap" {
-        guard map[key] == nil else { throw fault("Duplicate key \(key)", .illegalState) }
+        guard map[key] == nil else {
+          throw fault("Duplicate key \(ScriptMap.key(named: key).text)", .illegalState)
+        }
         map[key] = try invoke(.object(functions[1]), value)
       } else if case .list(let group)? = map[key] {
         group.values.append(value)
@@ -252,7 +254,7 @@ extension ScriptRunner {
     case (.entry, "getValue", 0): return list.values[1]
     case (.entry, "setValue", 1):
       defer { list.values[1] = first }
-      list.viewed?[list.values[0].text] = first
+      if let map = list.viewed { map[try key(list.values[0], in: map)] = first }
       return list.values[1]
     case (.iterator, _, 0):
       guard case .list(let source) = list.values[0], let next = list.values[1].integer.map(Int.init)
@@ -286,7 +288,7 @@ extension ScriptRunner {
     case ("merge", 3): new = old.isNull ? arguments[1] : try invoke(arguments[2], old, arguments[1])
     case ("forEach", 1), ("each", 1), ("replaceAll", 1):
       for entry in map.entries {
-        let result = try invoke(arguments[0], .string(entry.name), entry.value)
+        let result = try invoke(arguments[0], ScriptMap.key(named: entry.name), entry.value)
         if name == "replaceAll" { map[entry.name] = result }
       }
       return .null

@@ -139,7 +139,7 @@ struct ScriptRunner {
     case .list(let list):
       list.update()
       return list.values
-    case .map(let map): return map.entries.map { .string($0.name) }
+    case .map(let map): return map.entries.map { ScriptMap.key(named: $0.name) }
     default: throw fault("Cannot iterate over [\(value.text)]")
     }
   }
@@ -160,7 +160,7 @@ struct ScriptRunner {
       return .list(ScriptList(try nodes.map { (node) throws(SearchFault) in try run(node) }))
     case .map(let entries):
       let map = ScriptMap()
-      for (key, value) in entries { map[try text(of: try run(key))] = try run(value) }
+      for (name, value) in entries { map[try key(try run(name), in: map)] = try run(value) }
       return .map(map)
     case .member(let owner, let name, let isSafe):
       if let type = className(owner) { return try constant(name, ofClass: type) }
@@ -227,8 +227,10 @@ struct ScriptRunner {
     -> ScriptValue
   {
     switch owner {
-    case .map(let map): return map.value(try text(of: index))
-    case .list(let list): return list.values[try position(index, in: list)]
+    case .map(let map): return map.value(try key(index, in: map))
+    case .list(let list):
+      list.update()
+      return list.values[try position(index, in: list)]
     default:
       throw fault(
         "Attempting to address a non-array-like type",
@@ -242,6 +244,7 @@ struct ScriptRunner {
   {
     guard !sign.isEmpty else { return try run(value) }
     let new = try arithmetic(sign, old, try run(value))
+    if case .char = old { return new.cast(to: "char") }
     guard old.integer != nil, case .double = new else { return new }
     return new.cast(to: old.isLong ? "long" : "int")
   }
@@ -269,6 +272,7 @@ struct ScriptRunner {
     switch owner {
     case .map(let map): map[try key(index, in: map)] = new
     case .list(let list):
+      list.update()
       let position = try position(index, in: list)
       list.values[position] = new
     default:

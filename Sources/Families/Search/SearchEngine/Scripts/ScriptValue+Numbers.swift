@@ -5,18 +5,24 @@ extension ScriptValue {
   var integer: Int64? {
     switch self {
     case .int(let value), .long(let value): value
+    case .char(let scalar): Int64(scalar.value)
     default: nil
     }
   }
 
   var isLong: Bool {
-    if case .int(let value) = self { Int32(exactly: value) == nil } else { integer != nil }
+    switch self {
+    case .int(let value): Int32(exactly: value) == nil
+    case .long: true
+    default: false
+    }
   }
 
   /// The value without the distinctions that only matter inside a script.
   var plain: ScriptValue {
     switch self {
     case .long(let value): .int(value)
+    case .char: .string(text)
     case .object(.time(let time)) where time.kind == .zoned || time.kind == .instant:
       .date(time.moment)
     default: self
@@ -24,11 +30,15 @@ extension ScriptValue {
   }
 
   func cast(to type: String) -> ScriptValue {
-    if type == "char", let code = integer {
-      return .string(String(decoding: [UInt16(truncatingIfNeeded: code)], as: UTF16.self))
-    }
-    if case .string(let text) = self, type == "int", text.utf16.count == 1 {
-      return .int(Int64(text.utf16.first ?? 0))
+    switch (self, type) {
+    case (.char, "char"): return self
+    case (.char, "String"): return .string(text)
+    case (.int(let code), "char"), (.long(let code), "char"):
+      return .char(Unicode.Scalar(UInt16(truncatingIfNeeded: code)) ?? "\u{FFFD}")
+    case (.string(let text), "char"), (.string(let text), "int"):
+      guard text.utf16.count == 1, let scalar = text.unicodeScalars.first else { return self }
+      return ScriptValue.char(scalar).cast(to: type)
+    default: break
     }
     guard let number else { return self }
     // A double saturates, and a wider integer wraps.
@@ -52,6 +62,7 @@ extension ScriptValue {
     case .double: ["Double", "double", "Number"]
     case .large: ["Number"]
     case .string: ["String", "CharSequence"]
+    case .char: ["Character", "char"]
     case .builder: ["StringBuilder", "CharSequence"]
     case .date: ["ZonedDateTime"]
     case .map(let map): [map.isSorted ? "TreeMap" : "HashMap", "Map"]

@@ -14,6 +14,8 @@ enum ScriptValue {
   /// A number that neither of them holds, as it was written.
   case large(String)
   case string(String)
+  /// A number in arithmetic, and otherwise a string.
+  case char(Unicode.Scalar)
   case date(Instant)
   case list(ScriptList)
   case map(ScriptMap)
@@ -72,7 +74,7 @@ enum ScriptValue {
     case .object: throw .illegalArgument("cannot write this kind of object as JSON")
     case .double(let value): return .double(value)
     case .large(let digits): return .number(digits)
-    case .string(let text): return .string(text)
+    case .string, .char: return .string(text)
     case .date(let moment): return .string(DateFormat.standard.text(moment))
     case .list(let list):
       list.update()
@@ -92,7 +94,8 @@ enum ScriptValue {
       return .object(
         try map.entries.map { (entry) throws(SearchFault) in
           left -= entry.name.utf8.count / 256
-          return .init(entry.name, try entry.value.json(depth: depth + 1, &left))
+          return .init(
+            ScriptMap.key(named: entry.name).text, try entry.value.json(depth: depth + 1, &left))
         })
     }
   }
@@ -108,6 +111,7 @@ enum ScriptValue {
     case .double(let value): value
     case .large(let digits): Double(digits)
     case .bool(let value): value ? 1 : 0
+    case .char(let scalar): Double(scalar.value)
     default: nil
     }
   }
@@ -116,6 +120,7 @@ enum ScriptValue {
     switch self {
     case .null: "null"
     case .string(let text): text
+    case .char(let scalar): String(scalar)
     case .double(let value): JavaNumber.text(value)
     case .builder(let builder): builder.text
     case .object(.time(let time)): time.text
@@ -165,7 +170,8 @@ enum ScriptValue {
         && x.entries.allSatisfy { entry in
           y[entry.name].map { equal(entry.value, $0, depth: depth + 1, &left) } ?? false
         }
-    case (.date, .string), (.string, .date): return a.text == b.text
+    case (.date, .string), (.string, .date), (.char, .string), (.string, .char):
+      return a.text == b.text
     default:
       guard let x = a.number, let y = b.number else { return false }
       return x == y

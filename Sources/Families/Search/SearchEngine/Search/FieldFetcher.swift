@@ -65,14 +65,16 @@ struct FieldFetcher {
         add(name, found, replaces: true)
       }
     }
-    return try result + scriptFields(segment, document, source)
+    return try result + scriptFields(segment, document, source, index.mapping)
   }
 
-  private func scriptFields(_ segment: Segment, _ document: UInt32, _ source: JSON)
+  private func scriptFields(
+    _ segment: Segment, _ document: UInt32, _ source: JSON, _ mapping: Mapping
+  )
     throws(SearchFault) -> [JSON.Member]
   {
     try zip(options.scripts, scripts).gathered { (field, script) throws(SearchFault) in
-      var variables = DocumentValues.variables(segment, document)
+      var variables = DocumentValues.variables(segment, document, mapping)
       let whole = ScriptValue(source)
       variables["_source"] = whole
       do throws(SearchFault) {

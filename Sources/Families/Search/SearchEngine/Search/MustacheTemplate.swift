@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Texts with gaps: `{"term": {"user": "{{name}}"}}`, as templates of searches have them.
+/// Texts with gaps: `{"term": {"user": "{{name}}"}}`, in searches and ingest processors.
 ///
 /// **Source:** mustache(5); Elasticsearch, Search templates, for `toJson` and `join`.
 struct MustacheTemplate {
@@ -11,6 +11,13 @@ struct MustacheTemplate {
   }
 
   private var parts: [Part] = []
+  /// Whether `{{name}}` escapes its value as in a JSON string.
+  var escapes = true
+  var sizeBytesMax = 16 << 20
+  /// How an array or an object is rendered.
+  var collectionText: (JSON) -> String = { $0.serialized() }
+  /// Finds a name that no section or parameter has.
+  var outerValue: (String) -> JSON? = { _ in nil }
 
   init(_ source: String) throws(SearchFault) {
     var open: [(name: String, isInverted: Bool, parts: [Part])] = []
@@ -57,39 +64,43 @@ struct MustacheTemplate {
   /// What a template has given so far: it may not grow, nor go on, without an end.
   private struct Output {
     private(set) var text = ""
-    private var leftBytes = MustacheTemplate.sizeBytesMax
+    let sizeBytesMax: Int
+    private var usedBytes = 0
+
+    init(sizeBytesMax: Int) { self.sizeBytesMax = sizeBytesMax }
 
     mutating func add(_ part: String) throws(SearchFault) {
       // What gives nothing takes time, too.
-      leftBytes -= part.utf8.count + 16
-      guard leftBytes > 0 else {
-        throw SearchFault("general_script_exception", "the rendered template exceeds 16 MiB")
+      usedBytes += part.utf8.count + 16
+      guard usedBytes < sizeBytesMax else {
+        throw SearchFault(
+          "general_script_exception",
+          "the rendered template is larger than \(sizeBytesMax >> 20) MiB")
       }
       text += part
     }
   }
 
-  private static let sizeBytesMax = 16 << 20
-
-  func text(_ values: JSON) throws(SearchFault) -> String {
-    var output = Output()
-    try Self.write(parts, [values], to: &output)
+  func text(_ values: JSON?) throws(SearchFault) -> String {
+    var output = Output(sizeBytesMax: sizeBytesMax)
+    try write(parts, values.map { [$0] } ?? [], to: &output)
     return output.text
   }
 
-  private static func value(_ name: String, _ scopes: [JSON]) -> JSON? {
+  private func value(_ name: String, _ scopes: [JSON]) -> JSON? {
     if name == "." { return scopes.last }
-    return scopes.reversed().lazy.compactMap { $0.value(at: name) }.first
+    return scopes.reversed().lazy.compactMap { $0.value(at: name) }.first ?? outerValue(name)
   }
 
-  private static func write(_ parts: [Part], _ scopes: [JSON], to output: inout Output)
+  private func write(_ parts: [Part], _ scopes: [JSON], to output: inout Output)
     throws(SearchFault)
   {
     for part in parts {
       switch part {
       case .text(let text): try output.add(text)
       case .value(let name, let isPlain):
-        let text = value(name, scopes).map { $0 == .null ? "" : $0.text ?? $0.serialized() } ?? ""
+        let text =
+          value(name, scopes).map { $0 == .null ? "" : $0.text ?? collectionText($0) } ?? ""
         try output.add(isPlain ? text : escaped(text))
       case .section(let name, let inner, let isInverted):
         if !isInverted, let text = try function(name, inner, scopes) {
@@ -101,11 +112,12 @@ struct MustacheTemplate {
     }
   }
 
-  private static func write(
+  private func write(
     section found: JSON?, _ inner: [Part], _ isInverted: Bool, _ scopes: [JSON],
     to output: inout Output
   ) throws(SearchFault) {
-    let isOff = found == nil || found == .null || found == false || found?.list.isEmpty == true
+    let isOff =
+      found == nil || found == .null || found == false || found == "" || found?.list.isEmpty == true
     if isInverted != isOff { return }
     guard let found, !isOff, found != true else { return try write(inner, scopes, to: &output) }
     for element in found.list {
@@ -117,12 +129,12 @@ struct MustacheTemplate {
   /// `{{#toJson}}names{{/toJson}}`, `{{#join delimiter=';'}}names{{/join delimiter=';'}}`,
   /// `{{#url}}{{host}}/{{page}}{{/url}}`
   /// - Returns: nil for a section that is none of them.
-  private static func function(_ name: String, _ inner: [Part], _ scopes: [JSON])
+  private func function(_ name: String, _ inner: [Part], _ scopes: [JSON])
     throws(SearchFault) -> String?
   {
     let words = name.split(separator: " ", maxSplits: 1)
     guard let first = words.first, ["toJson", "join", "url"].contains(first) else { return nil }
-    var output = Output()
+    var output = Output(sizeBytesMax: sizeBytesMax)
     try write(inner, first == "url" ? scopes : [], to: &output)
     let text = output.text
     if first == "toJson" { return value(text.trimmed, scopes)?.serialized() ?? "null" }
@@ -139,8 +151,9 @@ struct MustacheTemplate {
   }
 
   /// As it stands in a text of JSON.
-  private static func escaped(_ text: String) -> String {
-    String(JSON.string(text).serialized().dropFirst().dropLast())
+  private func escaped(_ text: String) -> String {
+    guard escapes else { return text }
+    return String(decoding: JSON.string(text).bytes.dropFirst().dropLast(), as: UTF8.self)
   }
 }
 

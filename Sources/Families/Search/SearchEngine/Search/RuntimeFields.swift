@@ -133,7 +133,7 @@ struct RuntimeFields {
     }
     let emitted = ScriptList()
     try script.run(
-      DocumentValues.variables(segment, number), parameters: more, emitting: emitted)
+      DocumentValues.variables(segment, number, mapping), parameters: more, emitting: emitted)
     var values: [(field: Field, value: FieldValue)] = []
     for value in emitted.values {
       for (key, field) in source.fields {

@@ -113,7 +113,7 @@ struct SortReader {
     case .field("_seq_no"): return .int(stored?.sequenceNumber ?? 0)
     case .script(let script, let isNumber):
       let values = try sources(segment, document).map { (document) throws(SearchFault) in
-        var variables = DocumentValues.variables(segment, document)
+        var variables = DocumentValues.variables(segment, document, index.mapping)
         variables["_score"] = .double(Double(score))
         return try script.run(variables)
       }
