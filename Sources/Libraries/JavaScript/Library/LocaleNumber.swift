@@ -37,7 +37,7 @@ struct LocaleNumber {
       fractionMin = least ?? min(fractionMin, most ?? fractionMin)
       fractionMax = most ?? max(fractionMin, fractionMax)
       integerMin = try options.integer("minimumIntegerDigits", in: 1...21) ?? 1
-      isGrouped = options.flag("useGrouping") ?? true
+      isGrouped = try options.flag("useGrouping", refusing: "min2") ?? true
     }
   }
 

@@ -20,7 +20,8 @@ struct LocaleOptions {
       locale: ["", "default", "en"].contains(first) ? "en-us" : first, realm: realm, method: method)
     if let object = call[position + 1].object {
       try realm.forEachProperty(of: object) { name, value in
-        if !value.isNothing { options.unread.append((name, value)) }
+        if case .undefined = value { return }
+        options.unread.append((name, value))
       }
     }
     let result = try body(&options)
@@ -39,6 +40,12 @@ struct LocaleOptions {
   }
 
   mutating func flag(_ name: String) -> Bool? { take(name)?.isTrue }
+
+  mutating func flag(_ name: String, refusing text: String) throws(ScriptFault) -> Bool? {
+    let value = take(name)
+    guard value?.string != text else { throw unsupported("\(name): '\(text)'") }
+    return value?.isTrue
+  }
 
   mutating func text(_ name: String) throws(ScriptFault) -> String? {
     guard let value = take(name) else { return nil }

@@ -8,7 +8,9 @@ extension Realm {
     -> ScriptValue
   {
     guard case .object(let object) = value else { return try flattened(value.present) }
-    if case .host(let host) = object.content, let primitive = host.primitive(in: self) {
+    if case .host(let host) = object.content, preference != .string,
+      let primitive = host.primitive(in: self)
+    {
       return primitive
     }
     let isDate = if case .date = object.content { true } else { false }

@@ -4,8 +4,14 @@ import EngineAPI
 extension Realm {
   func add(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> ScriptValue {
     if case .number(let x) = a, case .number(let y) = b { return .number(x + y) }
-    let left = a.object == nil ? a : try primitive(of: a, prefers: .none)
-    let right = b.object == nil ? b : try primitive(of: b, prefers: .none)
+    // Beside a string, a host's number keeps the digits that a double would lose.
+    func operand(_ value: ScriptValue, beside other: ScriptValue) throws(ScriptFault) -> ScriptValue
+    {
+      guard let object = value.object else { return value }
+      let isText = object.host != nil && ScriptString(other) != nil
+      return try primitive(of: value, prefers: isText ? .string : .none)
+    }
+    let (left, right) = (try operand(a, beside: b), try operand(b, beside: a))
     if let x = ScriptString(left) { return try concatenate(x, try string(of: right)).value }
     if let y = ScriptString(right) { return try concatenate(try string(of: left), y).value }
     return try arithmetic(.plus, left, right)

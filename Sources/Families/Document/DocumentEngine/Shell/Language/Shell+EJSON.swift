@@ -14,7 +14,7 @@ extension Shell {
             call[$0].object.map { !$0.isCallable && !$0.isArray } ?? false
           }
           let text = try text(of: call[0], options: position.map { call[$0] } ?? .undefined)
-          let layout = call.arguments.prefix(position ?? 3).dropFirst()
+          let layout = [position == 1 ? .null : call[1], position == 2 ? .null : call[2]]
           if layout.allSatisfy(\.isNothing) { return text }
           return try json("stringify", [try json("parse", [text])] + layout)
         },

@@ -9,6 +9,9 @@ extension Shell {
     let made = ScriptObject(in: realm)
     classes[type] = made
     realm.addMethods(to: made, Self.scalarMethods)
+    realm.addMethods(
+      to: made,
+      ["toJSON": { [unowned self] call throws(ScriptFault) in try script(Self.scalar(call).json) }])
     switch type {
     case .objectID: realm.addMethods(to: made, Self.objectIDMethods)
     case .long, .int32, .double, .decimal: realm.addMethods(to: made, Self.numberMethods)
@@ -67,19 +70,13 @@ extension Shell {
         case (_, .undefined), (.objectID, .string("hex")): return .string(own.plainText)
         case (.binary(let bytes, _), .string("hex")): return .string(Hexadecimal.text(of: bytes))
         case (.binary(let bytes, _), .string("base64")): return .string(Base64.text(of: bytes))
-        case (.binary(let bytes, _), .string("utf8")):
+        case (.binary(let bytes, _), .string("utf8")), (.binary(let bytes, _), .string("utf-8")):
           return .string(String(decoding: bytes, as: UTF8.self))
-        case (.int64(let number), .number(let radix)) where (2...36).contains(radix):
-          return .string(String(number, radix: Int(radix)))
+        case (.int64, .number(let radix)) where (2...36).contains(radix),
+          (.int32, .number(let radix)) where (2...36).contains(radix):
+          return .string(String(own.value.integer ?? 0, radix: Int(radix)))
         default: throw call.realm.unsupported("this argument of toString() is not supported")
         }
-      },
-      "toJSON": { call throws(ScriptFault) in
-        let value = try scalar(call)
-        if case .objectID(let id) = value.value { return .string(id.text) }
-        var reader = ExtendedJSONWriter.text(of: value.value, .relaxed)
-        if reader.isEmpty { reader = "null" }
-        return .string(reader)
       },
       "valueOf": { call throws(ScriptFault) in
         try scalar(call).primitive(in: call.realm) ?? call.this
@@ -89,8 +86,14 @@ extension Shell {
         if let other = call[0].object?.host as? BSONScalar {
           return .boolean(BSONOrder.compare(own.value, other.value) == 0)
         }
-        if case .number(let number) = call[0] { return .boolean(own.value.double == number) }
-        return .boolean(call[0].string == own.plainText)
+        switch (own.value, call[0].string) {
+        case (.objectID(let id), let text?): return .boolean(ObjectID(text) == id)
+        case (.binary(let bytes, 4), let text?):
+          return .boolean(ExtendedJSONReader.uuid(text) == bytes)
+        case (_, let text?): return .boolean(text == own.plainText)
+        case _ where call[0].isNothing || !own.value.isNumber: return .boolean(false)
+        default: return .boolean(try order(call) == 0)
+        }
       },
     ]
   }
@@ -138,11 +141,12 @@ extension Shell {
       let time = UInt64(UInt32(clamping: Int64(max(0, min(seconds, 4_294_967_295)))))
       return .objectID(ObjectID(high: time << 32 | made.high & 0xFFFF_FFFF, low: made.low))
     }
-    throw realm.throwing(
-      EngineError(
-        "BSONError", .usage,
-        "input must be a 24 character hex string, 12 byte Uint8Array, or an integer"),
-      named: "BSONError")
+    throw Self.bsonError(
+      "input must be a 24 character hex string, 12 byte Uint8Array, or an integer", realm)
+  }
+
+  private static func bsonError(_ message: String, _ realm: Realm) -> ScriptFault {
+    realm.throwing(EngineError("BSONError", .usage, message), named: "BSONError")
   }
 
   // Numbers.
@@ -151,11 +155,15 @@ extension Shell {
     [
       "toNumber": { call throws(ScriptFault) in .number(try scalar(call).value.double ?? .nan) },
       "toInt": { call throws(ScriptFault) in
-        .number(Double(Int32(truncatingIfNeeded: try scalar(call).value.integer ?? 0)))
+        let value = try scalar(call).value
+        let low = value.integer.map(Int32.init(truncatingIfNeeded:))
+        return .number(Double(low ?? Realm.int32(value.double ?? 0)))
       },
       "toBigInt": { call throws(ScriptFault) in
-        let text = try scalar(call).plainText
-        return .bigInteger(BigInteger(BigDecimal(text.utf8) ?? .zero))
+        guard let whole = try scalar(call).value.integer else {
+          throw call.realm.rangeError("only an integer can be converted to a BigInt")
+        }
+        return .bigInteger(BigInteger(BigDecimal(String(whole).utf8) ?? .zero))
       },
       "add": { call throws(ScriptFault) in try arithmetic(call) { $0.addingReportingOverflow($1) }
       },
@@ -166,12 +174,10 @@ extension Shell {
         try arithmetic(call) { $0.multipliedReportingOverflow(by: $1) }
       },
       "divide": { call throws(ScriptFault) in
-        try arithmetic(call) { $1 == 0 ? (0, false) : $0.dividedReportingOverflow(by: $1) }
+        try arithmetic(call, divides: true) { $0.dividedReportingOverflow(by: $1) }
       },
       "modulo": { call throws(ScriptFault) in
-        try arithmetic(call) {
-          $1 == 0 ? (0, false) : $0.remainderReportingOverflow(dividingBy: $1)
-        }
+        try arithmetic(call, divides: true) { $0.remainderReportingOverflow(dividingBy: $1) }
       },
       "compare": { call throws(ScriptFault) in .number(Double(try order(call))) },
       "greaterThan": { call throws(ScriptFault) in .boolean(try order(call) > 0) },
@@ -184,25 +190,38 @@ extension Shell {
   }
 
   private static func order(_ call: Invocation) throws(ScriptFault) -> Int {
-    BSONOrder.compare(try scalar(call).value, .int64(try operand(call))).signum()
+    let own = try scalar(call).value
+    var other = (call[0].object?.host as? BSONScalar)?.value
+    if own.type == .int64 { other = .int64(try long(call[0], call.realm)) }
+    if let other { return BSONOrder.compare(own, other).signum() }
+    return BSONOrder.compare(own, .double(try call.realm.number(of: call[0]))).signum()
   }
 
-  private static func operand(_ call: Invocation) throws(ScriptFault) -> Int64 {
-    if let whole = call[0].string.flatMap({ Int64($0) }) { return whole }
-    if let other = call[0].object?.host as? BSONScalar, let whole = other.value.integer {
-      return Int64(whole)
+  /// Converts as `Long.fromValue` does: a number is truncated and clamped, and NaN is 0.
+  private static func long(_ value: ScriptValue, _ realm: Realm) throws(ScriptFault) -> Int64 {
+    if let whole = (value.object?.host as? BSONScalar)?.value.integer { return Int64(whole) }
+    if value.string != nil || value.typeName == "bigint" {
+      let text = try realm.text(of: value)
+      guard let whole = Int64(text) else {
+        throw bsonError("\(text) is not a 64-bit integer", realm)
+      }
+      return whole
     }
-    return Int64(exactly: try call.realm.number(of: call[0]).rounded(.towardZero)) ?? 0
+    let number = try realm.number(of: value).rounded(.towardZero)
+    return Int64(exactly: number) ?? (number.isNaN ? 0 : number < 0 ? .min : .max)
   }
 
   /// As 64-bit integers do it: what does not fit wraps around.
   private static func arithmetic(
-    _ call: Invocation, _ apply: (Int64, Int64) -> (partialValue: Int64, overflow: Bool)
+    _ call: Invocation, divides: Bool = false,
+    _ apply: (Int64, Int64) -> (partialValue: Int64, overflow: Bool)
   ) throws(ScriptFault) -> ScriptValue {
     guard case .int64(let own) = try scalar(call).value else {
       throw call.realm.typeError("this method needs a Long")
     }
-    let value = apply(own, try operand(call)).partialValue
+    let other = try long(call[0], call.realm)
+    if divides, other == 0 { throw bsonError("division by zero", call.realm) }
+    let value = apply(own, other).partialValue
     guard let prototype = call.this.object?.prototype else { return .undefined }
     return .object(call.realm.object(of: BSONScalar(.int64(value)), prototype: prototype))
   }
@@ -213,7 +232,12 @@ extension Shell {
         guard case .binary(let bytes, _) = try scalar(call).value else { return .number(0) }
         return .number(Double(bytes.count))
       },
-      "toUUID": { call in call.this },
+      "toUUID": { call throws(ScriptFault) in
+        if case .binary(let bytes, 4) = try scalar(call).value, bytes.count == 16 {
+          return call.this
+        }
+        throw bsonError("only a Binary of subtype 4 can be converted to a UUID", call.realm)
+      },
       "base64": { call throws(ScriptFault) in
         guard case .binary(let bytes, _) = try scalar(call).value else { return .undefined }
         return .string(Base64.text(of: bytes))
@@ -263,6 +287,9 @@ extension Shell {
         return .int64(whole)
       }
       let number = given.isNothing ? 0 : try realm.number(of: given)
+      if case .boolean(true) = call[call[1].typeName == "boolean" ? 1 : 2] {
+        throw realm.unsupported("an unsigned Long is not supported")
+      }
       if case .number(let high) = call[1] {
         // The two halves, as the driver's own class takes them.
         return .int64(
@@ -270,7 +297,7 @@ extension Shell {
             | Int64(
               UInt32(truncatingIfNeeded: Int64(exactly: number.rounded(.towardZero)) ?? 0)))
       }
-      return .int64(Int64(exactly: number.rounded(.towardZero)) ?? (number < 0 ? .min : .max))
+      return .int64(try Self.long(.number(number), realm))
     case .int32:
       let number = given.isNothing ? 0 : try realm.number(of: given)
       return .int32(Int32(truncatingIfNeeded: Int64(exactly: number.rounded(.towardZero)) ?? 0))

@@ -51,9 +51,57 @@ final class BSONScalar: HostObject {
     case .int64(let number): "\(number)"
     case .decimal128(let number): number.text
     case .binary(let bytes, 4) where bytes.count == 16: UUIDText.text(bytes)
-    case .binary(let bytes, _): Base64.text(of: bytes)
+    case .binary(let bytes, _): String(decoding: bytes, as: UTF8.self)
+    case .timestamp(let moment): "\(moment.word)"
     case .javascript(let code), .symbol(let code): code
     default: text
+    }
+  }
+
+  /// The data properties of js-bson's classes.
+  func missingProperty(_ name: String, in realm: Realm) -> ScriptValue? {
+    func half(_ bits: some BinaryInteger) -> ScriptValue {
+      .number(Double(Int32(truncatingIfNeeded: name == "high" ? bits >> 32 : bits)))
+    }
+    switch (value, name) {
+    case (.int32, "value"), (.double, "value"), (.symbol, "value"): return primitive(in: realm)
+    case (.int64(let number), "low"), (.int64(let number), "high"): return half(number)
+    case (.timestamp(let moment), "low"), (.timestamp(let moment), "high"): return half(moment.word)
+    case (.int64, "unsigned"): return .boolean(false)
+    case (.timestamp(let moment), "t"): return .number(Double(moment.seconds))
+    case (.timestamp(let moment), "i"): return .number(Double(moment.increment))
+    case (.binary(_, let subtype), "sub_type"): return .number(Double(subtype))
+    case (.javascript(let text), "code"), (.javascriptWithScope(let text, _), "code"),
+      (.regex(let text, _), "pattern"), (.regex(_, let text), "options"):
+      return .string(text)
+    case (_, "_bsontype"): return .string(className)
+    default: return nil
+    }
+  }
+
+  /// What `JSON.stringify` writes for it.
+  ///
+  /// **Source:** js-bson 6. A class without `toJSON` is written with its data properties.
+  var json: BSONValue {
+    switch value {
+    case .int32, .double: value
+    case .int64(let number):
+      [
+        "low": .int32(Int32(truncatingIfNeeded: number)),
+        "high": .int32(Int32(truncatingIfNeeded: number >> 32)), "unsigned": false,
+      ]
+    case .decimal128: ["$numberDecimal": .string(plainText)]
+    case .timestamp: ["$timestamp": .string(plainText)]
+    case .binary(let bytes, let subtype) where subtype != 4 || bytes.count != 16:
+      .string(Base64.text(of: bytes))
+    case .objectID, .binary, .symbol: .string(plainText)
+    case .javascript(let code): ["code": .string(code)]
+    case .javascriptWithScope(let code, let scope):
+      ["code": .string(code), "scope": .document(scope)]
+    case .regex(let pattern, let options):
+      ["pattern": .string(pattern), "options": .string(options)]
+    case .dbPointer(let collection, let id): ["$ref": .string(collection), "$id": .objectID(id)]
+    default: [:]
     }
   }
 }
