@@ -18,11 +18,14 @@ import Testing
     "search POST /_security/user/ann {\"password\": \"Sesame\"}",
     "search curl -u ann:Sesame localhost:9200/",
     "stream kafka-configs.sh --alter --add-config SCRAM-SHA-256=[password=Sesame]",
+    "\\connect mysql://ann:123/Sesame@db/shop", "\\connect mysql://ann:x@y/Sesame@db",
+    "\\connect 'mysql://ann:open Sesame@db'", "\\connect mysql://ann:1?Sesame@db",
     "\\set pw Sesame", "\\export SELECT 1 WHERE password = 'Sesame' to out.csv",
   ]
   private static let plain = [
     "sql CREATE TABLE accounts (id int, password text);",
     "sql SELECT password FROM accounts WHERE id::text = '7';", "kv SET author ann",
+    "kv SET page https://example.org:8080/@ann",
   ]
 
   @Test(arguments: ["session.txt", "session.lesson.md"])
@@ -34,6 +37,18 @@ import Testing
     #expect(!text.contains("Sesame"), "\(text)")
     for line in Self.plain { #expect(text.contains(line.drop { $0 != " " }), "\(text)") }
     #expect(output.components(separatedBy: "is not recorded").count == Self.secret.count + 1)
+  }
+
+  @Test(arguments: [
+    "sql CREATE ROLE ann PASSWORD 'Sesame';\n\\why", "kv AUTH Sesame\n\\why",
+    "queue rabbitmqctl add_user ann Sesame\nqueue \\why",
+    "doc\ndb.setProfilingLevel(2)\ndb.createUser({user: 'a', pwd: 'Sesame', roles: []})\n"
+      + "db.system.profile.find()",
+  ])
+  func `a later command does not repeat a password`(script: String) throws {
+    let output = try ScratchHome().run(["--keep-going", "-c", script]).output
+    #expect(!output.contains("Sesame"), "\(output)")
+    #expect(output.contains("has a password") || output.contains("xxx"), "\(output)")
   }
 
   @Test func `neither the history nor the session file has a password`() throws {

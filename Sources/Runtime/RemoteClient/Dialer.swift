@@ -39,7 +39,10 @@ package final class Dialer {
         failure = error
       }
     }
-    throw failure
+    guard address.isAmbiguous else { throw failure }
+    throw EngineError(
+      failure.code, .device, "cannot connect to the host of the address",
+      hint: "In a password, write `/` as %2F and `?` as %3F.")
   }
 
   package func dial(

@@ -36,6 +36,8 @@ package struct ServerAddress: Equatable, Sendable {
   /// Whether the text names a host and a port, or ``places`` holds the defaults.
   package private(set) var hasHost = false
   package private(set) var hasPort = false
+  /// An `@` follows the hosts, so they may be part of a password with an unescaped `/` or `?`.
+  private(set) var isAmbiguous = false
   /// By their names in lower case. ``ConnectionSettings`` interprets them.
   var options: [String: String] = [:]
 
@@ -51,6 +53,7 @@ package struct ServerAddress: Equatable, Sendable {
     var rest = text.dropFirst(scheme.count + "://".count)
     var authority = rest.prefix { $0 != "/" && $0 != "?" }
     rest = rest[authority.endIndex...]
+    isAmbiguous = authority.contains(":") && rest.contains("@")
     if let at = authority.lastIndex(of: "@") {
       let parts = authority[..<at].split(
         separator: ":", maxSplits: 1, omittingEmptySubsequences: false)

@@ -233,6 +233,10 @@ struct Arguments: Equatable {
 
   private func refuse(_ words: [String]) throws(Refusal) {
     guard let word = words.first else { return }
+    // An address may contain a password.
+    guard !word.contains("://") else {
+      throw Refusal(message: "unexpected address", hint: "To connect to a server: loupe ADDRESS")
+    }
     let hint =
       if let name = families.canonicalName(of: word) {
         "To select a family: --family \(name)"

@@ -102,7 +102,9 @@ final class Recorder {
       return
     }
     let command = AddressSecret.removed(from: line)
-    guard !PasswordText.isIn(command) else { return omit(of: console) }
+    guard !PasswordText.isIn(command), !PasswordText.hasAmbiguousAddress(line) else {
+      return omit(of: console)
+    }
     guard runDepth == 0 else { return }
     write(command: command, in: Self.dependsOnSession(call) ? console.workbench.currentLabel : nil)
   }

@@ -42,6 +42,9 @@ extension MetaCommand {
       guard let why = call.workbench.why() else {
         return .said("there is no statement to explain; run one, and then \\why")
       }
+      guard !call.workbench.hasPassword(in: why) else {
+        return .said("the last statement is not shown, because it has a password")
+      }
       call.workbench.lastView = .why
       return .view(name: "why", why)
     },

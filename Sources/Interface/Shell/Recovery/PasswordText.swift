@@ -11,9 +11,11 @@ enum PasswordText {
   /// In statements with one of these words, a password may be far from the word `password`.
   private static let distantWords = ["insert", "merge", "role", "user"]
   private static let variableParts = ["pass", "pw", "secret", "token"]
+  /// After these, `@` names a private copy of a database under `loupe serve`.
+  private static let loopbackHosts = ["localhost:", "127.0.0.1:", "[::1]:"]
 
   static func isIn(_ text: String) -> Bool {
-    if AddressSecret.isIn(text) { return true }
+    if AddressSecret.isIn(text) || hasAmbiguousAddress(text) { return true }
     let bytes = text.utf8.map { (0x41...0x5A).contains($0) ? $0 + 0x20 : $0 }
     let words = bytes.split { !ASCII.isWord($0) }
     func has(_ word: String) -> Bool { words.contains { $0.elementsEqual(word.utf8) } }
@@ -24,6 +26,25 @@ enum PasswordText {
     let hasLiteral = bytes.contains(UInt8(ascii: "'")) || bytes.contains(UInt8(ascii: "$"))
     if !mentions.isEmpty, hasLiteral, distantWords.contains(where: has) { return true }
     return (has("curl") || has("rabbitmqadmin")) && hasLoginOption(bytes) || setsSecret(bytes)
+  }
+
+  /// Whether an address may have a password with an unescaped `/`, `?` or space, so that the
+  /// password's end is unknown. In `ann:123/x@host`, its start even looks like a port.
+  static func hasAmbiguousAddress(_ text: String) -> Bool {
+    guard text.utf8.contains(UInt8(ascii: "@")) else { return false }
+    return text.split(whereSeparator: \.isNewline).contains { line in
+      let isCommand = line.split(separator: " ").prefix(2).contains { $0.hasPrefix("\\") }
+      // Only a command can quote a space, and web addresses in data often have an `@`.
+      return (isCommand ? [line] : line.split(separator: " ")).contains { part in
+        guard let start = AddressSecret.start(in: part),
+          isCommand || line.contains("curl") || !part[..<start].contains("http")
+        else { return false }
+        let authority = part[start...].prefix { !"/? ".contains($0) }
+        let host = authority.split(separator: "@").last ?? ""
+        return authority.contains(":") && part[authority.endIndex...].contains("@")
+          && !loopbackHosts.contains(where: host.hasPrefix)
+      }
+    }
   }
 
   /// `PASSWORD 'x'`, `password=x`, `"password": "x"`, `PASSWORD TO 'x'`, `--password x`.
@@ -76,6 +97,20 @@ extension Workbench {
       PasswordText.isIn(text) || sessions.contains { $0.hasPassword(in: text) }
     }
     return isSensitive ? PasswordText.placeholder : text
+  }
+
+  /// Whether a view quotes a statement that has a password.
+  func hasPassword(in snapshot: any Snapshot) -> Bool {
+    var pending = [JSON(reflecting: snapshot.figure())]
+    while let value = pending.popLast() {
+      switch value {
+      case .string(let text): if hidingPassword(text) != text { return true }
+      case .array(let values): pending += values
+      case .object(let members): pending += members.map(\.value)
+      default: break
+      }
+    }
+    return false
   }
 
   /// Whether typed lines have a password. Each may be a command or be addressed to any family.

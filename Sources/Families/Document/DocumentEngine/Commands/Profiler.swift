@@ -128,7 +128,7 @@ extension Command {
     let collection = document[name == "getMore" ? "collection" : name]?.text ?? "$cmd"
     var entry: BSONDocument = [
       "op": .string(operation), "ns": .string("\(database).\(collection)"),
-      "command": .document(request),
+      "command": .document(request["pwd"] == nil ? request : request.setting("pwd", "xxx")),
     ]
     if let plan = trace.way {
       entry.append("keysExamined", .integer(trace.counts?.keysExamined ?? trace.keysExamined))
