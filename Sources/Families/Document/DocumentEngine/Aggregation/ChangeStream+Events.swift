@@ -7,6 +7,8 @@ extension ChangeStream {
     let operation: Operation
     let reader: OperationReader
     let timestamp: BSONTimestamp
+    /// In a transaction, the timestamp of its last operation.
+    let clusterTime: BSONTimestamp
   }
 
   private static func describe(_ namespace: Namespace) -> BSONValue {
@@ -17,9 +19,11 @@ extension ChangeStream {
 
   func head(_ type: String, _ change: Change, uuid: [UInt8]? = nil) -> BSONDocument {
     var event: BSONDocument = [
-      "_id": .document(Self.token(change.timestamp, isInvalidation: type == "invalidate")),
-      "operationType": .string(type), "clusterTime": .timestamp(change.timestamp),
+      "_id": .document(Self.token(change.timestamp, isInvalidation: type == "invalidate"))
     ]
+    for (name, value) in change.reader.transaction ?? [:] { event.append(name, value) }
+    event.append("operationType", .string(type))
+    event.append("clusterTime", .timestamp(change.clusterTime))
     if showsExpandedEvents, let uuid { event.append("collectionUUID", .binary(uuid, subtype: 4)) }
     event.append("wallTime", .date(change.reader.milliseconds))
     return event
@@ -103,6 +107,13 @@ extension ChangeStream {
       Namespace(database: command["database"]?.text ?? database, collection: $0)
     }
     guard isWatched(source) || target.map(isWatched) == true else { return nil }
+    // Earlier releases did not log these.
+    let details = command["event"]?.document
+    let options = command["options"]?.document ?? [:]
+    let isView =
+      details?["collectionUUID"] == .null || options["viewOn"] != nil
+      || options["timeseries"] != nil
+    if isView, !showsExpandedEvents { return nil }
     let (type, description): (String, BSONValue?)
     switch name {
     case "drop", "dropDatabase": (type, description) = (name, nil)
@@ -110,11 +121,9 @@ extension ChangeStream {
       (type, description) = ("rename", target.map { ["to": Self.describe($0)] })
     case _ where !showsExpandedEvents: return nil
     case "create":
-      let options = command["options"]?.document ?? [:]
       let idIndex = command["idIndex"] ?? .document(IndexDefinition.id)
-      let hasIndex = options["viewOn"] == nil && options["timeseries"] == nil
       (type, description) = (
-        name, .document(hasIndex ? options.setting("idIndex", idIndex) : options)
+        name, .document(isView ? options : options.setting("idIndex", idIndex))
       )
     case "createIndexes": (type, description) = (name, ["indexes": command["indexes"] ?? []])
     case "dropIndexes":
@@ -126,11 +135,13 @@ extension ChangeStream {
     }
     if scope == .collection, ["drop", "rename"].contains(type) { isInvalidated = true }
     if scope == .database, type == "dropDatabase" { isInvalidated = true }
-    let uuid = command["uuid"]?.binary ?? engine.catalog.collection(target ?? source)?.uuid
-    var event = head(type, change, uuid: uuid)
+    let uuid = (details?["collectionUUID"] ?? command["uuid"])?.binary
+    var event = head(type, change, uuid: isView ? nil : uuid)
     event.append("ns", Self.describe(source))
     if let target { event.append("to", Self.describe(target)) }
-    if showsExpandedEvents, let description { event.append("operationDescription", description) }
+    guard showsExpandedEvents else { return event }
+    if let description { event.append("operationDescription", description) }
+    for (name, value) in details?.removing("collectionUUID") ?? [:] { event.set(name, value) }
     return event
   }
 }

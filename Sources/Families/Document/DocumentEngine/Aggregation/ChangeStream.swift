@@ -78,7 +78,7 @@ final class ChangeStream: BatchSource {
         time == nil ? 50865 : 40674,
         "Specify only one of 'resumeAfter', 'startAfter' and 'startAtOperationTime'")
     }
-    if let time { position = BSONTimestamp(max(time.word, 1) - 1) }
+    if let time { start(at: time) }
     guard let token = resumed ?? started else { return }
     guard let text = token["_data"]?.text else {
       throw .server(40647, "Bad resume token: _data of missing or of wrong type")
@@ -94,6 +94,15 @@ final class ChangeStream: BatchSource {
           + " notification", hint: "Use 'startAfter'.")
     }
     position = BSONTimestamp(word)
+  }
+
+  /// All events of a transaction have the time of its commit, so a stream starts before them all.
+  private func start(at time: BSONTimestamp) {
+    position = BSONTimestamp(max(time.word, 1) - 1)
+    guard let entry = engine.operations.entries(after: position).first,
+      entry.bytes.withUnsafeBytes({ (try? OperationReader($0))?.isTransaction == true })
+    else { return }
+    position = min(position, BSONTimestamp(entry.timestamp.word - 1))
   }
 
   var isExhausted: Bool { isInvalidated }
@@ -117,7 +126,10 @@ final class ChangeStream: BatchSource {
       // An event that could still be rolled back is not reported yet.
       if let replica = engine.replica, entry.timestamp > replica.commitPoint.timestamp { break }
       var changes: [Change] = []
-      OperationLog.visit(entry) { changes.append(Change(operation: $0, reader: $1, timestamp: $2)) }
+      OperationLog.visit(entry) {
+        let time = $1.isTransaction ? entry.lastTimestamp : $2
+        changes.append(Change(operation: $0, reader: $1, timestamp: $2, clusterTime: time))
+      }
       for change in changes where change.timestamp > position && !isInvalidated {
         if let event = try event(change) { events += try transformed(event) }
         if isInvalidated { events += try transformed(head("invalidate", change)) }

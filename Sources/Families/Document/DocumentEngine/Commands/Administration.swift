@@ -217,7 +217,7 @@ enum Administration {
     let context = command.engine.context(for: command.database, command.engine.catalog)
     let writer = DocumentWriter(command.engine, nil, context)
     do throws(EngineError) {
-      try writer.commit(transaction)
+      try writer.commit(transaction, of: client, sessionID: command.document.sessionID)
       writer.noteReply([:], to: command.document)
       try writer.finish(isDurable: command.isDurable)
     } catch {

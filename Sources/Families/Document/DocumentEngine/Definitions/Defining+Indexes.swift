@@ -60,9 +60,12 @@ extension Defining {
         "Cannot create new indexes on existing collection \(collection.name) in a multi-document"
           + " transaction.")
     }
-    try command.writer.define(
-      ["createIndexes": .string(collection.namespace.collection), "indexes": .array(new)],
-      in: command.database)
+    // As in MongoDB, each index of an empty collection has its own change event.
+    for group in collection.records.count == 0 ? new.map({ [$0] }) : [new] {
+      try command.writer.define(
+        ["createIndexes": .string(collection.namespace.collection), "indexes": .array(group)],
+        in: command.database)
+    }
     reply.append("createdCollectionAutomatically", .bool(isNew))
     return reply
   }
@@ -157,9 +160,9 @@ extension Defining {
     try Writing.check(collection)
     try checkFree(collection, command.engine)
     var reply: BSONDocument = ["nIndexesWas": .integer(collection.indexes.count)]
-    var names: [BSONValue] = []
+    var dropped: [IndexDefinition] = []
     if wanted == "*" {
-      names = collection.indexes.filter { !$0.definition.isID }.map { .string($0.name) }
+      dropped = collection.indexes.map(\.definition).filter { !$0.isID }
       reply.append("msg", "non-_id indexes dropped for collection")
     } else {
       for target in wanted.array ?? [wanted] {
@@ -167,13 +170,14 @@ extension Defining {
         guard !found.definition.isID else {
           throw .server(.invalidOptions, "cannot drop _id index")
         }
-        names.append(.string(found.name))
+        dropped.append(found.definition)
       }
     }
-    if !names.isEmpty {
+    for index in dropped where collection.index(named: index.name) != nil {
       try command.writer.define(
-        ["dropIndexes": .string(collection.namespace.collection), "index": .array(names)],
-        in: command.database)
+        ["dropIndexes": .string(collection.namespace.collection), "index": [.string(index.name)]],
+        in: command.database,
+        event: ["operationDescription": ["indexes": [.document(index.document)]]])
     }
     return reply
   }

@@ -49,10 +49,42 @@ extension Defining {
       try check(options, replacing: collection.options, of: collection.namespace, command)
       definition.append("options", .document(options))
     }
+    let event = try event(of: command, collection, change)
     try command.writer.atomically(in: collection.namespace) { () throws(EngineError) in
-      try command.writer.define(definition, in: command.database)
+      try command.writer.define(definition, in: command.database, event: event)
     }
     return reply
+  }
+
+  /// The fields of a `modify` event: the requested changes, and the state before them.
+  private static func event(of command: Command, _ collection: Collection, _ change: IndexChange?)
+    throws(EngineError) -> BSONDocument
+  {
+    let names = [
+      "validator", "validationLevel", "validationAction", "changeStreamPreAndPostImages", "viewOn",
+      "pipeline", "cappedSize", "cappedMax", "expireAfterSeconds", "timeseries",
+    ]
+    var description = BSONDocument(command.document.filter { names.contains($0.name) })
+    guard !collection.isView else { return ["operationDescription": .document(description)] }
+    let options = BSONDocument(
+      [("uuid", .binary(collection.uuid, subtype: 4))] + collection.options)
+    var state: BSONDocument = ["collectionOptions": .document(options)]
+    if let change, let request = command["index"]?.document {
+      let old = try index(change.target, of: collection).definition
+      var (new, before): (BSONDocument, BSONDocument) = (["name": .string(old.name)], [:])
+      for (name, value) in request.removing("name").removing("keyPattern") {
+        let isExpiry = name == "expireAfterSeconds"
+        new.append(name, isExpiry ? .int64(Int64(value.integer ?? 0)) : .bool(value.isTrue))
+        if isExpiry, let seconds = old.document[name]?.integer {
+          before.append(name, .int64(Int64(seconds)))
+        } else if !isExpiry, name != "unique" {
+          before.append(name, .bool(old.document[name]?.isTrue ?? false))
+        }
+      }
+      description.append("index", .document(new))
+      state.append("indexOptions", .document(before))
+    }
+    return ["operationDescription": .document(description), "stateBeforeChange": .document(state)]
   }
 
   private static func changedOptions(of collection: Collection, _ options: Options)

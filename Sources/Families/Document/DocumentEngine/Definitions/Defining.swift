@@ -137,7 +137,11 @@ enum Defining {
     guard !collection.isView, collection.timeSeries == nil else {
       throw .server(.commandNotSupportedOnView, "cannot rename a view or time series: \(from.text)")
     }
+    var description: BSONDocument = [
+      "to": ["db": .string(to.database), "coll": .string(to.collection)]
+    ]
     if let target = command.catalog.collection(to) {
+      description.append("dropTarget", .binary(target.uuid, subtype: 4))
       guard !target.isView else {
         throw .server(.namespaceExists, "a view already exists with that name: \(to.text)")
       }
@@ -150,7 +154,7 @@ enum Defining {
       [
         "renameCollection": .string(from.collection), "to": .string(to.collection),
         "database": .string(to.database),
-      ], in: from.database)
+      ], in: from.database, event: ["operationDescription": .document(description)])
     return [:]
   }
 

@@ -100,11 +100,7 @@ enum DateUnit: String {
     guard let amount = operands["amount"]?.integer, amount != .min else {
       throw .server(5_166_405, "\(name) expects integer amount of time units")
     }
-    // MongoDB rounds a date before 1970 down to seconds and then adds its negative remainder of
-    // milliseconds, so the result is one second early.
-    let losesSecond = unit != .millisecond && moment % 1000 < 0 && moment >= .min + 1000
-    return .date(
-      try unit.adding(sign * amount, to: losesSecond ? moment - 1000 : moment, zone, name))
+    return .date(try unit.adding(sign * amount, to: moment, zone, name))
   }
 
   func adding(_ amount: Int, to moment: Int64, _ zone: TimeZone, _ name: String)

@@ -32,6 +32,8 @@ enum Operation {
 /// | 6 command | database, document |
 /// | 7 before | document: as it was before the next operation |
 /// | 8 session | document: an entry of the ``SessionTable``; it is not counted as an operation |
+///
+/// A transaction's record begins with the session entry `{txnNumber, lsid}` for change events.
 struct OperationBatch {
   enum Kind: UInt8 {
     case collection = 1
@@ -165,6 +167,8 @@ struct OperationReader {
   let term: Int?
   /// The record's entry for the ``SessionTable``, once all operations have been read.
   private(set) var session: BSONDocument?
+  /// `{txnNumber, lsid}` of a transaction, once its first operation has been read.
+  private(set) var transaction: BSONDocument?
   /// What the operation that was read last is about.
   private(set) var collection = 0
   private(set) var namespace = ""
@@ -200,7 +204,9 @@ struct OperationReader {
         for _ in 0..<16 { uuid.append(try reader.byte()) }
         namespace = try reader.text()
       case .before: before = try document()
-      case .session: session = try document()
+      case .session:
+        let entry = try document()
+        if entry["lsid"] == nil { session = entry } else { transaction = entry }
       case .insert: return .insert(record: try reader.number(), try document())
       case .replace, .change:
         return .update(

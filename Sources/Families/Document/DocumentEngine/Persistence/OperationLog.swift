@@ -123,7 +123,7 @@ struct OperationLog {
     case .command(_, let command) where command.firstName == "noop":
       (op, namespace, object, key) = ("n", "", ["msg": command["noop"] ?? .null], nil)
     case .command(let database, let command):
-      (op, namespace, object, key) = ("c", database + ".$cmd", command, nil)
+      (op, namespace, object, key) = ("c", database + ".$cmd", command.removing("event"), nil)
     }
     var document: BSONDocument = ["op": .string(op), "ns": .string(namespace)]
     if op != "c", op != "n" { document.append("ui", .binary(reader.uuid, subtype: 4)) }

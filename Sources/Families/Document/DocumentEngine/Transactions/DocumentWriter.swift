@@ -1,3 +1,4 @@
+import Digests
 import EngineAPI
 
 /// Changes documents for one command: in memory first, then in the journal, all at once.
@@ -109,8 +110,19 @@ final class DocumentWriter {
   }
 
   /// Runs a definition, and notes it.
-  func define(_ command: BSONDocument, in database: String) throws(EngineError) {
+  /// - Parameter event: fields of its change event that the definition itself lacks.
+  func define(_ command: BSONDocument, in database: String, event: BSONDocument = [:])
+    throws(EngineError)
+  {
     let catalog = transaction?.catalog ?? engine.catalog
+    var command = command
+    let name = command.firstName.flatMap { command[$0]?.text } ?? ""
+    if let collection = catalog.collection(Namespace(database: database, collection: name)) {
+      // Views and time series have no UUID.
+      let hasUUID = !collection.isView && collection.timeSeries == nil
+      let uuid: BSONValue = hasUUID ? .binary(collection.uuid, subtype: 4) : .null
+      command.append("event", .document(event.setting("collectionUUID", uuid)))
+    }
     try Definitions(engine, catalog).apply(command, in: database, context)
     if let transaction {
       transaction.changes.append(.define(command, database: database))
@@ -157,12 +169,21 @@ final class DocumentWriter {
   }
 
   /// Makes a transaction's changes in the collections that all see, as one step.
-  func commit(_ transaction: Transaction) throws(EngineError) {
+  /// - Parameter sessionID: the ID of the transaction's session; nil for a shell's session.
+  func commit(_ transaction: Transaction, of client: ClientSession, sessionID: [UInt8]?)
+    throws(EngineError)
+  {
     guard !transaction.changes.isEmpty else { return }
     timestamp = engine.operations.next(atMilliseconds: context.nowMilliseconds)
     batch.begin(
       atMilliseconds: context.nowMilliseconds, timestamp, isTransaction: true,
       term: engine.replica?.primaryTerm)
+    // Without authentication, `uid` is the hash of an empty user name.
+    let session: BSONValue = [
+      "id": .binary(sessionID ?? client.uuid(madeAt: timestamp), subtype: 4),
+      "uid": .binary(Digest.sha256.hash([]), subtype: 0),
+    ]
+    batch.session(["txnNumber": .int64(Int64(transaction.number)), "lsid": session])
     var undo: [Undo] = []
     do throws(EngineError) {
       for change in transaction.changes { try redo(change, &undo) }

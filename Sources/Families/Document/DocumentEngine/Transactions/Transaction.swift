@@ -1,3 +1,4 @@
+import Digests
 import EngineAPI
 
 /// A transaction: a copy of all collections as they were when it began, and what it did to them.
@@ -58,10 +59,21 @@ final class ClientSession {
   var places = ReplicaPlaces.single
   /// Whether the shell's session has causal consistency.
   var isCausal = false
+  private var uuid: [UInt8]?
 
   init(name: String, id: Int) {
     self.name = name
     self.id = id
+  }
+
+  /// The ID of a session that sends none. It is derived from the timestamp of its first commit,
+  /// which no other session has, even after a restart.
+  func uuid(madeAt timestamp: BSONTimestamp) -> [UInt8] {
+    if let uuid { return uuid }
+    var bytes = Digest.md5.hash(Array(String(timestamp.word).utf8))
+    (bytes[6], bytes[8]) = (bytes[6] & 0x0F | 0x40, bytes[8] & 0x3F | 0x80)
+    uuid = bytes
+    return bytes
   }
 
   func abortTransaction() {
