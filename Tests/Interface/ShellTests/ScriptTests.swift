@@ -62,6 +62,12 @@ import Testing
     check(journalSize <= UndoHistory.sizeBytesMax, "the journal is bounded: \(journalSize)")
   }
 
+  @Test func `timing needs no other setting`() {
+    let stage = Stage()
+    #expect(stage.answer("\\timing on\nrows 1").hasSuffix(" ms\n"))
+    #expect(!stage.answer("\\timing off\nrows 1").contains(" ms"))
+  }
+
   /// Statements over many lines, in pieces of every size.
   @Test func `a statement may be cut anywhere by the reader`() {
     var text = ""

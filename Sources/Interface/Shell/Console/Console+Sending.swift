@@ -19,24 +19,44 @@ extension Console {
   ) -> ExitStatus? {
     let words = MetaCall.words(of: variables.substituting(line))
     let argument = words.count > 1 ? words[1] : nil
+    let text = statement.withUnsafeBufferPointer(Array.init)
+    func run(into consumer: @escaping Consumer) -> ExitStatus? {
+      self.run(text.span, in: conversation, at: place, into: consumer)
+    }
+    let command = words.first ?? ""
+    if argument == nil, command == "\\g" { return self.run(statement, in: conversation, at: place) }
+    if argument == nil, command == "\\gx" {
+      return inColumns { self.run(statement, in: conversation, at: place) }
+    }
     do throws(EngineError) {
-      switch words.first ?? "" {
-      case "\\g" where argument == nil: return run(statement, in: conversation, at: place)
-      case "\\gx" where argument == nil:
-        return inColumns { run(statement, in: conversation, at: place) }
-      case "\\g": try write(statement, to: argument ?? "", in: conversation)
-      case "\\gx":
-        try inColumns { () throws(EngineError) in
-          try write(statement, to: argument ?? "", in: conversation)
-        }
-      case "\\gset": try setVariables(from: statement, prefix: argument ?? "", in: conversation)
-      case "\\gexec": return try runAnswers(of: statement, in: conversation, at: place)
-      case "\\gdesc": try describe(statement, in: conversation)
-      default:
-        return try `repeat`(
-          statement, every: argument ?? "2", in: conversation, at: place)
+      guard command != "\\watch" else {
+        return try `repeat`(statement, every: argument ?? "2", in: conversation, at: place)
       }
-      return nil
+      guard comparison == nil else {
+        throw .usage(
+          "a comparison has several results, so none can be stored or written to a file",
+          hint: "\\compare off ends the comparison.")
+      }
+      let word = argument ?? ""
+      switch command {
+      case "\\gset":
+        return run { [self] outcome throws(EngineError) in
+          try setVariables(from: outcome, prefix: word)
+        }
+      case "\\gdesc": return run(into: describe)
+      case "\\gexec":
+        var texts: [[UInt8]] = []
+        let failure = run { [self] outcome throws(EngineError) in texts = try values(of: outcome) }
+        return failure ?? runAll(texts, in: conversation, at: place)
+      default:
+        guard !word.hasPrefix("|") else { throw .notThereYet("\\g into a program") }
+        let write: Consumer = { [self] outcome throws(EngineError) in
+          let file = try files.create(word)
+          try renderCheckingFormulas(outcome, to: file)
+          try file.finish()
+        }
+        return command == "\\gx" ? inColumns { run(into: write) } : run(into: write)
+      }
     } catch {
       return report(error, in: "", at: place)
     }
@@ -50,49 +70,15 @@ extension Console {
     return try work()
   }
 
-  private func answer(_ statement: Span<UInt8>, in conversation: HostedSession)
-    throws(EngineError) -> Outcome
-  {
-    guard comparison == nil else {
-      throw .usage(
-        "a comparison has several results, so none can be stored or written to a file",
-        hint: "\\compare off ends the comparison.")
-    }
-    let text =
-      variables.substituting(statement) ?? statement.withUnsafeBufferPointer { Array($0) }
-    recorder?.record(text.span, in: conversation, of: self)
-    do throws(EngineError) {
-      defer { recorder?.note(success: true) }
-      return try workbench.execute(text.span, in: conversation, files)
-    } catch {
-      recorder?.note(success: false)
-      throw error
-    }
-  }
-
-  private func rows(_ statement: Span<UInt8>, in conversation: HostedSession) throws(EngineError)
-    -> any RowSource
-  {
-    guard case .rows(let source) = try answer(statement, in: conversation) else {
+  private func rows(of outcome: Outcome) throws(EngineError) -> any RowSource {
+    guard case .rows(let source) = outcome else {
       throw .usage("the statement does not return rows")
     }
     return source
   }
 
-  private func write(_ statement: Span<UInt8>, to path: String, in conversation: HostedSession)
-    throws(EngineError)
-  {
-    guard !path.hasPrefix("|") else { throw .notThereYet("\\g into a program") }
-    let outcome = try answer(statement, in: conversation)
-    let file = try files.create(path)
-    try renderCheckingFormulas(outcome, to: file)
-    try file.finish()
-  }
-
-  private func setVariables(
-    from statement: Span<UInt8>, prefix: String, in conversation: HostedSession
-  ) throws(EngineError) {
-    let source = try rows(statement, in: conversation)
+  private func setVariables(from outcome: Outcome, prefix: String) throws(EngineError) {
+    let source = try rows(of: outcome)
     var values: [String?]?
     while let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount {
@@ -111,11 +97,8 @@ extension Console {
     }
   }
 
-  /// Runs each value of the result as a statement.
-  private func runAnswers(
-    of statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
-  ) throws(EngineError) -> ExitStatus? {
-    let source = try rows(statement, in: conversation)
+  private func values(of outcome: Outcome) throws(EngineError) -> [[UInt8]] {
+    let source = try rows(of: outcome)
     var texts: [[UInt8]] = []
     while let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount {
@@ -124,19 +107,23 @@ extension Console {
         }
       }
     }
+    return texts
+  }
+
+  private func runAll(_ texts: [[UInt8]], in conversation: HostedSession, at place: Place?)
+    -> ExitStatus?
+  {
     var worst: ExitStatus?
     for text in texts {
       guard let failure = run(text.span, in: conversation, at: place) else { continue }
       worst = failure
-      guard keepsGoing else { break }
+      guard stopsOnError.map({ !$0 }) ?? keepsGoing else { break }
     }
     return worst
   }
 
-  private func describe(_ statement: Span<UInt8>, in conversation: HostedSession)
-    throws(EngineError)
-  {
-    let source = try rows(statement, in: conversation)
+  private func describe(_ outcome: Outcome) throws(EngineError) {
+    let source = try rows(of: outcome)
     var batch = RowBatch(columnCount: 2)
     for column in source.columns {
       batch.append(column.name)

@@ -23,7 +23,7 @@ public final class Console {
   }
   /// The presentation of errors, whose stream may be a terminal where that of results is none.
   public var errorRenderer: Renderer
-  public var variables = Variables() { didSet { noteExtras() } }
+  public var variables = Variables()
   /// The key given to `\restrict`. While it is set, `\unrestrict` is the only command allowed.
   var restriction: String?
   /// Whether a script continues after a failed statement.
@@ -36,10 +36,7 @@ public final class Console {
   var scriptPaths: [String] = []
   /// The output that `\o` redirects results to.
   var redirection: (any TextOutput)? {
-    didSet {
-      presentation.isRedirected = redirection != nil
-      noteExtras()
-    }
+    didSet { presentation.isRedirected = redirection != nil }
   }
   /// The last statement typed, which `\watch 2` repeats.
   var lastStatement: (text: [UInt8], conversation: HostedSession)?
@@ -65,8 +62,8 @@ public final class Console {
   /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
   weak var screen: Screen?
   /// Gets each statement and command of a script, with the label of its session, for a picture.
-  var echo: ((_ text: String, _ label: String?) -> Void)? { didSet { noteExtras() } }
-  package var observer: ((ConsoleEvent) -> Void)? { didSet { noteExtras() } }
+  var echo: ((_ text: String, _ label: String?) -> Void)?
+  package var observer: ((ConsoleEvent) -> Void)?
   /// The terms that `\help` defines. They are parsed on first use.
   public var glossary: () -> Glossary = { Glossary(markdown: "") }
   /// Asks the user a yes-or-no question; nil if the session is not interactive.
@@ -85,7 +82,7 @@ public final class Console {
   /// Restores or discards the statements of a lost session, for `\recover`.
   public var recover: ((_ isDropped: Bool) throws(EngineError) -> Outcome)?
   /// Set in interactive sessions while data is only in memory.
-  public var statementLog: (any StatementLog)? { didSet { noteExtras() } }
+  public var statementLog: (any StatementLog)?
   public var progress: Progress?
   /// Tells how long a statement has been running, where a person waits for it.
   public var runMeter: (any RunMeter)?
@@ -95,19 +92,17 @@ public final class Console {
   public internal(set) var renderer: Renderer
   let last = LastAnswer()
   var player = Player()
-  var watch = Watch() { didSet { noteExtras() } }
-  var recorder: Recorder? { didSet { noteExtras() } }
+  var watch = Watch()
+  var recorder: Recorder?
   /// A file of `\record` does not hold everything.
   public internal(set) var hasLostRecording = false
-  /// Whether statements need any processing besides execution.
-  private var hasExtras = false
   var runDepth = 0
   /// Set while a file runs with its results hidden.
   var quietRun: QuietRun?
   /// Set while `\compare` plays a file.
-  var comparedRun: ComparedRun? { didSet { noteExtras() } }
+  var comparedRun: ComparedRun?
   /// Set while `\compare` sends the input to copies under different settings.
-  var comparison: Comparison? { didSet { noteExtras() } }
+  var comparison: Comparison?
   var failureOfFile = FileFailure()
   private var settlingFailure: EngineError?
 
@@ -129,15 +124,19 @@ public final class Console {
 
   // Statements.
 
-  /// Runs one statement and shows its answer.
+  /// Takes a statement's result in place of the output.
+  typealias Consumer = (Outcome) throws(EngineError) -> Void
+
+  /// Runs one statement and shows its result, or passes it to a consumer.
   /// - Returns: nil if it succeeded.
-  func run(_ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?)
-    -> ExitStatus?
-  {
+  func run(
+    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?,
+    into consumer: Consumer? = nil
+  ) -> ExitStatus? {
     if conversation.isWaiting, let failure = awaitAnswer(of: conversation, at: place) {
       return failure
     }
-    if let line = conversation.session.importExport?.workbenchLine(for: statement),
+    if consumer == nil, let line = conversation.session.importExport?.workbenchLine(for: statement),
       (try? workbench.currentSession()) === conversation
     {
       let status = runCommand(line, at: place)
@@ -150,6 +149,10 @@ public final class Console {
     if let runMeter {
       output.flush()
       runMeter.begin()
+    }
+    if let consumer {
+      let text = variables.substituting(statement) ?? statement.withUnsafeBufferPointer(Array.init)
+      return runExactly(text.span, in: conversation, at: place, into: consumer)
     }
     guard !hasExtras else { return runWithExtras(statement, in: conversation, at: place) }
     var failure: ExitStatus?
@@ -185,9 +188,9 @@ public final class Console {
     try renderCheckingFormulas(last.keeping(outcome, runMeter), to: output)
   }
 
-  private func noteExtras() {
-    hasExtras =
-      !variables.isEmpty || showsTiming || watch.isOn || recorder != nil || statementLog != nil
+  /// Whether statements need any processing besides execution.
+  private var hasExtras: Bool {
+    !variables.isEmpty || showsTiming || watch.isOn || recorder != nil || statementLog != nil
       || redirection != nil || comparedRun != nil || comparison != nil || echo != nil
       || observer != nil
   }
@@ -215,7 +218,7 @@ public final class Console {
       let status = runExactly(rest.extracting(0..<count), in: conversation, at: place)
       if let status {
         worst = status
-        guard keepsGoing else { break }
+        guard stopsOnError.map({ !$0 }) ?? keepsGoing else { break }
       }
       start += count
     }
@@ -223,7 +226,8 @@ public final class Console {
   }
 
   private func runExactly(
-    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
+    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?,
+    into consumer: Consumer? = nil
   ) -> ExitStatus? {
     if runDepth <= 1 { echo?(text(statement), label(of: conversation)) }
     observer?(.started(text(statement), label: conversation.label))
@@ -240,10 +244,15 @@ public final class Console {
     do throws(EngineError) {
       let outcome = try workbench.execute(statement, in: conversation, files)
       hasRun = true
-      try show(outcome, to: target)
+      if let consumer {
+        warn(outcome.notices)
+        try consumer(outcome)
+      } else {
+        try show(outcome, to: target)
+      }
       recorder?.note(success: true)
     } catch {
-      recorder?.note(success: false)
+      recorder?.note(success: hasRun && consumer != nil)
       comparedRun?.note(error)
       if isLogged, !hasRun, error.category == .interrupted { statementLog?.noteInterrupt() }
       failure = report(error, in: text(statement), at: place)
