@@ -31,7 +31,7 @@ enum SQLTimeZone: Sendable, Equatable {
     // No other name of it is as long.
     if name.utf8.count > 9 { return false }
     switch name.lowercased() {
-    case "utc", "gmt", "zulu", "uct", "universal", "greenwich": return true
+    case "utc", "gmt", "zulu", "uct", "universal": return true
     default: return false
     }
   }
