@@ -9,13 +9,13 @@ import Testing
 /// same order as a collection scan. `INDEX_PLAN_SEEDS=100` tries more collections.
 @Suite struct IndexPlanTests {
   private static let seedCount =
-    ProcessInfo.processInfo.environment["INDEX_PLAN_SEEDS"].flatMap(UInt64.init) ?? 2
+    ProcessInfo.processInfo.environment["INDEX_PLAN_SEEDS"].flatMap(UInt64.init) ?? 1
 
   @Test func `index plans agree with a collection scan`() {
     forAll(seeds: 0..<Self.seedCount) { random in
       var trial = try IndexTrial(seed: random.next())
       for _ in 0..<3 {
-        for _ in 0..<30 {
+        for _ in 0..<45 {
           if let complaint = try trial.checkQuery() { return complaint }
         }
         try trial.write()

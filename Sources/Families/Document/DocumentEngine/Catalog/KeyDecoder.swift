@@ -69,7 +69,8 @@ struct KeyDecoder {
       let double = Double(bitPattern: word >> 63 == 1 ? word & ~(1 << 63) : ~word)
       switch kinds >> UInt8(2 * min(index, 3)) & 3 {
       case 0: return Int32(exactly: double).map { .int32($0) }
-      case 1: return word == 0 ? nil : .double(double)
+      // The key of a zero does not have its sign.
+      case 1: return word == 0 || double == 0 ? nil : .double(double)
       default: return Int64(exactly: double).map { .int64($0) }
       }
     case BSONType.string.order:
