@@ -27,7 +27,7 @@ import Testing
         "POST /_render/template {\"source\": \"\(String(repeating: "{{#a}}", count: 26))"
           + String(repeating: "x", count: 10_000)
           + "\(String(repeating: "{{/a}}", count: 26))\", \"params\": {\"a\": [1, 2]}}"
-      ], "exceeds 16 MiB"
+      ], "larger than 16 MiB"
     ), (["POST /_render/template {\"source\": \"{{>other}}\"}"], "[{{>other}}], is not supported"),
     // Pipelines.
     (

@@ -161,7 +161,11 @@ struct LightStemmer: Sendable {
           """), endings("4 e a o"), folding(vowels + " aã oõ cç"))),
     "persian": LightStemmer(
       endings("3 ات"), endings("3 ان"), endings("5 ترين"), endings("3 تر"), endings("3 يي"),
-      endings("2 ي"), endings("3 ها"), endings("2 \u{200C}")),
+      endings("2 ي"), endings("3 ها"),
+      { word in
+        if word.count > 2, word.last == "\u{200C}" { word.removeLast() }
+        return true
+      }),
     "light_swedish": LightStemmer(
       endings("4 s"),
       endings(

@@ -5,13 +5,15 @@ enum SnowballRevisions {
   static func revised(_ stem: @escaping Stemmers.Stem, _ algorithm: String) -> Stemmers.Stem {
     switch algorithm {
     case "english": { keepingDouble(of: $0, in: stem($0)) }
-    case "german": { stem(withUmlauts($0.scalars).utf8Bytes) }
-    case "swedish": { withoutFinalT(stem($0).scalars).utf8Bytes }
-    case "romanian":
+    case "german":
       { word in
-        let old = stem(replacing(["ș": "ş", "ț": "ţ"], in: word))
-        return replacing(["ş": "ș", "ţ": "ț"], in: old)
+        let old = stem(withUmlauts(word.scalars).utf8Bytes)
+        let isSystem = word.scalars.ends(with: "system") && old.last == UInt8(ascii: "t")
+        return isSystem ? old + "em".utf8 : old
       }
+    case "swedish": { withoutFinalT(stem($0).scalars).utf8Bytes }
+    // Both spellings get one stem. It keeps the cedilla of Elasticsearch 7.10.
+    case "romanian": { stem($0.scalars.map { $0 == "ș" ? "ş" : $0 == "ț" ? "ţ" : $0 }.utf8Bytes) }
     default: stem
     }
   }
@@ -49,11 +51,5 @@ enum SnowballRevisions {
       zip(head, head.dropFirst()).contains(where: { vowels.contains($0) && !vowels.contains($1) })
     else { return stem }
     return stem.dropLast()
-  }
-
-  private static func replacing(_ letters: [Unicode.Scalar: Unicode.Scalar], in word: [UInt8])
-    -> [UInt8]
-  {
-    word.scalars.map { letters[$0] ?? $0 }.utf8Bytes
   }
 }
