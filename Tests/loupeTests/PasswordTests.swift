@@ -51,6 +51,17 @@ import Testing
     #expect(output.contains("has a password") || output.contains("xxx"), "\(output)")
   }
 
+  @Test(arguments: [
+    (
+      ["kv CONFIG SET slowlog-log-slower-than 0", "kv AUTH Sesame", "kv SLOWLOG GET"], "(redacted)"
+    ),
+    (["\\topology sql raft", "CREATE ROLE ann PASSWORD 'Sesame';", "\\view log"], "ROLE ann …"),
+  ])
+  func `a log does not show a password`(lines: [String], shown: String) throws {
+    let output = try ScratchHome().run(lines: lines)
+    #expect(!output.contains("Sesame") && output.contains(shown), "\(output)")
+  }
+
   @Test func `neither the history nor the session file has a password`() throws {
     let home = try ScratchHome()
     let terminal = try home.start("exec \"$LOUPE\"")

@@ -25,6 +25,7 @@ struct Slowlog {
         : Array(word.prefix(Self.wordSizeMax))
           + Array("... (\(word.count - Self.wordSizeMax) more bytes)".utf8)
     }
+    Self.redactSecrets(in: &kept)
     if words.count > Self.wordCountMax {
       kept[Self.wordCountMax - 1] = Array(
         "... (\(words.count - Self.wordCountMax + 1) more arguments)".utf8)
@@ -35,6 +36,26 @@ struct Slowlog {
         session: session.name, clientName: session.clientName), at: 0)
     nextID += 1
     trim()
+  }
+
+  /// Hides the arguments that Redis hides.
+  private static func redactSecrets(in words: inout [[UInt8]]) {
+    let names = words.map { String(decoding: $0, as: UTF8.self).lowercased() }
+    func redact(_ count: Int, after index: Int) {
+      for secret in words.indices.dropFirst(index + 1).prefix(count) {
+        words[secret] = Array("(redacted)".utf8)
+      }
+    }
+    for (index, name) in names.enumerated() {
+      switch (names[0], name) {
+      case ("auth", "auth"), ("acl", "setuser"): redact(.max, after: index)
+      case ("hello", "auth"), ("migrate", "auth2"): redact(2, after: index)
+      case ("migrate", "auth"), ("config", "requirepass"), ("config", "masterauth"),
+        ("config", "masteruser"):
+        redact(1, after: index)
+      default: break
+      }
+    }
   }
 
   mutating func trim() {

@@ -1,5 +1,7 @@
 extension StopLists {
   /// The words that Elasticsearch removes in the less common languages.
+  ///
+  /// **Source:** the stop word lists of Apache Lucene (Apache License 2.0).
   static let moreLists: [String: String] = [
     "arabic": """
     أ ألا أما أن أنت أنه أنها أو أى أي أيضا إذا إلا إلى إلي إما إن إنه إنها ا اذا الآن الا الان التى
