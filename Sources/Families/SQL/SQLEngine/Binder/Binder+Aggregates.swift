@@ -305,7 +305,8 @@ extension Binder {
 extension AggregateCall {
   /// Whether another call is computed just like this one.
   func isSame(as other: AggregateCall) -> Bool {
-    guard name == other.name, isDistinct == other.isDistinct,
+    guard name == other.name, definition.routine == other.definition.routine,
+      isDistinct == other.isDistinct,
       types.arguments == other.types.arguments, orderBy.count == other.orderBy.count,
       (filter == nil) == (other.filter == nil)
     else { return false }

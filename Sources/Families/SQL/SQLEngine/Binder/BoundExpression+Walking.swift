@@ -164,14 +164,14 @@ extension BoundExpression {
       return t == u && t.collation == u.collation && String(describing: a) == String(describing: b)
     case (.parameter(let a, _), .parameter(let b, _)): return a == b
     case (.call(let a), .call(let b)):
-      guard a.name == b.name, a.arguments.count == b.arguments.count,
-        a.types.arguments.map(\.id) == b.types.arguments.map(\.id)
-      else { return false }
+      guard a.hasFunction(of: b) else { return false }
     case (.cast(_, let t, _), .cast(_, let u, _)):
       guard t == u, t.collation?.ofColumn == u.collation?.ofColumn else { return false }
-    case (.and, .and), (.or, .or), (.not, .not), (.coalesce, .coalesce), (.row, .row),
-      (.array, .array), (.nullIf, .nullIf), (.conditional, .conditional):
+    case (.and, .and), (.or, .or), (.not, .not), (.coalesce, .coalesce), (.nullIf, .nullIf),
+      (.conditional, .conditional):
       break
+    case (.row(_, _, let t), .row(_, _, let u)), (.array(_, let t, _), .array(_, let u, _)):
+      guard t.id == u.id else { return false }
     case (.isNull(_, let a), .isNull(_, let b)): guard a == b else { return false }
     case (.isTruth(_, let a, let x), .isTruth(_, let b, let y)):
       guard a == b, x == y else { return false }
@@ -179,7 +179,10 @@ extension BoundExpression {
     case (.extreme(let a, _, _), .extreme(let b, _, _)): guard a == b else { return false }
     case (.field(_, let a, _), .field(_, let b, _)): guard a == b else { return false }
     case (.domain(_, let t), .domain(_, let u)): guard t == u else { return false }
-    case (.subscripts, .subscripts), (.quantified, .quantified): break
+    case (.subscripts(_, let a, _), .subscripts(_, let b, _)):
+      guard a.map(\.form) == b.map(\.form) else { return false }
+    case (.quantified(let a), .quantified(let b)):
+      guard a.isAll == b.isAll, a.call.hasFunction(of: b.call) else { return false }
     // Within one level of a query, what is written equally means the same.
     case (.subquery(let a), .subquery(let b)): return a.syntax != nil && a.syntax == b.syntax
     default: return false
@@ -187,5 +190,25 @@ extension BoundExpression {
     let mine = children
     let theirs = other.children
     return mine.count == theirs.count && zip(mine, theirs).allSatisfy { $0.matches($1) }
+  }
+}
+
+extension BoundExpression.Subscript {
+  /// The subscript without its values.
+  fileprivate var form: String {
+    guard case .slice(let low, let high) = self else { return "i" }
+    return (low == nil ? "" : "i") + ":" + (high == nil ? "" : "i")
+  }
+}
+
+extension BoundCall {
+  /// The ID of a function in the catalog; nil for a built-in function.
+  var routineID: ObjectID? { if case .routine(let id, _) = body { id } else { nil } }
+
+  /// Functions in different schemas can have the same name and parameters.
+  fileprivate func hasFunction(of other: BoundCall) -> Bool {
+    name == other.name && routineID == other.routineID
+      && types.arguments.map(\.id) == other.types.arguments.map(\.id)
+      && types.isVariadicArray == other.types.isVariadicArray
   }
 }

@@ -27,14 +27,12 @@ extension Planner {
 
   /// - Returns: nil if no scan is in that order already.
   private func merged(_ scans: [PlanNode], by terms: [SortTerm]) throws(EngineError) -> PlanNode? {
-    func isSorted(_ node: PlanNode) -> Bool {
-      terms.isSatisfied(by: node.facts.order, fixed: node.facts.fixed)
-    }
     let (outputs, keys) = (scans[0].outputs, terms.map(\.expression))
-    guard scans.contains(where: isSorted), keys.allSatisfy({ $0.columns.isSubset(of: outputs) })
-    else { return nil }
-    let nodes = try scans.map { (scan) throws(EngineError) in
-      isSorted(scan) ? scan : try planSort(scan, terms)
+    guard keys.allSatisfy({ $0.columns.isSubset(of: outputs) }) else { return nil }
+    let areSorted = scans.map { isSorted($0, by: terms) }
+    guard areSorted.contains(true) else { return nil }
+    let nodes = try zip(scans, areSorted).map { (scan, isInOrder) throws(EngineError) in
+      isInOrder ? scan : try planSort(scan, terms)
     }
     let merge = MergeAppend(
       inputs: nodes, places: Self.places(of: outputs, in: nodes),

@@ -50,17 +50,14 @@ struct JoinConditions {
 extension Planner {
   /// A side's rows in an order: as they come, by another way of reading them, or sorted.
   func ordered(_ side: JoinSide, by terms: [SortTerm]) throws(EngineError) -> PlanNode {
-    if terms.isSatisfied(by: side.node.facts.order, fixed: side.node.facts.fixed) {
-      return side.node
-    }
+    if isSorted(side.node, by: terms) { return side.node }
     let sorted = try planSort(side.node, terms)
     guard let source = side.source, source.plan.isTable else { return sorted }
     let other = try requiring(source.required) { () throws(EngineError) in
       wantedOrder = RequiredOrdering(terms: terms, rowLimit: nil)
       return try plan(source.plan, conditions: source.conditions)
     }
-    let isOrdered = terms.isSatisfied(by: other.facts.order, fixed: other.facts.fixed)
-    return isOrdered && other.facts.cost < sorted.facts.cost ? other : sorted
+    return other.facts.cost < sorted.facts.cost && isSorted(other, by: terms) ? other : sorted
   }
 
   /// A side planned to be run once for each row of the other, with the join's conditions as its

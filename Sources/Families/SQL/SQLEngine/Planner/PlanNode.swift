@@ -17,6 +17,10 @@ final class PlanNode {
   var facts = NodeFacts()
   /// Of an index scan: what a join takes it apart into.
   var reading: IndexReading?
+  #if DEBUG
+    /// What the nodes above rely on.
+    var checks: [RowCheck] = []
+  #endif
   private let operation: any PlanOperator
 
   /// - Parameter name: PostgreSQL's name of the node.
@@ -51,6 +55,14 @@ final class PlanNode {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    #if DEBUG
+      return checks.reduce(try start(context)) { $1.checking($0, of: self, context) }
+    #else
+      return try start(context)
+    #endif
+  }
+
+  private func start(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let meter = context.meter else { return try operation.open(context) }
     return try meter.measuring(self, context) { () throws(EngineError) in
       try operation.open(context)

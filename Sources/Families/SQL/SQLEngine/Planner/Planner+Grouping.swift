@@ -35,12 +35,9 @@ extension Planner {
       result.facts.cost += PlannerSettings.penalty(settings.allowsHashAggregate)
     }
     result.facts.fixed = []
-    result.facts.order = (sorted ?? []).compactMap { term in
-      node.keys.first { $0.expression.matches(term.expression) }.map { key in
-        var renamed = term
-        renamed.expression = .column(key.id, key.expression.type)
-        return renamed
-      }
+    result.facts.order = (sorted ?? []).renamed(node.keys)
+    if sorted != nil {
+      expectUnique(node.keys.map { .column($0.id, $0.expression.type) }, of: result)
     }
     return result
   }
@@ -52,7 +49,7 @@ extension Planner {
     _ named: Set<ColumnID>
   ) throws(EngineError) -> (order: [SortTerm]?, input: PlanNode) {
     let keys = node.keys.map(\.expression)
-    if let order = Self.groupOrder(keys, input.facts) { return (order, input) }
+    if let order = groupOrder(keys, of: input) { return (order, input) }
     guard keys.allSatisfy({ !$0.isVolatile }) else { return (nil, input) }
     let terms = Self.sortTerms(node.keys, wanted)
     let side = JoinSide(
@@ -84,22 +81,9 @@ extension Planner {
       terms.append(own)
     }
     for key in keys where !terms.contains(where: { $0.expression.matches(key.expression) }) {
-      terms.append(SortTerm(expression: key.expression, isDescending: false, nullsFirst: false))
+      terms.append(SortTerm(ascending: key.expression))
     }
     return terms
-  }
-
-  /// The part of an order in which rows of one group follow each other; nil if there is none.
-  static func groupOrder(_ keys: [BoundExpression], _ facts: NodeFacts) -> [SortTerm]? {
-    var left = keys.filter { key in !facts.fixed.contains { $0.matches(key) } }
-    var terms: [SortTerm] = []
-    for term in facts.order {
-      if left.isEmpty { break }
-      guard let place = left.firstIndex(where: { $0.matches(term.expression) }) else { return nil }
-      left.remove(at: place)
-      terms.append(term)
-    }
-    return left.isEmpty && !terms.isEmpty ? terms : nil
   }
 
   private func aggregation(_ node: AggregateNode, _ input: PlanNode, isSorted: Bool)

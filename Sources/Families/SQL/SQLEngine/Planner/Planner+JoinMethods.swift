@@ -179,7 +179,8 @@ extension Planner {
   // Merging.
 
   private func mergeJoin(_ task: JoinTask, below limit: Double) throws(EngineError) -> Method? {
-    guard !task.leftKeys.isEmpty else { return nil }
+    // The sort and the join both compute the keys, so they must get the same values.
+    guard !task.leftKeys.isEmpty, !task.equalities.contains(where: \.isVolatile) else { return nil }
     let (left, right) = (task.left.node, task.right.node)
     let rowWork =
       (left.facts.rows + right.facts.rows) * settings.operation * Double(task.leftKeys.count)
@@ -188,9 +189,7 @@ extension Planner {
     guard left.facts.cost * 0.2 + right.facts.cost * 0.2 + rowWork + penalty < limit else {
       return nil
     }
-    let terms = { (keys: [BoundExpression]) in
-      keys.map { SortTerm(expression: $0, isDescending: false, nullsFirst: false) }
-    }
+    let terms = { (keys: [BoundExpression]) in keys.map(SortTerm.init(ascending:)) }
     let leftSorted = try ordered(task.left, by: terms(task.leftKeys))
     let rightSorted = try ordered(task.right, by: terms(task.rightKeys))
     let tests = settings.operation * Double(task.rest.count) * task.pairs

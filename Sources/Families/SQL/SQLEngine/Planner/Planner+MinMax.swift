@@ -43,7 +43,7 @@ extension Planner {
       wantedOrder = RequiredOrdering(terms: terms, rowLimit: 1)
       return try plan(input, conditions: [.isNull(argument, isNegated: true)])
     }
-    guard terms.isSatisfied(by: source.facts.order, fixed: source.facts.fixed) else { return nil }
+    guard isSorted(source, by: terms) else { return nil }
     let value = try ExpressionCompiler(source.outputs, self).compile(argument)
     let result = PlanNode(
       "Limit", [newColumn()], inputs: [source], running: FirstValue(input: source, value: value))
@@ -61,6 +61,6 @@ extension AggregateCall {
     (name == "min" || name == "max") && arguments.count == 1 && !isDistinct && filter == nil
       && orderBy.isEmpty && directArguments.isEmpty && !arguments[0].isVolatile
       && !arguments[0].hasSubquery && !arguments[0].columns.isEmpty
-      && types.result.id == arguments[0].type.id
+      && types.result.id == arguments[0].type.id && definition.routine == nil
   }
 }

@@ -73,6 +73,7 @@ extension Planner {
     }
     let keys = JoinSide(
       node: try planDistinct(task.right.node, columns), columns: task.right.columns)
+    expectUnique(task.rightKeys, of: keys.node)
     var inner = JoinTask(
       .inner, keys, task.left, task.on, keeping: task.kept.subtracting(keys.columns))
     (inner.rows, inner.pairs) = (task.rows, task.rows)

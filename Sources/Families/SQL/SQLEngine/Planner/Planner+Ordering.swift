@@ -20,7 +20,7 @@ extension Planner {
     wantedOrder = RequiredOrdering(terms: terms, rowLimit: nil)
     let input = try plan(source)
     wantedOrder = nil
-    if terms.isSatisfied(by: input.facts.order, fixed: input.facts.fixed) { return input }
+    if isSorted(input, by: terms) { return input }
     return try planSort(input, terms)
   }
 
@@ -32,7 +32,7 @@ extension Planner {
     wantedOrder = RequiredOrdering(terms: terms, rowLimit: limit, isLimited: true)
     let input = try plan(source)
     wantedOrder = nil
-    if terms.isSatisfied(by: input.facts.order, fixed: input.facts.fixed) { return input }
+    if isSorted(input, by: terms) { return input }
     let operation = TopSort(
       input: input, order: try CompiledOrder(terms, ExpressionCompiler(input.outputs, self)),
       limit: try CompiledLimit(node, self))

@@ -7,11 +7,10 @@ extension Planner {
     -> PlanNode
   {
     let keys = columns.map { BoundExpression.column($0, SQLType(type(of: $0))) }
-    let terms = keys.map { SortTerm(expression: $0, isDescending: false, nullsFirst: false) }
     var input = source
-    var isSorted = Self.groupOrder(keys, input.facts) != nil
+    var isSorted = groupOrder(keys, of: input) != nil
     if !isSorted, !settings.allowsHashAggregate, !keys.isEmpty {
-      input = try planSort(input, terms)
+      input = try planSort(input, keys.map(SortTerm.init(ascending:)))
       isSorted = true
     }
     let places = columns.compactMap { input.outputs.firstIndex(of: $0) }

@@ -69,6 +69,8 @@ struct JoinOutput {
     var rights: [Int] = []
     var hasPartner: [Bool]
     var result: Batch?
+    /// The rows before this one are in the result, with or without a partner.
+    var completedCount = 0
 
     init(_ count: Int) { hasPartner = Array(repeating: false, count: count) }
 
@@ -84,9 +86,11 @@ struct JoinOutput {
   /// - Parameters:
   ///   - fetch: gives the columns of rows of the right side.
   ///   - found: hears of the rows of the right side that have a partner.
+  ///   - end: all pairs of the left rows before this one are known. A left join then adds those
+  ///     without a partner in their positions, and so keeps the order of its left side.
   func flush(
-    _ batch: Batch, _ pairs: inout Pairs, _ fetch: ([Int]) -> [ColumnVector],
-    found: ([Int]) -> Void
+    _ batch: Batch, _ pairs: inout Pairs, completing end: Int? = nil,
+    _ fetch: ([Int]) -> [ColumnVector], found: ([Int]) -> Void
   ) throws(EngineError) {
     guard !pairs.lefts.isEmpty else { return }
     context.work.pairs += pairs.lefts.count
@@ -103,13 +107,44 @@ struct JoinOutput {
     }
     if kind != .inner, kind != .right { for row in pairs.lefts { pairs.hasPartner[row] = true } }
     found(pairs.rights)
-    pairs.lefts.removeAll(keepingCapacity: true)
-    pairs.rights.removeAll(keepingCapacity: true)
+    defer {
+      pairs.lefts.removeAll(keepingCapacity: true)
+      pairs.rights.removeAll(keepingCapacity: true)
+    }
     guard !isHalf, var joined else { return }
     if !shape.putsOutAll {
       joined.columns = shape.outputPlaces.map { joined.columns[$0] }
     }
+    if kind == .left, let end {
+      let alone = (pairs.completedCount..<end).filter { !pairs.hasPartner[$0] }
+      if !alone.isEmpty {
+        joined.append(nullExtended(batch, alone))
+        joined = joined.gathering(Self.mergeOrder(pairs.lefts, alone))
+      }
+      pairs.completedCount = end
+    }
     if pairs.result == nil { pairs.result = joined } else { pairs.result?.append(joined) }
+  }
+
+  /// The positions in `first + second` that sort these two ascending lists.
+  private static func mergeOrder(_ first: [Int], _ second: [Int]) -> [Int] {
+    var order: [Int] = []
+    order.reserveCapacity(first.count + second.count)
+    var next = 0
+    for (position, row) in second.enumerated() {
+      while next < first.count, first[next] < row {
+        order.append(next)
+        next += 1
+      }
+      order.append(first.count + position)
+    }
+    return order + (next..<first.count)
+  }
+
+  /// Rows of the left side with NULL in the columns of the right.
+  private func nullExtended(_ batch: Batch, _ rows: [Int]) -> Batch {
+    let nulls = shape.rightPlaces.map { _ in ColumnVector(nullCount: rows.count) }
+    return pair(batch, rows, nulls).choosing(shape.outputPlaces)
   }
 
   /// Rows of the left beside rows of the right, with the columns that are wanted.
@@ -140,11 +175,9 @@ struct JoinOutput {
     case .inner, .right:
       return pairs.result ?? .empty(columnCount: shape.outputs.count)
     case .left, .full:
-      let alone = hasPartner.indices.filter { !hasPartner[$0] }
+      let alone = (pairs.completedCount..<batch.count).filter { !hasPartner[$0] }
       if alone.isEmpty, let result = pairs.result { return result }
-      let nulls = shape.rightPlaces.map { _ in ColumnVector(nullCount: alone.count) }
-      let all = pair(batch, alone, nulls)
-      let extra = Batch(columns: shape.outputPlaces.map { all.columns[$0] }, count: alone.count)
+      let extra = nullExtended(batch, alone)
       guard var result = pairs.result else { return extra }
       result.append(extra)
       return result

@@ -2,6 +2,8 @@ import EngineAPI
 
 /// One execution of a nested loop whose inner side is an index scan: the keys of a batch of the
 /// outer side are looked up one after the other, and what is found is read and tested as one batch.
+///
+/// Invariant: rows come in the order of the outer side, including those without a partner.
 final class LookupJoinRun {
   private let join: LookupJoin
   private let probe: IndexProbe
@@ -83,7 +85,7 @@ final class LookupJoinRun {
       }
       guard progress.pairs.lefts.count >= pairCountMax else { continue }
       progress.foundCount += progress.pairs.lefts.count
-      try flush(batch, &progress.pairs, reader)
+      try flush(&progress, reader)
       try context.checkInterrupt()
       if let result = progress.pairs.takeResult() {
         self.progress = progress
@@ -91,17 +93,15 @@ final class LookupJoinRun {
       }
     }
     progress.foundCount += progress.pairs.lefts.count
-    try flush(batch, &progress.pairs, reader)
+    try flush(&progress, reader)
     index.usage.scanCount += batch.count
     context.meter?.add(join.inner, loops: batch.count, rows: progress.foundCount)
     return output.finish(batch, progress.pairs)
   }
 
-  private func flush(_ batch: Batch, _ pairs: inout JoinOutput.Pairs, _ reader: HeapReader)
-    throws(EngineError)
-  {
+  private func flush(_ progress: inout Progress, _ reader: HeapReader) throws(EngineError) {
     let places = output.shape.rightPlaces
-    try output.flush(batch, &pairs) { versions in
+    try output.flush(progress.batch, &progress.pairs, completing: progress.row) { versions in
       reader.columns(at: places, of: versions)
     } found: { _ in
     }
