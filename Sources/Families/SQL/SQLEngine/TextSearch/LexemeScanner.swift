@@ -53,7 +53,8 @@ struct LexemeScanner {
       !marks.contains(byte) || !isQuery && word.isEmpty
     {
       index += 1
-      if byte == 92, let escaped = current {
+      if byte == 92 {
+        guard let escaped = current else { throw error }
         word.append(escaped)
         index += 1
       } else {

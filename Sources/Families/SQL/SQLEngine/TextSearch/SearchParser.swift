@@ -4,9 +4,8 @@ import EngineAPI
 ///
 ///     up-to-date foo@bar.com 3.14 → up-to-date · up · to · date · foo@bar.com · 3.14
 ///
-/// **Source:** PostgreSQL 15, manual, "Parsers". Differs: an address ends where RFC 3986 has no
-/// more
-/// letters for it.
+/// **Source:** PostgreSQL 15, manual, "Parsers". **Differs:** a URL ends at the first character
+/// that RFC 3986 does not allow.
 struct SearchParser {
   struct Token {
     enum Kind {
@@ -61,8 +60,12 @@ struct SearchParser {
     if first == "&", let end = endOfEntity() { return take(.between, to: end) }
     if let end = endOfProtocol() { return take(.between, to: end) }
     if takeAddress() { return }
-    if let end = endOfNumber() { return take(.literal, to: end) }
-    if let end = endOfFile() { return take(.literal, to: end) }
+    // Plain digits may begin a file name, as in `1/2`.
+    let number = endOfNumber()
+    let isInteger = number == end(from: index, while: Self.isDigit)
+    if let end = isInteger ? endOfFile() ?? number : number ?? endOfFile() {
+      return take(.literal, to: end)
+    }
     guard Self.isAlphanumeric(first) else { return take(.between, to: index + 1) }
     takeWord()
   }
@@ -96,33 +99,32 @@ struct SearchParser {
 
   // Addresses.
 
-  /// Labels with dots between them; the last is a word of two letters at least.
-  private func endOfHost(from start: Int) -> Int? {
-    var end = start
-    var labelStart = start
-    var dotCount = 0
-    while true {
-      labelStart = end
-      end = self.end(from: end) { scalar in
-        scalar.isASCII && (Self.isAlphanumeric(scalar) || scalar == "-" || scalar == "_")
-      }
-      guard end > labelStart else { return nil }
-      guard at(end) == ".", Self.isAlphanumeric(at(end + 1)), at(end + 1).isASCII else { break }
-      dotCount += 1
-      end += 1
+  private func endOfLabel(from start: Int) -> Int {
+    end(from: start) { $0.isASCII && Self.isAlphanumeric($0) }
+  }
+
+  /// The ends of the labels in a name such as `a-b.c_d`.
+  private func labelEnds(from start: Int) -> [Int] {
+    var ends: [Int] = []
+    var start = start
+    while case let end = endOfLabel(from: start), end > start {
+      ends.append(end)
+      guard [".", "-", "_"].contains(at(end)) else { break }
+      start = end + 1
     }
-    let last = text[labelStart..<end]
-    guard dotCount > 0, last.count > 1, last.allSatisfy(Self.isLetter) else { return nil }
-    guard !Self.isLetter(at(end)) else { return nil }
-    return end
+    return ends
+  }
+
+  /// The longest name whose last label follows a dot and consists of two or more letters.
+  private func endOfHost(from start: Int) -> Int? {
+    let ends = labelEnds(from: start)
+    return zip(ends, ends.dropFirst()).reversed().first { dot, end in
+      at(dot) == "." && end - dot > 2 && text[dot + 1..<end].allSatisfy(Self.isLetter)
+    }?.1
   }
 
   private mutating func takeAddress() -> Bool {
-    guard at(index).isASCII, Self.isAlphanumeric(at(index)) else { return false }
-    let name = end(from: index) { scalar in
-      scalar.isASCII
-        && (Self.isAlphanumeric(scalar) || [".", "_", "-", "+"].contains(scalar))
-    }
+    guard let name = labelEnds(from: index).last else { return false }
     if at(name) == "@", let end = endOfHost(from: name + 1) {
       take(.literal, to: end)
       return true
@@ -148,52 +150,50 @@ struct SearchParser {
     func isPart(_ scalar: Unicode.Scalar) -> Bool {
       scalar.isASCII && (Self.isAlphanumeric(scalar) || scalar == "_" || scalar == "-")
     }
-    var place = index
-    var markCount = 0
-    if at(place) == "/" {
-      place += 1
-      markCount += 1
+    // The first name has no hyphen or underscore, and a dot after digits begins a fraction.
+    var place = endOfLabel(from: index)
+    let start = place
+    if at(place) == ".", text[index..<place].allSatisfy(Self.isDigit) { return nil }
+    while at(place) == "/" || at(place) == "." {
+      let name = at(place) == "/" && at(place + 1) == "." ? place + 2 : place + 1
+      guard isPart(at(name)), at(name) != "-" else { break }
+      place = end(from: name, while: isPart)
     }
-    guard isPart(at(place)), at(place) != "-" else { return nil }
-    while true {
-      place = end(from: place, while: isPart)
-      guard at(place) == "/" || at(place) == ".", isPart(at(place + 1)), at(place + 1) != "-" else {
-        break
-      }
-      markCount += 1
-      place += 1
-    }
-    return markCount > 0 ? place : nil
+    return place > start ? place : nil
   }
 
   // Numbers and words.
 
-  /// `-5`, `3.14`, `1e5`, `10.2.3`; nothing that goes on with a letter.
+  /// `-5`, `3.14`, `1e5`, `10.2.3`. Plain digits before a letter are the start of a word instead.
   private func endOfNumber() -> Int? {
     var place = index
     let hasSign = at(place) == "-" || at(place) == "+"
     if hasSign { place += 1 }
     guard Self.isDigit(at(place)) else { return nil }
     place = end(from: place, while: Self.isDigit)
+    let integerEnd = place
+    var dotCount = 0
     while at(place) == ".", Self.isDigit(at(place + 1)) {
       place = end(from: place + 1, while: Self.isDigit)
+      dotCount += 1
     }
+    // A version number has neither a sign nor an exponent.
+    if dotCount > 1 { return hasSign ? nil : place }
     if at(place) == "e" || at(place) == "E" {
       let sign = at(place + 1) == "-" || at(place + 1) == "+" ? 1 : 0
       if Self.isDigit(at(place + 1 + sign)) {
         place = end(from: place + 1 + sign, while: Self.isDigit)
       }
     }
-    return Self.isLetter(at(place)) ? nil : place
+    return !hasSign && place == integerEnd && Self.isLetter(at(place)) ? nil : place
   }
 
   private mutating func takeWord() {
     var parts = [index..<end(from: index, while: Self.isAlphanumeric)]
-    while let last = parts.last, at(last.upperBound) == "-", Self.isLetter(at(last.upperBound + 1)),
-      Self.isLetter(text[last.lowerBound])
-    {
-      let start = last.upperBound + 1
-      parts.append(start..<end(from: start, while: Self.isAlphanumeric))
+    while let last = parts.last?.upperBound, at(last) == "-" {
+      let part = last + 1..<end(from: last + 1, while: Self.isAlphanumeric)
+      guard text[part].contains(where: Self.isLetter) else { break }
+      parts.append(part)
     }
     let end = parts[parts.count - 1].upperBound
     func kind(_ range: Range<Int>) -> Token.Kind {
@@ -205,5 +205,7 @@ struct SearchParser {
       if part.lowerBound > index { take(.between, to: part.lowerBound) }
       take(kind(part) == .word ? .part : .literal, to: part.upperBound)
     }
+    // After a compound word, a hyphen is not a minus sign.
+    if at(end) == "-" { take(.between, to: end + 1) }
   }
 }

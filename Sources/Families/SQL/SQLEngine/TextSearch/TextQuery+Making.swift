@@ -14,8 +14,9 @@ extension TextQuery {
     var last = 0
     let lexemes = configuration.lexemes(in: text, after: &last)
     var parts: [Part] = []
-    var position = 0
+    var position = lexemes.first?.position ?? 0
     for lexeme in lexemes {
+      // Only the stop words between two lexemes leave a gap.
       while position + 1 < lexeme.position {
         parts.append(Part(node: nil))
         position += 1
@@ -23,10 +24,6 @@ extension TextQuery {
       parts.append(
         Part(node: .word(Word(lexeme: lexeme.bytes, isPrefix: isPrefix, weights: weights))))
       position = lexeme.position
-    }
-    while position < last {
-      parts.append(Part(node: nil))
-      position += 1
     }
     guard joining == .phrase, var phrase = parts.first else {
       return combined(parts) { .and($0, $1) }
@@ -45,61 +42,55 @@ extension TextQuery {
     }
   }
 
-  /// websearch_to_tsquery: quotes, `or` and `-` as in search engines; whatever is
-  /// written means something.
+  /// websearch_to_tsquery: quotes, `or` and `-` as in search engines. No text is a syntax error.
   static func web(_ text: [UInt8], _ configuration: SearchConfiguration) throws(EngineError)
     -> TextQuery
   {
     guard text.count <= textSizeMaxBytes else { throw tooLarge }
-    var alternatives: [Part] = []
-    var current: [Part] = []
-    var isNegated = false
-    func add(_ part: Part) {
-      var part = part
-      if isNegated { part.node = part.node.map { .not($0) } }
-      isNegated = false
-      current.append(part)
-    }
-    func closeAlternative() {
-      if !current.isEmpty { alternatives.append(combined(current) { .and($0, $1) }) }
-      current = []
-    }
-    for piece in pieces(of: text) {
-      switch piece {
-      case .minus: isNegated = true
-      case .or: closeAlternative()
-      case .quoted(let words), .bare(let words): add(try part(words, configuration, .phrase))
+    var alternatives: [[Part]] = [[]]
+    var rest = text[...]
+    while true {
+      let prefix = rest.prefix { isWebSeparator($0) || $0 == UInt8(ascii: "-") }
+      rest = rest.dropFirst(prefix.count)
+      guard let words = takeWebOperand(from: &rest) else { break }
+      var operand = try part(Array(words), configuration, .phrase)
+      let negationCount = prefix.count { $0 == UInt8(ascii: "-") }
+      operand.depth += negationCount
+      guard operand.depth <= depthMax else { throw tooLarge }
+      for _ in 0..<negationCount { operand.node = operand.node.map { .not($0) } }
+      alternatives[alternatives.count - 1].append(operand)
+      rest = rest.drop(while: isWebSeparator)
+      if startsWithOr(rest) {
+        rest = rest.dropFirst(2)
+        alternatives.append([])
       }
     }
-    closeAlternative()
-    return TextQuery(combined(alternatives) { .or($0, $1) }.node)
+    let parts = alternatives.map { combined($0) { .and($0, $1) } }
+    return TextQuery(combined(parts) { .or($0, $1) }.node)
   }
 
-  private enum Piece { case minus, or, quoted([UInt8]), bare([UInt8]) }
+  /// The operators of `to_tsquery` count as white space.
+  private static func isWebSeparator(_ byte: UInt8) -> Bool {
+    ASCII.isSpace(byte) || "!&|()<".utf8.contains(byte)
+  }
 
-  private static func pieces(of text: [UInt8]) -> [Piece] {
-    var pieces: [Piece] = []
-    var index = 0
-    while index < text.count {
-      let byte = text[index]
-      if byte == UInt8(ascii: "\"") {
-        let end = text[(index + 1)...].firstIndex(of: byte) ?? text.count
-        pieces.append(.quoted(Array(text[(index + 1)..<end])))
-        index = end + 1
-      } else if byte == UInt8(ascii: "-"), index + 1 < text.count, !ASCII.isSpace(text[index + 1]) {
-        pieces.append(.minus)
-        index += 1
-      } else if ASCII.isSpace(byte) {
-        index += 1
-      } else {
-        let end =
-          text[index...].firstIndex { ASCII.isSpace($0) || $0 == UInt8(ascii: "\"") } ?? text.count
-        let word = Array(text[index..<end])
-        let isOr = word.map { ASCII.lowercased($0) } == Array("or".utf8)
-        pieces.append(isOr && !pieces.isEmpty && end < text.count ? .or : .bare(word))
-        index = end
-      }
+  /// A phrase in quotes or one word; nil at the end of the text.
+  private static func takeWebOperand(from rest: inout ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
+    let quote = UInt8(ascii: "\"")
+    guard let first = rest.first else { return nil }
+    let tail = rest.dropFirst().prefix {
+      $0 != quote && (first == quote || !isWebSeparator($0) && $0 != UInt8(ascii: ":"))
     }
-    return pieces
+    defer { rest = rest.dropFirst(tail.count + (first == quote ? 2 : 1)) }
+    return first == quote ? tail : rest.prefix(tail.count + 1)
+  }
+
+  /// `or` is an operator if it is a word of its own and more than one character follows it.
+  private static func startsWithOr(_ text: ArraySlice<UInt8>) -> Bool {
+    guard text.prefix(2).map(ASCII.lowercased).elementsEqual("or".utf8),
+      let next = String(decoding: text.dropFirst(2).prefix(4), as: UTF8.self).unicodeScalars.first,
+      next != "-", next != "_", !next.properties.isAlphabetic, !("0"..."9").contains(next)
+    else { return false }
+    return !text.dropFirst(2 + UTF8.width(next)).allSatisfy(ASCII.isSpace)
   }
 }

@@ -116,7 +116,9 @@ extension TextQuery {
       }
       scanner.advance()
       if digits == [UInt8(ascii: "-")] { return 1 }
-      guard let distance = Int(String(decoding: digits, as: UTF8.self)), distance >= 0 else {
+      guard digits.allSatisfy(ASCII.isDigit),
+        let distance = Int(String(decoding: digits, as: UTF8.self))
+      else {
         throw scanner.error
       }
       guard distance <= TextQuery.distanceMax else {
