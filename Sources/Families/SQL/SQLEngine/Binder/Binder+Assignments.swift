@@ -241,6 +241,7 @@ extension Binder {
   ) throws(EngineError) -> BoundExpression {
     if type.id == .jsonb { return try storingMember(run, of: base, with: value) }
     guard let element = typeInfo(type)?.elementID else { return value }
+    try SQLArray.checkDimensionCount(run.count)
     var arguments: [BoundExpression] = [base]
     let isSlice = run.contains(where: \.isSlice)
     var shapes: [ArrayAssignment.Subscript] = []

@@ -177,6 +177,7 @@ extension Binder {
         "cannot subscript type \(typeName(value.type)) because it does not support subscripting",
         at: base.span)
     }
+    try SQLArray.checkDimensionCount(parts.count)
     var isSlice = false
     var bound: [BoundExpression.Subscript] = []
     for part in parts {

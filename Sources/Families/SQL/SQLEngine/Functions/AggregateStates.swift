@@ -65,6 +65,7 @@ struct NestedArrayState: AggregateState {
       throw .sql("22004", "cannot accumulate null arrays")
     }
     if array.elements.isEmpty { throw .sql("2202E", "cannot accumulate empty arrays") }
+    try SQLArray.checkDimensionCount(array.dimensions.count + 1)
     if let first = arrays.first, first.dimensions != array.dimensions {
       throw .sql("2202E", "cannot accumulate arrays of different dimensionality")
     }

@@ -163,6 +163,7 @@ enum ArrayFunctions {
         "2202E", "wrong number of array subscripts",
         detail: "Low bound array has different size than dimensions array.")
     }
+    try SQLArray.checkDimensionCount(lowers.count)
     let sizes = counts.elements.map(\.position)
     let total = LargeValues.elementCount(sizes)
     guard total <= ArrayText.elementCountMax else {

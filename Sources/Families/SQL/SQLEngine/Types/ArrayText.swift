@@ -181,7 +181,7 @@ private struct ArrayParser {
         throw .sql("2202E", "upper bound cannot be less than lower bound")
       }
       bounds.append(SQLArray.Dimension(lowerBound: lower, count: upper - lower + 1))
-      if bounds.count > ArrayText.dimensionCountMax { throw .tooManyDimensions(bounds.count) }
+      try SQLArray.checkDimensionCount(bounds.count)
     }
     if !bounds.isEmpty {
       guard peek == UInt8(ascii: "=") else {
@@ -205,7 +205,7 @@ private struct ArrayParser {
   }
 
   private mutating func parseList(depth: Int) throws(EngineError) {
-    if depth >= ArrayText.dimensionCountMax { throw .tooManyDimensions(depth + 1) }
+    try SQLArray.checkDimensionCount(depth + 1)
     if counts.count == depth { counts.append(nil) }
     offset += 1
     var count = 0
@@ -302,5 +302,12 @@ extension EngineError {
     .sql(
       "54000",
       "number of array dimensions (\(count)) exceeds the maximum allowed (6)")
+  }
+}
+
+extension SQLArray {
+  /// - Throws: 54000.
+  static func checkDimensionCount(_ count: Int) throws(EngineError) {
+    if count > ArrayText.dimensionCountMax { throw .tooManyDimensions(count) }
   }
 }

@@ -73,6 +73,7 @@ enum Composing {
       throw .sql(
         "2202E", "multidimensional arrays must have array expressions with matching dimensions")
     }
+    try SQLArray.checkDimensionCount(shape.count + 1)
     let outer = SQLArray.Dimension(lowerBound: 1, count: values.count)
     return .array(SQLArray(elements, dimensions: [outer] + shape, of: element))
   }

@@ -73,7 +73,8 @@ struct JSONPopulation {
     while level.kind == .array {
       let elements = try level.elements()
       counts.append(elements.count)
-      guard isNested, let first = elements.first, counts.count < 6 else { break }
+      try SQLArray.checkDimensionCount(counts.count)
+      guard isNested, let first = elements.first else { break }
       level = first
     }
     var values: [SQLValue] = []

@@ -185,6 +185,7 @@ extension SQLArray {
   mutating func replace(_ value: SQLValue, at indices: [Int], _ session: SQLSession)
     throws(EngineError)
   {
+    try Self.checkDimensionCount(indices.count)
     if dimensions.isEmpty {
       dimensions = indices.map { Dimension(lowerBound: $0, count: 1) }
       elements = [value]
