@@ -77,6 +77,8 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   let drivers = DriverStatements()
   /// How a driver wants values; nil for how people read them.
   var resultForms: ResultForms?
+  /// See ``ShardSession``.
+  var shardKeys: [[String]: String] = [:]
   /// Statements of a driver that are one transaction without having said BEGIN.
   var isGrouping = false
   /// Statements that came while one waits, oldest first.

@@ -59,9 +59,12 @@ extension SQLRequest {
       _ = try keeper.removeForeignRows(of: whole, at: node, cluster.map)
       guard !sequences.isEmpty else { return }
       try keeper.space(sequences, at: node)
-      for table in after.spread where before.table(like: table)?.isSpread == true {
-        // Each shard has numbered its rows from the same number on.
-        for column in table.columns where column.sequence.map(sequences.contains) ?? false {
+      for table in after.spread {
+        guard let old = before.table(like: table), old.isSpread else { continue }
+        // All shards have filled a new column with the same numbers.
+        let added = table.columns.filter { new in !old.columns.contains { $0.number == new.number }
+        }
+        for column in added where column.sequence.map(sequences.contains) ?? false {
           _ = try keeper.ask("UPDATE \(table.text) SET \(Deparser.quoted(column.name)) = DEFAULT;")
         }
       }

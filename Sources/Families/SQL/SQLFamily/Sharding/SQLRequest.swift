@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLEngine
 import SQLSyntax
 import Simulation
 import Topologies
@@ -120,7 +121,9 @@ struct SQLRequest {
   private func runForClient(
     _ statement: ClientStatement, at node: Int, at moment: (Int64, UInt64)? = nil
   ) throws(EngineError) -> Outcome {
-    try withResultForms(in: try cluster.session(of: client, at: node)) { () throws(EngineError) in
+    let session = try cluster.session(of: client, at: node)
+    (session.preparing as? any ShardSession)?.shardKeys = tables.shardKeys
+    return try withResultForms(in: session) { () throws(EngineError) in
       try cluster.run(statement, at: node, for: client, at: moment)
     }
   }

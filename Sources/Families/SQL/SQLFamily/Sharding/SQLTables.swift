@@ -62,6 +62,8 @@ struct SQLTables: Sendable {
   private(set) var tables: [Table] = []
   /// What users wrote, and a router can't look into.
   private(set) var functions: Set<String> = []
+  /// See `ShardSession`.
+  private(set) var shardKeys: [[String]: String] = [:]
   /// Schemas in which names are looked for.
   var path = ["public"]
 
@@ -123,6 +125,7 @@ struct SQLTables: Sendable {
       tables[place].key = Self.key(
         of: tables[place], by: keys, primary: own.first(where: \.isPrimary)?.columns.first)
       try tables[place].checkKey(own)
+      shardKeys[[tables[place].schema, tables[place].name]] = tables[place].keyName
     }
     try checkReferences(in: session)
     try checkTriggers(in: session)

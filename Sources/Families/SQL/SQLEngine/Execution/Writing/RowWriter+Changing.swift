@@ -95,6 +95,7 @@ extension RowWriter {
   func replace(_ old: Seen, _ row: [SQLValue], moves: Mover?) throws(EngineError)
     -> [SQLValue]
   {
+    try requireSameShardKey(old.row, row)
     if let partition, try !partition.accepts(row) {
       guard let moves else {
         throw .partitionViolation(relation, row: try describe(row), context.session)

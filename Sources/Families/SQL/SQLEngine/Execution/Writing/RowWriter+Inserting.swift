@@ -11,6 +11,7 @@ extension RowWriter {
       guard let changed = try triggers.fireRow(.before, .insert, old: nil, new: values) else {
         return nil
       }
+      try requireSameShardKey(values, changed)
       values = changed
     }
     let row = try complete(values, as: event)
