@@ -13,8 +13,10 @@ import Topologies
 ///    from the next lease holder. So it confirms no commit beyond the reported position.
 /// 3. A commit that waited for k of the n - 1 standbys is on k + 1 nodes. The next primary is at
 ///    least as up to date as n - k reporting nodes, one of which must have that commit.
+/// 4. After `synchronous_standby_names` has changed, 3 applies to its earlier values too, until the
+///    current standbys have confirmed the commits from before the change.
 ///
-/// The file `lease` is `{"holder":1,"timeline":1,"standbys":"ANY 1 (n1, n2, n3)"}`.
+/// The file `lease` is `{"holder":1,"timeline":1,"standbys":"ANY 1 (n1, n2, n3)","earlier":[]}`.
 ///
 /// **Source:** Patroni's leader key and quorum commit mode. **Differs:** candidates compare their
 /// positions through the store, not through a REST API.
@@ -31,6 +33,7 @@ final class LeaseStore {
   private var timeline = 1
   /// The last holder's `synchronous_standby_names`.
   private var standbyNames = ""
+  private var earlierNames: [String] = []
   private var reports: [Int: (position: TimelineHistory.Position, time: Tick)] = [:]
   private var vacantSince: Tick = 0
   private unowned let cluster: NativeCluster
@@ -48,6 +51,9 @@ final class LeaseStore {
       let names = json["standbys"]?.stringValue
     else { throw EngineError("corruption", .corruption, "the file '\(Self.fileName)' is damaged") }
     (holder, lastHolder, timeline, standbyNames) = (node - 1, node - 1, id, names)
+    if case .array(let earlier)? = json["earlier"] {
+      earlierNames = earlier.compactMap(\.stringValue)
+    }
   }
 
   private var now: Tick { cluster.network.now }
@@ -71,17 +77,31 @@ final class LeaseStore {
     guard holder == node else { return false }
     expiry = now + leaseTime
     if names != standbyNames {
-      standbyNames = names
+      adopt(names)
       try save()
     }
     return true
+  }
+
+  private func adopt(_ names: String) {
+    if !standbyNames.isEmpty { earlierNames.append(standbyNames) }
+    earlierNames.removeAll { $0 == names }
+    standbyNames = names
+  }
+
+  /// Records that the current synchronous standbys have all commits from before their setting.
+  func forgetEarlierStandbys(of node: Int) throws(EngineError) {
+    guard !earlierNames.isEmpty, holder == node, isReachable(from: node) else { return }
+    earlierNames = []
+    try save()
   }
 
   /// Gives the lease to a node.
   /// - Returns: the ID of its new timeline.
   func grant(to node: Int, standbyNames names: String) throws(EngineError) -> Int {
     (holder, lastHolder, expiry, reports) = (node, node, now + leaseTime, [:])
-    (timeline, standbyNames) = (timeline + 1, names)
+    timeline += 1
+    adopt(names)
     try save()
     return timeline
   }
@@ -95,33 +115,34 @@ final class LeaseStore {
       now - report.time <= 2 * Self.reportInterval
         && (report.position > position || report.position == position && other < node)
     }
-    let (voters, neededCount) = quorum
-    let coveredCount = voters.count { voter in
-      reports[voter].map { $0.position <= position } ?? false
-    }
-    return !isOutranked && coveredCount >= neededCount
+    return !isOutranked
+      && quorums.allSatisfy { voters, neededCount in
+        voters.count { reports[$0].map { $0.position <= position } ?? false } >= neededCount
+      }
   }
 
-  /// The nodes that may have the latest commit, and how many of them must report.
-  var quorum: (voters: [Int], neededCount: Int) {
-    let standbys = (try? SynchronousStandbys(parsing: standbyNames)) ?? SynchronousStandbys()
-    guard standbys.count > 0 else { return (cluster.present.map(\.id), 1) }
-    let voters = cluster.nodes.filter { node in
-      node.id == lastHolder || !node.hasLeft && standbys.priority(of: node.name) > 0
+  /// For each setting: the nodes that may have its latest commit, and how many must report.
+  var quorums: [(voters: [Int], neededCount: Int)] {
+    ([standbyNames] + earlierNames).map { names in
+      let standbys = (try? SynchronousStandbys(parsing: names)) ?? SynchronousStandbys()
+      guard standbys.count > 0 else { return (cluster.present.map(\.id), 1) }
+      let voters = cluster.nodes.filter { node in
+        node.id == lastHolder || !node.hasLeft && standbys.priority(of: node.name) > 0
+      }
+      return (voters.map(\.id), max(1, voters.count - standbys.count))
     }
-    return (voters.map(\.id), max(1, voters.count - standbys.count))
   }
 
   /// Whether the next failover may need a standby's WAL to find every acknowledged commit.
   func dependsOnStandby(_ node: Int) -> Bool {
-    let (voters, neededCount) = quorum
-    return neededCount > 1 && node != lastHolder && voters.contains(node)
+    node != lastHolder && quorums.contains { $0.neededCount > 1 && $0.voters.contains(node) }
   }
 
   private func save() throws(EngineError) {
     let json = JSON.object([
       .init("holder", .int(lastHolder + 1)), .init("timeline", .int(timeline)),
       .init("standbys", .string(standbyNames)),
+      .init("earlier", .array(earlierNames.map(JSON.string))),
     ])
     do throws(DiskError) {
       try cluster.sharedDisk.replace(Self.fileName, with: Array(json.serialized().utf8))

@@ -75,9 +75,9 @@ extension StreamingCluster {
     guard let store else {
       return "there is no primary; start it, or run pg_promote() on a standby"
     }
-    let (voters, neededCount) = store.quorum
-    let candidateCount = voters.count { cluster.isRunning($0) && store.isReachable(from: $0) }
-    guard candidateCount >= neededCount else {
+    for (voters, neededCount) in store.quorums {
+      let candidateCount = voters.count { cluster.isRunning($0) && store.isReachable(from: $0) }
+      guard candidateCount < neededCount else { continue }
       return "there is no primary; a safe failover must compare the WAL of "
         + "\(counted(neededCount, "node")), and \(candidateCount) can report it"
     }

@@ -59,9 +59,15 @@ extension StreamingServer {
       if age >= store.leaseTime * 2 / 3 { try demote(because: "it cannot renew the lease") }
     } else if try store.renew(by: id, standbyNames: standbyNames) {
       lastRenewal = network.now
+      if haveStandbysCaughtUp { try store.forgetEarlierStandbys(of: id) }
     } else {
       try demote(because: "it has lost the lease")
     }
+  }
+
+  /// Whether the synchronous standbys have the WAL from before the settings were last loaded.
+  private var haveStandbysCaughtUp: Bool {
+    synchronousSenders.count { $0.sender.flushLSN >= configuredLSN } >= synchronous.count
   }
 
   private func demote(because reason: String) throws(EngineError) {

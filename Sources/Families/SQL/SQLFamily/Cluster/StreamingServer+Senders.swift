@@ -160,7 +160,7 @@ extension StreamingServer {
   // MARK: - Synchronous commits
 
   /// The connected standbys whose confirmations count.
-  private var synchronousSenders: [(node: Int, sender: WALSender)] {
+  var synchronousSenders: [(node: Int, sender: WALSender)] {
     guard synchronous.count > 0, !isStandby else { return [] }
     var listed: [(priority: Int, node: Int, sender: WALSender)] = []
     for (node, sender) in senders {

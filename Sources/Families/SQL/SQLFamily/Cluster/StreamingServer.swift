@@ -36,6 +36,8 @@ final class StreamingServer {
   /// The node that the failover manager has told this one to follow.
   var leader: Int?
   var lastRenewal: Tick = 0
+  /// The end of the WAL when the settings were last loaded.
+  private(set) var configuredLSN: UInt64 = 0
   var requests: [Deferred] = []
   private var isWakeScheduled = false
   private var isFlushScheduled = false
@@ -127,6 +129,7 @@ final class StreamingServer {
     }
     database.settings = settings
     synchronous = try SynchronousStandbys(parsing: standbyNames)
+    configuredLSN = database.flushLSN
     if let store = model.store, !isStandby, store.isReachable(from: id),
       try store.renew(by: id, standbyNames: standbyNames)
     {
@@ -197,6 +200,15 @@ extension StreamingServer: ReplicationHost {
     switch request {
     case .alterSystem(let name, let value): try alterSystem(name, value)
     case .reloadConfiguration:
+      let key = SynchronousStandbys.settingName
+      guard
+        isStandby || file.settings[key] == loadedSettings[key]
+          || model.store?.isReachable(from: id) != false
+      else {
+        throw EngineError(
+          "55000", .conflict, "\(name) cannot record the new \(key) in the lease store",
+          hint: "With failover=auto, a primary must be linked to a majority of the nodes.")
+      }
       requests.append(.reloadConfiguration)
     case .resumeReplay:
       requests.append(.replay)
