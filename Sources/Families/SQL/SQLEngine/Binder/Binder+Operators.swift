@@ -31,11 +31,10 @@ extension Binder {
       let operands = left.map { [$0, right] } ?? [right]
       var arguments: [BoundExpression] = []
       for (operand, type) in zip(operands, found.argumentTypes) {
-        // A parameter that is compared with an anonymous row is described as one.
-        let isRecord =
-          infersParameters && operand.isParameter && found.definition.right == .record
-          && operands.contains { $0.type.id == .record }
-        arguments.append(try argument(operand, isRecord ? .record : type))
+        // A literal or parameter that is compared with a row is a row of the same type.
+        let takesRow = operand.type.id == .unknown && found.definition.right == .record
+        let row = takesRow ? operands.first { isRow($0.type) }?.type.id : nil
+        arguments.append(try argument(operand, row ?? type))
       }
       let call = BoundCall(
         name: symbol, body: .typed(found.definition.body),
@@ -48,6 +47,8 @@ extension Binder {
       throw placed(error, at: span)
     }
   }
+
+  private func isRow(_ type: SQLType) -> Bool { type.id == .record || fields(ofType: type) != nil }
 
   /// An argument as the chosen overload takes it.
   func argument(_ expression: BoundExpression, _ type: TypeID) throws(EngineError)
