@@ -55,7 +55,9 @@ import Testing
     "CREATE AGGREGATE longest(text) (SFUNC = longer, STYPE = text, INITCOND = '')",
     "CREATE RULE keep AS ON DELETE TO s.more DO INSTEAD NOTHING",
     "CREATE TEXT SEARCH CONFIGURATION own (COPY = simple)", "CREATE DATABASE other",
-    "COMMENT ON ROLE ada IS 'a comment'",
+    "COMMENT ON ROLE ada IS 'a comment'", "CREATE DOMAIN even AS int DEFAULT twice(4)",
+    "CREATE FUNCTION most(x int DEFAULT twice(1)) RETURNS int RETURN (SELECT max(b) FROM s.kids)",
+    "CREATE RULE count AS ON UPDATE TO s.more DO ALSO SELECT twice(b) FROM s.kids",
   ]
 
   static let questions = [
@@ -72,7 +74,7 @@ import Testing
     "SELECT a FROM s.kids ORDER BY a", "SET ROLE ada", "SELECT a, b FROM s.kids", "RESET ROLE",
     "INSERT INTO s.more DEFAULT VALUES RETURNING h", "DELETE FROM s.more", "TABLE s.more",
     "SELECT longest(x) FROM (VALUES ('a'), ('b')) v(x)", "SELECT to_tsvector('own', 'The End')",
-    "SELECT datname FROM pg_database ORDER BY 1",
+    "SELECT datname FROM pg_database ORDER BY 1", "SELECT most()", "ALTER TABLE s.kids DROP b",
   ]
 
   static func harness(_ disk: any Disk = MemoryDisk()) throws -> Harness {

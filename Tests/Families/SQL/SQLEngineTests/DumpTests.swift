@@ -84,6 +84,17 @@ import Testing
     REVOKE USAGE ON DOMAIN small FROM PUBLIC;
     ALTER TEXT SEARCH CONFIGURATION de OWNER TO ada;
     ALTER TABLE doc CLUSTER ON doc_a_idx;
+    COMMENT ON CAST (mood AS int) IS 'a cast';
+    CREATE ROLE bob NOINHERIT CONNECTION LIMIT 3 ADMIN ada;
+    GRANT SELECT ON booking TO ada WITH GRANT OPTION;
+    SET ROLE ada;
+    GRANT SELECT ON booking TO bob;
+    RESET ROLE;
+    REVOKE EXECUTE ON FUNCTION lo_unlink(oid) FROM PUBLIC;
+    ALTER TABLE doc SET (toast.autovacuum_enabled = false);
+    CREATE TABLE words (a text) PARTITION BY RANGE (a text_pattern_ops);
+    SELECT lo_from_bytea(7, 'x');
+    CREATE VIEW pages AS SELECT loid FROM pg_largeobject;
 
     """
 
@@ -107,6 +118,9 @@ import Testing
       "EXCLUDE USING gist (room WITH &&)", "CREATE CAST", "ALTER TYPE public.mood OWNER TO ada",
       "REVOKE ALL ON DOMAIN public.small FROM PUBLIC", "ALTER DOMAIN public.small OWNER TO ada",
       "ALTER TEXT SEARCH CONFIGURATION public.de OWNER TO ada", "CLUSTER ON doc_a_idx",
+      "COMMENT ON CAST", "NOINHERIT CONNECTION LIMIT 3", "WITH ADMIN OPTION",
+      "SET SESSION AUTHORIZATION ada", "lo_unlink(oid) FROM PUBLIC", "toast.autovacuum_enabled",
+      "RANGE (a text_pattern_ops)", "FROM pg_largeobject",
     ] { #expect(text.contains(part), "\(part)") }
     let harness = try Harness()
     #expect(Self.errors(Array(text.utf8), harness.session()) == [])

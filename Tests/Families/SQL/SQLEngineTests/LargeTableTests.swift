@@ -112,7 +112,7 @@ import Testing
     heap.insert(
       [ColumnVector(.ints((0..<Int64(count)).map { -$0 }))], count: count, by: 3, command: 0)
     let versions = (0..<900).map { _ in random.below(count) }
-    let reader = HeapReader(heap, [TableScan.Output(id: 1, attribute: 0)], 1)
+    let reader = HeapReader(heap, [TableScan.Output(id: 1, attribute: 0)], 1, oid: 1)
     #expect(reader.columns(at: [0], of: versions)[0].integers == versions.map { -Int64($0) })
   }
 

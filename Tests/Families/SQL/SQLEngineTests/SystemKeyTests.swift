@@ -40,7 +40,7 @@ import Testing
         // Built-in objects come first. They are many and alike, so the last ones stand for all.
         for value in whole.reversed().compactMap(values) where checked.count < 80 {
           guard checked.insert(value).inserted,
-            let scope = key.scope(of: value, in: session.catalog)
+            let scope = key.scope(of: value, in: session.catalog, session.oids)
           else { continue }
           let found = table.rows(CatalogReader(session: session, scope: scope))
           let isSame =

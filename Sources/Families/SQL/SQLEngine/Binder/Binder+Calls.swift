@@ -9,6 +9,12 @@ extension Binder {
     let name = call.name.name.text
     let candidates = try functions(named: call.name, isSystem: call.isSpecialSyntax)
     let isAggregate = candidates.contains(where: \.isAggregate)
+    // An aggregate binds its own arguments, and only a name can safely be bound twice.
+    if isAggregate, call.isPlainUnary, case .column(let reference) = call.arguments[0].value.kind,
+      let other = try castOrField(call.name, try bindColumn(reference), candidates)
+    {
+      return other
+    }
     if call.over == nil, isAggregate { return try bindAggregate(call, candidates, at: span) }
     if let over = call.over { return try bindWindow(call, over, candidates, at: span) }
     let isKnown = !candidates.isEmpty
@@ -30,11 +36,8 @@ extension Binder {
     }
     let arguments = try bindAll(call.arguments.map(\.value))
     if let special = try bindSpecial(call, arguments, at: span) { return special }
-    if candidates.isEmpty || arguments.first?.type.id == .unknown, arguments.count == 1,
-      call.arguments[0].name == nil, !call.isVariadic,
-      let cast = try castCall(call.name, arguments[0])
-    {
-      return cast
+    if call.isPlainUnary, let other = try castOrField(call.name, arguments[0], candidates) {
+      return other
     }
     let resolved = try resolve(
       name, candidates, arguments, names: call.arguments.compactMap(\.name?.text),
@@ -61,27 +64,23 @@ extension Binder {
       return try collationName(of: arguments[0])
     }
     guard call.name.name.text == "pg_typeof", arguments.count == 1 else { return nil }
-    return .constant(.int(Int64(arguments[0].type.id.rawValue)), SQLType(.regtype))
+    return .constant(session.oids.value(of: arguments[0].type.id.rawValue), SQLType(.regtype))
   }
 
-  /// `f(x)` where `f` is a type: a cast.
-  private func castCall(_ name: QualifiedName, _ argument: BoundExpression) throws(EngineError)
-    -> BoundExpression?
-  {
-    guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
-      return try fieldCall(name, argument)
+  /// `name(x)` as a cast or a field selection; nil if it calls a function.
+  private func castOrField(
+    _ name: QualifiedName, _ argument: BoundExpression, _ candidates: [FunctionDefinition]
+  ) throws(EngineError) -> BoundExpression? {
+    let fields = name.schema == nil ? fields(of: argument) : nil
+    let type = session.access.typeID(named: name.name.text, schema: name.schema?.text)
+    switch CallNotation(
+      name.name.text, of: argument.type.id, among: candidates, fields: fields, type: type,
+      session.access)
+    {
+    case .function: return nil
+    case .cast(let type): return try coerced(argument, to: SQLType(type), in: .explicit)
+    case .field(let index): return fieldValues(of: argument)[index]
     }
-    return try coerced(argument, to: SQLType(id), in: .explicit)
-  }
-
-  /// `f(x)` where `f` is a column of `x`.
-  private func fieldCall(_ name: QualifiedName, _ argument: BoundExpression)
-    throws(EngineError) -> BoundExpression?
-  {
-    guard name.schema == nil, let fields = fields(of: argument),
-      let index = fields.firstIndex(where: { $0.name == name.name.text })
-    else { return nil }
-    return .field(argument, index, fields[index].type)
   }
 
   /// A set-returning call moves to where the query expands sets.
@@ -233,7 +232,7 @@ extension BoundCall {
     access: any CatalogAccess
   ) {
     name = definition.name
-    switch definition.implementation {
+    switch definition.implementationWithOIDs {
     case .scalar(let body): self.body = .scalar(body)
     case .asking(let body): self.body = .asking(body)
     case .typedScalar(let body): self.body = .typed(body)

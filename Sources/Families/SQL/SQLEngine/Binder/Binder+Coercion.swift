@@ -58,7 +58,7 @@ extension Binder {
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
     let name = NameTable.namesObjects(plain.id) ? String(decoding: text, as: UTF8.self) : nil
     if let name, let id = keptNames?.object(literal: name, plain.id) {
-      return .constant(.int(Int64(id)), plain)
+      return .constant(session.oids.value(of: id), plain)
     }
     // A copy: a domain runs its checks, which take the session's own.
     var evaluation = session.evaluation
@@ -67,8 +67,8 @@ extension Binder {
       throw placed(
         error, at: stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
     }
-    if let name, keptNames == nil, case .int(let id) = parsed {
-      foundNames.note(ObjectID(truncatingIfNeeded: id), literal: name, plain.id)
+    if let name, keptNames == nil, case .int = parsed {
+      foundNames.note(session.oids.id(of: parsed.objectID), literal: name, plain.id)
     }
     let constant = BoundExpression.constant(parsed, plain)
     guard plain != target else { return constant }

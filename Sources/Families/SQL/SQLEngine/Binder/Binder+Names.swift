@@ -26,13 +26,16 @@ extension Binder {
       let found = here.source.columns.filter { $0.name == name }
       if found.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
       if let found = found.first { return read(found) }
-      if let row = wholeRow(named: name, in: here) { return row }
       let system = here.source.tables.compactMap { table in
         table.systemColumns.first { $0.name == name }
       }
       if system.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
       if let found = system.first { return read(found) }
       current = here.parent
+    }
+    // A column of any level takes precedence over a table with the same name.
+    for here in sequence(first: level, next: \.parent) {
+      if let row = wholeRow(named: name, in: here) { return row }
     }
     return nil
   }

@@ -110,6 +110,12 @@ final class Binder {
 
   /// The relation that a name means here.
   func relation(named name: QualifiedName) throws(EngineError) -> Relation {
+    let relation = try declaredRelation(named: name)
+    guard relation.id == SystemTables.largeObjectPagesID else { return relation }
+    return session.largeObjects.store.table(LargeObjectStore.pagesName) ?? relation
+  }
+
+  private func declaredRelation(named name: QualifiedName) throws(EngineError) -> Relation {
     let key = NameTable.key(name)
     if let kept = keptNames, let id = kept.relations[key] {
       guard let relation = session.catalog.relation(id) else {
@@ -117,10 +123,7 @@ final class Binder {
       }
       return relation
     }
-    var relation = try session.names.relation(named: name)
-    if relation.id == SystemTables.largeObjectPagesID {
-      relation = session.largeObjects.store.table(LargeObjectStore.pagesName) ?? relation
-    }
+    let relation = try session.names.relation(named: name)
     guard keptNames == nil else { return relation }
     dependencies.append(relation.id)
     foundNames.relations[key] = relation.id

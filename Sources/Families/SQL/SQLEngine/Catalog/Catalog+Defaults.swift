@@ -2,12 +2,14 @@ import SQLSyntax
 
 extension Catalog {
   /// The functions and sequences that the default of a domain or of a parameter may use, which a
-  /// dump has to create first. These defaults are stored unbound, so they are matched by name.
+  /// dump has to create first. Earlier releases did not record them, so they are matched by name.
   func objectsNamedInDefaults(of object: CatalogObject) -> [ObjectID] {
     let defaults: [Expression] =
       switch object {
-      case .type(let type): type.domain?.defaultValue.map { [$0] } ?? []
-      case .routine(let routine): routine.parameters.compactMap(\.defaultValue)
+      case .type(let type) where type.domain?.needs.isEmpty == true:
+        type.domain?.defaultValue.map { [$0] } ?? []
+      case .routine(let routine) where routine.needs.isEmpty:
+        routine.parameters.compactMap(\.defaultValue)
       default: []
       }
     var found: Set<ObjectID> = []

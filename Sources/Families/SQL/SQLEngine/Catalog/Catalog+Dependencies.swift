@@ -53,11 +53,18 @@ extension Catalog {
         Dependency(
           dependent: .object(routine.id), referenced: .object(type.rawValue), kind: .normal))
     }
+    add(routine.needs, of: .object(routine.id), to: &result)
     for id in routine.named.sorted() where id != routine.id {
       result.append(
         Dependency(
           dependent: .object(routine.id), referenced: .object(id),
           kind: routine.isNative ? .internal : .normal))
+    }
+  }
+
+  private func add(_ needs: DefinitionNeeds, of part: CatalogPart, to result: inout [Dependency]) {
+    for other in needs.parts where other != .object(part.object) {
+      result.append(Dependency(dependent: part, referenced: other, kind: .normal))
     }
   }
 
@@ -104,6 +111,9 @@ extension Catalog {
       if let other = trigger.referencedTable, other != id {
         result.append(Dependency(dependent: part, referenced: .object(other), kind: .automatic))
       }
+      var needs = trigger.needs
+      needs.columns.formUnion(trigger.columns.map { ColumnAddress(relation: id, attribute: $0) })
+      add(needs, of: part, to: &result)
       guard trigger.rule == nil else { continue }
       result.append(
         Dependency(dependent: part, referenced: .object(trigger.routine), kind: .normal))
@@ -179,7 +189,8 @@ extension Catalog {
   private func addObjects(
     in expression: BoundExpression, _ dependent: CatalogPart, _ result: inout [Dependency]
   ) {
-    for id in expression.namedObjects.sorted() where objects[id] != nil {
+    let named = expression.namedObjects(oids(around: dependent.object))
+    for id in named.sorted() where objects[id] != nil {
       result.append(Dependency(dependent: dependent, referenced: .object(id), kind: .normal))
     }
   }
@@ -293,6 +304,7 @@ extension Catalog {
       }
     default: break
     }
+    if let domain = type.domain { add(domain.needs, of: .object(type.id), to: &result) }
     for check in type.domain?.checks ?? [] {
       result.append(
         Dependency(
@@ -306,22 +318,23 @@ extension Catalog {
 extension BoundExpression {
   /// Objects that it names by number: relations as `regclass` constants, users' types and
   /// functions.
-  var namedObjects: Set<ObjectID> {
+  /// - Parameter oids: of its database. Without them, constants give OIDs instead of IDs.
+  func namedObjects(_ oids: OIDMap = OIDMap()) -> Set<ObjectID> {
     var found: Set<ObjectID> = []
-    collectObjects(into: &found)
+    collectObjects(into: &found, oids)
     return found
   }
 
-  private func collectObjects(into found: inout Set<ObjectID>) {
+  private func collectObjects(into found: inout Set<ObjectID>, _ oids: OIDMap) {
     if type.id >= .firstUserDefined, case .column = self {
     } else if type.id >= .firstUserDefined {
       found.insert(type.id.rawValue)
     }
     if case .constant(.int(let id), let type) = self, type.id == .regclass {
-      found.insert(ObjectID(truncatingIfNeeded: id))
+      found.insert(oids.id(of: ObjectID(truncatingIfNeeded: id)))
     }
     if case .call(let call) = self, case .routine(let id, _) = call.body { found.insert(id) }
     if let id = outerCollation?.id, id >= Catalog.firstUserID { found.insert(id) }
-    for child in children { child.collectObjects(into: &found) }
+    for child in children { child.collectObjects(into: &found, oids) }
   }
 }

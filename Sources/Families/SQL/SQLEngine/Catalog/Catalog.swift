@@ -35,6 +35,8 @@ struct Catalog {
     var rowTypeIDs = LayeredTable<ObjectID, ObjectID>()
     var entryIDs = LayeredTable<CatalogEntry.Kind, [ObjectID]>()
     var termIDs = LayeredTable<CatalogTerm, [ObjectID]>()
+    /// By ``DatabaseDefinition/id``.
+    var oidMaps: [ObjectID: OIDMap] = [:]
 
     init() {}
 
@@ -48,6 +50,7 @@ struct Catalog {
       rowTypeIDs = other.rowTypeIDs
       entryIDs = other.entryIDs
       termIDs = other.termIDs
+      oidMaps = other.oidMaps
     }
   }
 
@@ -148,7 +151,11 @@ struct Catalog {
       }
     case .type(let type):
       if let relation = type.relation { tables.rowTypeIDs[relation] = object.id }
-    case .entry(let entry): Self.add(entry.id, to: &tables.entryIDs[entry.kind])
+    case .entry(let entry):
+      Self.add(entry.id, to: &tables.entryIDs[entry.kind])
+      guard entry.kind == .database else { break }
+      let database = DatabaseDefinition(entry)
+      tables.oidMaps[database.id] = database.copiedOIDs.map(OIDMap.init(text:))
     case .schema, .index, .extension: break
     }
   }
@@ -177,7 +184,9 @@ struct Catalog {
       if let relation = type.relation, tables.rowTypeIDs[relation] == object.id {
         tables.rowTypeIDs[relation] = nil
       }
-    case .entry(let entry): Self.remove(entry.id, from: &tables.entryIDs[entry.kind])
+    case .entry(let entry):
+      Self.remove(entry.id, from: &tables.entryIDs[entry.kind])
+      if entry.kind == .database { tables.oidMaps[DatabaseDefinition(entry).id] = nil }
     case .schema, .index, .extension: break
     }
   }
@@ -198,6 +207,11 @@ struct Catalog {
 
   /// The objects that have a term, oldest first.
   func objects(with term: CatalogTerm) -> [ObjectID] { (tables.termIDs[term] ?? []).sorted() }
+
+  /// Whether any database has OIDs that differ from its IDs.
+  var hasCopies: Bool { !tables.oidMaps.isEmpty }
+
+  func oids(ofDatabase id: ObjectID) -> OIDMap { tables.oidMaps[id] ?? OIDMap() }
 
   var approximateObjectCount: Int {
     tables.objects.approximateCount + SystemTables.all.count

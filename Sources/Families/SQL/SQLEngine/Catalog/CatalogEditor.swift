@@ -113,6 +113,7 @@ struct CatalogEditor {
       return
     }
     let changes = transaction.catalogChanges[first...]
+    try session.databases.requireHome(for: changes)
     var parts: [TransactionID] = []
     for other in session.engine.holders where other !== session {
       guard let rival = other.transaction, let theirs = rival.catalog,

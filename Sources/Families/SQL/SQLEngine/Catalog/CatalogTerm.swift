@@ -6,6 +6,7 @@ enum CatalogTerm: Hashable {
   /// The object holds the constraint or trigger with this number.
   case part(ObjectID)
   /// The object refers to the object with this number. Complete only for relations and indexes.
+  /// For a `regclass` constant, the number is an OID.
   case reference(ObjectID)
   /// The object is the default partition of the table with this number.
   case defaultPartition(ObjectID)
@@ -26,17 +27,18 @@ extension CatalogObject {
       if entry.home != 0 { references.insert(entry.home) }
     case .routine(let routine):
       terms = [.name(routine.name)]
-      references = routine.named
+      references = routine.named.union(routine.needs.objects)
     case .type(let type):
       terms = [.name(type.name)]
+      references = type.domain?.needs.objects ?? []
       for check in type.domain?.checks ?? [] {
         terms.insert(.name(check.name))
-        references.formUnion(check.bound.namedObjects)
+        references.formUnion(check.bound.namedObjects())
       }
     case .index(let index):
       terms = [.name(index.name)]
-      for key in index.keys { references.formUnion(key.bound.namedObjects) }
-      references.formUnion(index.predicate?.bound.namedObjects ?? [])
+      for key in index.keys { references.formUnion(key.bound.namedObjects()) }
+      references.formUnion(index.predicate?.bound.namedObjects() ?? [])
       if let parent = index.parent { references.insert(parent) }
     case .relation(let relation):
       terms = [.name(relation.name)]
@@ -55,11 +57,12 @@ extension Relation {
   fileprivate var references: Set<ObjectID> {
     var found = Set(parents + (view?.dependencies ?? []))
     found.formUnion(triggers.compactMap(\.referencedTable))
+    found.formUnion(triggers.flatMap(\.needs.parts).map(\.object))
     if let owner { found.insert(owner.relation) }
-    for column in columns { found.formUnion(column.defaultValue?.bound.namedObjects ?? []) }
+    for column in columns { found.formUnion(column.defaultValue?.bound.namedObjects() ?? []) }
     for constraint in constraints {
       switch constraint.kind {
-      case .check(_, let bound): found.formUnion(bound.namedObjects)
+      case .check(_, let bound): found.formUnion(bound.namedObjects())
       case .foreignKey(let key): found.insert(key.target)
       case .primaryKey, .unique, .exclude: break
       }

@@ -72,7 +72,7 @@ struct CatalogUpdate {
   private func set(_ field: Field, to value: SQLValue, in row: [SQLValue], _ session: SQLSession)
     throws(EngineError)
   {
-    let id = ObjectID(truncatingIfNeeded: row[0].integer)
+    let id = session.oids.id(of: row[0].objectID)
     var database = session.catalog.database(id)
     switch (field, value) {
     case (.convalidated, .bool(let isValidated)):

@@ -42,7 +42,7 @@ struct ObjectDescriber {
       return "constraint \(found?.name ?? "?") on \(whole)"
     case .trigger(_, let id):
       let found = session.catalog.relation(part.object)?.triggers.first { $0.id == id }
-      return "trigger \(found?.name ?? "?") on \(whole)"
+      return "\(found?.rule == nil ? "trigger" : "rule") \(found?.name ?? "?") on \(whole)"
     case .field(_, let index):
       guard case .type(let type) = object, case .composite(let fields) = type.info.kind else {
         return whole

@@ -16,19 +16,32 @@ struct OperatorClassResolver {
       if usual == nil { throw missingDefault(key.bound.type, method) }
       return
     }
-    let found = try named(name, method)
-    guard acceptedTypes(of: key.bound.type).contains(found.type) else {
-      throw .sql(
-        "42804",
-        "operator class \"\(NameTable.key(name))\" does not accept data type "
-          + session.access.displayName(of: SQLType(key.bound.type.id)))
-    }
+    let found = try operatorClass(named: name, method.name, for: key.bound.type)
     if found.options.isEmpty, !element.operatorClassOptions.isEmpty {
       throw .sql("22023", "operator class \(found.name) has no options")
     }
     key.classOptions = try StorageOptions.setting(
       element.operatorClassOptions, known: found.options)
     if found.id != usual?.id || !key.classOptions.isEmpty { key.operatorClass = found.name }
+  }
+
+  /// - Throws: 42704 if there is no such class, and 42804 if it does not accept the type.
+  func operatorClass(named name: QualifiedName, _ method: String, for type: SQLType)
+    throws(EngineError) -> OperatorClass
+  {
+    let found = try named(name, method)
+    guard acceptedTypes(of: type).contains(found.type) else {
+      throw .sql(
+        "42804",
+        "operator class \"\(NameTable.key(name))\" does not accept data type "
+          + session.access.displayName(of: SQLType(type.id)))
+    }
+    return found
+  }
+
+  func operatorClass(of key: Partitioning.Key, in partitioning: Partitioning) -> OperatorClass? {
+    Self.byMethod[partitioning.method]?.first { $0.name == key.operatorClass }
+      ?? defaultClass(of: key.bound.type, method: partitioning.method)
   }
 
   /// The class of a stored key; nil if an earlier release accepted a key that has none.
@@ -65,13 +78,13 @@ struct OperatorClassResolver {
     session.extensions.schema(ofMembersOf: found.owner) != nil
   }
 
-  private func named(_ name: QualifiedName, _ method: IndexMethod) throws(EngineError)
+  private func named(_ name: QualifiedName, _ method: String) throws(EngineError)
     -> OperatorClass
   {
     let schema = try name.schema.map { (name) throws(EngineError) in
       try session.names.existingSchema(name)
     }
-    let candidates = (Self.byMethod[method.name] ?? []).filter { $0.name == name.name.text }
+    let candidates = (Self.byMethod[method] ?? []).filter { $0.name == name.name.text }
     let found = candidates.first { candidate in
       schema.map { session.extensions.schema(ofMembersOf: candidate.owner) == $0 }
         ?? session.extensions.areMembersVisible(of: candidate.owner)
@@ -80,7 +93,7 @@ struct OperatorClassResolver {
     throw .sql(
       "42704",
       "operator class \"\(NameTable.key(name))\" does not exist for access method "
-        + "\"\(method.name)\"",
+        + "\"\(method)\"",
       hint: candidates.first { !isInstalled($0) }?.owner.map { "Run CREATE EXTENSION \($0)." })
   }
 

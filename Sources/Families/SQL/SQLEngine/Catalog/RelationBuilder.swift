@@ -246,7 +246,7 @@ final class RelationBuilder {
     if relation.isUnlogged { session.catalogEditor.change(id) { $0.isUnlogged = true } }
     let binder = Binder(session: session)
     let call = try binder.resolveCall(
-      "nextval", [.constant(.int(Int64(id)), SQLType(.regclass))], at: .none)
+      "nextval", [.constant(session.oids.value(of: id), SQLType(.regclass))], at: .none)
     let value = try binder.assigned(call, to: column.name, column.type, at: .none)
     relation.columns[index].isNotNull = true
     relation.columns[index].identity = identity

@@ -50,8 +50,12 @@ enum StorageOptions {
   ]
 
   static func reset(_ options: [OptionSetting], in stored: inout [String]) {
-    stored.removeAll { line in options.contains { line.hasPrefix($0.name.text + "=") } }
+    let starts = options.map { ($0.namespace.map { $0.text + "." } ?? "") + $0.name.text + "=" }
+    stored.removeAll { line in starts.contains(where: line.hasPrefix) }
   }
+
+  /// Marks the parameters of a table's TOAST table, which are stored among the table's own.
+  static let toastPrefix = "toast."
 
   static func isKnown(_ option: OptionSetting, of kind: Relation.Kind) -> Bool {
     option.namespace == nil && (kind == .view ? views : tables)[option.name.text] != nil
@@ -62,9 +66,10 @@ enum StorageOptions {
     var own: [OptionSetting] = []
     for var option in options {
       if option.namespace?.text == "toast", relation.kind != .view {
-        // As in PostgreSQL for a table that has no TOAST table, these are only validated.
+        reset([option], in: &relation.options)
         option.namespace = nil
-        _ = try setting([option], known: tables)
+        let checked = try setting([option], known: tables)
+        if !relation.isPartitioned { relation.options += checked.map { toastPrefix + $0 } }
       } else if option.name.text != "oids" {
         own.append(option)
       } else if try option.flag() {

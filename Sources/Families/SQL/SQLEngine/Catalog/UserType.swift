@@ -43,6 +43,8 @@ struct UserType {
     var isNotNull: Bool
     var defaultValue: Expression?
     var checks: [Check]
+    /// What the default names.
+    var needs = DefinitionNeeds()
 
     struct Check {
       var name: String

@@ -157,7 +157,9 @@ struct CopyCommand {
       let bound = try Binder(session: session).bindStatement(inner)
       return DataTransfer(
         isIntoServer: false, isBinary: isBinary,
-        types: bound.columns.map { session.access.baseType(of: $0.type).id.rawValue },
+        types: bound.columns.map {
+          session.access.oid(of: session.access.baseType(of: $0.type).id)
+        },
         statement: isBinary ? Array((Deparser.text(inner) ?? "").utf8) : text)
     case .table(let name, let columns):
       let relation = try copiedRelation(name, isIntoServer: isIntoServer)
@@ -174,7 +176,7 @@ struct CopyCommand {
       }
       return DataTransfer(
         isIntoServer: isIntoServer, isBinary: isBinary,
-        types: types.map { session.access.baseType(of: $0).id.rawValue },
+        types: types.map { session.access.oid(of: session.access.baseType(of: $0).id) },
         statement: isBinary ? Array(plain.utf8) : text)
     }
   }

@@ -1,17 +1,29 @@
 /// Finds databases, and the database that an object belongs to.
 extension Catalog {
-  var databases: [DatabaseDefinition] { entries(of: .database).map(DatabaseDefinition.init) }
+  var databases: [DatabaseDefinition] {
+    entries(of: .database).map(DatabaseDefinition.init).filter { $0.state != .dropped }
+  }
 
   func database(named name: String) -> DatabaseDefinition? {
-    guard case .entry(let entry)? = find(.entry(.database), name, in: 0) else { return nil }
-    return DatabaseDefinition(entry)
+    find(.entry(.database), name, in: 0).flatMap { database($0.id) }
   }
 
   /// - Parameter id: ``DatabaseDefinition/id`` or ``DatabaseDefinition/oid``.
   func database(_ id: ObjectID) -> DatabaseDefinition? {
+    storedDatabase(id).flatMap { $0.state == .dropped ? nil : $0 }
+  }
+
+  /// Also finds a built-in database that has been dropped.
+  func storedDatabase(_ id: ObjectID) -> DatabaseDefinition? {
     guard case .entry(let entry)? = objects[DatabaseDefinition.oid(of: id)], entry.kind == .database
     else { return nil }
     return DatabaseDefinition(entry)
+  }
+
+  /// The OIDs of the database that an object belongs to.
+  func oids(around id: ObjectID) -> OIDMap {
+    guard hasCopies, case .database(let database) = scope(ofID: id) else { return OIDMap() }
+    return oids(ofDatabase: database)
   }
 
   /// Whether a schema is one of the two that all databases share.
@@ -43,7 +55,7 @@ extension Catalog {
   private func scope(ofID id: ObjectID) -> Scope { objects[id].map(scope(of:)) ?? .shared }
 
   private func scope(of entry: CatalogEntry) -> Scope {
-    let isOfDatabase = entry.home == 0 || database(entry.home) != nil
+    let isOfDatabase = entry.home == 0 || storedDatabase(entry.home) != nil
     switch entry.kind {
     case .role, .database, .settings, .parameter: return .shared
     case .access where isOfDatabase: return .shared

@@ -30,15 +30,20 @@ struct DatabaseCommands {
     var owner = session.roles.current.id
     if let name = options["owner"] { owner = try session.owners.ownerID(.named(Identifier(name))) }
     let template = try template(named: options["template"] ?? "template1")
-    var new = DatabaseDefinition(oid: session.database.newObjectID(), name: statement.name.text)
+    let builtIn = session.catalog.find(.entry(.database), statement.name.text, in: 0)?.id
+    var new = DatabaseDefinition(
+      oid: builtIn ?? session.database.newObjectID(), name: statement.name.text)
+    if builtIn != nil { new.state = .recreated }
     try options.apply(to: &new)
     try options.applyInitial(to: &new, from: template)
     try refuseTaken(statement.name)
     try awaitDeparture(from: template, called: "source database")
     for notice in options.notices(about: new) { session.notices.append(notice) }
+    let copy = DatabaseCopy(of: template.id, into: new.id, session)
+    new.copiedOIDs = copy.oids.text
     session.catalogEditor.putCopy(.entry(new.entry))
     session.owners.setOwner(of: new.id, to: owner)
-    try DatabaseCopy(of: template.id, into: new.id, session).run()
+    try copy.run()
     if let schema = session.catalog.schema(named: "public", in: new.id),
       let original = session.catalog.schema(named: "public", in: template.id)
     {
@@ -89,6 +94,9 @@ struct DatabaseCommands {
       throw .sql("0A000", "current database cannot be renamed")
     }
     if database.isBuiltIn { throw .unsupported("renaming the database \(database.name)") }
+    guard session.catalog.find(.entry(.database), newName.text, in: 0) == nil else {
+      throw .unsupported("renaming a database to \(newName.text)")
+    }
     try awaitDeparture(from: database)
     database.name = newName.text
     session.catalogEditor.put(.entry(database.entry))
@@ -116,19 +124,42 @@ struct DatabaseCommands {
     guard database.id != session.databaseID else {
       throw .sql("55006", "cannot drop the currently open database", at: name.span)
     }
-    if database.isBuiltIn { throw .unsupported("dropping the database \(database.name)") }
     if statement.isForced { try terminateSessions(in: database) }
     try awaitDeparture(from: database)
-    for object in session.catalog.contents(ofDatabase: database.id).reversed() {
-      session.catalogEditor.remove(object.id)
-    }
-    try session.dropper.dropQuietly([.object(database.oid)])
+    try remove(database)
     let slots = session.database.slots.values.filter { $0.database == database.id }
     for slot in slots.map(\.name).sorted() {
       session.database.slots[slot] = nil
       session.database.log.append(.dropped(slot))
     }
     return session.tag("DROP DATABASE")
+  }
+
+  private func remove(_ database: DatabaseDefinition) throws(EngineError) {
+    let catalog = session.catalog
+    let settings = catalog.storedSettings.filter { $0.scope.database == database.id }.map(\.id)
+    let rules = session.privileges.accessRules(of: database.id).map { [$0.id] } ?? []
+    for id in catalog.contents(ofDatabase: database.id).reversed().map(\.id) + settings + rules {
+      session.catalogEditor.remove(id)
+    }
+    guard database.isBuiltIn else {
+      return try session.dropper.dropQuietly([.object(database.oid)])
+    }
+    var dropped = DatabaseDefinition(oid: database.oid, name: database.name)
+    dropped.state = .dropped
+    session.catalogEditor.putCopy(.entry(dropped.entry))
+  }
+
+  /// A session at the prompt starts in the initial database, even if that has been dropped.
+  /// - Throws: 3D000 if it has created an object there.
+  func requireHome(for changes: ArraySlice<CatalogChange>) throws(EngineError) {
+    let catalog = session.catalog
+    guard changes.contains(where: { $0.after.map(catalog.scope) == .database(0) }),
+      catalog.database(0) == nil
+    else { return }
+    throw .sql(
+      "3D000", "database \"\(Catalog.defaultDatabaseName)\" does not exist",
+      hint: "Create it again, or use \\connect to switch to another database.")
   }
 
   private func terminateSessions(in database: DatabaseDefinition) throws(EngineError) {

@@ -6,8 +6,7 @@ import EngineAPI
 /// and replicated like any other. Its cost is proportional to the size of the template.
 ///
 /// **Source:** PostgreSQL 15, manual, "Template Databases". **Differs:** databases share one
-/// catalog, so the copies get new object IDs. Values of `regclass` and similar types follow, but
-/// values of type `oid` do not.
+/// catalog, so the copies get new IDs. They keep their OIDs through an ``OIDMap``.
 struct DatabaseCopy {
   private let session: SQLSession
   private let originals: [CatalogObject]
@@ -17,8 +16,10 @@ struct DatabaseCopy {
   init(of template: ObjectID, into database: ObjectID, _ session: SQLSession) {
     self.session = session
     originals = session.catalog.contents(ofDatabase: template)
-    renumbering = Renumbering(originals, into: database, session)
+    renumbering = Renumbering(originals, of: template, into: database, session)
   }
+
+  var oids: OIDMap { renumbering.oids }
 
   func run() throws(EngineError) {
     let copies = originals.map(renumbering.object)
@@ -52,7 +53,7 @@ struct DatabaseCopy {
       for attribute in affected {
         let (old, type) = (rows.columns[attribute], original.columns[attribute].type.id)
         var new = ColumnVector(emptyFor: type)
-        for row in 0..<rows.count { new.append(renumbering.value(old[row], of: type)) }
+        for row in 0..<rows.count { new.append(renumbering.value(old[row])) }
         rows.columns[attribute] = new
       }
       session.rewriter.append(rows, to: copy)

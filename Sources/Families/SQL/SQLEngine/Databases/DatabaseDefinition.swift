@@ -10,8 +10,11 @@ import EngineAPI
 ///     shop        public (16401)
 ///
 /// **Source:** PostgreSQL 15, manual, "Managing Databases". **Differs:** `postgres`, `template0`
-/// and `template1` cannot be dropped or renamed.
+/// and `template1` cannot be renamed, and no other database can take their names.
 struct DatabaseDefinition {
+  /// A built-in database keeps its entry when it is dropped, and its ID when it is created again.
+  enum State: String { case original, dropped, recreated }
+
   /// The ID of its catalog entry, which the system catalogs show.
   let oid: ObjectID
   var name: String
@@ -25,6 +28,9 @@ struct DatabaseDefinition {
   var characterType = Self.defaultLocale
   /// nil if the locale provider is libc.
   var icuLocale: String?
+  /// The text of its ``OIDMap``; nil if it was not copied, or was copied by an earlier release.
+  var copiedOIDs: String?
+  var state = State.original
 
   static let defaultLocale = "C.UTF-8"
   static let template1OID: ObjectID = 1
@@ -53,6 +59,8 @@ struct DatabaseDefinition {
     collation = entry["collation"] ?? Self.defaultLocale
     characterType = entry["character type"] ?? Self.defaultLocale
     icuLocale = entry["icu locale"]
+    copiedOIDs = entry["copied oids"]
+    state = entry["state"].flatMap(State.init) ?? .original
   }
 
   var entry: CatalogEntry {
@@ -64,6 +72,8 @@ struct DatabaseDefinition {
     if collation != Self.defaultLocale { entry["collation"] = collation }
     if characterType != Self.defaultLocale { entry["character type"] = characterType }
     entry["icu locale"] = icuLocale
+    entry["copied oids"] = copiedOIDs
+    if state != .original { entry["state"] = state.rawValue }
     return entry
   }
 

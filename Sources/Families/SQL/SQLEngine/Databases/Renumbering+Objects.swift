@@ -36,11 +36,7 @@ extension Renumbering {
     for (place, key) in (old.partitioning?.keys ?? []).enumerated() {
       new.partitioning?.keys[place].bound = expression(key.bound)
     }
-    if let bound = old.partitionBound, let parent = old.parents.first,
-      let types = source.session.catalog.relation(parent)?.partitioning?.types
-    {
-      new.partitionBound = partitionBound(bound, types)
-    }
+    new.partitionBound = old.partitionBound.map(partitionBound)
     return new
   }
 
@@ -72,18 +68,20 @@ extension Renumbering {
   private func trigger(_ old: Trigger) -> Trigger {
     var new = old
     (new.id, new.routine, new.parent) = (id(old.id), id(old.routine), old.parent.map(id))
-    new.referencedTable = old.referencedTable.map(id)
+    (new.referencedTable, new.needs) = (old.referencedTable.map(id), needs(old.needs))
     return new
   }
 
-  private func partitionBound(_ old: Partitioning.Bound, _ types: [TypeID]) -> Partitioning.Bound {
+  private func needs(_ old: DefinitionNeeds) -> DefinitionNeeds {
+    DefinitionNeeds(objects: Set(old.objects.map(id)), columns: Set(old.columns.map(address)))
+  }
+
+  private func partitionBound(_ old: Partitioning.Bound) -> Partitioning.Bound {
     func limits(_ limits: [Partitioning.Limit]) -> [Partitioning.Limit] {
-      zip(limits, types).map { limit, type in
-        if case .value(let old) = limit { .value(value(old, of: type)) } else { limit }
-      }
+      limits.map { if case .value(let old) = $0 { .value(value(old)) } else { $0 } }
     }
     switch old {
-    case .list(let values): return .list(values.map { value($0, of: types[0]) })
+    case .list(let values): return .list(values.map(value))
     case .range(let from, let to): return .range(from: limits(from), to: limits(to))
     case .isDefault, .hash: return old
     }
@@ -126,6 +124,7 @@ extension Renumbering {
     case .multirange(let range): new.info.kind = .multirange(range: typeID(range))
     case .base, .pseudo, .enumeration: break
     }
+    if let domain = old.domain { new.domain?.needs = needs(domain.needs) }
     for (place, check) in (old.domain?.checks ?? []).enumerated() {
       new.domain?.checks[place].bound = expression(check.bound)
     }
@@ -138,7 +137,7 @@ extension Renumbering {
     for (place, parameter) in old.parameters.enumerated() {
       new.parameters[place].type = type(parameter.type)
     }
-    new.named = Set(old.named.map(id))
+    (new.named, new.needs) = (Set(old.named.map(id)), needs(old.needs))
     if case .aggregate(var aggregate) = old.body {
       aggregate.stateType = type(aggregate.stateType)
       aggregate.moving = aggregate.moving.map { (type($0.type), $0.initial) }

@@ -9,8 +9,13 @@ struct Renumbering {
   let database: ObjectID
   /// Describes the objects of the source database.
   let source: SessionAccess
+  /// Gives the copies the OIDs of their originals.
+  let oids: OIDMap
 
-  init(_ objects: [CatalogObject], into database: ObjectID, _ session: SQLSession) {
+  init(
+    _ objects: [CatalogObject], of template: ObjectID, into database: ObjectID,
+    _ session: SQLSession
+  ) {
     self.database = database
     source = session.access
     var ids: Set<ObjectID> = []
@@ -20,7 +25,11 @@ struct Renumbering {
       guard case .relation(let relation) = object else { continue }
       ids.formUnion(relation.constraints.map(\.id) + relation.triggers.map(\.id))
     }
-    for id in ids.sorted() { table[id] = session.database.newObjectID() }
+    let sorted = ids.sorted()
+    for id in sorted { table[id] = session.database.newObjectID() }
+    oids = OIDMap(
+      firstID: table.values.min() ?? 0,
+      oids: sorted.map(session.catalog.oids(ofDatabase: template).oid(of:)))
   }
 
   func id(_ old: ObjectID) -> ObjectID { table[old] ?? old }
@@ -42,49 +51,38 @@ struct Renumbering {
 
   // Values.
 
-  /// The types whose values are IDs of objects.
-  private static let referenceTypes: Set<TypeID> = [
-    .regclass, .regtype, .regproc, .regprocedure, .regnamespace,
-  ]
-
-  /// Whether values of a type can contain the ID of an object. Arrays and rows name their types.
+  /// Whether values of a type contain the ID of a type, as arrays and rows do.
   func affects(_ type: TypeID) -> Bool {
     switch source.typeInfo(type)?.kind {
-    case .array(let element): element >= .firstUserDefined || affects(element)
+    case .array(let element): element >= .firstUserDefined
     case .domain(let base): affects(base.id)
     case .range(let inner, _), .multirange(let inner): affects(inner)
     case .composite: true
-    default: Self.referenceTypes.contains(type)
+    default: false
     }
   }
 
-  /// - Parameter type: in the source database.
-  func value(_ old: SQLValue, of type: TypeID) -> SQLValue {
-    let kind = source.typeInfo(type)?.kind
-    if case .domain(let base) = kind { return value(old, of: base.id) }
-    switch (old, kind) {
-    case (.int(let number), _) where Self.referenceTypes.contains(type):
-      return .int(Int64(id(ObjectID(truncatingIfNeeded: number))))
-    case (.array(var array), _):
-      array.elements = array.elements.map { [array] in value($0, of: array.elementType) }
+  func value(_ old: SQLValue) -> SQLValue {
+    switch old {
+    case .array(var array):
+      array.elements = array.elements.map(value)
       array.elementType = typeID(array.elementType)
       return .array(array)
-    case (.record(var record), _):
-      record.values = zip(record.values, record.fields).map { value($0, of: $1.type.id) }
+    case .record(var record):
+      record.values = record.values.map(value)
       record.fields = record.fields.map(field)
       record.type = typeID(record.type)
       return .record(record)
-    case (.range(var range), .range(let subtype, _)):
-      range.lower = range.lower.map { value($0, of: subtype) }
-      range.upper = range.upper.map { value($0, of: subtype) }
-      return .range(range)
-    case (.multirange(let ranges), .multirange(let member)):
-      return .multirange(
-        ranges.map {
-          if case .range(let new) = value(.range($0), of: member) { new } else { $0 }
-        })
+    case .range(let old): return .range(range(old))
+    case .multirange(let ranges): return .multirange(ranges.map(range))
     default: return old
     }
+  }
+
+  private func range(_ old: SQLRange) -> SQLRange {
+    var new = old
+    (new.lower, new.upper) = (old.lower.map(value), old.upper.map(value))
+    return new
   }
 
   // Expressions.
@@ -93,7 +91,7 @@ struct Renumbering {
     let node = old.mapChildren(expression)
     switch node {
     case .constant(let constant, let result):
-      return .constant(value(constant, of: result.id), type(result))
+      return .constant(value(constant), type(result))
     case .column(let column, let result): return .column(column, type(result))
     case .parameter(let number, let result): return .parameter(number, type(result))
     case .call(let called): return .call(call(called))

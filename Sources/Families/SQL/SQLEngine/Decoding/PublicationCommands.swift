@@ -123,7 +123,7 @@ struct PublicationCommands {
     guard let filter else { return }
     let bound = try entry.add(filter, over: table, in: "publication WHERE expressions", session)
     _ = try Binder(session: session).asBoolean(bound, of: "PUBLICATION WHERE", at: filter.span)
-    if bound.isVolatile || bound.isStable || !bound.namedObjects.isEmpty {
+    if bound.isVolatile || bound.isStable || !bound.namedObjects().isEmpty {
       throw .sql(
         "0A000", "invalid publication WHERE expression", at: filter.span,
         detail: "User-defined or built-in mutable functions are not allowed.")

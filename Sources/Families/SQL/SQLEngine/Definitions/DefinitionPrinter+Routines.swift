@@ -67,8 +67,10 @@ extension DefinitionPrinter {
       let text =
         key.attribute.map { Deparser.quoted(relation.columns[$0].name) }
         ?? keyText(key.syntax, key.bound, in: relation, .catalog)
-      guard let collation = key.bound.outerCollation else { return text }
-      return text + " COLLATE " + session.collations.qualifiedName(collation.id)
+      let collation = key.bound.outerCollation.map {
+        "COLLATE " + session.collations.qualifiedName($0.id)
+      }
+      return [text, collation, key.operatorClass].compactMap(\.self).joined(separator: " ")
     }
     return "\(partitioning.strategy.rawValue.uppercased()) (\(keys.joined(separator: ", ")))"
   }

@@ -18,7 +18,7 @@ struct DomainCommands {
       switch constraint.kind {
       case .notNull: domain.isNotNull = true
       case .null: break
-      case .defaultValue(let value): domain.defaultValue = value
+      case .defaultValue(let value): try setDefault(of: &domain, to: value, name, base, in: schema)
       case .check(let expression, _):
         domain.checks.append(
           try domainCheck(
@@ -34,6 +34,18 @@ struct DomainCommands {
     return session.tag("CREATE DOMAIN")
   }
 
+  private func setDefault(
+    of domain: inout UserType.Domain, to value: Expression, _ name: String, _ base: SQLType,
+    in schema: ObjectID
+  ) throws(EngineError) {
+    let binder = Binder(session: session)
+    binder.level.clause = .defaults
+    _ = try binder.assigned(try binder.bind(value), to: name, base, at: value.span)
+    var resolver = DefinitionResolver(session)
+    domain.defaultValue = try resolver.resolved(value, DefinitionContext(home: schema, type: base))
+    domain.needs = resolver.needs
+  }
+
   // Domains.
 
   func alter(_ statement: AlterDomainStatement) throws(EngineError) -> Outcome {
@@ -43,15 +55,9 @@ struct DomainCommands {
     }
     switch statement.action {
     case .setDefault(let value):
-      let binder = Binder(session: session)
-      binder.level.clause = .defaults
-      _ = try binder.assigned(try binder.bind(value), to: type.name, base, at: value.span)
-      if case .literal(.null) = value.kind {
-        domain.defaultValue = nil
-      } else {
-        domain.defaultValue = value
-      }
-    case .dropDefault: domain.defaultValue = nil
+      try setDefault(of: &domain, to: value, type.name, base, in: type.schema)
+      if case .literal(.null) = value.kind { domain.defaultValue = nil }
+    case .dropDefault: (domain.defaultValue, domain.needs) = (nil, DefinitionNeeds())
     case .setNotNull:
       domain.isNotNull = true
       try prove(type, message: "contains null values", code: "23502") { $0.isNull }

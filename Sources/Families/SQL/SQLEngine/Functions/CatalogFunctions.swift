@@ -77,8 +77,8 @@ enum CatalogFunctions {
 
   private static func viewByName(_ signature: String) -> FunctionDefinition {
     let body: ScalarBody = { a, context throws(EngineError) in
-      let view = try TextForm.parse(Array(string(a[0]).utf8), as: SQLType(.regclass), &context)
-      let question = CatalogQuery.viewDefinition(id(view), a.count > 1 ? style(a[1]) : .catalog)
+      let view = try RegistryNames.id(of: string(a[0]), as: .regclass, &context)
+      let question = CatalogQuery.viewDefinition(view, a.count > 1 ? style(a[1]) : .catalog)
       return try context.catalog.answer(question, &context)
     }
     return definition(signature, isStrict: true, .stable, .asking(body))

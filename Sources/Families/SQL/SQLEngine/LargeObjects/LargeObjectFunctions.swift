@@ -6,6 +6,8 @@ import EngineAPI
 /// refused, because an engine opens no files.
 struct LargeObjectFunctions {
   let store: LargeObjectStore
+  /// What the calling statement sees.
+  var statementSnapshot: Visibility?
 
   private var session: SQLSession { store.session }
   private var access: LargeObjectAccess { LargeObjectAccess(store: store) }
@@ -51,7 +53,9 @@ struct LargeObjectFunctions {
       let (offset, count) = a.count > 1 ? (a[1].integer, a[2].integer) : (0, Int64.max)
       guard count >= 0 else { throw .invalidParameter("requested length cannot be negative") }
       try access.require([.select], on: a[0].integer)
-      return .text(try store.read(a[0].integer, at: try Self.position(offset), count: count))
+      let snapshot = try readSnapshot(of: a[0].integer)
+      return .text(
+        try store.read(a[0].integer, at: try Self.position(offset), count: count, in: snapshot))
     case "lo_put":
       try access.require([.select, .update], on: a[0].integer)
       try store.write(a[0].integer, at: try Self.position(a[1].integer), a[2].bytes)
@@ -75,6 +79,15 @@ struct LargeObjectFunctions {
     transaction.largeObjects = transaction.largeObjects.map { $0?.object == id ? nil : $0 }
   }
 
+  /// A read does not see the writes of its own statement. An object that is newer than the
+  /// statement, which PostgreSQL would not find, is read as it is now.
+  private func readSnapshot(of id: Int64) throws(EngineError) -> Visibility {
+    guard let statementSnapshot, try store.exists(id, in: statementSnapshot) else {
+      return try session.freshVisibility()
+    }
+    return statementSnapshot
+  }
+
   private static func position(_ offset: Int64) throws(EngineError) -> Int64 {
     guard (0...LargeObjectStore.sizeMaxBytes).contains(offset) else {
       throw .invalidParameter("invalid large object seek target: \(offset)")
@@ -96,7 +109,7 @@ struct LargeObjectFunctions {
     }
     guard let transaction = session.transaction else { throw .internalError("no transaction") }
     try access.require(writes ? [.select, .update] : [.select], on: id)
-    let snapshot = writes ? nil : try session.freshVisibility()
+    let snapshot = writes ? nil : try readSnapshot(of: id)
     if let view = snapshot?.view, transaction.heldViews.last != view {
       transaction.heldViews.append(view)
     }

@@ -69,16 +69,20 @@ struct LargeObjectStore {
 
   /// - Parameter locks: waits for other writers of the object, and makes later ones wait.
   /// - Throws: 42704.
-  func owner(of id: Int64, locks: Bool = false, in snapshot: Visibility? = nil)
-    throws(EngineError) -> ObjectID
-  {
-    let text = "SELECT owner FROM pg_storage.pg_largeobject_owner WHERE loid = $1"
-    let rows = try run(locks ? text + " FOR UPDATE" : text, [.oid], [.int(id)], in: snapshot)
+  func owner(of id: Int64, locks: Bool = false) throws(EngineError) -> ObjectID {
+    let rows = try run(Self.ownerQuery + (locks ? " FOR UPDATE" : ""), [.oid], [.int(id)])
     guard case .int(let owner)? = rows.first?.first else {
       throw .sql("42704", "large object \(id) does not exist")
     }
     return ObjectID(truncatingIfNeeded: owner)
   }
+
+  func exists(_ id: Int64, in snapshot: Visibility) throws(EngineError) -> Bool {
+    try !run(Self.ownerQuery, [.oid], [.int(id)], in: snapshot).isEmpty
+  }
+
+  private static let ownerQuery =
+    "SELECT owner FROM pg_storage.pg_largeobject_owner WHERE loid = $1"
 
   func setOwner(of id: Int64, to owner: ObjectID) throws(EngineError) {
     try run(

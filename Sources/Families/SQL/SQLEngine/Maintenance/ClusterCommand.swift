@@ -100,7 +100,7 @@ struct ClusterCommand {
     ordered.clusterIndex = index.id
     guard let new = session.database.heaps[ordered.heap] else { return }
     let outputs = relation.columns.indices.map { TableScan.Output(id: $0, attribute: $0) }
-    let reader = HeapReader(old, outputs, relation.id)
+    let reader = HeapReader(old, outputs, relation.id, oid: session.oids.oid(of: relation.id))
     let context = session.plainContext()
     for start in stride(from: 0, to: order.count, by: ColumnVector.batchRowCountMax) {
       try context.checkInterrupt()

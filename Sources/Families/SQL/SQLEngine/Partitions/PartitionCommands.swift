@@ -199,6 +199,7 @@ struct PartitionCommands {
       operations: trigger.operations, columns: trigger.columns.compactMap { places[$0] },
       isForEachRow: true, condition: trigger.condition, routine: trigger.routine)
     copy.arguments = trigger.arguments
+    copy.needs = trigger.needs
     copy.state = trigger.state
     copy.isConstraint = trigger.isConstraint
     copy.referencedTable = trigger.referencedTable

@@ -35,7 +35,8 @@ struct PartitionConstraint {
     case .range(let from, let to): return notNull + range(from, to)
     case .hash(let modulus, let remainder):
       let keys = partitioning.keys.indices.map(key).joined(separator: ", ")
-      return ["satisfies_hash_partition('\(parent.id)'::oid, \(modulus), \(remainder), \(keys))"]
+      let oid = session.oids.oid(of: parent.id)
+      return ["satisfies_hash_partition('\(oid)'::oid, \(modulus), \(remainder), \(keys))"]
     case .isDefault:
       let taken = siblingConditions
       return taken.isEmpty ? [] : ["(NOT \(Self.joined(taken, "AND")))"]

@@ -17,6 +17,8 @@ struct Partitioning {
     var syntax: Expression
     /// Names columns by attribute index.
     var bound: BoundExpression
+    /// The name of its operator class; nil for the type's default class.
+    var operatorClass: String?
   }
 
   /// One end of a range, in one part of the key.
@@ -42,6 +44,9 @@ struct Partitioning {
   var keys: [Key]
   /// An earlier release created the table, and its rows are distributed by that release's hash.
   var hasLegacyHash = false
+
+  /// The access method whose operator classes the keys use.
+  var method: String { strategy == .hash ? "hash" : "btree" }
 
   var types: [TypeID] { keys.map(\.bound.type.comparedAs) }
 

@@ -157,9 +157,29 @@ extension RelationBuilder {
           "42P17", "cannot use constant expression as partition key", at: element.expression.span)
       }
       keys.append(
-        Partitioning.Key(attribute: attribute, syntax: element.expression, bound: bound))
+        Partitioning.Key(
+          attribute: attribute, syntax: element.expression, bound: bound,
+          operatorClass: try operatorClass(of: element, bound.type, strategy)))
     }
     relation.partitioning = Partitioning(strategy: strategy, keys: keys)
+  }
+
+  private func operatorClass(
+    of element: IndexElement, _ type: SQLType, _ strategy: Partitioning.Strategy
+  ) throws(EngineError) -> String? {
+    guard let name = element.operatorClass else { return nil }
+    let method = Partitioning(strategy: strategy, keys: []).method
+    let found = try session.operatorClasses.operatorClass(named: name, method, for: type)
+    if found.id == session.operatorClasses.defaultClass(of: type, method: method)?.id { return nil }
+    // Rows are always routed by the type's own comparison, which these classes share.
+    let strings: [TypeID] = [.text, .varchar]
+    let isAlike =
+      type.id == .bpchar
+      ? found.type == .bpchar : strings.contains(type.id) && strings.contains(found.type)
+    guard isAlike, strategy != .range || type.comparedAs == type.id else {
+      throw .unsupported("the operator class \(found.name) for this partition key", at: name.span)
+    }
+    return found.name
   }
 
   /// A key of a partitioned table must tell the partitions apart.

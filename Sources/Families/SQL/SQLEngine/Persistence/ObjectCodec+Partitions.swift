@@ -7,7 +7,11 @@ extension ObjectCodec {
 
   static func append(_ partitioning: Partitioning, to bytes: inout [UInt8]) {
     let isPortable = partitioning.strategy == .hash && !partitioning.hasLegacyHash
-    bytes.append(text: isPortable ? portableHash : partitioning.strategy.rawValue)
+    // The keys' operator classes follow the strategy, if any key has one.
+    var words = [isPortable ? portableHash : partitioning.strategy.rawValue]
+    let classes = partitioning.keys.map { $0.operatorClass ?? "" }
+    if classes.contains(where: { !$0.isEmpty }) { words += classes }
+    bytes.append(text: words.joined(separator: " "))
     bytes.append(list: partitioning.keys) { bytes, key in
       bytes.append(optional: key.attribute) { $0.append(count: $1) }
       append(key.syntax, key.bound, to: &bytes)
@@ -44,19 +48,23 @@ extension ObjectCodec {
 
 extension ObjectReader {
   mutating func partitioning() throws(RecordFault) -> Partitioning {
-    let word = try bytes.text()
+    let words = try bytes.text().split(separator: " ", omittingEmptySubsequences: false)
+    let word = String(words.first ?? "")
     guard
       let strategy = word == ObjectCodec.portableHash
         ? .hash : Partitioning.Strategy(rawValue: word)
     else {
       throw bytes.fault("unknown partitioning strategy")
     }
-    let keys = try list { (reader) throws(RecordFault) in
+    var keys = try list { (reader) throws(RecordFault) in
       Partitioning.Key(
         attribute: try reader.bytes.optional { (bytes) throws(RecordFault) in
           Int(try bytes.number(UInt16.self))
         },
         syntax: try reader.syntax(), bound: try reader.bound())
+    }
+    for (index, name) in zip(keys.indices, words.dropFirst()) where !name.isEmpty {
+      keys[index].operatorClass = String(name)
     }
     return Partitioning(strategy: strategy, keys: keys, hasLegacyHash: word == "hash")
   }

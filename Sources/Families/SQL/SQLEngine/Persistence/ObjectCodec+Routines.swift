@@ -48,6 +48,10 @@ extension ObjectCodec {
       bytes.append(text: text)
     }
     if routine.isReturnBody { bytes.append(4) }
+    if !routine.needs.isEmpty {
+      bytes.append(8)
+      append(routine.needs, to: &bytes)
+    }
     guard case .aggregate(let aggregate) = routine.body else { return }
     for (option, name) in aggregate.helpers.sorted(by: { $0.key < $1.key }) {
       bytes.append(5)

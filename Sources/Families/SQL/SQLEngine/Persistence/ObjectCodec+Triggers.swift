@@ -14,8 +14,10 @@ extension ObjectCodec {
     bytes.append(number: trigger.routine)
     bytes.append(list: trigger.arguments) { $0.append(text: $1) }
     bytes.append(trigger.state.rawValue | (trigger.rule == nil ? 0 : ruleMark))
-    bytes.append((trigger.isConstraint ? 1 : 0) | (trigger.referencedTable == nil ? 0 : 2))
+    let marks: UInt8 = (trigger.isConstraint ? 1 : 0) | (trigger.referencedTable == nil ? 0 : 2)
+    bytes.append(marks | (trigger.needs.isEmpty ? 0 : 4))
     if let table = trigger.referencedTable { bytes.append(number: table) }
+    if !trigger.needs.isEmpty { append(trigger.needs, to: &bytes) }
     bytes.append(flag: trigger.isDeferrable)
     bytes.append(flag: trigger.isInitiallyDeferred)
     bytes.append(optional: trigger.oldTable) { $0.append(text: $1) }
@@ -25,11 +27,27 @@ extension ObjectCodec {
     if let rule = trigger.rule { bytes.append(text: rule) }
   }
 
+  static func append(_ needs: DefinitionNeeds, to bytes: inout [UInt8]) {
+    bytes.append(list: needs.objects.sorted()) { $0.append(number: $1) }
+    bytes.append(list: needs.sortedColumns) { bytes, column in
+      bytes.append(number: column.relation)
+      bytes.append(count: column.attribute)
+    }
+  }
+
   /// Beside the state: the text of a rule stands at the end.
   fileprivate static let ruleMark: UInt8 = 0x80
 }
 
 extension ObjectReader {
+  mutating func needs() throws(RecordFault) -> DefinitionNeeds {
+    let objects = try bytes.list { (bytes) throws(RecordFault) in try bytes.number(ObjectID.self) }
+    let columns = try bytes.list { (bytes) throws(RecordFault) in
+      ColumnAddress(relation: try bytes.number(), attribute: Int(try bytes.number(UInt16.self)))
+    }
+    return DefinitionNeeds(objects: Set(objects), columns: Set(columns))
+  }
+
   mutating func trigger() throws(RecordFault) -> Trigger {
     let id: ObjectID = try bytes.number()
     let name = try bytes.text()
@@ -56,6 +74,7 @@ extension ObjectReader {
     let marks = try bytes.byte()
     trigger.isConstraint = marks & 1 != 0
     if marks & 2 != 0 { trigger.referencedTable = try bytes.number(ObjectID.self) }
+    if marks & 4 != 0 { trigger.needs = try needs() }
     trigger.isDeferrable = try bytes.flag()
     trigger.isInitiallyDeferred = try bytes.flag()
     trigger.oldTable = try optionalText()

@@ -11,7 +11,8 @@ extension ObjectCodec {
       bytes.append(text: label.name)
     }
     bytes.append(optional: type.domain) { bytes, domain in
-      bytes.append(flag: domain.isNotNull)
+      bytes.append((domain.isNotNull ? 1 : 0) | (domain.needs.isEmpty ? 0 : 2))
+      if !domain.needs.isEmpty { append(domain.needs, to: &bytes) }
       bytes.append(optional: domain.defaultValue) { $0.append(text: Deparser.text($1)) }
       bytes.append(list: domain.checks) { bytes, check in
         bytes.append(text: check.name)

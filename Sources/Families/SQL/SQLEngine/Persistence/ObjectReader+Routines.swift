@@ -15,6 +15,7 @@ extension ObjectReader {
     case 2: routine.rows = Double(try bytes.text())
     case 3: routine.parallel = Routine.Parallel(rawValue: try bytes.text()) ?? .unsafe
     case 4: routine.isReturnBody = true
+    case 8: routine.needs = try needs()
     default: throw bytes.fault("unknown part of a function")
     }
   }

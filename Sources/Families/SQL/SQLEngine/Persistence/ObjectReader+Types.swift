@@ -25,7 +25,8 @@ extension ObjectReader {
   }
 
   private mutating func domain() throws(RecordFault) -> UserType.Domain {
-    let isNotNull = try bytes.flag()
+    let marks = try bytes.byte()
+    let needs = marks & 2 != 0 ? try needs() : DefinitionNeeds()
     let defaultValue = try optional { (reader) throws(RecordFault) in try reader.syntax() }
     let checks = try list { (reader) throws(RecordFault) -> UserType.Domain.Check? in
       let name = try reader.bytes.text()
@@ -40,7 +41,8 @@ extension ObjectReader {
         isValidated: try reader.bytes.flag())
     }
     return UserType.Domain(
-      isNotNull: isNotNull, defaultValue: defaultValue, checks: checks.compactMap { $0 })
+      isNotNull: marks & 1 != 0, defaultValue: defaultValue, checks: checks.compactMap { $0 },
+      needs: needs)
   }
 
   private mutating func typeInfo() throws(RecordFault) -> TypeInfo {

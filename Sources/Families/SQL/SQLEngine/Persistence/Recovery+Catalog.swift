@@ -9,6 +9,12 @@ extension Recovery {
     report.objectCount = objects.count
     let isUsed = objects.keys.contains { $0 != Catalog.publicSchema }
     if objects[Catalog.publicSchema] == nil { _ = database.catalog.remove(Catalog.publicSchema) }
+    for id in DatabaseDefinition.templateSchemas {
+      guard case .schema(let schema)? = database.catalog.objects[id],
+        database.catalog.storedDatabase(schema.database)?.state != .original
+      else { continue }
+      _ = database.catalog.remove(id)
+    }
     objects = [:]
     database.catalog.numbers.skip(to: counters.nextObject)
     if isUsed { session.dropper.discardOrphans() }

@@ -1,6 +1,7 @@
 /// A table in a statement: what its indexes are matched with.
 struct ScannedTable {
   let relation: Relation
+  let oid: ObjectID
   let scan: TableScan
   let indexes: [IndexDefinition]
   /// The numbers of its columns.
@@ -9,6 +10,7 @@ struct ScannedTable {
 
   init(_ relation: Relation, _ scan: TableScan, _ session: SQLSession) {
     self.relation = relation
+    oid = session.oids.oid(of: relation.id)
     self.scan = scan
     indexes = relation.indexes.compactMap { session.catalog.index($0) }.filter { index in
       index.isSearchable && session.database.indexes[index.storage] != nil

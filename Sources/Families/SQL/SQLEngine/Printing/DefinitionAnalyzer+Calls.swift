@@ -9,8 +9,11 @@ extension DefinitionAnalyzer {
     var name: Layout
   }
 
-  func call(_ syntax: FunctionCall) throws(EngineError) -> TypedExpression {
-    let written = try analyze(syntax.arguments.map(\.value))
+  /// - Parameter given: the arguments, if they are already analyzed.
+  func call(_ syntax: FunctionCall, with given: [TypedExpression]? = nil) throws(EngineError)
+    -> TypedExpression
+  {
+    let written = if let given { given } else { try analyze(syntax.arguments.map(\.value)) }
     let sorted = syntax.isWithinGroup ? try analyze(syntax.orderBy.map(\.expression)) : []
     if let other = try disguised(syntax, written) { return other }
     let candidates = self.candidates(syntax.name)
@@ -20,6 +23,7 @@ extension DefinitionAnalyzer {
       names: syntax.arguments.compactMap(\.name?.text),
       isVariadicArray: syntax.isVariadic, catalog: session.access)
     let definition = found.definition
+    if let id = definition.routineID { namedObjects.insert(id) }
     let values = arguments(written + sorted, of: found)
     var result = TypedExpression(SQLType(found.resultType), .call, Layout())
     let types = CallTypes(arguments: values.map(\.type), result: result.type)
@@ -50,10 +54,16 @@ extension DefinitionAnalyzer {
       let keyword = syntax.isSpecialSyntax ? "COLLATION FOR " : name
       return TypedExpression(.text, .call, "\(keyword)(\(value.layout))")
     }
-    let isFunction = !candidates(syntax.name).isEmpty
-    guard !isFunction || value.type.id == .unknown else { return nil }
-    guard let target = try? type(named: TypeName(syntax.name)) else {
-      return isFunction ? nil : try field(name, of: value)
+    guard syntax.isPlainUnary else { return nil }
+    let target: SQLType
+    switch CallNotation(
+      name, of: value.type.id, among: candidates(syntax.name).map(\.definition),
+      fields: syntax.name.schema == nil ? fields(of: value) : nil,
+      type: (try? type(named: TypeName(syntax.name)))?.id, session.access)
+    {
+    case .function: return nil
+    case .field: return try field(name, of: value)
+    case .cast(let id): target = SQLType(id)
     }
     guard value.type.id != .unknown, isCall(value.type, target) else {
       return cast(value, to: target, isImplicit: false)
@@ -63,10 +73,12 @@ extension DefinitionAnalyzer {
 
   private func candidates(_ name: QualifiedName) -> [Candidate] {
     let text = name.name.text
+    // Without its schema, a later overload on the search path could take over a call.
+    let builtinName = (isForStorage ? "pg_catalog." : "") + Deparser.quoted(text)
     let library = FunctionRegistry.overloads(of: text).map {
-      Candidate(definition: $0, name: "\(Deparser.quoted(text))")
+      Candidate(definition: $0, name: "\(builtinName)")
     }
-    if name.schema?.text == "pg_catalog" { return library }
+    if name.schema?.text == "pg_catalog", !library.isEmpty { return library }
     let bundled = ExtensionLibrary.functions(named: text)
       .filter { session.extensions.findExtension($0.owner) != nil }
       .map { part in
@@ -106,7 +118,10 @@ extension DefinitionAnalyzer {
   ) -> [TypedExpression] {
     let declared = found.definition.arguments
     return zip(values, found.argumentTypes).enumerated().map { index, pair in
-      declared[min(index, declared.count - 1)] == .any ? pair.0 : coerced(pair.0, to: pair.1)
+      let (value, type) = pair
+      guard declared[min(index, declared.count - 1)] != .any else { return value }
+      let selectsOverload = isForStorage && found.definition.routineID != nil
+      return coerced(value, to: type, isImplicit: !selectsOverload)
     }
   }
 

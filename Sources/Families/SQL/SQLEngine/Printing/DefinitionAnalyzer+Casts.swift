@@ -24,7 +24,7 @@ extension DefinitionAnalyzer {
   }
 
   private func value(of text: String, as type: SQLType) -> SQLValue? {
-    if let id = keptNames.object(literal: text, type.id) { return .int(Int64(id)) }
+    if let id = keptNames.object(literal: text, type.id) { return session.oids.value(of: id) }
     if type.id == .regclass, let stored = references.relation(named: text) { return stored }
     var evaluation = session.evaluation
     return try? TextForm.parse(Array(text.utf8), as: type, &evaluation)
@@ -51,10 +51,12 @@ extension DefinitionAnalyzer {
   }
 
   /// An operand or argument as a value of a type, whatever its modifier.
-  func coerced(_ expression: TypedExpression, to id: TypeID) -> TypedExpression {
+  func coerced(_ expression: TypedExpression, to id: TypeID, isImplicit: Bool = true)
+    -> TypedExpression
+  {
     let isPseudo = session.access.typeInfo(id)?.kind.isPseudo == true
     guard expression.type.id != id, !isPseudo else { return expression }
-    return cast(expression, to: SQLType(id), isImplicit: true)
+    return cast(expression, to: SQLType(id), isImplicit: isImplicit)
   }
 
   /// Text for a literal whose context gives it no type.

@@ -23,7 +23,7 @@ extension DefinitionAnalyzer {
     case .row(let parts, _): return row(try expanded(parts))
     case .array(let parts): return try array(parts)
     case .subscripts(let base, let parts): return try subscripted(try analyze(base), parts)
-    case .field(let base, let name): return try field(name.text, of: try analyze(base))
+    case .field(let base, let name): return try attribute(name, of: try analyze(base))
     case .fields(let base): return try analyze(base)
     case .grouping(let parts):
       return TypedExpression(
@@ -46,6 +46,7 @@ extension DefinitionAnalyzer {
     let id =
       keptNames.types[NameTable.collationKey(name)]?.rawValue ?? session.collations.find(name)?.id
       ?? find(.entry(.collation), name)?.id
+    if let id { namedObjects.insert(id) }
     return Layout(
       .lookup { [session] in id.map(session.collations.qualifiedName) ?? Deparser.text(name) })
   }
@@ -58,7 +59,7 @@ extension DefinitionAnalyzer {
     let table = reference.table.flatMap { try? self.table(named: $0) }
     if let qualifier = reference.table, table == nil {
       if let place, qualifier.name.text == routine?.name { return try parameter(place) }
-      return try field(name, of: try column(ColumnReference(qualifier.name)))
+      return try attribute(reference.column, of: try column(ColumnReference(qualifier.name)))
     }
     if let found = table?.columns.first(where: { $0.name == name }) { return found.value }
     for level in table == nil ? scope.chain : [] {
@@ -73,6 +74,9 @@ extension DefinitionAnalyzer {
       }
       let column = FromEntry.Column(entry: FromEntry("", columns: [name]), index: 0)
       return TypedExpression(system.2, .column(column), Layout(.qualifier(entry), .column(column)))
+    }
+    if let table, place == nil || reference.table?.name.text != routine?.name {
+      return try attribute(reference.column, of: wholeRow(table))
     }
     if let place { return try parameter(place) }
     return wholeRow(try self.table(named: QualifiedName(reference.column)))
@@ -148,6 +152,18 @@ extension DefinitionAnalyzer {
     var row = TypedExpression(.record, .row(parts), "ROW(\(list: parts.map(listed)))")
     row.fields = parts.enumerated().map { TypeInfo.Field(name: "f\($0 + 1)", type: $1.type) }
     return row
+  }
+
+  /// `row.name`: a field, or else the call `name(row)`.
+  private func attribute(_ name: Identifier, of row: TypedExpression) throws(EngineError)
+    -> TypedExpression
+  {
+    guard fields(of: row)?.contains(where: { $0.name == name.text }) == false else {
+      return try field(name.text, of: row)
+    }
+    let syntax = FunctionCall(
+      QualifiedName(name), [.init(Expression(.literal(.null), span: .none))])
+    return try call(syntax, with: [row])
   }
 
   func field(_ name: String, of value: TypedExpression) throws(EngineError) -> TypedExpression {

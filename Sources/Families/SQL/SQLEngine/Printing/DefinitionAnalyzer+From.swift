@@ -49,7 +49,15 @@ extension DefinitionAnalyzer {
     let relation = try relation(named: reference.name)
     let table = add(relation, reference.alias, written: name)
     let only = reference.isOnly ? "ONLY " : ""
-    return ("\(only)\(shownName(relation))\(Layout(.alias(table.entry)))", PrintScope.Names(table))
+    var layout: Layout = "\(only)\(shownName(relation))\(Layout(.alias(table.entry)))"
+    if let sample = reference.sample {
+      let shares = try analyze(sample.arguments).map { bare(coerced($0, to: .float4)) }
+      layout += " TABLESAMPLE \(Deparser.quoted(sample.method.name.text)) (\(list: shares))"
+      if let seed = sample.seed {
+        layout += " REPEATABLE (\(bare(coerced(try analyze(seed), to: .float8))))"
+      }
+    }
+    return (layout, PrintScope.Names(table))
   }
 
   /// A relation's name, with its schema if a common table would hide it.

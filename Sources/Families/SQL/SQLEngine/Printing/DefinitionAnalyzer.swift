@@ -23,9 +23,13 @@ final class DefinitionAnalyzer {
   var scope = PrintScope(parent: nil)
   let context: DefinitionContext
   let references: StoredReferences
-  /// Whether the text will replace the stored syntax. It then has no implicit casts and keeps IN
-  /// and BETWEEN, so that it is printed as the old syntax was.
+  /// Whether the text will replace the stored syntax. It then keeps IN and BETWEEN, so that it is
+  /// printed as the old syntax was. Only the arguments of users' functions show implicit casts.
   var isForStorage = false
+  /// Whether the definition is being created, so that the search path decides its names.
+  var isNew = false
+  /// The relations, functions, types and collations that the definition names.
+  var namedObjects: Set<ObjectID> = []
   var wrapping = LayoutRenderer.Wrapping.column(0)
   /// Quoted literals that have been given a type.
   var literals: [TypedConstant] = []
@@ -65,6 +69,13 @@ final class DefinitionAnalyzer {
     value = context.type.map { assigned(value, to: $0) } ?? decided(value)
     value.layout = "\(Layout(.beginQuery(scope.entries), .indent(indent)))\(bare(value))"
     return value
+  }
+
+  /// Analyzes a statement of a rule or a function body.
+  func storedLayout(of syntax: Statement) throws(EngineError) -> Layout {
+    var use = OutputUse.visible
+    use.reserved = scope.entries.map(\.preferredName)
+    return try statement(syntax, use).layout
   }
 
   func text(of layout: Layout) -> String {
@@ -130,7 +141,8 @@ final class DefinitionAnalyzer {
 
   /// The schemas in which to look for an object that the definition has no record of.
   var likelySchemas: [ObjectID] {
-    session.names.searchPath
+    if isNew { return session.names.searchPath }
+    return session.names.searchPath
       + [session.names.schema(named: "public"), context.home].compactMap { $0 }
   }
 
@@ -142,17 +154,24 @@ final class DefinitionAnalyzer {
 
   func relation(named name: QualifiedName) throws(EngineError) -> Relation {
     let key = NameTable.key(name)
-    guard let id = keptNames.relations[key] ?? find(.relation, name)?.id,
-      let relation = session.catalog.relation(id)
+    let known = isNew ? try session.names.relation(named: name).id : keptNames.relations[key]
+    guard let id = known ?? find(.relation, name)?.id, let relation = session.catalog.relation(id)
     else { throw .undefinedTable(key, at: .none) }
-    return relation
+    namedObjects.insert(id)
+    // Views of earlier releases refer to the table that stores the rows of pg_largeobject.
+    guard session.catalog.schemaName(relation.schema) == LargeObjectStore.schemaName else {
+      return relation
+    }
+    return session.catalog.relation(SystemTables.largeObjectPagesID) ?? relation
   }
 
   func type(named name: TypeName) throws(EngineError) -> SQLType {
     let known =
       keptNames.types[NameTable.key(name.name)] ?? references.type(named: name.name)
       ?? BuiltinTypes.byName[name.name.name.text] ?? find(.type, name.name).map { TypeID($0.id) }
-    return try session.names.resolve(name, kept: known)
+    let type = try session.names.resolve(name, kept: isNew ? nil : known)
+    namedObjects.insert(type.id.rawValue)
+    return type
   }
 
   func fields(of expression: TypedExpression) -> [TypeInfo.Field]? {

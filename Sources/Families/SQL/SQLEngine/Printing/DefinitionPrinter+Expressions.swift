@@ -108,7 +108,7 @@ extension DefinitionPrinter {
   ) -> String? {
     guard column.hasDefault, let value = column.defaultValue else { return nil }
     if let sequence = value.sequence, session.catalog.objects[sequence] != nil {
-      let name = TypedConstant(.int(Int64(sequence)), SQLType(.regclass))
+      let name = TypedConstant(session.oids.value(of: sequence), SQLType(.regclass))
       return "nextval(\(name.text(.always, session)))"
     }
     return expression(value.syntax, value.bound, as: column.type, in: relation, style).text

@@ -78,10 +78,7 @@ final class RenameFollower {
     defer { analyzer.references.correct(analyzer.literals) }
     switch syntax {
     case .expression(let expression): return try? analyzer.whole(expression).layout
-    case .statement(let statement):
-      var use = DefinitionAnalyzer.OutputUse.visible
-      use.reserved = analyzer.scope.entries.map(\.preferredName)
-      return try? analyzer.statement(statement, use).layout
+    case .statement(let statement): return try? analyzer.storedLayout(of: statement)
     }
   }
 

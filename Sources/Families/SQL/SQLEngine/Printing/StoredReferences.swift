@@ -19,7 +19,9 @@ struct StoredReferences {
     isComplete = context.names != nil || context.bound != nil
     // Only definitions from earlier releases have objects without a record of their names.
     for id in names.objects.subtracting(names.types.values.map(\.rawValue)).sorted()
-    where session.catalog.routine(id) == nil { constants.append((.regclass, .int(Int64(id)))) }
+    where session.catalog.routine(id) == nil {
+      constants.append((.regclass, session.oids.value(of: id)))
+    }
     var pending = context.bound.map { [$0] } ?? []
     while let node = pending.popLast() {
       note(node)
@@ -68,10 +70,10 @@ struct StoredReferences {
   func relation(named text: String) -> SQLValue? {
     let parts = NameResolver.names(inList: text, separatedBy: ".")
     let found = constants.filter { $0.type == .regclass }
-      .compactMap { session.catalog.objects[ObjectID(truncatingIfNeeded: $0.value.integer)] }
+      .compactMap { session.catalog.objects[session.oids.id(of: $0.value.objectID)] }
       .filter { $0.name == parts.last }
     let inSchema = found.first { session.catalog.schemaName($0.schemaID) == parts.dropLast().last }
-    return (inSchema ?? found.first).map { .int(Int64($0.id)) }
+    return (inSchema ?? found.first).map { session.oids.value(of: $0.id) }
   }
 
   private func dependsOnContext(_ type: TypeID) -> Bool {

@@ -23,7 +23,8 @@ final class NativeRoutine: CompiledRoutine {
     case "lo_manage": throw .sql("0A000", "trigger functions can only be called as triggers")
     default:
       let store = LargeObjectStore(session: session, plans: largeObjects)
-      return try LargeObjectFunctions(store: store).call(routine.source, arguments)
+      return try LargeObjectFunctions(store: store, statementSnapshot: visibility)
+        .call(routine.source, arguments)
     }
   }
 

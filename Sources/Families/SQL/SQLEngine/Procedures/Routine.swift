@@ -69,6 +69,8 @@ struct Routine {
   var comment: String?
   /// What a body that was written as SQL names: it can't be dropped. A text may name anything.
   var named: Set<ObjectID> = []
+  /// The same for the columns of such a body, and for the defaults of parameters.
+  var needs = DefinitionNeeds()
 
   /// What a call gives: for procedures the output parameters, too, as CALL names them all.
   var arguments: [Parameter] {

@@ -24,13 +24,33 @@ struct RoutineCommands {
     // Its own name must be known while the body is looked at: it may call itself.
     session.catalogEditor.put(.routine(routine))
     let isText = !routine.source.isEmpty
-    guard !isText || checksFunctionBodies else { return session.tag(word) }
-    let body = try validate(routine)
-    if !isText, let body = body as? CompiledSQLFunction {
-      routine.named = body.named
-      session.catalogEditor.put(.routine(routine))
+    let body = !isText || checksFunctionBodies ? try validate(routine) : nil
+    guard !isText || routine.parameters.contains(where: { $0.defaultValue != nil }) else {
+      return session.tag(word)
     }
+    if !isText, let body = body as? CompiledSQLFunction { routine.named = body.named }
+    session.catalogEditor.put(.routine(try resolvingNames(in: routine)))
     return session.tag(word)
+  }
+
+  /// As in PostgreSQL, the names in a body that is a string are resolved when it runs.
+  private func resolvingNames(in old: Routine) throws(EngineError) -> Routine {
+    var new = old
+    var resolver = DefinitionResolver(session)
+    for (index, parameter) in old.parameters.enumerated() {
+      guard let value = parameter.defaultValue else { continue }
+      let context = DefinitionContext(home: old.schema, type: parameter.type)
+      new.parameters[index].defaultValue = try resolver.resolved(value, context)
+    }
+    if old.source.isEmpty, case .statements(let statements) = old.body {
+      new.body = .statements(
+        try statements.map { (statement) throws(EngineError) in
+          try resolver.resolved(statement, DefinitionContext(bodyOf: old))
+        })
+    }
+    new.needs = resolver.needs
+    new.needs.objects.subtract(old.named.union([old.id]))
+    return new
   }
 
   /// Compiles the body, so that what is wrong with it is said now.

@@ -131,7 +131,8 @@ final class RoutineRunner {
     defer { mayEndTransaction = before }
     return try running(routine) { () throws(EngineError) in
       let body = try compile(routine, types)
-      return try work(body, routine.volatility == .volatile ? nil : caller.visibility)
+      let seesLatest = routine.volatility == .volatile && !routine.isNative
+      return try work(body, seesLatest ? nil : caller.visibility)
     }
   }
 

@@ -120,7 +120,11 @@ struct GrantCommands {
     var found: [CatalogObject] = []
     for object in statement.objects {
       guard statement.isAllInSchema, case .name(let name) = object else {
-        if let target = try grantTarget(object, statement.kind) { found.append(target) }
+        if let target = try grantTarget(object, statement.kind) {
+          found.append(target)
+        } else if case .function(let signature) = object {
+          try skipBuiltinFunction(signature.name, in: statement)
+        }
         continue
       }
       guard let schema = session.names.schema(named: name.name.text) else {
@@ -131,6 +135,18 @@ struct GrantCommands {
       }
     }
     return found
+  }
+
+  /// Every role may call a built-in function, so only REVOKE FROM PUBLIC would change anything.
+  private func skipBuiltinFunction(_ name: QualifiedName, in statement: GrantStatement)
+    throws(EngineError)
+  {
+    let function = "the built-in function \(name.name.text)"
+    if !statement.isGrant, statement.grantees.contains(.isPublic) {
+      throw .unsupported("revoking privileges on \(function) from PUBLIC", at: name.span)
+    }
+    session.notices.append(
+      "WARNING:  privileges on \(function) are not stored, because every role may call it")
   }
 
   private static func isOf(_ object: CatalogObject, _ kind: ObjectKind) -> Bool {
@@ -173,7 +189,6 @@ struct GrantCommands {
       if let routine = try session.routineCommands.findRoutine(signature, kind) {
         return .routine(routine)
       }
-      // Functions of the library may be called by everybody, whatever a dump says.
       if !ExtensionLibrary.functions(named: signature.name.name.text).isEmpty
         || !FunctionRegistry.overloads(of: signature.name.name.text).isEmpty
       {

@@ -15,6 +15,17 @@ extension [AccessRules.Grant] {
     if new.isGrantable { self[place].isGrantable = true }
   }
 
+  /// Each grant comes after one that gave its grantor the grant option.
+  func inGrantingOrder(owner: ObjectID) -> Self {
+    var (ordered, pending) = (Self(), self)
+    while let next = pending.firstIndex(where: { grant in
+      grant.grantor == owner || ordered.contains { $0.allows(grant) }
+    }) {
+      ordered.append(pending.remove(at: next))
+    }
+    return ordered + pending
+  }
+
   /// Takes back what one role has given another.
   /// - Parameters:
   ///   - old: on no column in particular: on every one.

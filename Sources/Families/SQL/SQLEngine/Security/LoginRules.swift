@@ -23,7 +23,7 @@ struct LoginRules {
     guard words.count == 3 else { return nil }
     let name = String(decoding: words[2], as: UTF8.self)
     if words[0].elementsEqual("has".utf8) {
-      return .value(.boolean(session.catalog.find(.entry(.database), name, in: 0) != nil))
+      return .value(.boolean(session.catalog.database(named: name) != nil))
     }
     guard words[0].elementsEqual("password".utf8) else { return nil }
     guard let role = session.roles.role(named: name), let verifier = role.passwordVerifier else {

@@ -101,8 +101,7 @@ struct PrivilegeInquiry {
       return try session.databases.databaseObject(named: Identifier(name)).id
     case .language, .tablespace, .role: return 0
     }
-    let id = ObjectID(
-      truncatingIfNeeded: try RegistryNames.parse(Array(name.utf8), as: type, &context))
+    let id = try RegistryNames.id(of: name, as: type, &context)
     if question.kind == .sequence, let relation = session.catalog.relation(id),
       relation.sequence == nil
     {

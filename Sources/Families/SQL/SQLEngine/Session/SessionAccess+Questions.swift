@@ -20,7 +20,9 @@ extension SessionAccess {
     case .serialSequence(let table, let column): return try serialSequence(table, column)
     case .comment(let id, let place): return comment(id, place)
     case .largeObjectComment(let id):
-      return CatalogReader.optional(session.largeObjects.existingEntry(of: Int64(id))?.comment)
+      // The number of a large object is not an ID of the catalog.
+      let entry = session.largeObjects.existingEntry(of: Int64(session.oids.oid(of: id)))
+      return CatalogReader.optional(entry?.comment)
     case .isVisible(let id): return visibility(id, isBuiltin: false, owner: nil)
     case .searchObjectIsVisible(let id):
       return .bool(

@@ -11,6 +11,21 @@ enum RegistryNames {
       return try ScalarText.parseOID(text)
     }
     if name == "-" { return 0 }
+    let id = try id(named: name, as: type, &context)
+    return Int64(context.catalog.oids.oid(of: ObjectID(truncatingIfNeeded: id)))
+  }
+
+  /// The catalog's ID of the object that a name or an OID refers to.
+  static func id(of text: String, as type: TypeID, _ context: inout EvaluationContext)
+    throws(EngineError) -> ObjectID
+  {
+    let oid = try parse(Array(text.utf8), as: type, &context)
+    return context.catalog.oids.id(of: ObjectID(truncatingIfNeeded: oid))
+  }
+
+  private static func id(named name: String, as type: TypeID, _ context: inout EvaluationContext)
+    throws(EngineError) -> Int64
+  {
     switch type {
     case .regclass:
       guard let id = try context.catalog.relationID(named: name) else {
@@ -74,24 +89,19 @@ enum RegistryNames {
     -> [UInt8]
   {
     if number == 0 { return [UInt8(ascii: "-")] }
+    let id = context.catalog.oids.id(of: ObjectID(truncatingIfNeeded: number))
+    let session = (context.catalog as? SessionAccess)?.session
     let name: String? =
       switch type {
-      case .regclass: context.catalog.relationName(UInt32(truncatingIfNeeded: number))
+      case .regclass: context.catalog.relationName(id)
       case .regtype:
-        context.catalog.typeInfo(TypeID(UInt32(truncatingIfNeeded: number))).map {
+        context.catalog.typeInfo(TypeID(id)).map {
           TypeNames.display(SQLType($0.id), context.catalog)
         }
-      case .regnamespace:
-        context.catalog.schemaName(UInt32(truncatingIfNeeded: number))
-      case .regcollation:
-        (context.catalog as? SessionAccess)?.session.collations
-          .qualifiedName(UInt32(truncatingIfNeeded: number))
-      case .regrole:
-        (context.catalog as? SessionAccess)?.session.roles.role(UInt32(truncatingIfNeeded: number))?
-          .name
-      default:
-        routineName(
-          UInt32(truncatingIfNeeded: number), withTypes: type == .regprocedure, &context)
+      case .regnamespace: context.catalog.schemaName(id)
+      case .regcollation: session?.collations.qualifiedName(id)
+      case .regrole: session?.roles.role(id)?.name
+      default: routineName(id, withTypes: type == .regprocedure, &context)
       }
     return Array((name ?? String(number)).utf8)
   }

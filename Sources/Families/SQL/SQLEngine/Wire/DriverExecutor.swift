@@ -20,7 +20,8 @@ struct DriverExecutor {
     }
     try requireUsableTransaction(for: parsed.statement)
     let binder = Binder(
-      session: session, parameterTypes: types.map { $0 == 0 ? nil : SQLType(TypeID($0)) })
+      session: session,
+      parameterTypes: types.map { $0 == 0 ? nil : SQLType(session.access.type(withOID: $0)) })
     binder.infersParameters = true
     let columns = try outputs(of: parsed.statement, binder)
     var known: [SQLType] = []

@@ -107,7 +107,7 @@ extension SQLSession {
   private func connect(
     driverTo database: String, as user: String, _ given: [(name: String, value: String)]
   ) throws(EngineError) -> [String] {
-    let isOwnName = database == user && catalog.find(.entry(.database), database, in: 0) == nil
+    let isOwnName = database == user && catalog.database(named: database) == nil
     let role = try login.loginRole(named: user)
     // CREATE DATABASE has truncated a long name in the same way.
     var name =

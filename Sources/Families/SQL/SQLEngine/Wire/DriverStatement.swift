@@ -22,7 +22,8 @@ final class DriverStatement {
     self.statement = statement
     self.types = types
     outline = StatementOutline(
-      parameterTypes: types.map(\.id.rawValue), columns: columns, transfer: transfer)
+      parameterTypes: types.map { session.access.oid(of: $0.id) }, columns: columns,
+      transfer: transfer)
     catalogVersion = session.catalogVersion
     settings = session.settings
   }

@@ -13,10 +13,11 @@ struct ResultEncoder {
     var base = session.access.baseType(of: type)
     if base.id == .unknown { base = .text }
     var numbers = ColumnNumbers(
-      type: base.id.rawValue, sizeBytes: session.access.typeInfo(base.id)?.length ?? -1,
+      type: session.access.oid(of: base.id),
+      sizeBytes: session.access.typeInfo(base.id)?.length ?? -1,
       modifier: base.modifier)
     if let source, source.1 >= 0 {
-      (numbers.table, numbers.place) = (source.0, source.1 + 1)
+      (numbers.table, numbers.place) = (session.oids.oid(of: source.0), source.1 + 1)
     }
     return Column(
       name, type: session.access.displayName(of: type), kind: kind(of: type), numbers: numbers)

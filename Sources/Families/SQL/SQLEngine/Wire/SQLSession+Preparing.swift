@@ -44,7 +44,8 @@ extension SQLSession: Preparing {
   func preparedStatement(named name: String) -> PreparedText? {
     prepared[name].map { found in
       PreparedText(
-        text: found.innerText, parameterTypes: found.types.map { $0?.id.rawValue ?? 0 })
+        text: found.innerText,
+        parameterTypes: found.types.map { access.oid(of: $0?.id ?? TypeID.none) })
     }
   }
 
@@ -58,7 +59,7 @@ extension SQLSession: Preparing {
     // In a form that all settings read alike.
     context.settings = SQLSettings()
     context.binaryEncoding = settings.clientEncoding
-    let type = SQLType(TypeID(type))
+    let type = SQLType(access.type(withOID: type))
     let bytes = value.withUnsafeBufferPointer { Array($0) }
     let read = try BinaryReader.value(bytes, as: type, &context)
     let text = try TextForm.printed(read, as: type, &context)

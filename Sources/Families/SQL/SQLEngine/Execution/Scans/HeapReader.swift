@@ -3,8 +3,11 @@ struct HeapReader {
   private let heap: Heap
   private let outputs: [TableScan.Output]
   private let relation: ObjectID
+  private let oid: ObjectID
 
-  init(_ heap: Heap, _ outputs: [TableScan.Output], _ relation: ObjectID) {
+  /// - Parameter oid: the value of `tableoid`.
+  init(_ heap: Heap, _ outputs: [TableScan.Output], _ relation: ObjectID, oid: ObjectID) {
+    self.oid = oid
     self.heap = heap
     self.outputs = outputs
     self.relation = relation
@@ -64,7 +67,7 @@ struct HeapReader {
     guard attribute >= 0 else {
       return ColumnVector(
         versions.map {
-          heap.version($0).systemValue(attribute, number: $0, in: relation)
+          heap.version($0).systemValue(attribute, number: $0, in: relation, oid: oid)
         },
         type: .int8)
     }
@@ -141,7 +144,7 @@ struct HeapReader {
     }
     return ColumnVector(
       places.map {
-        page.versions[$0].systemValue(attribute, number: first + $0, in: relation)
+        page.versions[$0].systemValue(attribute, number: first + $0, in: relation, oid: oid)
       },
       type: .int8)
   }
@@ -149,7 +152,8 @@ struct HeapReader {
 
 extension RowVersion {
   /// - Parameter attribute: one of ``TableScan/System``.
-  func systemValue(_ attribute: Int, number: Int, in relation: ObjectID) -> SQLValue {
+  func systemValue(_ attribute: Int, number: Int, in relation: ObjectID, oid: ObjectID) -> SQLValue
+  {
     switch attribute {
     case TableScan.System.version: .int(number)
     case TableScan.System.address: .int(RowAddress.encoded(relation, number))
@@ -158,7 +162,7 @@ extension RowVersion {
     case TableScan.System.xmax: .int(Int64(xmax))
     case TableScan.System.cmin: .int(Int64(cmin))
     case TableScan.System.cmax: .int(Int64(cmax))
-    default: .int(Int64(relation))
+    default: .int(Int64(oid))
     }
   }
 }

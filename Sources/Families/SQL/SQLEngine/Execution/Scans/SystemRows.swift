@@ -16,7 +16,7 @@ final class SystemRows {
   init(_ table: SystemTable) { self.table = table }
 
   func all(_ session: SQLSession) -> [[SQLValue]] {
-    let rows = whole ?? table.rows(CatalogReader(session: session))
+    let rows = whole ?? table.rowsWithOIDs(CatalogReader(session: session))
     whole = rows
     return rows
   }
@@ -26,8 +26,8 @@ final class SystemRows {
     -> [[SQLValue]]
   {
     guard !values.isEmpty else { return [] }
-    if whole == nil, let scope = scope(key, values, session.catalog) {
-      let rows = table.rows(CatalogReader(session: session, scope: scope))
+    if whole == nil, let scope = scope(key, values, session) {
+      let rows = table.rowsWithOIDs(CatalogReader(session: session, scope: scope))
       lookupCost += 1 + scope.count + rows.count
       return rows.filter { SystemKey.Value($0[key.attribute]).map(values.contains) == true }
     }
@@ -37,13 +37,17 @@ final class SystemRows {
     return values.flatMap { index[$0] ?? [] }.sorted().map { rows[$0] }
   }
 
-  private func scope(_ key: SystemKey, _ values: Set<SystemKey.Value>, _ catalog: Catalog)
+  private func scope(_ key: SystemKey, _ values: Set<SystemKey.Value>, _ session: SQLSession)
     -> Set<ObjectID>?
   {
-    guard lookupCost < catalog.approximateObjectCount else { return nil }
+    let catalog = session.catalog
+    // A template and its copies have the same OIDs.
+    guard lookupCost < catalog.approximateObjectCount,
+      !catalog.hasCopies || table.databaseAttribute == nil
+    else { return nil }
     var scope: Set<ObjectID> = []
     for value in values {
-      guard let part = key.scope(of: value, in: catalog) else { return nil }
+      guard let part = key.scope(of: value, in: catalog, session.oids) else { return nil }
       scope.formUnion(part)
     }
     return scope

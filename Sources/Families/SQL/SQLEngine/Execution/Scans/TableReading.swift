@@ -9,5 +9,5 @@ struct TableReading {
   var relationID: ObjectID { table.relation.id }
   var columns: [ColumnID] { outputs[..<keptCount].map(\.id) }
 
-  func reader(_ heap: Heap) -> HeapReader { HeapReader(heap, outputs, relationID) }
+  func reader(_ heap: Heap) -> HeapReader { HeapReader(heap, outputs, relationID, oid: table.oid) }
 }

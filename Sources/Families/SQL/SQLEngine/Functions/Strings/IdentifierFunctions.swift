@@ -236,8 +236,8 @@ enum IdentifierFunctions {
     ]
     return types.map { name, type in
       function("to_\(name)(text) \(name)", .stable) { a, context in
-        let id = try? RegistryNames.parse(a[0].bytes, as: type, &context)
-        return id.map { .int($0) } ?? .null
+        let id = try? RegistryNames.id(of: a[0].string, as: type, &context)
+        return id.map(CatalogReader.id) ?? .null
       }
     }
   }

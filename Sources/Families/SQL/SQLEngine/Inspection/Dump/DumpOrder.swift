@@ -41,6 +41,7 @@ struct DumpOrder {
 
   private func needs(of object: CatalogObject) -> Set<ObjectID> {
     var needs = Set(catalog.objectsNamedInDefaults(of: object))
+    let oids = catalog.oids(around: object.id)
     func note(_ type: TypeID) {
       guard type >= .firstUserDefined, case .type(let found)? = catalog.objects[type.rawValue]
       else {
@@ -60,11 +61,12 @@ struct DumpOrder {
         if let function = type.range.differenceRoutine { needs.insert(function) }
       default: break
       }
-      for check in type.domain?.checks ?? [] { needs.formUnion(check.bound.namedObjects) }
+      needs.formUnion(type.domain?.needs.objects ?? [])
+      for check in type.domain?.checks ?? [] { needs.formUnion(check.bound.namedObjects(oids)) }
     case .routine(let routine):
       for parameter in routine.parameters { note(parameter.type.id) }
       note(routine.result.id)
-      needs.formUnion(routine.named)
+      needs.formUnion(routine.named.union(routine.needs.objects))
       if case .aggregate(let aggregate) = routine.body {
         for name in [aggregate.transition, aggregate.final].compactMap({ $0 }) {
           needs.formUnion(catalog.routines(named: name.name.text).map(\.id))
@@ -72,7 +74,7 @@ struct DumpOrder {
       }
     case .relation(let relation):
       needs.formUnion(relation.parents)
-      for key in relation.partitioning?.keys ?? [] { needs.formUnion(key.bound.namedObjects) }
+      for key in relation.partitioning?.keys ?? [] { needs.formUnion(key.bound.namedObjects(oids)) }
       if let view = relation.view {
         needs.formUnion(view.dependencies)
         for type in view.names.types.values { note(type) }
@@ -80,10 +82,10 @@ struct DumpOrder {
       for (_, column) in relation.liveColumns {
         note(column.type.id)
         guard let value = column.defaultValue, column.identity == nil else { continue }
-        needs.formUnion(value.bound.namedObjects)
+        needs.formUnion(value.bound.namedObjects(oids))
       }
       for constraint in relation.constraints {
-        if case .check(_, let bound) = constraint.kind { needs.formUnion(bound.namedObjects) }
+        if case .check(_, let bound) = constraint.kind { needs.formUnion(bound.namedObjects(oids)) }
       }
     default: break
     }

@@ -37,15 +37,17 @@ extension DumpScript {
     for privilege in AccessRules.Privilege.allCases where rules.withheld.contains(privilege) {
       add("REVOKE \(privilege.rawValue.uppercased()) ON \(place) FROM \(role(rules.owner))")
     }
-    for grant in rules.grants ?? [] {
+    for grant in (rules.grants ?? []).inGrantingOrder(owner: rules.owner) {
       let grantee = role(grant.grantee)
       var privilege = grant.privilege.rawValue.uppercased()
       if let column = grant.column, case .relation(let relation) = object {
         privilege += " (\(Deparser.quoted(relation.columns[column].name)))"
       }
+      if grant.grantor != rules.owner { add("SET SESSION AUTHORIZATION " + role(grant.grantor)) }
       add(
         "GRANT \(privilege) ON \(place) TO \(grantee)"
           + (grant.isGrantable ? " WITH GRANT OPTION" : ""))
+      if grant.grantor != rules.owner { add("RESET SESSION AUTHORIZATION") }
     }
   }
 

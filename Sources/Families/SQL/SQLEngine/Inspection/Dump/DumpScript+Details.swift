@@ -79,12 +79,15 @@ extension DumpScript {
 
   /// The kind and name of an entry, as COMMENT and ALTER take them.
   func title(of entry: CatalogEntry) -> String {
+    if entry.kind == .cast, let cast = UserCast(entry) {
+      return "CAST (\(typeName(SQLType(cast.source))) AS \(typeName(SQLType(cast.target))))"
+    }
     guard entry.isInSchema else { return "PUBLICATION " + Deparser.quoted(entry.name) }
     let word = entry.kind == .statistics ? "STATISTICS" : entry.kind.rawValue.uppercased()
     return word + " " + session.printer.qualifiedName(.entry(entry))
   }
 
-  private mutating func comment(_ text: String?, on title: String) {
+  mutating func comment(_ text: String?, on title: String) {
     if let text { add("COMMENT ON \(title) IS \(Deparser.literal(text))") }
   }
 

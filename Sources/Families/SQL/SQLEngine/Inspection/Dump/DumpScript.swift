@@ -77,6 +77,8 @@ struct DumpScript {
       access(to: object)
       comment(on: object)
     }
+    for object in LargeObjectFunctions.routines { access(to: object) }
+    for entry in session.names.entries(of: .cast) { comment(on: .entry(entry)) }
     largeObjectAccess()
     for statement in defaultPrivileges { add(statement) }
     addStoredSettings()
@@ -107,19 +109,34 @@ struct DumpScript {
         SET row_security = off;
 
         """))
+    addRoles()
+    addSchemasAndExtensions()
+  }
+
+  /// Passwords are left out.
+  private mutating func addRoles() {
     let made = session.roles.all.filter { $0.id >= Catalog.firstUserID }
     for role in made {
-      let words = role.attributes.map(\.rawValue).sorted().joined(separator: " ").uppercased()
-      let attributes = words.isEmpty ? "" : " WITH " + words
+      var words = role.attributes.map { $0.rawValue.uppercased() }.sorted()
+      if !role.attributes.contains(.inherit) { words.append("NOINHERIT") }
+      if role.connectionLimit >= 0 { words.append("CONNECTION LIMIT \(role.connectionLimit)") }
+      if let time = role.validUntil { words.append("VALID UNTIL " + Deparser.literal(time)) }
+      let attributes = words.joined(separator: " ")
       add(
-        "DO $$ BEGIN CREATE ROLE \(Deparser.quoted(role.name))\(attributes); "
+        "DO $$ BEGIN CREATE ROLE \(Deparser.quoted(role.name)) WITH \(attributes); "
           + "EXCEPTION WHEN duplicate_object THEN NULL; END $$")
     }
     for role in made {
       for membership in role.memberships {
-        add("GRANT \(self.role(membership.role)) TO \(Deparser.quoted(role.name))")
+        add(
+          "GRANT \(self.role(membership.role)) TO \(Deparser.quoted(role.name))"
+            + (membership.isAdmin ? " WITH ADMIN OPTION" : ""))
       }
+      comment(role.comment, on: "ROLE " + Deparser.quoted(role.name))
     }
+  }
+
+  private mutating func addSchemasAndExtensions() {
     for schema in schemas where schema.name != "public" {
       add("CREATE SCHEMA \(Deparser.quoted(schema.name))")
     }

@@ -83,11 +83,11 @@ final class InformationReader {
 
   /// Unlike a routine's name, this one differs among overloads.
   func specificName(of routine: Routine) -> [SQLValue] {
-    name(Self.specificName(routine.name, routine.id), in: routine.schema)
+    name(specificName(routine.name, routine.id), in: routine.schema)
   }
 
-  static func specificName(_ name: String, _ id: ObjectID) -> String {
-    let suffix = "_\(id)"
+  func specificName(_ name: String, _ id: ObjectID) -> String {
+    let suffix = "_\(session.oids.oid(of: id))"
     var name = name
     while name.utf8.count + suffix.utf8.count > Catalog.nameByteCountMax { name.removeLast() }
     return name + suffix

@@ -33,7 +33,7 @@ extension InformationSchema {
     },
     view(12_114, "check_constraint_routine_usage", "constraint_*, specific_*") { reader in
       reader.allChecks.flatMap { check in
-        reader.ownedRoutines(among: check.condition.namedObjects).map {
+        reader.ownedRoutines(among: check.condition.namedObjects()).map {
           check.name + reader.specificName(of: $0)
         }
       }
@@ -114,7 +114,8 @@ extension InformationReader {
 
   fileprivate func notNullChecks(of table: Relation) -> [(name: [SQLValue], column: String)] {
     table.liveColumns.filter(\.column.isNotNull).map { index, column in
-      (name("\(table.schema)_\(table.id)_\(index + 1)_not_null", in: table.schema), column.name)
+      let numbers = [table.schema, table.id].map { "\(session.oids.oid(of: $0))_" }.joined()
+      return (name("\(numbers)\(index + 1)_not_null", in: table.schema), column.name)
     }
   }
 

@@ -72,7 +72,7 @@ extension InformationReader {
       }
       return ListedRoutine(
         id: id(row[0]),
-        specificName: name(Self.specificName(row[1].string, id(row[0])), in: id(row[2])),
+        specificName: name(specificName(row[1].string, id(row[0])), in: id(row[2])),
         name: name(row[1].string, in: id(row[2])), kind: row[3].string,
         language: languages.first { id($0[0]) == id(row[4]) }?[1].string.uppercased() ?? "",
         source: row[5], result: row[3].string == "p" ? nil : TypeID(id(row[6])),

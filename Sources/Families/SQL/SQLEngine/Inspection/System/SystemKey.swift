@@ -61,14 +61,16 @@ struct SystemKey: Sendable {
   }
 
   /// The objects from which rows with a value can come; nil if that may be any object.
-  func scope(of value: Value, in catalog: Catalog) -> Set<ObjectID>? {
+  func scope(of value: Value, in catalog: Catalog, _ oids: OIDMap) -> Set<ObjectID>? {
+    let value = if case .id(let oid) = value { Value.id(oids.id(of: oid)) } else { value }
     guard let found = objects(identifiedBy: value, in: catalog) else { return nil }
     var scope = Set(found.flatMap { Self.group(of: $0, in: catalog) })
     guard kind == .referenced else { return scope }
     if case .id(let id) = value, catalog.relation(id) == nil, catalog.index(id) == nil {
       return nil
     }
-    for id in scope.flatMap({ catalog.objects(with: .reference($0)) }) {
+    let numbers = scope.union(scope.map(oids.oid(of:)))
+    for id in numbers.flatMap({ catalog.objects(with: .reference($0)) }) {
       scope.formUnion(Self.group(of: id, in: catalog))
     }
     return scope
@@ -77,8 +79,8 @@ struct SystemKey: Sendable {
   private func objects(identifiedBy value: Value, in catalog: Catalog) -> [ObjectID]? {
     switch value {
     case .name(let name):
-      // The names of NOT NULL constraints are generated, not stored.
-      guard !name.hasSuffix("_not_null") else { return nil }
+      // The names of NOT NULL constraints and TOAST tables are generated, not stored.
+      guard !name.hasSuffix("_not_null"), !name.hasPrefix("pg_toast_") else { return nil }
       let tables = [Catalog.systemSchema, Catalog.informationSchema].compactMap {
         SystemTables.id(of: name, in: $0)
       }

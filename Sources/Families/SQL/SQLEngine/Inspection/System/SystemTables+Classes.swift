@@ -7,7 +7,7 @@ extension SystemTables {
       1259, "pg_class",
       "oid oid, relname name, relnamespace oid, reltype oid, reloftype oid,"
         + " relowner oid, relam oid, relfilenode oid, reltablespace oid, relpages int4,"
-        + " reltuples float4, relallvisible int4=0, reltoastrelid oid=0,"
+        + " reltuples float4, relallvisible int4=0, reltoastrelid oid,"
         + " relhasindex bool, relisshared bool, relpersistence char,"
         + " relkind char, relnatts int2, relchecks int2, relhasrules bool,"
         + " relhastriggers bool, relhassubclass bool, relrowsecurity bool,"
@@ -24,10 +24,10 @@ extension SystemTables {
       let relations = reader.relations.map { relation -> [SQLValue] in
         var row = classRow(reader, relation)
         // PostgreSQL sees to foreign keys by triggers, at both ends.
-        if !reader.catalog.referrers(of: relation.id).isEmpty { row[18] = .bool(true) }
+        if !reader.catalog.referrers(of: relation.id).isEmpty { row[19] = .bool(true) }
         return row
       }
-      return relations + indexes + composites
+      return relations + indexes + composites + reader.relations.compactMap { toastRow(reader, $0) }
     },
     SystemTable(
       1249, "pg_attribute",
@@ -104,27 +104,46 @@ extension SystemTables {
     var row = classRow(
       reader, id: relation.id, name: relation.name, schema: relation.schema, type: type,
       kind: relation.kindLetter, heap: relation.heap, attributes: relation.columns.count,
-      options: relation.options + (relation.view?.checkOption.map { ["check_option=\($0)"] } ?? []))
-    row[11] = .bool(!relation.indexes.isEmpty || !SystemIndex.of(relation.id).isEmpty)
-    row[13] = .text(relation.isTemporary ? "t" : relation.isUnlogged ? "u" : "p")
-    row[16] = .int(
+      options: relation.options.filter { !$0.hasPrefix(StorageOptions.toastPrefix) }
+        + (relation.view?.checkOption.map { ["check_option=\($0)"] } ?? []))
+    row[11] = CatalogReader.id(toastID(of: relation) ?? 0)
+    row[12] = .bool(!relation.indexes.isEmpty || !SystemIndex.of(relation.id).isEmpty)
+    row[14] = .text(relation.isTemporary ? "t" : relation.isUnlogged ? "u" : "p")
+    row[17] = .int(
       relation.constraints.filter { if case .check = $0.kind { true } else { false } }.count)
-    row[17] = .bool(
+    row[18] = .bool(
       relation.kind == .view || relation.kind == .materializedView
         || relation.triggers.contains { $0.rule != nil })
-    row[18] = .bool(
+    row[19] = .bool(
       relation.triggers.contains { $0.rule == nil }
         || relation.constraints.contains { if case .foreignKey = $0.kind { true } else { false } })
-    row[23] = .text(relation.replicaIdentityLetter)
-    row[19] = .bool(!reader.catalog.children(of: relation.id).isEmpty)
+    row[24] = .text(relation.replicaIdentityLetter)
+    row[20] = .bool(!reader.catalog.children(of: relation.id).isEmpty)
     let rules = reader.session.privileges.accessRules(of: relation.id)
-    row[20] = .bool(rules?.hasRowSecurity == true)
-    row[21] = .bool(rules?.isRowSecurityForced == true)
-    row[22] = .bool(relation.isPopulated)
-    row[24] = .bool(relation.isPartition)
-    row[25] = reader.accessList(relation.id)
-    row[27] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
+    row[21] = .bool(rules?.hasRowSecurity == true)
+    row[22] = .bool(rules?.isRowSecurityForced == true)
+    row[23] = .bool(relation.isPopulated)
+    row[25] = .bool(relation.isPartition)
+    row[26] = reader.accessList(relation.id)
+    row[28] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
     return row
+  }
+
+  /// Loupe lists a TOAST table only to show its storage parameters. No column has this index.
+  private static func toastID(of table: Relation) -> ObjectID? {
+    table.options.contains { $0.hasPrefix(StorageOptions.toastPrefix) }
+      ? CatalogReader.defaultID(table.id, 2047) : nil
+  }
+
+  private static func toastRow(_ reader: CatalogReader, _ table: Relation) -> [SQLValue]? {
+    guard let id = toastID(of: table) else { return nil }
+    let (prefix, schema): (String, ObjectID) = (StorageOptions.toastPrefix, 99)
+    return classRow(
+      reader, id: id, name: "pg_toast_\(reader.session.oids.oid(of: table.id))", schema: schema,
+      type: 0, kind: "t", heap: 0, attributes: 0,
+      options: table.options.filter { $0.hasPrefix(prefix) }.map {
+        String($0.dropFirst(prefix.count))
+      })
   }
 
   private static func classRow(_ reader: CatalogReader, _ index: IndexDefinition) -> [SQLValue] {
@@ -134,9 +153,9 @@ extension SystemTables {
       kind: table?.isPartitioned == true ? "I" : "i", heap: index.storage,
       attributes: index.keys.count + index.included.count, options: index.options)
     row[6] = CatalogReader.id(IndexMethod.of(index).id)
-    if table?.isUnlogged == true { row[13] = .text("u") }
-    row[19] = .bool(!reader.catalog.partitions(of: index).isEmpty)
-    row[24] = .bool(index.parent != nil)
+    if table?.isUnlogged == true { row[14] = .text("u") }
+    row[20] = .bool(!reader.catalog.partitions(of: index).isEmpty)
+    row[25] = .bool(index.parent != nil)
     return row
   }
 
@@ -150,7 +169,8 @@ extension SystemTables {
       CatalogReader.id(id), .text(name), CatalogReader.id(schema), CatalogReader.id(type), .int(0),
       reader.owner(of: id), .int(isTable ? 2 : 0), CatalogReader.id(heap),
       .int(0), .int(pages?.pages.count ?? 0),
-      .double(pages.map { Double(max(0, $0.versionCount - $0.endedCount)) } ?? -1), .bool(false),
+      .double(pages.map { Double(max(0, $0.versionCount - $0.endedCount)) } ?? -1), .int(0),
+      .bool(false),
       .bool(false),
       .text(Catalog.isTemporary(schema) ? "t" : "p"), .text(kind), .int(attributes), .int(0),
       .bool(false), .bool(false), .bool(false), .bool(false), .bool(false), .bool(true),

@@ -163,8 +163,7 @@ extension SystemTables {
       if case .isDefault? = $0.partitionBound { true } else { false }
     }
     let classes = partitioning.keys.map {
-      reader.session.operatorClasses.defaultClass(
-        of: $0.bound.type, method: partitioning.strategy == .hash ? "hash" : "btree")
+      reader.session.operatorClasses.operatorClass(of: $0, in: partitioning)
     }
     let hasExpressions = partitioning.keys.contains { $0.attribute == nil }
     return [

@@ -30,11 +30,17 @@ struct RuleCommands {
       id: existing.map { relation.triggers[$0].id } ?? session.database.newObjectID(), name: name,
       timing: isView && statement.isInstead ? .insteadOf : statement.isInstead ? .before : .after,
       operations: [operation], isForEachRow: true, routine: 0)
+    var resolver = DefinitionResolver(session)
+    let context = DefinitionContext(triggerOn: relation)
     if let condition = statement.condition {
       _ = try session.triggers.bindCondition(condition, relation)
-      trigger.condition = condition
+      trigger.condition = try resolver.resolved(condition, context)
     }
-    trigger.rule = try RuleDefinition.text(of: statement.actions)
+    trigger.rule = try RuleDefinition.text(
+      of: statement.actions.map { (action) throws(EngineError) in
+        try resolver.resolved(action, context)
+      })
+    trigger.needs = resolver.needs
     _ = try RuleDefinition.routine(of: trigger)
     if let existing {
       relation.triggers[existing] = trigger

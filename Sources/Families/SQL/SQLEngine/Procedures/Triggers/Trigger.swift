@@ -46,6 +46,8 @@ struct Trigger {
   /// The statements of a rule, for which it stands: it has no function then.
   /// See ``RuleDefinition``.
   var rule: String?
+  /// What its condition and the statements of a rule name.
+  var needs = DefinitionNeeds()
 
   /// Whether the statement's rows are to be kept for it.
   var hasTransitionTables: Bool { oldTable != nil || newTable != nil }

@@ -120,7 +120,9 @@ struct TriggerCommands {
     trigger.isInitiallyDeferred = statement.constraintTiming.isInitiallyDeferred ?? false
     if let condition = statement.condition {
       try check(condition, of: trigger, relation)
-      trigger.condition = condition
+      var resolver = DefinitionResolver(session)
+      trigger.condition = try resolver.resolved(condition, DefinitionContext(triggerOn: relation))
+      trigger.needs = resolver.needs
     }
     try applyTransitions(statement, to: &trigger)
   }

@@ -36,7 +36,8 @@ struct TriggerRunner {
       variables: [
         ("new", record(event.new)), ("old", record(event.old)), ("tg_name", .text(trigger.name)),
         ("tg_when", .text(when)), ("tg_level", .text(trigger.isForEachRow ? "ROW" : "STATEMENT")),
-        ("tg_op", .text(event.operation.rawValue)), ("tg_relid", .int(Int64(relation.id))),
+        ("tg_op", .text(event.operation.rawValue)),
+        ("tg_relid", session.oids.value(of: relation.id)),
         ("tg_relname", .text(relation.name)), ("tg_table_name", .text(relation.name)),
         ("tg_table_schema", .text(session.catalog.schemaName(relation.schema))),
         ("tg_nargs", .int(arguments.count)), ("tg_argv", .array(list)),

@@ -162,7 +162,7 @@ enum BinaryForm {
   ) throws(EngineError) {
     bytes.append(bigEndian: Int32(truncatingIfNeeded: array.dimensions.count))
     bytes.append(bigEndian: Int32(array.elements.contains(where: \.isNull) ? 1 : 0))
-    bytes.append(bigEndian: array.elementType.rawValue)
+    bytes.append(bigEndian: context.catalog.oid(of: array.elementType))
     for dimension in array.dimensions {
       bytes.append(bigEndian: Int32(truncatingIfNeeded: dimension.count))
       bytes.append(bigEndian: Int32(truncatingIfNeeded: dimension.lowerBound))
@@ -177,7 +177,7 @@ enum BinaryForm {
     bytes.append(bigEndian: Int32(truncatingIfNeeded: record.values.count))
     for (index, value) in record.values.enumerated() {
       let type = index < record.fields.count ? record.fields[index].type : .text
-      bytes.append(bigEndian: type.id.rawValue)
+      bytes.append(bigEndian: context.catalog.oid(of: type.id))
       try appendSized(value, as: type, to: &bytes, &context)
     }
   }
