@@ -334,7 +334,7 @@ struct Program {
       errors.flush()
       return true
     }
-    return output.hasWithheldText
+    return false
   }
 
   /// - Returns: false if the buffered results must be withheld, because they may report a change
@@ -353,7 +353,7 @@ struct Program {
   /// Closes everything and leaves at once: freeing millions of values one by one would only take
   /// time.
   func end(_ workbench: Workbench, _ status: ExitStatus) -> Never {
-    var status = status
+    var status = status == .ok && output.hasWithheldText ? .statementFailed : status
     do throws(EngineError) { try workbench.close() } catch {
       errors.write("loupe: \(error.message)\n")
       if status == .ok { status = .statementFailed }

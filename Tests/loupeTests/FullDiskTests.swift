@@ -14,7 +14,7 @@ import Testing
   @Test(arguments: [
     #"loupe data -c "kv SET a $VALUE""#,
     #"echo "kv SET a $VALUE" | loupe data"#,
-    #"echo "{\"family\": \"kv\", \"text\": \"SET a $VALUE\"}" | loupe pipe data"#,
+    #"echo "{\"family\": \"kv\", \"text\": \"SET a $VALUE\"}" | loupe pipe --workspace data"#,
     #"loupe serve data -- sh -c 'loupe control "kv SET a $VALUE"'"#,
     #"loupe serve data -- sh -c 'loupe "$REDIS_URL?retry_timeout=0" -c "SET a $VALUE"'"#,
   ])

@@ -55,7 +55,10 @@ import Testing
     (
       ["kv CONFIG SET slowlog-log-slower-than 0", "kv AUTH Sesame", "kv SLOWLOG GET"], "(redacted)"
     ),
-    (["\\topology sql raft", "CREATE ROLE ann PASSWORD 'Sesame';", "\\view log"], "ROLE ann …"),
+    (
+      ["\\topology sql raft", "CREATE ROLE ann PASSWORD 'Sesame';", "\\view replication"],
+      "ROLE ann …"
+    ),
   ])
   func `a log does not show a password`(lines: [String], shown: String) throws {
     let output = try ScratchHome().run(lines: lines)

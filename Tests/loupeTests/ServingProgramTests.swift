@@ -29,11 +29,13 @@ import Testing
         $LOUPE $DATABASE_URL -c 'SELECT 1 AS next'
         """, output: "ERROR 57014: canceling statement due to user request\nnext\n1\n"),
     Case(
-      rule: "a statement is stopped when its client has gone",
+      rule: "a script continues when its client has gone, and can be killed",
       script: """
+        $LOUPE $REDIS_URL -c 'CONFIG SET busy-reply-threshold 100'
         $LOUPE $REDIS_URL --timeout 3 -c 'EVAL "while true do end" 0' 2>/dev/null
+        $LOUPE $REDIS_URL -c 'SCRIPT KILL'
         $LOUPE $REDIS_URL -c PING
-        """, output: "PONG\n"),
+        """, output: "OK\nOK\nPONG\n"),
     Case(
       rule: "a certificate is checked",
       script: """

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A result that is computed while a client reads it. The server can compute it ahead of the client,
-/// to free the engine for others.
+/// A result that is computed while a client reads it. The server can compute it ahead of the
+/// client, to free the engine for others.
 package final class ClientRows: RowSource {
   package let owner: HostedSession
   /// Whether the server is computing it ahead.

@@ -4,11 +4,10 @@ import EngineAPI
 ///
 /// Invariants:
 /// 1. Of two entries that the engine admits, the earlier one starts first.
-/// 2. Work may overtake an entry that the engine refuses, so that one blocked `ALTER TABLE` does not
-///    stop all short queries.
-/// 3. While an overtaking statement is paused, no other work overtakes that entry unless the two are
-///    independent. An entry therefore waits for the earlier statements and for at most one later
-///    one, and cannot starve.
+/// 2. Work may overtake an entry that the engine refuses, so that one blocked `ALTER TABLE` does
+///    not stop all short queries.
+/// 3. Once only later statements are known to keep an entry waiting, no more work overtakes it,
+///    unless the two are independent. An entry therefore cannot starve.
 extension EngineHost {
   /// Whether a session's work has to go through the queue.
   package func isContended(for conversation: HostedSession?) -> Bool {
@@ -52,8 +51,14 @@ extension EngineHost {
     case .open, .close, .cancelWait, .read: return false
     default: break
     }
-    let isOvertaken = pausedSessions.contains { $0.arrivalNumber ?? 0 > entry.number }
-    guard isOvertaken || entry.closesQueue else { return false }
+    if !entry.closesQueue {
+      let paused = pausedSessions.map(\.pausedStatement)
+      guard paused.contains(where: { $0.number > entry.number }),
+        !paused.contains(where: {
+          $0.number < entry.number && interleaving?.blocks($0, entry.work) == true
+        })
+      else { return false }
+    }
     return interleaving?.isIndependent(work, of: entry.work) != true
   }
 

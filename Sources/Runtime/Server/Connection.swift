@@ -180,7 +180,8 @@ public final class Connection {
     (isEnding, isFrozen, heldUntilNanoseconds) = (true, false, nil)
   }
 
-  /// Discards the output, which reports a change that is not on the disk, and closes the connection.
+  /// Discards the output, which reports a change that is not on the disk, and closes the
+  /// connection.
   func withholdOutput() { (output, isEnding) = ([], true) }
 
   /// Called when the socket has closed or is about to. The sessions stay open until the request in

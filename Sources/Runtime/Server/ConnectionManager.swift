@@ -3,9 +3,9 @@ import Workbench
 
 /// All connections: what the network brings goes in, and what clients are to get comes out.
 ///
-/// It runs on the thread that owns the engines. Responses are released after the engines have written
-/// their logs, so killing the process loses no acknowledged write. If a log cannot be written, the
-/// clients whose responses depend on it are disconnected instead.
+/// It runs on the thread that owns the engines. Responses are released after the engines have
+/// written their logs, so killing the process loses no acknowledged write. If a log cannot be
+/// written, the clients whose responses depend on it are disconnected instead.
 public final class ConnectionManager {
   public let workbench: Workbench
   public let cancellations: Cancellations

@@ -52,6 +52,9 @@ struct ProtocolFuzzTests {
       for _ in 0..<10 {
         count += server.sendMangled(hostedSessions[random.below(hostedSessions.count)], &random)
       }
+      // A blocked write outlives its client, until doc aborts the transaction that blocks it.
+      server.wait(milliseconds: 61_000)
+      _ = server.take(0)
       guard server.workbench.clients.isEmpty else {
         return "clients that have gone are still there"
       }

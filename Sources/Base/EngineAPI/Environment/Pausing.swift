@@ -28,6 +28,8 @@ public protocol InterleavingEngine: Engine {
   func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)?
   /// Whether `work` cannot keep `queued` waiting, however long it runs.
   func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool
+  /// Whether a paused statement by itself keeps some work waiting; false if that is unknown.
+  func blocks(_ paused: PausedStatement, _ queued: PendingWork) -> Bool
   /// Like ``Engine/nextDeadlineMilliseconds``, for ``runTimers()``.
   var nextTimerMilliseconds: Int64? { get }
   /// The part of ``Engine/advance()`` that is safe while a statement is paused.
@@ -40,6 +42,8 @@ extension InterleavingEngine {
   public func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? { nil }
 
   public func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool { false }
+
+  public func blocks(_ paused: PausedStatement, _ queued: PendingWork) -> Bool { false }
 
   public var nextTimerMilliseconds: Int64? { nil }
 

@@ -18,10 +18,12 @@ public final class StatementQueue {
     entries.filter { $0.work.statementSession != nil && $0.failure == nil }
   }
 
+  /// A session's entry among ``statements``.
   public func statement(of session: any Session) -> QueuedWork? {
     entries.first { $0.work.statementSession === session && $0.failure == nil }
   }
 
+  /// A session's entry among ``pausedStatements``.
   public func pausedStatement(of session: any Session) -> PausedStatement? {
     pausedStatements().first { $0.session === session }
   }

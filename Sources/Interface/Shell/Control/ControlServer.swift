@@ -6,18 +6,20 @@ import Workbench
 /// Runs the requests of `loupe control` in a serving process. It reads and writes bytes, not
 /// sockets.
 ///
-/// Requests share one console, so variables and `\record` last from one to the next. A request whose
-/// statement is blocked is set aside, and clients and other requests continue meanwhile. While a long
-/// command holds the shared console, other requests get a temporary one with the same variables.
+/// Requests share one console, so variables and `\record` last from one to the next. A request
+/// whose statement is blocked is set aside, and clients and other requests continue meanwhile.
+/// While a long command holds the shared console, other requests get a temporary one with the same
+/// variables.
 public final class ControlServer {
   /// Collects the text of the running command.
   private final class Capture: TextOutput {
     var bytes: [UInt8] = []
+    var willFlush: () -> Void = {}
     var isClosed: Bool { bytes.count > ControlServer.outputSizeBytesMax }
 
     func write(_ newBytes: [UInt8]) { if !isClosed { bytes += newBytes } }
     func write(_ text: String) { if !isClosed { bytes += text.utf8 } }
-    func flush() {}
+    func flush() { willFlush() }
   }
 
   /// A console with its output.
@@ -25,6 +27,8 @@ public final class ControlServer {
     let (output, errors) = (Capture(), Capture())
     let console: Console
     var call: Call?
+    /// Set if the output was discarded, because the changes that it reports are not on the disk.
+    var logFailure: EngineError?
 
     init(_ makeConsole: (any TextOutput, any TextOutput) -> Console) {
       console = makeConsole(output, errors)
@@ -66,6 +70,11 @@ public final class ControlServer {
     let terminal = Terminal(makeConsole)
     terminal.console.errorRenderer = Renderer(Presentation())
     terminal.console.familyHints = FamilyHints()
+    terminal.output.willFlush = { [unowned workbench, unowned terminal] in
+      do throws(EngineError) { try workbench.settleChanges() } catch {
+        (terminal.output.bytes, terminal.logFailure) = ([], error)
+      }
+    }
     terminal.console.sleep = { [unowned self, unowned terminal] milliseconds in
       serveClients(milliseconds)
       if !calls.contains(where: { $0 === terminal.call }) { workbench.interrupt.set() }
@@ -184,11 +193,10 @@ public final class ControlServer {
       workbench.interrupt.clear()
       runNextCommand(of: call, in: console)
       workbench.interrupt.clear()
-      do throws(EngineError) { try workbench.settleChanges() } catch {
-        output.bytes = []
-        call.response.status = console.report(error, in: "", at: nil)
-      }
       console.flushBeforeWaiting()
+    }
+    if let error = terminal.logFailure.take() {
+      call.response.status = console.report(error, in: "", at: nil)
     }
     if output.isClosed {
       output.bytes = []

@@ -165,8 +165,8 @@ extension ReplicatedEngine {
     else { return }
     gatherEvents()
     guard running.waiting.count < count else { return }
-    // The statements have their results already. An unconfirmed entry stays in the leader's log, and
-    // `settle()` reports a disk error.
+    // The statements have their results already. An unconfirmed entry stays in the leader's log,
+    // and `settle()` reports a disk error.
     _ = try? replicate("statements that waited", from: leader, isAboutData: false)
   }
 

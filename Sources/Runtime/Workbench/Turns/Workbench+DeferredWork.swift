@@ -1,8 +1,8 @@
 import EngineAPI
 import EngineHost
 
-/// Work that one session causes for another. It runs on behalf of the session that it belongs to, so
-/// only that session's client can cancel it, and the other one does not have to wait for it.
+/// Work that one session causes for another. It runs on behalf of the session that it belongs to,
+/// so only that session's client can cancel it, and the other one does not have to wait for it.
 extension Workbench {
   /// Continues unblocked statements, and computes the results that keep other clients waiting.
   /// - Returns: whether there was such work.

@@ -91,6 +91,9 @@ extension GraphDatabase: ResumingEngine {
     }
   }
 
+  /// A queued statement needs the whole store, so every paused one is in its way.
+  func blocks(_ paused: PausedStatement, _ queued: PendingWork) -> Bool { true }
+
   private static func controlsTransaction(_ text: [UInt8]) -> Bool {
     ["BEGIN", "COMMIT", "ROLLBACK"].contains { text.elementsEqual($0.utf8) }
   }

@@ -73,6 +73,10 @@ extension SQLEngine: ResumingEngine {
     }
   }
 
+  func blocks(_ paused: PausedStatement, _ queued: PendingWork) -> Bool {
+    pausedRuns.first { $0.session === paused.session }?.allows(access(of: queued)) == false
+  }
+
   /// The wait stands in for a lock wait, so `lock_timeout` applies too.
   func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
     guard case .text(_, let session as SQLSession) = work else { return nil }

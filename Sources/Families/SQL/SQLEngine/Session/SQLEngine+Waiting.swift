@@ -19,8 +19,8 @@ extension SQLEngine {
     return .success(.blocked(waitsFor: name))
   }
 
-  /// Runs all statements whose wait is over, oldest first, until none is left. Under a server it only
-  /// marks them, and the host calls ``continueStatement(of:)``.
+  /// Runs all statements whose wait is over, oldest first, until none is left. Under a server it
+  /// only marks them, and the host calls ``continueStatement(of:)``.
   func settleWaits() {
     if !pendingSignals.isEmpty { deliverSignals() }
     guard !statementQueue.resumesWaits else {

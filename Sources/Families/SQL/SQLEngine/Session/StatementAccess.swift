@@ -79,7 +79,8 @@ enum StatementAccess {
   {
     switch statement {
     case .set, .reset, .show, .prepare, .deallocate, .transaction(.begin), .transaction(.savepoint),
-      .transaction(.release), .transaction(.rollback), .transaction(.rollbackTo):
+      .transaction(.release), .transaction(.rollback), .transaction(.rollbackTo), .listen,
+      .unlisten, .notify, .closeCursor:
       return .ending
     case .transaction(.commit): return Self(committing: session)
     case _ where session.transaction?.serializable != nil: return .exclusive
