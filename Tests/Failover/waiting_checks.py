@@ -413,7 +413,7 @@ def cypher_transactions_are_visible_and_terminable(server: Server) -> None:
         query("TERMINATE TRANSACTION $name", name=name)
         assert "Terminated" in getattr(result.exception(TIMEOUT), "code", "")
     assert query("MATCH (n:Late) RETURN count(n) AS n") == [{"n": 0}]
-    slow = "MATCH (a:N), (b:N), (c:N) WHERE c.v < 4 AND a.v + b.v + c.v = 0 RETURN count(*)"
+    slow = "MATCH (a:N), (b:N) UNWIND range(1, 10) AS c RETURN sum(a.v * b.v % c)"
     with repeating(lambda: query(slow)):
         start(lambda: query("CREATE (:M)")).result(TIMEOUT)
 
