@@ -41,6 +41,12 @@ extension Broker {
       guard let bytes = Base64.bytes(of: text) else {
         throw .usage("password_hash is not valid base64")
       }
+      if isAddingNewDefinition, !bytes.isEmpty,
+        let algorithm = definition.json["hashing_algorithm"]?.stringValue, !algorithm.isEmpty,
+        algorithm != Password.algorithm(of: bytes)
+      {
+        throw .usage("the password_hash of user '\(name)' was not made by \(algorithm)")
+      }
       hash = bytes
     } else {
       hash = Password.hash(

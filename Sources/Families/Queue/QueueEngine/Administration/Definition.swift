@@ -62,7 +62,7 @@ struct Definition: Equatable, Sendable {
     Definition(
       .user,
       [
-        "hashing_algorithm": "rabbit_password_hashing_sha256", "limits": [:],
+        "hashing_algorithm": .string(Password.algorithm(of: user.passwordHash)), "limits": [:],
         "name": .string(user.name), "password_hash": .string(Base64.text(of: user.passwordHash)),
         "tags": .array(user.tags.map { .string($0) }),
       ])

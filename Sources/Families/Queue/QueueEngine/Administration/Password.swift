@@ -1,13 +1,22 @@
 import Digests
 
-/// Passwords as RabbitMQ keeps them: four bytes of salt, then SHA-256 of salt and password.
+/// Password hashes in RabbitMQ's format: four bytes of salt, then the digest of salt and password.
+/// New hashes use SHA-256. Imported ones can use SHA-512 or MD5, which their length shows.
 enum Password {
-  static func hash(_ password: String, salt: [UInt8]) -> [UInt8] {
-    salt + Digest.sha256.hash(salt + Array(password.utf8))
+  private static let digestsByHashLength: [Int: Digest] = [36: .sha256, 68: .sha512, 20: .md5]
+
+  static func hash(_ password: String, salt: [UInt8], digest: Digest = .sha256) -> [UInt8] {
+    salt + digest.hash(salt + Array(password.utf8))
+  }
+
+  /// A user's `hashing_algorithm` in definitions and in the management API.
+  static func algorithm(of hash: [UInt8]) -> String {
+    "rabbit_password_hashing_" + (digestsByHashLength[hash.count] ?? .sha256).rawValue
   }
 
   /// As in RabbitMQ, a blank password is never right: a user without a password cannot log in.
   static func isRight(_ password: String, for hash: [UInt8]) -> Bool {
-    !password.isEmpty && hash.count == 36 && self.hash(password, salt: Array(hash[..<4])) == hash
+    guard !password.isEmpty, let digest = digestsByHashLength[hash.count] else { return false }
+    return self.hash(password, salt: Array(hash[..<4]), digest: digest) == hash
   }
 }

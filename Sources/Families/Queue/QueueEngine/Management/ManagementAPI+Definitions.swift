@@ -125,13 +125,18 @@ extension ManagementAPI {
   /// As in RabbitMQ, a body without a password or a hash removes the user's password.
   private static func putUser(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
     guard let tags = call.body["tags"] else { throw .usage("tags_not_present") }
-    try call.refuse("hashing_algorithm", unless: "rabbit_password_hashing_sha256", "")
     let (password, hash) = (try call.text("password") ?? "", try call.text("password_hash") ?? "")
     guard password.isEmpty || hash.isEmpty else {
       throw .usage("both_password_and_password_hash_are_provided")
     }
+    if hash.isEmpty {
+      try call.refuse("hashing_algorithm", unless: "rabbit_password_hashing_sha256", "")
+    }
+    let algorithm = JSON.string(try call.text("hashing_algorithm") ?? "")
     let secret: JSON =
-      password.isEmpty ? ["password_hash": .string(hash)] : ["password": .string(password)]
+      password.isEmpty
+      ? ["password_hash": .string(hash), "hashing_algorithm": algorithm]
+      : ["password": .string(password)]
     let isNew = call.broker.users[call["user"]] == nil
     try call.broker.add(
       Definition(.user, secret.merging(["name": .string(call["user"]), "tags": tags])))
