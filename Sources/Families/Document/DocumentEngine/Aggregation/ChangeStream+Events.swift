@@ -37,6 +37,12 @@ extension ChangeStream {
     guard let source = Namespace(text: change.reader.namespace), isWatched(source) else {
       return nil
     }
+    // MongoDB writes measurements to `system.buckets.NAME`, which no stream reports.
+    if let collection = engine.catalog.collection(source), collection.timeSeries != nil,
+      collection.uuid == change.reader.uuid
+    {
+      return nil
+    }
     func event(_ type: String, _ key: BSONValue, full: BSONValue?) -> BSONDocument {
       var event = head(type, change, uuid: change.reader.uuid)
       if let full { event.append("fullDocument", full) }
