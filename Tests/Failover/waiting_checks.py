@@ -113,6 +113,21 @@ def until_waiting(admin: Connection, db: Connection) -> None:
     until(lambda: value(admin, f"SELECT state = 'active' AND wait_event_type = 'Lock' {row}"))
 
 
+@check
+def sql_redo_follows_a_rewind_into_a_wait(server: Server) -> None:
+    admin, holder, waiter = create_tables(server), connect(server), connect(server)
+    assert run(holder, "BEGIN; UPDATE jobs SET state = 'held'") == "done"
+    result = send(waiter, "UPDATE jobs SET state = state || ', done'")
+    until_waiting(admin, waiter)
+    assert run(holder, "COMMIT") == result.result(TIMEOUT) == "done"
+    # The waiting client is still connected in the first round, and has left in the second.
+    for leaving in (holder, waiter):
+        leaving.close()
+        for count in range(1, 6):
+            assert "sql/client" not in server.control(f"\\rewind {count} sql", "\\redo")
+    assert "held, done" in server.control("sql SELECT state FROM jobs")
+
+
 @contextmanager
 def running(server: Server, text: str) -> Iterator[Connection]:
     db = connect(server)

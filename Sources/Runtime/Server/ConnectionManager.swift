@@ -172,8 +172,9 @@ public final class ConnectionManager {
   private func tellAll() {
     var isGoingOn = true
     while isGoingOn {
+      workbench.closeAbandonedSessions()
       isGoingOn = workbench.runDeferredWork()
-      workbench.notifyClients(lastNumber: clientCount)
+      workbench.notifyClients()
       for connection in stirred {
         connection.pollPending()
         guard connection.isReady, !connection.isFrozen, !connection.isInCall else { continue }

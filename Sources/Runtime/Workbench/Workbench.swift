@@ -76,6 +76,8 @@ public final class Workbench {
   package var flows: [LiveFlow] = []
   /// External clients, in the order in which they connected.
   public internal(set) var clients: [Client] = []
+  /// The number of the newest client that has connected.
+  var lastClientNumber = 0
   /// Receives each client statement while a script is being recorded. The line is nil if the
   /// request has no text form.
   package var recordClient: ((_ label: String, _ line: String?) -> Void)?

@@ -151,6 +151,8 @@ struct MetaCall {
     }
     if !command.runsBesideStatements { try workbench.waitForStatements() }
     workbench.budget.statement.set(Array("\\\(command.name) \(rest)".utf8).span)
+    let restoresSessions = command.group == .time && command.name != "clock"
+    defer { if restoresSessions { workbench.closeAbandonedSessions() } }
     return try command.run(self)
   }
 

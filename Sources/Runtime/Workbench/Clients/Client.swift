@@ -62,6 +62,7 @@ public final class Client {
     (self.number, self.address, self.familyIndex) = (number, address, familyIndex)
     (self.node, self.workbench) = (node, workbench)
     workbench.clients.append(self)
+    workbench.lastClientNumber = max(workbench.lastClientNumber, number)
     if let node, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
       node < cluster.nodes.count
     {

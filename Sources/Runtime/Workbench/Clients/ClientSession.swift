@@ -255,7 +255,10 @@ public final class ClientSession {
     guard !conversation.isOpen else { return }
     guard let take = takeAnswer else {
       // If there is none, the next statement tells.
-      if let other = host.existingSession(named: name) { move(to: other) }
+      guard let other = host.existingSession(named: name) else { return }
+      move(to: other)
+      // The client has long had its answer to a statement that is blocked again.
+      if other.isWaiting, !host.isBusy { host.cancelWait(of: other) }
       return
     }
     do throws(EngineError) {

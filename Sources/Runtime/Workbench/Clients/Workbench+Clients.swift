@@ -48,25 +48,24 @@ extension Workbench {
   /// Every engine that may have pending work or events.
   var liveHosts: [EngineHost] { copies.isEmpty ? openHosts : openHosts + copies.map(\.host) }
 
-  /// Hands what happened to clients to them.
-  /// - Parameter lastNumber: of the newest client that has connected; nil to leave abandoned
-  ///   sessions open for now.
-  public func notifyClients(lastNumber: Int? = nil) {
-    for client in clients { client.keepUp() }
-    for host in liveHosts {
-      if let lastNumber, !host.isBusy { closeAbandonedSessions(at: host, lastNumber) }
-      host.notifyListeners()
-    }
+  /// Delivers the clients' events.
+  public func notifyClients() {
+    for host in liveHosts { host.notifyListeners() }
   }
 
-  /// `\undo` can bring back the sessions of clients that have since disconnected. They would hold
-  /// their locks and exclusive queues forever, and their consumers would swallow messages.
-  private func closeAbandonedSessions(at host: EngineHost, _ lastNumber: Int) {
-    for conversation in host.hostedSessions where conversation.listener == nil {
-      guard let number = Client.number(ofSession: conversation.name), number > 0,
-        number <= lastNumber
-      else { continue }
-      host.close(conversation)
+  /// Returns the sessions that `\undo` or `\fork` has restored to their clients, and closes those
+  /// whose client has disconnected. They would otherwise keep their locks and exclusive queues,
+  /// swallow messages, and continue blocked statements that nobody waits for.
+  public func closeAbandonedSessions() {
+    guard lastClientNumber > 0 else { return }
+    for client in clients { client.keepUp() }
+    for host in liveHosts where !host.isBusy {
+      for conversation in host.hostedSessions where conversation.listener == nil {
+        guard let number = Client.number(ofSession: conversation.name), number > 0,
+          number <= lastClientNumber
+        else { continue }
+        host.close(conversation)
+      }
     }
   }
 }
