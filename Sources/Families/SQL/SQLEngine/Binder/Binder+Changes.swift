@@ -45,8 +45,12 @@ extension Binder {
   /// columns are computed when the row is there.
   func defaultValue(of column: RelationColumn) throws(EngineError) -> BoundExpression {
     if let value = column.defaultValue, !value.isGenerated { return value.bound }
-    guard column.defaultValue == nil, let value = session.access.domainDefault(column.type.id)
-    else { return .constant(.null, column.type) }
+    guard column.defaultValue == nil else { return .constant(.null, column.type) }
+    guard let value = session.access.domainDefault(column.type.id) else {
+      // A domain may refuse NULL.
+      let null = BoundExpression.constant(.null, session.access.baseType(of: column.type))
+      return try assigned(null, to: column.name, column.type, at: .none)
+    }
     return try inClause(.defaults) { () throws(EngineError) in
       try assigned(try bind(value), to: column.name, column.type, at: .none)
     }

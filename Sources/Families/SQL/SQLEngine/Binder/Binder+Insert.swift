@@ -251,7 +251,7 @@ extension Binder {
     for (index, column) in relation.liveColumns
     where !given.contains(where: { $0.attribute == index }) {
       let value = try defaultValue(of: index, target)
-      if case .constant(.null, _) = value, typeInfo(column.type)?.isDomain != true { continue }
+      if case .constant(.null, _) = value { continue }
       if column.isComputed { continue }
       let id = newColumn()
       items.append(

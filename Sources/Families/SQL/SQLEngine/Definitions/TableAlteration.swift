@@ -125,7 +125,6 @@ final class TableAlteration {
     if column.isNotNull { notNullColumns.insert(index) }
     let binder = Binder(session: session)
     let value = try binder.defaultValue(of: column)
-    // A domain may refuse NULL.
     newValues[index] = try binder.assigned(value, to: name, column.type, at: .none)
   }
 

@@ -1,5 +1,6 @@
 import Collations
 import EngineAPI
+import SQLSyntax
 
 /// A reference between tables that has to be looked at.
 enum ReferenceCheck {
@@ -285,15 +286,22 @@ struct References {
     in child: Relation, _ constraint: Constraint, _ key: ForeignKey, _ new: [SQLValue]?,
     _ action: ForeignKey.Action
   ) throws(EngineError) -> [(Int, SQLValue)]? {
-    if action == .cascade { return new.map { Array(zip(constraint.columns, $0)) } }
+    if action == .cascade, new == nil { return nil }
     let columns = new == nil && !key.setColumns.isEmpty ? key.setColumns : constraint.columns
     var changes: [(Int, SQLValue)] = []
-    for column in columns {
-      var value = SQLValue.null
-      if action == .setDefault, let bound = child.columns[column].defaultValue?.bound {
-        value = try session.evaluate(bound)
+    for (place, attribute) in columns.enumerated() {
+      let column = child.columns[attribute]
+      var value = action == .cascade ? new?[place] ?? .null : SQLValue.null
+      let base = session.access.baseType(of: column.type)
+      if action == .setDefault {
+        value = try session.evaluate(try Binder(session: session).defaultValue(of: column))
+      } else if base != column.type {
+        // The domain's constraints apply.
+        value = try session.evaluate(
+          try Binder(session: session)
+            .assigned(.constant(value, base), to: column.name, column.type, at: .none))
       }
-      changes.append((column, value))
+      changes.append((attribute, value))
     }
     return changes
   }
