@@ -21,10 +21,13 @@ extension TableAlteration {
     guard let relation = session.catalog.relation(before.id) else { return }
     builder.relation = relation
     guard [.table, .materializedView].contains(relation.kind) else { return }
-    let isRewritten =
-      !newValues.isEmpty || rewritesRows || compositeChange != nil
-      || relation.liveColumns.contains { $0.column.isComputed && isNew($0.index) }
-    if isRewritten { try rewrite() } else { try proveRows() }
+    let isRewritten = needsNewVersions || !newValues.isEmpty || compositeChange != nil
+    if needsNewVersions {
+      try rewrite()
+    } else {
+      try proveRows()
+      if isRewritten { try convertVersions() }
+    }
     for id in builder.relation.indexes where isRewritten || !oldIndexes.contains(id) {
       guard var index = session.catalog.index(id) else { continue }
       session.database.makeIndex(&index)
@@ -34,18 +37,45 @@ extension TableAlteration {
     try proveReferences()
   }
 
-  private func isNew(_ attribute: Int) -> Bool { !before.columns.indices.contains(attribute) }
-
-  /// Writes every row anew, into a heap of its own: a rollback finds the old one as it was.
+  /// Writes the current rows to a new heap, so that a rollback finds the old one unchanged. As in
+  /// PostgreSQL, the table then looks empty to older snapshots.
   private func rewrite() throws(EngineError) {
-    var rows = try readRows()
-    if let compositeChange { rows = compositeChange.converted(rows, of: builder.relation) }
+    let rows = try readRows()
     try prove(rows)
     let heap = session.database.newHeap(isTemporary: before.isTemporary)
     builder.relation.heap = heap
     session.catalogEditor.put(.relation(builder.relation))
     session.rewriter.append(rows, to: builder.relation)
     session.rewriter.noteCopied(builder.relation)
+  }
+
+  /// Copies all row versions with their new columns, so that older snapshots keep their rows.
+  private func convertVersions() throws(EngineError) {
+    let compiler = ExpressionCompiler(Array(before.columns.indices), session.plainPlanner())
+    let evaluators = try compiler.compile(builder.relation.columns.indices.map(newValue))
+    let context = session.plainContext()
+    // A default that fails is an error even if the table is empty.
+    for evaluator in evaluators.dropFirst(before.columns.count) {
+      _ = try evaluator.value([], context)
+    }
+    let versions = session.rewriter.neededVersions(of: before)
+    builder.relation.heap = try session.rewriter.copy(versions, of: before) {
+      (rows) throws(EngineError) in
+      var columns: [ColumnVector] = []
+      for evaluator in evaluators { columns.append(try evaluator.evaluate(rows, context)) }
+      let converted = Batch(columns: columns, count: rows.count)
+      return compositeChange?.converted(converted, of: builder.relation) ?? converted
+    }
+    session.catalogEditor.put(.relation(builder.relation))
+    session.rewriter.noteCopied(builder.relation)
+  }
+
+  /// A column's value, as an expression over the attributes of the stored rows.
+  private func newValue(of index: Int) -> BoundExpression {
+    let column = builder.relation.columns[index]
+    if let value = newValues[index] { return value }
+    guard !isNew(index), !column.isDropped else { return .constant(.null, column.type) }
+    return .column(index, before.columns[index].type)
   }
 
   /// The rows as they are to be, one column an attribute.
@@ -62,17 +92,8 @@ extension TableAlteration {
       places[index] = binder.newColumn()
       outputs.append(TableScan.Output(id: places[index] ?? 0, attribute: index))
     }
-    var items: [LogicalPlan.Computed] = []
-    for (index, column) in relation.columns.enumerated() {
-      let value: BoundExpression
-      if let new = newValues[index] {
-        value = new.renumbering(places)
-      } else if let place = places[index], !column.isDropped {
-        value = .column(place, before.columns[index].type)
-      } else {
-        value = .constant(.null, column.type)
-      }
-      items.append(LogicalPlan.Computed(id: index, expression: value))
+    let items = relation.columns.indices.map { index in
+      LogicalPlan.Computed(id: index, expression: newValue(of: index).renumbering(places))
     }
     var plan = LogicalPlan.project(
       .scan(TableScan(relation: before.id, outputs: outputs)), items)

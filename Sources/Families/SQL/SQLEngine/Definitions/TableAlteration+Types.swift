@@ -112,7 +112,6 @@ extension TableAlteration {
     for (index, column) in builder.relation.liveColumns where column.isComputed {
       guard let value = column.defaultValue else { continue }
       try builder.bindGenerated(value.syntax, index)
-      rewritesRows = true
     }
     let binder = Binder(session: session)
     for place in builder.relation.constraints.indices {

@@ -191,10 +191,19 @@ struct TableCommands {
       let bound = try binder.bindDefinition(of: relation)
       rows = try self.rows(of: bound, binder, [])
     }
-    relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
+    // As in PostgreSQL, an older snapshot sees the old rows after a concurrent refresh, and the new
+    // ones otherwise.
+    let rewriter = session.rewriter
+    if statement.isConcurrent {
+      relation.heap = try rewriter.copy(rewriter.neededVersions(of: relation), of: relation)
+      rewriter.deleteRows(of: relation)
+      rewriter.append(rows, to: relation)
+    } else {
+      relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
+      rewriter.appendFrozen(rows, to: relation)
+    }
     session.catalogEditor.put(.relation(relation))
-    session.rewriter.append(rows, to: relation)
-    try session.rewriter.replaceIndexes(of: relation)
+    try rewriter.replaceIndexes(of: relation)
     return session.tag("REFRESH MATERIALIZED VIEW")
   }
 

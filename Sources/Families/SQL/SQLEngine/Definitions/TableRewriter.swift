@@ -13,6 +13,65 @@ struct TableRewriter {
       rows.columns, count: rows.count, by: transaction.writerID, command: transaction.commandID)
   }
 
+  /// Like ``append(_:to:)``, but every snapshot sees the rows, however old it is.
+  func appendFrozen(_ rows: Batch, to relation: Relation) {
+    guard let heap = session.database.heaps[relation.heap] else { return }
+    let first = heap.versionCount
+    append(rows, to: relation)
+    for place in first..<heap.versionCount {
+      heap.replace(place, RowVersion(xmin: TransactionManager.frozen, cmin: 0, next: place))
+    }
+  }
+
+  /// The row versions that some snapshot may still see.
+  func neededVersions(of relation: Relation) -> [Int] {
+    guard let heap = session.database.heaps[relation.heap] else { return [] }
+    let limits = session.engine.vacuumLimits
+    let manager = session.database.transactions
+    return (0..<heap.versionCount).filter { place in
+      let version = heap.version(place)
+      // Recovery would bring a copy of a rolled-back version to life.
+      return !version.isRemoved && manager.status(of: version.xmin) != .aborted
+        && !limits.allowRemoval(of: version, manager)
+    }
+  }
+
+  /// Copies row versions to a new heap. Each stays visible to the same snapshots.
+  /// - Returns: the new heap.
+  func copy(
+    _ versions: [Int], of relation: Relation,
+    converting convert: (Batch) throws(EngineError) -> Batch = { $0 }
+  ) throws(EngineError) -> ObjectID {
+    let id = session.database.newHeap(isTemporary: relation.isTemporary)
+    guard let old = session.database.heaps[relation.heap], let new = session.database.heaps[id],
+      let transaction = session.transaction
+    else { return id }
+    let outputs = relation.columns.indices.map { TableScan.Output(id: $0, attribute: $0) }
+    let reader = HeapReader(old, outputs, relation.id, oid: session.oids.oid(of: relation.id))
+    let context = session.plainContext()
+    let manager = session.database.transactions
+    for start in stride(from: 0, to: versions.count, by: ColumnVector.batchRowCountMax) {
+      try context.checkInterrupt()
+      let part = Array(versions[start...].prefix(ColumnVector.batchRowCountMax))
+      let places = new.insert(
+        try convert(reader.batch(of: part)).columns, count: part.count, by: transaction.writerID,
+        command: transaction.commandID)
+      for (place, version) in zip(places, part) {
+        new.takeOver(old.version(version), from: version, at: place, by: transaction, manager)
+      }
+    }
+    return id
+  }
+
+  /// Deletes the current rows of a table that nobody else sees yet.
+  func deleteRows(of relation: Relation) {
+    guard let heap = session.database.heaps[relation.heap], let transaction = session.transaction
+    else { return }
+    for place in 0..<heap.versionCount where heap.version(place).xmax == TransactionManager.none {
+      heap.end(place, by: transaction.writerID, command: transaction.commandID)
+    }
+  }
+
   /// Gives a table whose heap has changed new indexes, so that a rollback finds the old ones.
   func replaceIndexes(of relation: Relation) throws(EngineError) {
     for id in relation.indexes {
@@ -29,5 +88,28 @@ struct TableRewriter {
       let transaction = session.transaction
     else { return }
     session.database.log.append(.copied(relation.heap, transaction.writer))
+  }
+}
+
+extension Heap {
+  /// Gives a version that was copied from another heap the maker and the end that it has there.
+  ///
+  /// The log has the copy as its transaction's work: when it is read no older view is left.
+  fileprivate func takeOver(
+    _ version: RowVersion, from old: Int, at place: Int, by transaction: Transaction,
+    _ manager: TransactionManager
+  ) {
+    var copy = version
+    copy.next = place
+    if version.xmax != TransactionManager.none {
+      if manager.status(of: version.xmax) == .aborted {
+        copy.xmax = TransactionManager.none
+      } else {
+        end(place, by: transaction.writerID, command: transaction.commandID)
+        // Its successor may stand before it now.
+        if version.next != old { copy.next = RowVersion.elsewhere }
+      }
+    }
+    replace(place, copy)
   }
 }

@@ -83,35 +83,13 @@ struct ClusterCommand {
     throws(EngineError)
   {
     guard let old = session.database.heaps[relation.heap],
-      let tree = session.database.indexes[index.storage],
-      let transaction = session.transaction
+      let tree = session.database.indexes[index.storage]
     else { return }
-    let limits = session.engine.vacuumLimits
-    let manager = session.database.transactions
-    let kept = (0..<old.versionCount).filter { place in
-      let version = old.version(place)
-      // What was rolled back would be there again once the log is read.
-      return !version.isRemoved && manager.status(of: version.xmin) != .aborted
-        && !limits.allowRemoval(of: version, manager)
-    }
-    let order = Self.ordered(kept, by: tree)
+    let kept = session.rewriter.neededVersions(of: relation)
     var ordered = relation
-    ordered.heap = session.database.newHeap(isTemporary: relation.isTemporary)
+    ordered.heap = try session.rewriter.copy(Self.ordered(kept, by: tree), of: relation)
     ordered.clusterIndex = index.id
     guard let new = session.database.heaps[ordered.heap] else { return }
-    let outputs = relation.columns.indices.map { TableScan.Output(id: $0, attribute: $0) }
-    let reader = HeapReader(old, outputs, relation.id, oid: session.oids.oid(of: relation.id))
-    let context = session.plainContext()
-    for start in stride(from: 0, to: order.count, by: ColumnVector.batchRowCountMax) {
-      try context.checkInterrupt()
-      let part = Array(order[start..<min(start + ColumnVector.batchRowCountMax, order.count)])
-      let places = new.insert(
-        reader.batch(of: part).columns, count: part.count, by: transaction.writerID,
-        command: transaction.commandID)
-      for (place, version) in zip(places, part) {
-        new.takeOver(old.version(version), from: version, at: place, by: transaction, manager)
-      }
-    }
     session.catalogEditor.put(.relation(ordered))
     session.rewriter.noteCopied(ordered)
     try session.rewriter.replaceIndexes(of: ordered)
@@ -137,28 +115,5 @@ struct ClusterCommand {
     guard let known = session.database.statistics.requested(old.id)?.moved(to: new) else { return }
     session.database.statistics.put(known)
     if !isTemporary { session.database.log.statistics(known) }
-  }
-}
-
-extension Heap {
-  /// Gives a version that was copied from another heap the maker and the end that it has there.
-  ///
-  /// The log has the copy as its transaction's work: when it is read no older view is left.
-  fileprivate func takeOver(
-    _ version: RowVersion, from old: Int, at place: Int, by transaction: Transaction,
-    _ manager: TransactionManager
-  ) {
-    var copy = version
-    copy.next = place
-    if version.xmax != TransactionManager.none {
-      if manager.status(of: version.xmax) == .aborted {
-        copy.xmax = TransactionManager.none
-      } else {
-        end(place, by: transaction.writerID, command: transaction.commandID)
-        // Its successor may stand before it now.
-        if version.next != old { copy.next = RowVersion.elsewhere }
-      }
-    }
-    replace(place, copy)
   }
 }
