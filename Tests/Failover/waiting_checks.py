@@ -400,6 +400,27 @@ def doc_disconnect_stops_reads_and_finishes_writes(server: Server) -> None:
 
 
 @check
+def cypher_fork_keeps_the_batches_of_a_canceled_write(server: Server) -> None:
+    batches = (
+        "UNWIND range(1, 5000) AS a UNWIND range(1, 5000) AS b "
+        "CALL (b) { CREATE (:N) } IN TRANSACTIONS OF 1 ROW"
+    )
+    count = "cypher MATCH (n:N) RETURN count(*)"
+    with neo4j.GraphDatabase.driver(server.variables["NEO4J_URI"]) as driver:
+        with driver.session() as idle, idle.begin_transaction() as transaction:
+            transaction.run("RETURN 1").consume()
+            result = start(lambda: driver.session().run(batches).consume())
+            until_clients(server, "runs")
+            listed = driver.session().run("SHOW TRANSACTIONS").data()
+            name = next(row["transactionId"] for row in listed if "UNWIND" in row["currentQuery"])
+            driver.session().run("TERMINATE TRANSACTION $name", name=name).consume()
+            assert result.exception(TIMEOUT)
+        before = server.control(count)
+    assert int(before.split()[-1]) > 0
+    assert server.control("--family", "cypher", "\\fork copy", count).endswith(before)
+
+
+@check
 def cypher_transactions_are_visible_and_terminable(server: Server) -> None:
     driver = neo4j.GraphDatabase.driver(server.variables["NEO4J_URI"])
 

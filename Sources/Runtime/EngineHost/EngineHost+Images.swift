@@ -84,8 +84,13 @@ extension EngineHost {
   func discardJournalIfBroken() {
     guard queue.breaksReplay else { return }
     queue.breaksReplay = false
+    restartJournal("statements overlapped")
+  }
+
+  /// Discards the journal, and begins a new one as soon as an image can be taken.
+  func restartJournal(_ reason: String) {
     guard journal.isRecording else { return }
-    journal.giveUp("statements overlapped, and the history restarts when no transaction is open")
+    journal.giveUp("\(reason), and the history restarts when no transaction is open")
     (isImageDue, awaitsJournalRestart) = (true, true)
   }
 
@@ -97,7 +102,7 @@ extension EngineHost {
 
   /// A copy of a real folder is worth its cost only after as many bytes of statements.
   private var isImageTooDear: Bool {
-    guard let last = journal.segments.last else { return false }
+    guard let last = journal.segments.last, last.isReplayable else { return false }
     return last.bytes.count < max(UndoHistory.sizeBytesPerImage, journal.imageSizeBytes)
   }
 

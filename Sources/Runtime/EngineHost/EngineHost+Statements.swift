@@ -74,12 +74,13 @@ extension EngineHost {
     let failure = resuming?.continueStatement(of: conversation.session)
     journal.record(.unblock, isStep: false, by: origin(conversation.journalNumber, isStep: false))
     if let elapsed = clock.endStatement() { journal.record(elapsed) }
-    if changes != ownChangeCount(of: conversation) {
+    conversation.hasChangedData = changes != ownChangeCount(of: conversation)
+    if conversation.hasChangedData {
       journal.markLastStepAsChange()
       noteChange()
     }
     discardJournalIfBroken()
-    if let failure { noteFailure(failure) }
+    if let failure { noteFailure(failure, in: conversation) }
   }
 
   /// Runs the leading statements of a client's input; see ``Session/execute(pipeline:into:)``. Each
@@ -98,7 +99,8 @@ extension EngineHost {
     journal.record(
       results.statements, of: input, session: conversation.journalNumber, recipe.steps, clock)
     if results.statements.contains(where: \.hasChangedData) { noteChange() }
-    if let error = results.error { noteFailure(error) } else { takeImageIfDue() }
+    conversation.hasChangedData = results.statements.last?.hasChangedData == true
+    if let error = results.error { noteFailure(error, in: conversation) } else { takeImageIfDue() }
   }
 
   public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
@@ -166,16 +168,24 @@ extension EngineHost {
 
   private func finish(_ conversation: HostedSession, _ changes: Int?, _ error: EngineError) {
     noteChange(by: conversation, since: changes)
-    noteFailure(error)
+    noteFailure(error, in: conversation)
   }
 
   /// A failure with an external cause cannot be replayed, so an image is due immediately.
-  private func noteFailure(_ error: EngineError) {
+  private func noteFailure(_ error: EngineError, in conversation: HostedSession) {
     switch wasShortOfMemory ? .interrupted : error.category {
     case .interrupted:
       journal.markLastInterrupted()
+      guard conversation.hasChangedData else { return takeImage() }
+      journal.keepNextImage()
+      isImageDue = true
       takeImage()
+      // Outside a transaction, it may have committed a part of its work, which a replay would omit.
+      if !journal.isAtImage, !journal.isPaused, conversation.session.preamble != nil {
+        restartJournal("a write was interrupted")
+      }
     case .device:
+      journal.keepNextImage()
       takeImage()
       if journal.isRecording, !journal.isAtImage, !journal.isPaused {
         journal.giveUp("a statement failed with a disk error: \(error.message)")

@@ -19,6 +19,8 @@ extension UndoHistory {
     var nowMilliseconds: Int64
     /// nil if it is one more image only.
     var cause: Cause?
+    /// False if replaying it may not give the next segment's image, which must then be kept.
+    var isReplayable = true
     public var bytes: [UInt8] = []
     /// Where each event starts in `bytes`.
     public var offsets: [UInt32] = []

@@ -220,6 +220,11 @@ public struct UndoHistory {
   /// Says of the last event that it was cut short.
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
 
+  /// Notes that the last event cannot be replayed exactly.
+  mutating func keepNextImage() {
+    if !segments.isEmpty, !isPaused { segments[segments.count - 1].isReplayable = false }
+  }
+
   mutating func markLastSkippingTimers() { markLast(Self.skipsTimersFlag) }
 
   /// Clears the idle mark of the segment's last step.
@@ -320,7 +325,10 @@ public struct UndoHistory {
   /// Of the images in the older half that one goes without which a replay is shortest.
   private mutating func giveUpImage() {
     let held = segments.indices.filter { segments[$0].image != nil }
-    let candidates = (1...held.count / 2).filter { segments[held[$0]].cause == nil }.map {
+    let dispensable = (1...held.count / 2).filter {
+      segments[held[$0]].cause == nil && segments[held[$0] - 1].isReplayable
+    }
+    let candidates = dispensable.map {
       (segment: held[$0], sizeBytes: sizeBytes(of: held[$0 - 1]..<held[$0 + 1]))
     }
     guard let best = candidates.min(by: { $0.sizeBytes < $1.sizeBytes }),
