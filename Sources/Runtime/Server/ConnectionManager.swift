@@ -102,7 +102,23 @@ public final class ConnectionManager {
   }
 
   /// A client has gone. Its transactions are rolled back when its last request has ended.
-  public func close(_ id: Int) { connections[id]?.leave() }
+  public func close(_ id: Int) {
+    guard let connection = connections[id] else { return }
+    // A cancel request has a connection of its own. Acting on it now keeps it from stopping a
+    // statement that was sent later.
+    if connection.client.statementCount == 0 { deliverMissedCancels() }
+    connection.leave()
+  }
+
+  private func deliverMissedCancels() {
+    for number in cancellations.takeMissed() {
+      guard let asker = connections.values.first(where: { $0.client.number == number }) else {
+        continue
+      }
+      markReady(asker)
+      asker.interrupt()
+    }
+  }
 
   private func remove(_ connection: Connection) {
     connections[connection.id] = nil
@@ -134,13 +150,7 @@ public final class ConnectionManager {
     isBusy = false
     closeEnded()
     do throws(EngineError) { try workbench.advanceDue() } catch { report(error) }
-    for number in cancellations.takeMissed() {
-      guard let asker = connections.values.first(where: { $0.client.number == number }) else {
-        continue
-      }
-      markReady(asker)
-      asker.interrupt()
-    }
+    deliverMissedCancels()
     tellAll()
     guard !stirred.isEmpty else { return [] }
     do throws(EngineError) { try workbench.settle() } catch { report(error) }

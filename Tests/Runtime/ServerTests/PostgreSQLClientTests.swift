@@ -37,6 +37,18 @@ struct PostgreSQLClientTests {
     #expect(send(1, "Query drop table t; commit").last == "Z I")
   }
 
+  @Test func `a cancel request for an idle client does not stop its next statement`() {
+    _ = open(1)
+    let key = open(2)
+    _ = send(1, "Query create table t (a int)", "Query begin; lock table t")
+    harness.open(3, "sql")
+    #expect(harness.handleEarly(at: [0, 0, 0, 16, 4, 0xD2, 0x16, 0x2E] + key) == [])
+    harness.leave(3)
+    #expect(send(2, "Query delete from t").isEmpty)
+    _ = send(1, "Query commit")
+    #expect(PostgreSQLMessages.lines(of: harness.take(2)) == ["C DELETE 0", "Z I"])
+  }
+
   @Test func `who asks for encryption hears at once that there is none`() {
     #expect(harness.handleEarly(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x2F]) == [UInt8(ascii: "N")])
     #expect(harness.handleEarly(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x30]) == [UInt8(ascii: "N")])
