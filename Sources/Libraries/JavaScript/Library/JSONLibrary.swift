@@ -187,7 +187,7 @@ private struct JSONText {
   private var names: [String]?
   private var indentation = ""
   private var currentIndentation = "\n"
-  private var open: [ScriptObject] = []
+  private var open: Set<ObjectIdentifier> = []
   /// The length of the output when it was last checked against the budget.
   private var checkedCount = 0
 
@@ -247,15 +247,15 @@ private struct JSONText {
     if case .wrapper(let wrapped) = object.content {
       return try write(wrapped.value, named: "", in: object)
     }
-    guard !open.contains(where: { $0 === object }) else {
+    guard !open.contains(ObjectIdentifier(object)) else {
       throw realm.typeError("Converting circular structure to JSON")
     }
     try realm.take(bytes: 16)
-    open.append(object)
+    open.insert(ObjectIdentifier(object))
     let outer = currentIndentation
     currentIndentation += indentation
     defer {
-      open.removeLast()
+      open.remove(ObjectIdentifier(object))
       currentIndentation = outer
     }
     let before = output.count
