@@ -98,7 +98,7 @@ public struct LineReader {
         isAtEnd = true
         return false
       }
-      buffer.append(contentsOf: repeatElement(0, count: buffer.count))
+      buffer += [UInt8](repeating: 0, count: buffer.count)
     }
     let offset = end
     let count = buffer.withUnsafeMutableBytes { bytes in

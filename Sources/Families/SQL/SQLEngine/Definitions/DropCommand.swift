@@ -328,11 +328,15 @@ struct DropCommand {
   /// Drops what can't be without temporary things of sessions that are gone: those were not logged.
   /// Their end in an orderly session would have taken it along.
   func discardOrphans() {
-    while let orphan = session.catalog.dependencies.first(where: {
-      session.catalog.objects[$0.referenced.object] == nil
-        && session.catalog.objects[$0.dependent.object] != nil
-    }) {
-      discard(orphan.dependent)
-    }
+    while let orphan = firstOrphan { discard(orphan.dependent) }
+  }
+
+  /// Built-in objects are left out: there are hundreds, and none depends on a user's object.
+  private var firstOrphan: Dependency? {
+    let catalog = session.catalog
+    return catalog.sorted.lazy.filter { $0.id >= Catalog.firstUserID }
+      .flatMap(catalog.dependencies(of:)).first {
+        catalog.objects[$0.referenced.object] == nil && catalog.objects[$0.dependent.object] != nil
+      }
   }
 }

@@ -4,12 +4,10 @@ import SQLSyntax
 /// What can't be spread over shards.
 extension SQLTables {
   struct UniqueIndex {
+    /// A join with `pg_class` would list every built-in relation. Users' OIDs start at 16384.
     private static let question = """
-      SELECT i.indrelid, i.indkey, i.indisprimary, x.relname
-      FROM pg_index i JOIN pg_class x ON x.oid = i.indexrelid
-        JOIN pg_namespace n ON n.oid = x.relnamespace
-      WHERE i.indisunique AND x.relnamespace NOT IN \(systemSchemas) AND n.nspname <> 'pg_toast'
-      ORDER BY n.nspname, x.relname;
+      SELECT indrelid, indkey, indisprimary, (SELECT relname FROM pg_class WHERE oid = indexrelid)
+      FROM pg_index WHERE indisunique AND indrelid >= 16384 ORDER BY 4;
       """
 
     var name: String
