@@ -31,45 +31,55 @@ final class IndexScanRun {
 
   /// The next versions; nil at the end.
   func nextVersions() throws(EngineError) -> [Int]? {
-    while true {
-      try context.checkInterrupt()
-      if from == nil, !begin() { return nil }
-      guard let from, let end else { return nil }
+    try nextBatch { (from, end, limit) throws(EngineError) in
       var found: [Int] = []
       self.from =
         isBackward
-        ? index.collectDescending(below: from, downTo: end, limit: wanted, into: &found)
-        : index.collect(from: from, to: end, limit: wanted, into: &found)
-      wanted = min(wanted * 4, ColumnVector.batchRowCountMax)
+        ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
+        : index.collect(from: from, to: end, limit: limit, into: &found)
       context.work.noteLookup(in: index, of: heap, found: found)
       try note(found)
-      found.removeAll { version in
-        version >= heap.versionCount || !context.visibility.sees(heap.version(version))
-      }
-      if !found.isEmpty { return found }
+      found.removeAll { !isVisible($0) }
+      return found
     }
   }
 
   /// As ``nextVersions()``, with the keys: for scans that need nothing else.
   func nextEntries() throws(EngineError) -> [TreeKey]? {
-    while true {
-      try context.checkInterrupt()
-      if from == nil, !begin() { return nil }
-      guard let from, let end else { return nil }
+    try nextBatch { (from, end, limit) throws(EngineError) in
       var found: [TreeKey] = []
       self.from =
         isBackward
-        ? index.collectDescending(below: from, downTo: end, limit: wanted, into: &found)
-        : index.collect(from: from, to: end, limit: wanted, into: &found)
-      wanted = min(wanted * 4, ColumnVector.batchRowCountMax)
+        ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
+        : index.collect(from: from, to: end, limit: limit, into: &found)
       context.work.noteEntries(in: index, count: found.count)
       if reads != nil { try note(found.map(\.version)) }
-      found.removeAll { entry in
-        entry.version >= heap.versionCount
-          || !context.visibility.sees(heap.version(entry.version))
-      }
-      if !found.isEmpty { return found }
+      found.removeAll { !isVisible($0.version) }
+      return found
     }
+  }
+
+  /// Reads leaves until the batch is full or its stretch ends.
+  ///
+  /// The order of an outer join's rows depends on where batches end. That must not depend on leaves
+  /// or dead entries, which differ after recovery, or a replay would write rows in another order.
+  private func nextBatch<Item>(
+    _ readLeaf: (_ from: TreeKey, _ end: TreeKey, _ limit: Int) throws(EngineError) -> [Item]
+  ) throws(EngineError) -> [Item]? {
+    var batch: [Item] = []
+    while batch.isEmpty || batch.count < wanted && from != nil {
+      try context.checkInterrupt()
+      if from == nil, !begin() { return nil }
+      guard let from, let end else { return nil }
+      let found = try readLeaf(from, end, wanted - batch.count)
+      if batch.isEmpty { batch = found } else { batch += found }
+    }
+    wanted = min(wanted * 4, ColumnVector.batchRowCountMax)
+    return batch
+  }
+
+  private func isVisible(_ version: Int) -> Bool {
+    version < heap.versionCount && context.visibility.sees(heap.version(version))
   }
 
   /// All versions with an entry, whoever sees them: for bitmaps.
