@@ -40,7 +40,11 @@ enum Linearizability {
       stepCount += 1
       if stepCount > stepCountMax || seen.count > seenCountMax { return nil }
       if let operation = events.called[event] {
-        if let state = transitions.next(from: now.state, by: operation) {
+        // An operation that never ended and changes nothing here can as well be left out. Trying
+        // every subset of those would take exponential time.
+        if let state = transitions.next(from: now.state, by: operation),
+          state != now.state || operations[operation].end != nil
+        {
           var next = now
           next.done.toggle(operation)
           next.state = state
