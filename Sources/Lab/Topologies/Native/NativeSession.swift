@@ -103,7 +103,11 @@ final class NativeSession: Session {
   func restore(_ savedState: [UInt8]) throws(EngineError) {
     try connection.local.restore(savedState)
   }
-  func why() -> (any Snapshot)? { connection.why() }
+  func why() -> (any Snapshot)? {
+    guard let why = connection.why() else { return nil }
+    let hasLeader = engine.model.status.nodes.values.contains(where: \.isLeader)
+    return hasLeader ? why : ReplicatedExplanation(why, hasQuorum: false) ?? why
+  }
   func whyRefused() -> (any Snapshot)? { connection.local.whyRefused() }
   var prompting: (any Prompting)? { connection.local.prompting }
   /// It only turns files into statements, which then come here like any others.

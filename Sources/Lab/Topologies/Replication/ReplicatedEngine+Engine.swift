@@ -113,6 +113,7 @@ extension ReplicatedEngine: NodeViewing {
     }
     let running = try openEngine(of: node)
     machine.viewed = (key, running)
+    try running.engine.advance()
     return running
   }
 }
