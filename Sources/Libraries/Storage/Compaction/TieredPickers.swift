@@ -108,6 +108,7 @@ extension CompactionPicker {
       ? run.properties.createdAtMilliseconds
       : run.properties.timestampMax / max(1, options.timestampsPerMillisecond)
     let width = max(1, options.windowMilliseconds)
-    return time >= 0 ? time / width : (time - width + 1) / width
+    // A table may have the lowest timestamp, whose window would start below it.
+    return time >= 0 ? time / width : (max(time, .min + width) - width + 1) / width
   }
 }
