@@ -92,11 +92,15 @@ func areLibraries(_ names: [String], ending: String) -> Bool {
 func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
 
 /// - Parameter path: below `Sources`.
-func module(_ path: String, uses: [String] = [], library: String? = nil) -> Target {
+/// - Parameter embedsText: whether the `EmbedText` plugin compiles text files into the module.
+func module(_ path: String, uses: [String] = [], library: String? = nil, embedsText: Bool = false)
+  -> Target
+{
   .target(
     name: name(of: path), dependencies: uses.map { .byName(name: $0) }, path: "Sources/\(path)",
     swiftSettings: rules + (inlinedModules.contains(name(of: path)) ? [inlining] : []),
-    linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [])
+    linkerSettings: library.map { [.linkedLibrary($0, .when(platforms: [.linux]))] } ?? [],
+    plugins: embedsText ? ["EmbedText"] : [])
 }
 
 /// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
@@ -189,7 +193,8 @@ func targets(of family: Family) -> [Target] {
       default: family.uses
       }
     return module(
-      "Families/\(family.folder)/\(name)", uses: names[..<index] + engineLibraries + shared)
+      "Families/\(family.folder)/\(name)", uses: names[..<index] + engineLibraries + shared,
+      embedsText: name.hasSuffix("Engine"))
   }
 }
 
@@ -210,9 +215,7 @@ let lab: [Target] = [
 ]
 
 let interface: [Target] = [
-  .target(
-    name: "BundledLessons", path: "Sources/Interface/BundledLessons", swiftSettings: rules,
-    plugins: ["EmbedLessons"]),
+  module("Interface/BundledLessons", embedsText: true),
   module("Interface/ImportExport", uses: ["Compression", "DataFormats", "DateTime", "EngineAPI"]),
   module(
     "Interface/Lessons",
@@ -258,7 +261,7 @@ let platform: [Target] = [
 ]
 
 let plugins: [Target] = [
-  .plugin(name: "EmbedLessons", capability: .buildTool()),
+  .plugin(name: "EmbedText", capability: .buildTool()),
   .plugin(name: "ListFamilies", capability: .buildTool()),
 ]
 

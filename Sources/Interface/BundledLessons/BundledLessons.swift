@@ -1,9 +1,10 @@
 /// The repository's `Tutorials` folder and its glossary, compiled into the program.
-///
-/// The `EmbedLessons` build plugin generates `files`: the path and the text of each file.
 public enum BundledLessons {
   /// The folder that all paths begin with.
   public static let folder = "Tutorials"
+
+  /// The path and the text of each file, which the `EmbedText` build plugin generates.
+  public static var files: [(path: String, text: StaticString)] { EmbeddedText.files }
 
   /// The text of `docs/glossary.md`.
   public static var glossary: String {

@@ -1,0 +1,28 @@
+import Foundation
+import PackagePlugin
+
+/// Compiles text files into a module, as `EmbeddedText.files`: the lessons into `BundledLessons`,
+/// and its `Manual.md` into an engine.
+@main struct EmbedText: BuildToolPlugin {
+  func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
+    let root = context.package.directoryURL
+    let (folder, paths) =
+      target.name == "BundledLessons"
+      ? (root, try lessonPaths(in: root)) : (target.directoryURL, ["Manual.md"])
+    let script = root.appending(path: "Scripts/embed-text")
+    let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedText.swift")
+    return [
+      .buildCommand(
+        displayName: "Embedding text in \(target.name)", executable: script,
+        arguments: [folder.path, output.path] + paths,
+        inputFiles: [script] + paths.map { folder.appending(path: $0) }, outputFiles: [output])
+    ]
+  }
+
+  private func lessonPaths(in root: URL) throws -> [String] {
+    try FileManager.default.subpathsOfDirectory(atPath: root.path + "/Tutorials")
+      .filter { $0.hasSuffix(".md") || $0.hasPrefix("data/") }
+      .filter { !$0.hasPrefix(".") && !$0.contains("/.") }
+      .sorted().map { "Tutorials/\($0)" } + ["docs/glossary.md"]
+  }
+}

@@ -1,0 +1,6 @@
+import EngineAPI
+
+/// The help pages in `Manual.md`.
+enum DocumentManual {
+  static let manual = Manual(markdown: EmbeddedText.files)
+}
