@@ -38,11 +38,25 @@ struct Family {
   var export: String { folder + "Family" }
 }
 
+/// Slow compiler passes that unoptimized code does not need. The release build runs them, and so
+/// reports the data races that the second one looks for.
+let passesLeftToRelease = [
+  "mandatory-redundant-load-elimination", "send-non-sendable",
+  "preserve-always-emit-conformance-metadata",
+]
+
 let rules: [SwiftSetting] = [
   .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"), .treatAllWarnings(as: .error),
-  // Debug builds, in which all tests run, keep these checks (docs/internals/performance.md).
+  // The builds in which tests run keep these checks (docs/internals/performance.md).
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+  // These shorten the build (docs/internals/build.md).
+  .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
+  .unsafeFlags(
+    [
+      "-driver-batch-size-limit", "200", "-Xllvm",
+      "-sil-disable-pass=" + passesLeftToRelease.joined(separator: ","),
+    ], .when(configuration: .debug)),
 ]
 
 /// Modules that an engine calls for each value, and whose code a release build must therefore

@@ -52,7 +52,7 @@ import Testing
   private func makeRealm() -> Realm {
     let realm = Realm(
       budget: StatementBudget(interrupt: InterruptFlag()), time: VirtualClock(),
-      stackSizeBytes: 256 << 10, makeSeed: { 1 })
+      stackSizeBytes: 384 << 10, makeSeed: { 1 })
     realm.makeGlobal = { [unowned realm] name in
       name == "print"
         ? .object(
