@@ -1,4 +1,5 @@
 # Loupe: `make run` opens the workbench, `make test` runs every test. Both install what is missing.
+# `make test-long` runs the tests optimized, with SEEDS times as many random cases.
 # `make run FAMILIES=kv,sql` builds and runs only those families.
 
 SWIFT ?= swift
@@ -6,7 +7,7 @@ PREFIX ?= /usr/local
 SOURCES = Package.swift Plugins Sources Tests Benchmarks
 export SWIFT PREFIX DESTDIR
 
-.PHONY: run build test bench conformance pictures format lint install uninstall package clean
+.PHONY: run build test test-long bench conformance pictures format lint install uninstall package clean
 
 run:
 	@LOUPE_FAMILIES='$(FAMILIES)' Scripts/run $(ARGUMENTS)
@@ -15,7 +16,10 @@ build:
 	@Scripts/build release
 
 test:
-	@LOUPE_QUICK='$(QUICK)' Scripts/test '$(FILTER)'
+	@Scripts/test '$(FILTER)'
+
+test-long:
+	@SEEDS='$(or $(SEEDS),40)' Scripts/test --optimized '$(FILTER)'
 
 bench: build
 	@Benchmarks/run $(if $(PSQL),-- $(PSQL))

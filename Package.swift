@@ -66,13 +66,14 @@ let inlining = SwiftSetting.unsafeFlags(["-enable-cmo-everything"], .when(config
 
 /// Loading shared libraries takes half of the start-up time. So a release build is fully static
 /// where the system has the archives, and otherwise links only Swift's libraries statically.
-let linking: [LinkerSetting] = [
-  .unsafeFlags(
-    hasArchives
-      ? ["-static-executable", "-ltinfo", "-lbsd", "-lmd"]
-      : ["-static-stdlib", "-Xclang-linker", "-no-pie"],
-    .when(platforms: [.linux], configuration: .release))
-]
+let staticLinking = LinkerSetting.unsafeFlags(
+  hasArchives
+    ? ["-static-executable", "-ltinfo", "-lbsd", "-lmd"]
+    : ["-static-stdlib", "-Xclang-linker", "-no-pie"],
+  .when(platforms: [.linux], configuration: .release))
+
+/// `Scripts/test` sets the variable. Swift Testing has no static library.
+let linking = Context.environment["LOUPE_TESTS"] == nil ? [staticLinking] : []
 
 /// Whether all system libraries are available as static archives. On Debian they come with the
 /// packages that Scripts/needs installs.
@@ -296,7 +297,13 @@ let testTargets: [Target] = [
   .target(
     name: "TestKit", dependencies: ["Core", "EngineHost", "Rendering"], path: "Tests/TestKit",
     swiftSettings: rules),
-  .testTarget(name: "TidyTests", swiftSettings: rules),
+  .target(
+    name: "ServerKit", dependencies: ["RemoteClient", "Server", "Shell", "TestKit", "Topologies"],
+    path: "Tests/ServerKit", swiftSettings: rules),
+  // It scans every source file, which takes half a minute without optimization.
+  .testTarget(
+    name: "TidyTests",
+    swiftSettings: rules + [.unsafeFlags(["-O"])]),
   tests(of: "Base/EngineAPI"),
   tests(of: "Base/Core"),
   tests(of: "Libraries/Compression"),
@@ -318,13 +325,19 @@ let testTargets: [Target] = [
   tests(of: "Families/Search/SearchEngine"),
   tests(of: "Families/Stream/StreamEngine"),
   tests(of: "Families/Queue/QueueEngine"),
+  tests(of: "Families/SQL/SQLFamily", uses: ["ServerKit"]),
+  tests(of: "Families/Document/DocumentFamily", uses: ["ServerKit"]),
+  tests(of: "Families/KeyValue/KeyValueFamily", uses: ["ServerKit"]),
+  tests(of: "Families/WideColumn/WideColumnFamily", uses: ["ServerKit"]),
+  tests(of: "Families/Graph/GraphFamily", uses: ["ServerKit"]),
+  tests(of: "Families/Search/SearchFamily", uses: ["ServerKit"]),
+  tests(of: "Families/Stream/StreamFamily", uses: ["ServerKit"]),
+  tests(of: "Families/Queue/QueueFamily", uses: ["ServerKit"]),
   tests(of: "Runtime/EngineHost", uses: ["Storage"]),
-  tests(of: "Runtime/Server", uses: ["RemoteClient", "Shell"] + everyFamily),
+  tests(of: "Runtime/Server", uses: ["ServerKit"] + everyFamily),
   tests(of: "Lab/ChangeCapture", uses: ["Demos"] + everyFamily),
   tests(of: "Lab/Simulation", uses: ["SQLFamily"]),
-  tests(
-    of: "Lab/Topologies",
-    uses: everyFamily),
+  tests(of: "Lab/Topologies", uses: ["ServerKit"] + everyFamily),
   tests(of: "Lab/ConsistencyCheckers"),
   tests(of: "Lab/Demos", uses: everyFamily),
   tests(of: "Interface/ImportExport", uses: ["Shell"] + everyFamily),

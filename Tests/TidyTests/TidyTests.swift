@@ -104,6 +104,10 @@ import Testing
         modules.contains("\(file.group)/\(file.module)"), file, 1,
         "no module in Sources has this path: move the tests")
     }
+    let targets = Set(tree.swiftFiles.map(\.module))
+    for name in targets where name.hasSuffix("Family") && !targets.contains(name + "Tests") {
+      Issue.record("\(name) has no test target for its wire and cluster modules")
+    }
   }
 
   @Test func `banned words have a replacement`() {

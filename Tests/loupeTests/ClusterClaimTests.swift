@@ -20,7 +20,7 @@ import Topologies
     let property = try Self.property(name, topology, workload)
     Fuzzing.onLargeStack {
       forAll(
-        seeds: 0..<ClaimTests.seedCount / 5,
+        seeds: 2,
         generate: { random in
           (0..<1 + random.below(16)).map { _ -> ReplayProperty.Step in
             random.chance(1, in: 3)
@@ -40,7 +40,20 @@ import Topologies
       .statement(session: cluster, "\\advance 20s"), .statement(session: main, "XADD x * f v"),
     ]
     Fuzzing.onLargeStack {
-      forAll(seeds: 0..<1, generate: { _ in steps }, holds: { try property.complaint(about: $0) })
+      forAll(seeds: 1, generate: { _ in steps }, holds: { try property.complaint(about: $0) })
+    }
+  }
+
+  @Test func `without a primary, an explanation promises no later read`() throws {
+    let workload = try #require(Workload.all.first { $0.family == "kv" })
+    let property = try Self.property("kv", "replicas", workload)
+    let cluster = ClusterCommand.sessionName
+    let steps: [ReplayProperty.Step] = [
+      .statement(session: HostedSession.mainName, "ZUNIONSTORE z1 2 z0 z1"),
+      .statement(session: cluster, "\\stop n1"), .statement(session: cluster, "\\stop n2"),
+    ]
+    Fuzzing.onLargeStack {
+      forAll(seeds: 1, generate: { _ in steps }, holds: { try property.complaint(about: $0) })
     }
   }
 

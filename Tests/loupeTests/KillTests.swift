@@ -3,24 +3,15 @@ import Foundation
 import TestKit
 import Testing
 
-/// The program killed in the middle of its work. `KILLS=1000` makes the runs as long, `KILL_SEED=7`
-/// another one, `LOUPE=.build/release/loupe` takes another program.
+/// Kills the program in the middle of its work.
 @Suite struct KillTests {
-  private static let environment = ProcessInfo.processInfo.environment
-
-  private static var program: URL {
-    environment["LOUPE"].map { URL(filePath: $0) }
-      ?? URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent().appending(
-        path: "loupe")
-  }
-
-  @Test(arguments: Workload.tested)
+  @Test(arguments: Workload.names)
   func `what was answered survives a kill`(name: String) throws {
-    try kill(try #require(Workload.all.first { $0.family == name }), as: name, count: 8)
+    try kill(try #require(Workload.all.first { $0.family == name }), as: name, count: 2)
   }
 
   /// stream has a test of its own, because this workload writes to several brokers at once.
-  @Test(arguments: Workload.tested.filter { $0 != "stream" })
+  @Test(arguments: Workload.names.filter { $0 != "stream" })
   func `a replicated cluster keeps acknowledged writes through a kill`(name: String) throws {
     var workload = try #require(Workload.all.first { $0.family == name })
     let kind = ["kv", "cql"].contains(name) ? "replicas async" : "raft"
@@ -30,7 +21,7 @@ import Testing
       guard random.chance(1, in: 20) else { return statement(&random) }
       return random.chance(1, in: 2) ? "\\join" : "\\leave n\(1 + random.below(5))"
     }
-    try kill(workload, as: "\(name)-replicated", count: 3)
+    try kill(workload, as: "\(name)-replicated", count: 1)
   }
 
   @Test func `a Kafka cluster keeps acknowledged records through a kill`() throws {
@@ -38,7 +29,7 @@ import Testing
       family: "stream", setup: ["\\topology stream cluster", "topic create t partitions=1"],
       questions: ["consume t from=beginning"], chance: { _ in "topic describe t" },
       statement: { "produce t timestamp=1000 v\($0.below(1000))" })
-    try kill(workload, as: "stream-cluster", count: 3)
+    try kill(workload, as: "stream-cluster", count: 1)
   }
 
   @Test(arguments: Workload.sharded.map(\.family))
@@ -52,15 +43,15 @@ import Testing
       let move = Gen.oneOf(&random, ["join", "split n1", "merge n1 \(node)", "leave \(node)"])
       return "\\\(move)\n\\advance 60s"
     }
-    try kill(workload, as: "\(name)-sharded", count: 4)
+    try kill(workload, as: "\(name)-sharded", count: 1)
   }
 
   private func kill(_ workload: Workload, as name: String, count: Int) throws {
-    let seed = Self.environment["KILL_SEED"].flatMap(UInt64.init) ?? 1
+    let seed = Effort.seeds(1, from: 1).lowerBound
     let folder = FileManager.default.temporaryDirectory
       .appending(path: "loupe-kill-\(name)-\(ProcessInfo.processInfo.processIdentifier)")
-    let report = try KillLoop(Self.program, workload, folder: folder)
-      .run(killCount: Self.environment["KILLS"].flatMap(Int.init) ?? count, seed: seed)
+    let report = try KillLoop(ProgramTests.program, workload, folder: folder)
+      .run(killCount: Effort.times(count), seed: seed)
     print(
       "kills: \(name): \(report.killCount), \(report.acknowledgedCount) statements acknowledged")
     if let complaint = report.complaint { Issue.record(Comment(rawValue: complaint)) }

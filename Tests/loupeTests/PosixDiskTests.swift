@@ -66,7 +66,7 @@ import Testing
   }
 
   @Test func `a folder does what the disk in memory does`() {
-    forAll(seeds: 0..<40, generate: Self.operations) { operations in
+    forAll(seeds: 8, generate: Self.operations) { operations in
       let path = Self.newPath()
       defer { try? FileManager.default.removeItem(atPath: path) }
       let real = try PosixDisk(path: path)

@@ -49,7 +49,9 @@ import Testing
     Case(arguments: ["bench"], status: 2, errors: "loupe bench is not supported yet"),
     Case(arguments: ["demo"], status: 0, output: "cap "),
     Case(arguments: ["demo", "capp"], status: 2, errors: "Did you mean `cap`?"),
-    Case(arguments: ["demo", "all", "--check"], status: 0, output: "─ demo ─ cap "),
+    Case(
+      arguments: ["demo", Effort.size(short: "cap", long: "all"), "--check"], status: 0,
+      output: "─ demo ─ cap "),
     Case(
       arguments: ["learn", "knitting"], status: 3, errors: "there is no lesson or topic 'knitting'"),
     Case(

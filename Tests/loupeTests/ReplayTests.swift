@@ -1,6 +1,5 @@
 import DocumentFamily
 import EngineAPI
-import Foundation
 import GraphFamily
 import KeyValueFamily
 import QueueFamily
@@ -11,24 +10,21 @@ import TestKit
 import Testing
 import WideColumnFamily
 
-/// Time travel over the real families. `REPLAY_SEEDS=1000` makes the runs as many.
+/// Time travel over the real families.
 @Suite struct ReplayTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["REPLAY_SEEDS"].flatMap(UInt64.init) ?? 25
-
   static let families = [
     keyValueFamily, wideColumnFamily, sqlFamily, documentFamily, graphFamily, searchFamily,
     streamFamily, queueFamily,
   ]
 
-  @Test(arguments: Workload.tested)
+  @Test(arguments: Workload.names)
   func `the same statements over the same image give the same state`(name: String) throws {
     let family = try #require(Self.families.first { $0.name == name })
     let workload = try #require(Workload.all.first { $0.family == name })
     let property = ReplayProperty(family, workload)
     Fuzzing.onLargeStack {
       forAll(
-        seeds: 0..<Self.seedCount, generate: { property.steps(&$0, countMax: 60) },
+        seeds: 4, generate: { property.steps(&$0, countMax: 60) },
         holds: { try property.complaint(about: $0) })
     }
   }

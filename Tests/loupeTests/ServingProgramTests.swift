@@ -25,14 +25,14 @@ import Testing
     Case(
       rule: "a statement that runs is stopped from another connection",
       script: """
-        $LOUPE $DATABASE_URL --timeout 3 -c 'DO $$ BEGIN LOOP END LOOP; END $$' 2>&1 | head -1
+        $LOUPE $DATABASE_URL --timeout 2 -c 'DO $$ BEGIN LOOP END LOOP; END $$' 2>&1 | head -1
         $LOUPE $DATABASE_URL -c 'SELECT 1 AS next'
         """, output: "ERROR 57014: canceling statement due to user request\nnext\n1\n"),
     Case(
       rule: "a script continues when its client has gone, and can be killed",
       script: """
         $LOUPE $REDIS_URL -c 'CONFIG SET busy-reply-threshold 100'
-        $LOUPE $REDIS_URL --timeout 3 -c 'EVAL "while true do end" 0' 2>/dev/null
+        $LOUPE $REDIS_URL --timeout 2 -c 'EVAL "while true do end" 0' 2>/dev/null
         $LOUPE $REDIS_URL -c 'SCRIPT KILL'
         $LOUPE $REDIS_URL -c PING
         """, output: "OK\nOK\nPONG\n"),

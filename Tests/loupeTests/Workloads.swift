@@ -8,10 +8,7 @@ extension Workload {
     keyValue, wideColumn, relational, document, graph, search, stream, broker,
   ]
 
-  /// The families to test: all, or the one that `FAMILY=kv` names.
-  static let tested = all.map(\.family).filter { name in
-    ProcessInfo.processInfo.environment["FAMILY"].map { $0 == name } ?? true
-  }
+  static let names = all.map(\.family)
 
   static let keyValue = Workload(
     family: "kv",

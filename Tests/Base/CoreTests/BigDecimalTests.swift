@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test func `integers reckon as the machine does`() {
-    forAll(seeds: 0..<3_000) { random in
+    forAll(seeds: 3_000) { random in
       let a = Int64(bitPattern: random.next()) >> Int64(random.below(64))
       let b = Int64(bitPattern: random.next()) >> Int64(random.below(64))
       let (x, y) = (BigDecimal(a), BigDecimal(b))
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test func `sums, products and quotients can be taken back`() {
-    forAll(seeds: 0..<2_000) { random in
+    forAll(seeds: 500) { random in
       let (a, b) = (number(&random), number(&random))
       let results = [a + b, a - b, a * b]
       guard results.allSatisfy(isNormal), BigDecimal.compare(a + b - b, a) == 0 else {
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test func `texts and bytes read back`() {
-    forAll(seeds: 0..<1_000) { random in
+    forAll(seeds: 1_000) { random in
       let value = number(&random)
       let whole = value.truncated(toScale: 0)
       let short = BigDecimal(value.text)

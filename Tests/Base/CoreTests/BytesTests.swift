@@ -12,7 +12,7 @@ import Testing
   }
 
   @Test func `a writer gives what appending one by one does, on the stack and beyond it`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       let number = Gen.signed(&random)
       let bytes = [UInt8](repeating: 7, count: random.below(1200))
       var (written, appended): ([UInt8], [UInt8]) = ([1], [1])
@@ -57,7 +57,7 @@ import Testing
       Varint.append(signed: value, to: &output)
       checkEqual(output, [first], "zigzag of \(value)")
     }
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 500) { random in
       let (unsigned, signed) = (Gen.unsigned(&random), Gen.signed(&random))
       var output: [UInt8] = []
       Varint.append(unsigned, to: &output)
@@ -91,7 +91,7 @@ import Testing
   }
 
   @Test func `encoded bytes have the order of the values`() {
-    forAll(seeds: 0..<2_000) { random in
+    forAll(seeds: 2_000) { random in
       let unsigned = (Gen.unsigned(&random), Gen.unsigned(&random))
       let signed = (Gen.signed(&random), Gen.signed(&random))
       let doubles = (Gen.double(&random), Gen.double(&random))
@@ -115,7 +115,7 @@ import Testing
   }
 
   @Test func `encoded values read back`() {
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 500) { random in
       let unsigned = Gen.unsigned(&random)
       let signed = Gen.signed(&random)
       let double = Gen.double(&random)
@@ -151,7 +151,7 @@ import Testing
     for (bytes, checksum) in table {
       checkEqual(CRC32C.checksum(bytes), checksum, "checksum of \(bytes.count) bytes")
     }
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       let bytes = Gen.bytes(&random, countMax: 100)
       let cut = random.below(bytes.count + 1)
       let head = CRC32C.checksum(Array(bytes[..<cut]))

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct CRC32CTests {
   @Test func `the processor's checksum is that of the tables, in one piece or in two`() {
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 500) { random in
       let bytes = (0..<random.below(3_000)).map { _ in UInt8(truncatingIfNeeded: random.next()) }
       let initial = UInt32(truncatingIfNeeded: random.next())
       let cut = random.below(bytes.count + 1)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct JSONTests {
   @Test func `a value that is written reads back`() {
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 500) { random in
       let value = json(&random, depth: 4)
       for spaced in [false, true] {
         let text = value.serialized(spaced: spaced)
@@ -58,7 +58,7 @@ import Testing
       "{", "}", "[", "]", "\"", "\\", "\\u", ":", ",", "1", "-", ".", "e", "null",
     ]
     .map { Array($0.utf8) }
-    forAll(seeds: 0..<3_000) { random in
+    forAll(seeds: 3_000) { random in
       let bytes = Gen.array(&random, countMax: 24) { random in
         random.chance(1, in: 4) ? [UInt8(random.below(256))] : Gen.oneOf(&random, pieces)
       }.flatMap { $0 }

@@ -84,7 +84,7 @@ private struct Model {
 @Suite struct MemoryDiskTests {
   @Test func `after a crash a disk holds what was synced, under the names that were`() {
     forAll(
-      seeds: 0..<800, generate: { Gen.array(&$0, countMax: 25) { Operation.random(&$0) } },
+      seeds: 800, generate: { Gen.array(&$0, countMax: 25) { Operation.random(&$0) } },
       holds: { operations in
         let disk = MemoryDisk()
         var model = Model()
@@ -100,7 +100,7 @@ private struct Model {
   }
 
   @Test func `a torn crash leaves synced bytes, written bytes and gaps, and nothing else`() {
-    forAll(seeds: 0..<800) { random in
+    forAll(seeds: 800) { random in
       let disk = MemoryDisk()
       let base = Gen.array(&random, countMax: 10) { UInt8(1 + $0.below(99)) }
       let file = try disk.open("a", create: true)

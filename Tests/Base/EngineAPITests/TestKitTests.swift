@@ -60,9 +60,9 @@ import Testing
     checkEqual(shortest, [17, 150], "the shortest list")
     checkEqual(shrinking([1]) { _ in true }, [], "a list that need not be")
     withKnownIssue {
-      forAll(seeds: 0..<3, generate: { _ in [1, 2, 3] }, holds: { $0.contains(2) ? "two" : nil })
+      forAll(seeds: 3, generate: { _ in [1, 2, 3] }, holds: { $0.contains(2) ? "two" : nil })
     }
-    withKnownIssue { forAll(seeds: 0..<3) { $0.below(3) == 5 ? nil : "never five" } }
+    withKnownIssue { forAll(seeds: 3) { $0.below(3) == 5 ? nil : "never five" } }
   }
 
   @Test func `a faulty disk goes wrong where it is told to, and only there`() throws {

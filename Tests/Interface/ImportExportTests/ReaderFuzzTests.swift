@@ -19,7 +19,7 @@ import Testing
   private static let marks = Array("\"\",;|\t\n\r\\{}[]:0123456789.,-+eE /'tfTN\u{0}\u{FF}é".utf8)
 
   @Test func `any bytes are a table, or refused, and never both`() {
-    Fuzzing.run("files read", quickCount: 60) { random, count in
+    Fuzzing.run("files read", seeds: 12) { random, count in
       for _ in 0..<40 {
         var bytes = Array(Self.samples[random.below(Self.samples.count)].utf8)
         for _ in 0...random.below(6) where !bytes.isEmpty {
@@ -53,7 +53,7 @@ import Testing
       "00123", "12", "1.5", "1,5", "a", "é", "\"", ",", ";", "\n", "\r", " ", "NULL", "\\N", "true",
       "2024-01-02", "31.12.2024", "{", "[1]", "=1+1", "\\", "\\\\", "\t", "'", "e",
     ]
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 100) { random in
       let width = 1 + random.below(4)
       let names = (0..<width).map { "column \($0)" }
       let separator = [",", ";", "\t", "|"][random.below(4)].utf8.first ?? 44

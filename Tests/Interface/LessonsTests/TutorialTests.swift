@@ -1,10 +1,11 @@
 import EngineAPI
 import Shell
+import TestKit
 import Testing
 
 @testable import Lessons
 
-/// Every lesson of the repository says what happens.
+/// Plays every lesson. A long run, like `loupe test Tutorials`, tries all variants and answers.
 @Suite struct TutorialTests {
   static let course = Course(in: "\(Classroom.root)/Tutorials", from: Classroom())
 
@@ -25,6 +26,7 @@ import Testing
     let (output, errors) = (TextBuffer(), TextBuffer())
     var options = LessonRunner.Options()
     options.isStrict = true
+    options.isBrief = !Effort.isLong
     let status = LessonRunner(with: Classroom().recipe, output: output, errors: errors)
       .test([path], options)
     #expect(status == .ok, "\(output.text)\(errors.text)")

@@ -24,7 +24,7 @@ import Testing
 
   @Test func `the changes between frames bring a terminal to each frame`() {
     let texts = ["", "abc", "漢字", "a漢", "\u{1B}[2J", "e\u{301}", "──●"]
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       var terminal = VirtualScreen(columns: 13, rows: 3)
       terminal.feed(Array("\u{1B}[?7l".utf8))
       var shown: Canvas?

@@ -84,7 +84,7 @@ private let cases: [ErrorCase] = [
   }
 
   @Test func `carets stand under the span, wherever it is`() {
-    forAll(seeds: 0..<1_000) { random in
+    forAll(seeds: 1_000) { random in
       let characters = Gen.array(&random, countMax: 40) { random in
         Gen.oneOf(&random, ["a", "b", " ", "\n", "\t", "漢", "é", "👩‍💻"])
       }

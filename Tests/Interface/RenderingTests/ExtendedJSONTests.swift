@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct ExtendedJSONTests {
   @Test func `a value comes back from canonical JSON with its type`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       let value = Self.value(&random, depth: 3)
       let text = ExtendedJSON.canonical(value).serialized()
       let back = ExtendedJSON.value(of: try JSON(parsing: text))
@@ -22,7 +22,10 @@ import Testing
     case 1: return .boolean(random.below(2) == 0)
     case 2: return .int32(Int32(truncatingIfNeeded: random.next()))
     case 3: return .int64(Int64(truncatingIfNeeded: random.next()))
-    case 4: return .double(Double(bitPattern: random.next()))
+    case 4:
+      // JSON has one NaN, without a sign or a payload.
+      let number = Double(bitPattern: random.next())
+      return .double(number.isNaN ? .nan : number)
     case 5: return .double(Double(random.below(100)))
     case 6: return .decimal("1.50")
     case 7: return .text(Gen.oneOf(&random, ["", "a", "$numberInt", "\u{0}\"é"]))

@@ -155,7 +155,7 @@ private let figures: [(Figure, String)] = [
   }
 
   @Test func `no line is wider than the width, whatever is drawn`() {
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 500) { random in
       let figure = figure(&random, depth: 3)
       let width = 20 + random.below(100)
       let renderer = Renderer(Presentation(width: width, usesASCII: random.chance(1, in: 3)))
@@ -167,7 +167,7 @@ private let figures: [(Figure, String)] = [
   }
 
   @Test func `a window's whole width is used, and wrapping loses no text`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       let words = Gen.array(&random, countMax: 12) {
         String(repeating: "x", count: 1 + $0.below(12))
       }

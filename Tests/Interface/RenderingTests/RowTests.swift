@@ -235,7 +235,7 @@ private let formats: [(OutputFormat, String)] = [
   }
 
   @Test func `every line of a table is equally wide, and no wider than the terminal`() {
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 150) { random in
       let count = 1 + random.below(7)
       let columns = (0..<count).map { _ in
         Column(

@@ -38,7 +38,7 @@ import Testing
     }
     check(TextWidth.fitting("abcd", columns: 3, ellipsis: "~"), is: "ab~")
     check(TextWidth.padded("漢", toColumns: 4, alignsRight: true), is: "  漢")
-    forAll(seeds: 0..<1_000) { random in
+    forAll(seeds: 1_000) { random in
       let text = Gen.text(&random, countMax: 20)
       let columns = random.below(25)
       let fitted = TextWidth.fitting(text, columns: columns)

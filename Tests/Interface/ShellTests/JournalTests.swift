@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test func `going back shows again what was there`() {
-    forAll(seeds: 0..<30, generate: Self.operations) { operations in
+    forAll(seeds: 10, generate: Self.operations) { operations in
       let stage = Stage(seed: 7)
       // A place to go back to for each step: what could be seen after it.
       var seen: [String] = []

@@ -1,6 +1,5 @@
 import EngineAPI
 import EngineHost
-import Foundation
 import Rendering
 import TestKit
 import Testing
@@ -43,8 +42,7 @@ import Testing
     func flush() {}
   }
 
-  /// A million lines where time is no matter (`SLOW=1`), else as many as are quick.
-  static let lineCount = ProcessInfo.processInfo.environment["SLOW"] == nil ? 150_000 : 1_000_000
+  static let lineCount = Effort.size(short: 20_000, long: 1_000_000)
 
   @Test func `a session file may have any length`() {
     let stage = Stage()

@@ -77,8 +77,9 @@ import Testing
       let timeline = stage.console.timeline
       switch operation {
       case .back, .forward:
-        guard look() == seen[position] else {
-          return "after \(operation): \(look())\nbut there was: \(seen[position])"
+        let found = look()
+        guard found == seen[position] else {
+          return "after \(operation): \(found)\nbut there was: \(seen[position])"
         }
       case .line, .play:
         // A statement that changes nothing keeps the future. Going forward must drop it again.
@@ -99,14 +100,14 @@ import Testing
   }
 
   @Test func `back and forward restore every view exactly`() {
-    forAll(seeds: 0..<40, generate: { Self.operations(&$0, hasCluster: false) }) {
+    forAll(seeds: 10, generate: { Self.operations(&$0, hasCluster: false) }) {
       Self.check($0, topology: nil)
     }
   }
 
   @Test(arguments: ["raft", "replicas async"])
   func `back and forward restore a cluster with faults exactly`(topology: String) {
-    forAll(seeds: 0..<6, generate: { Self.operations(&$0, hasCluster: true) }) {
+    forAll(seeds: 1, generate: { Self.operations(&$0, hasCluster: true) }) {
       Self.check($0, topology: topology)
     }
   }

@@ -1,6 +1,5 @@
 import DocumentFamily
 import EngineAPI
-import Foundation
 import KeyValueFamily
 import SQLFamily
 import SearchFamily
@@ -129,11 +128,10 @@ import WideColumnFamily
     #expect(try contents(databases).values.allSatisfy { $0 == ["1.0 new 2.0"] })
   }
 
-  /// The power fails before a statement, whichever it is. `FLOW_CUTS=1` tries them all.
+  /// The power fails before a statement, whichever it is. A long run tries them all.
   @Test(arguments: captures)
   func `no power cut loses a change`(capture: ChangeFlow.Capture) throws {
-    let step = ProcessInfo.processInfo.environment["FLOW_CUTS"] == nil ? 11 : 1
-    var repeatedCount = 0
+    let step = Effort.size(short: 43, long: 1)
     var cut = 3
     var isOver = false
     while !isOver {
@@ -162,21 +160,15 @@ import WideColumnFamily
       for (family, rows) in found.sorted(by: { $0.key < $1.key }) {
         #expect(rows == found["sql"], "\(family) after a power cut before statement \(cut)")
       }
-      let rows = try databases.rows("consume users partition=0 from=beginning", in: "stream")
-      let told = rows.map { row in
-        let change = try? JSON(parsing: row[4] ?? "")
-        return
-          "\(change?["operation"] ?? .null) \(change?["key"] ?? .null) \(change?["row"] ?? .null)"
-      }
-      repeatedCount += told.count - Set(told).count
+      #expect(found.count == 5 && found["sql"]?.count == 2)
       cut += step
     }
-    print("flow by \(capture): \(repeatedCount) changes came twice, none was lost")
+    #expect(cut > 3 + step, "the power never failed")
   }
 
   /// More rows than are read at once, and a key of two columns.
   @Test func `rows that were there are read to the end, whatever comes in between`() throws {
-    for cut in stride(from: 8, to: 900, by: 149) {
+    for cut in Effort.sample(stride(from: 8, to: 900, by: 149), oneIn: 2) {
       let databases = try prepared(UInt64(cut))
       _ = try databases.run(
         "CREATE TABLE app (a int, b text, v int, PRIMARY KEY (a, b))", in: "sql")
@@ -289,11 +281,8 @@ import WideColumnFamily
       rows.map { $0.map { $0 ?? "" } }.sorted { $0[0] < $1[0] } == [
         ["1", #"{"_id":1,"name":"Rex","age":5}"#], ["3", #"{"_id":3}"#],
       ])
-    #expect(try databases.rows("EXISTS pets:b", in: "kv").isEmpty)
-    guard case .reply(let reply) = try databases.run("EXISTS pets:1 pets:b pets:3", in: "kv") else {
-      return
-    }
-    #expect(reply == .integer(2))
+    #expect(try databases.run("EXISTS pets:b", in: "kv").isInteger(0))
+    #expect(try databases.run("EXISTS pets:1 pets:3", in: "kv").isInteger(2))
   }
 
   @Test func `a role that may change a table need not know of the flow`() throws {
@@ -315,8 +304,7 @@ import WideColumnFamily
     flow.advance(databases)
     _ = try databases.run("db.pets.drop(); db.pets.insertOne({_id: 2})", in: "doc")
     flow.advance(databases)
-    guard case .reply(let reply) = try databases.run("EXISTS pets:2", in: "kv") else { return }
-    #expect(reply == .integer(1))
+    #expect(try databases.run("EXISTS pets:2", in: "kv").isInteger(1))
   }
 
   @Test func `what can't flow is refused with a way out`() throws {
@@ -335,6 +323,10 @@ import WideColumnFamily
 }
 
 extension Outcome {
+  fileprivate func isInteger(_ number: Int64) -> Bool {
+    if case .reply(.integer(number)) = self { true } else { false }
+  }
+
   fileprivate func isBulk(_ text: String) -> Bool {
     if case .reply(.bulk(let bytes)) = self { Array(text.utf8) == bytes } else { false }
   }

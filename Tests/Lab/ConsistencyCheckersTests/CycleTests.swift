@@ -44,7 +44,7 @@ import Testing
   /// Transactions that really ran one after the other, and such whose answers were changed.
   @Test func `what is serializable has no cycle, and a cycle is not serializable`() throws {
     var cycleCount = 0
-    for seed in 0..<1000 as Range<UInt64> {
+    for seed in Effort.seeds(1000) {
       var random = SeededRandom(seed: seed)
       var lists: [[Int]] = [[], []]
       var next = 0

@@ -6,10 +6,12 @@ import Testing
 
 /// Elle's own cases, which lie beside the project and are not part of it.
 @Suite struct ElleCaseTests {
-  private static let folder =
-    ProcessInfo.processInfo.environment["CONFORMANCE_CASES"]
-    ?? URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../../../shared/conformance/cases/distributed").standardizedFileURL.path()
+  private static let folder: String = {
+    let package = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..")
+    let given = ProcessInfo.processInfo.environment["CONFORMANCE"]
+    let root = given ?? package.appending(path: "../shared/conformance").standardizedFileURL.path
+    return root + "/cases/distributed"
+  }()
   private static let path = "\(folder)/elle/list-append-cases.json"
 
   static var areThere: Bool { FileManager.default.fileExists(atPath: path) }

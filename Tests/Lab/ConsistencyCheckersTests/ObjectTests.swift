@@ -70,7 +70,7 @@ import Testing
 
   @Test func `a verdict is that of trying every order`() {
     var counts = [true: 0, false: 0]
-    for seed in 0..<3000 as Range<UInt64> {
+    for seed in Effort.seeds(3000) {
       var random = SeededRandom(seed: seed)
       let isTrue = random.below(4) == 0
       let history = Self.history(&random, isTrue: isTrue)

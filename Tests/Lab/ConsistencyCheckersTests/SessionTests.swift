@@ -52,7 +52,7 @@ import Testing
 
   @Test func `who keeps one order for all keeps causes in order, too`() throws {
     var counts = [true: 0, false: 0]
-    for seed in 0..<2000 as Range<UInt64> {
+    for seed in Effort.seeds(2000) {
       var random = SeededRandom(seed: seed)
       var operations: [Operation] = []
       for number in 0..<(3 + random.below(6)) {

@@ -62,7 +62,7 @@ import Testing
   /// Transactions that really run one after the other, with answers that are changed in some.
   @Test func `a verdict is that of trying every order`() throws {
     var counts = [true: 0, false: 0]
-    for seed in 0..<1000 as Range<UInt64> {
+    for seed in Effort.seeds(1000) {
       var random = SeededRandom(seed: seed)
       var lists: [[Int]] = [[], []]
       var next = 0

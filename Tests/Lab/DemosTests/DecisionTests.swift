@@ -6,6 +6,7 @@ import QueueFamily
 import SQLFamily
 import SearchFamily
 import StreamFamily
+import TestKit
 import Testing
 import WideColumnFamily
 
@@ -17,23 +18,40 @@ import WideColumnFamily
     queueFamily, searchFamily,
   ]
 
-  private static func recommendation(_ words: [String]) throws -> String? {
-    try Decision(words, families: families).recommended?.family
+  /// A decision measures every candidate, so a short run makes only a sample of the decisions.
+  private static let measuredLines = Effort.sample(
+    matrix.map(\.1) + requirements.map(\.0), oneIn: 8)
+
+  /// Checks the ranking by documented properties, and for `measuredLines` the whole decision.
+  private func check(_ line: String, recommends family: String) throws {
+    let words = line.split(separator: " ").map(String.init)
+    let workload = try #require(Workload.all.first { $0.name == words[0] })
+    let needs = try Decision.Needs(words.dropFirst(), for: workload)
+    let ranked = Candidate.Fit.allCases.flatMap { fit in
+      workload.candidates.filter {
+        fit == ($0.handicap(isSpread: needs.isSpread) == nil ? $0.fit : .poor)
+      }
+    }
+    #expect(ranked.first { needs.objection(to: $0) == nil }?.family == family)
+    guard Self.measuredLines.contains(line) else { return }
+    #expect(try Decision(words, families: Self.families).recommended?.family == family)
   }
 
   /// The usual decision matrix, one row for each use case.
-  @Test(arguments: [
+  private static let matrix = [
     ("transactional data", "orders", "sql"), ("flexible schema", "catalog", "doc"),
     ("high throughput, simple queries", "counters", "kv"),
     ("time series", "readings machines=many", "cql"), ("relationships", "friends", "cypher"),
     ("full-text search", "texts", "search"), ("event streaming", "events", "stream"),
     ("message queue", "jobs", "queue"), ("caching and sessions", "sessions", "kv"),
-  ])
+  ]
+
+  @Test(arguments: matrix)
   func `advice and the guide follow the decision matrix`(use: String, line: String, family: String)
     throws
   {
     let words = line.split(separator: " ").map(String.init)
-    #expect(try Self.recommendation(words) == family, "\(use)")
+    try check(line, recommends: family)
     #expect(Guide.uses.first { $0.decision == words }?.family == family, "\(use)")
   }
 
@@ -46,7 +64,7 @@ import WideColumnFamily
     #expect(Intention.named(query)?.ways.first?.family == use.family)
   }
 
-  @Test(arguments: [
+  private static let requirements = [
     ("links", "sql"), ("links machines=many", "cql"), ("links machines=many queries=adhoc", "doc"),
     ("readings", "sql"), ("readings machines=many loss=none", "cql"),
     ("events machines=many", "stream"), ("events queries=adhoc", "sql"),
@@ -54,12 +72,14 @@ import WideColumnFamily
     ("counters loss=none", "kv"), ("texts machines=many reads=latest", "search"),
     ("jobs machines=many", "queue"), ("readings machines=many queries=adhoc", "doc"),
     ("friends machines=many", "sql"), ("orders machines=many", "sql"),
-  ])
+  ]
+
+  @Test(arguments: requirements)
   func `requirements change the advice`(line: String, family: String) throws {
-    #expect(try Self.recommendation(line.split(separator: " ").map(String.init)) == family)
+    try check(line, recommends: family)
   }
 
-  @Test(arguments: Decision.workloads.map(\.name))
+  @Test(arguments: Effort.sample(Decision.workloads.map(\.name), oneIn: 5))
   func `every family does all of a workload, and the first to be named fits`(name: String) throws {
     let memo = try Decision([name, "loss=none"], families: Self.families)
     #expect(memo.sides.count >= 3)
@@ -78,18 +98,21 @@ import WideColumnFamily
   }
 
   @Test func `what is asked makes words that are understood`() throws {
+    // Without families, a decision reads its words and measures nothing.
+    let families = Effort.size(short: [], long: Self.families)
     for question in DecisionQuestion.all {
       #expect(question.choices.contains { $0.word == question.usual })
       guard !question.name.isEmpty else { continue }
       for choice in question.choices {
         let words = ["friends", question.word(for: choice.word)]
-        #expect(throws: Never.self) { try Decision(words, families: Self.families) }
+        #expect(throws: Never.self) { try Decision(words, families: families) }
       }
     }
   }
 
   @Test func `a memo says the same whenever it is made`() throws {
-    for words in [["links"], ["links", "loss=none"], ["readings", "loss=none", "machines=many"]] {
+    let lines = [["links"], ["links", "loss=none"], ["readings", "loss=none", "machines=many"]]
+    for words in Effort.sample(lines, oneIn: 3) {
       let memo = try Decision(words, families: Self.families)
       #expect(try Decision(words, families: Self.families) == memo)
       #expect(memo.sides.count == (words[0] == "links" ? 4 : 5))

@@ -1,7 +1,6 @@
 import ChangeCapture
 import DocumentFamily
 import EngineAPI
-import Foundation
 import GraphFamily
 import KeyValueFamily
 import QueueFamily
@@ -9,6 +8,7 @@ import SQLFamily
 import SearchFamily
 import Simulation
 import StreamFamily
+import TestKit
 import Testing
 import WideColumnFamily
 
@@ -27,10 +27,12 @@ import WideColumnFamily
     #expect(report.isAsExpected, "\(report)")
   }
 
-  @Test(arguments: [
+  private static let variants = [
     "cache clients=1", "delivery loss=0 ack_loss=50", "outbox crashes=0 races=0",
     "shadow nicknames=0", "pool rate=20 time=50ms",
-  ])
+  ]
+
+  @Test(arguments: Effort.sample(variants, oneIn: 3))
   func `expectations follow from the parameters`(line: String) throws {
     let words = line.split(separator: " ").map(String.init)
     let report = try Demonstration.named(words[0], among: Demonstration.all)
@@ -64,10 +66,8 @@ import WideColumnFamily
     #expect(answeredCount == 2)
   }
 
-  /// `OUTBOX_SEEDS=1000` tries as many schedules.
   @Test func `two writes differ as often as something comes between, an outbox never`() throws {
-    let count = ProcessInfo.processInfo.environment["OUTBOX_SEEDS"].flatMap { UInt64($0) } ?? 6
-    for seed in 0..<count {
+    for seed in Effort.seeds(1) {
       let experiment = OutboxExperiment(
         Demonstration.Settings(seed: seed, isQuick: true, families: Self.families))
       let twice = try experiment.writeTwice(seed: seed)

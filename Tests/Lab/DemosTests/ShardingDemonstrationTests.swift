@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLFamily
+import TestKit
 import Testing
 
 @testable import Demos
@@ -15,20 +16,25 @@ import Testing
   }
 
   @Test func `every verdict of shardkey can fail`() throws {
-    let swapped = try ShardKeyExperiment(settings: Self.settings) {
-      $0.key = $0.key == "train" ? "customer" : "train"
-    }.report()
-    #expect(
-      failures(swapped) == [
-        "by train: shards per train query", "by customer: shards per train query",
-        "by day: no shard is hot", "by train: the seat is sold once",
-        "by customer: the seat is sold once",
-      ])
-    let hot = try ShardKeyExperiment(settings: Self.settings) {
-      if $0.key == "train" { ($0.key, $0.requestsUniqueIndex) = ("day", false) }
-    }.report()
-    #expect(failures(hot) == ["by train: no shard is hot", "by train: the seat is sold once"])
-    #expect(failures(swapped).union(failures(hot)).count == hot.verdicts.count)
+    let defects: [(@Sendable (inout TicketOffice.Options) -> Void, Set<String>)] = [
+      (
+        { $0.key = $0.key == "train" ? "customer" : "train" },
+        [
+          "by train: shards per train query", "by customer: shards per train query",
+          "by day: no shard is hot", "by train: the seat is sold once",
+          "by customer: the seat is sold once",
+        ]
+      ),
+      (
+        { if $0.key == "train" { ($0.key, $0.requestsUniqueIndex) = ("day", false) } },
+        ["by train: no shard is hot", "by train: the seat is sold once"]
+      ),
+    ]
+    for (defect, expected) in Effort.sample(defects, oneIn: 2) {
+      let report = try ShardKeyExperiment(settings: Self.settings, adjust: defect).report()
+      #expect(failures(report) == expected)
+      #expect(report.verdicts.count == Set(defects.flatMap(\.1)).count)
+    }
   }
 
   @Test func `every verdict of index can fail`() throws {
@@ -49,7 +55,7 @@ import Testing
         ["global: email addresses are unique", "global: lookups find every user"]
       ),
     ]
-    for (defect, expected) in defects {
+    for (defect, expected) in Effort.sample(defects, oneIn: 3) {
       let report = try IndexExperiment(settings: Self.settings, adjust: defect).report()
       #expect(failures(report).isSuperset(of: expected), "\(report.conclusion)")
       #expect(report.verdicts.count == defects.flatMap(\.1).count)
@@ -57,13 +63,15 @@ import Testing
   }
 
   @Test(arguments: [
-    ("shardkey", "Sharded by train: Ben's INSERT contacts 1 of 4 shards and fails."),
-    ("index", "Index (local): app's SELECT contacts 4 of 4 shards."),
+    ("shardkey", "customers=8", "Sharded by train: Ben's INSERT contacts 1 of 4 shards and fails."),
+    ("index", "users=20", "Index (local): app's SELECT contacts 4 of 4 shards."),
   ])
-  func `the verdicts hold, and the playback shows each route`(name: String, caption: String) throws
-  {
-    let report = try Demonstration.named(name, among: Demonstration.all).play(
-      seed: 2, families: [sqlFamily])
+  func `the verdicts hold, and the playback shows each route`(
+    name: String, smallSize: String, caption: String
+  ) throws {
+    let report = try Demonstration.named(name, among: Demonstration.all)
+      .configured(with: Effort.size(short: [smallSize], long: [])).play(
+        seed: 2, families: [sqlFamily])
     #expect(failures(report) == [])
     #expect(report.playback?.frames.contains { $0.caption == caption } == true)
   }

@@ -1,17 +1,22 @@
 import Foundation
 
-/// Scripts of other projects, which lie beside this one where they do at all: what is not there is
-/// not tested.
+/// Scripts of other projects, in `CONFORMANCE` or else in `../shared/conformance`. Their tests are
+/// skipped if they are absent.
 enum ConformanceScripts {
-  static let folder =
-    ProcessInfo.processInfo.environment["CONFORMANCE_CASES"]
-    ?? URL(filePath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../../../shared/conformance/cases/distributed").standardizedFileURL.path()
+  static let folder: String = {
+    let package = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../..")
+    let given = ProcessInfo.processInfo.environment["CONFORMANCE"]
+    let root = given ?? package.appending(path: "../shared/conformance").standardizedFileURL.path
+    return root + "/cases/distributed"
+  }()
 
   static var areThere: Bool { FileManager.default.fileExists(atPath: folder) }
 
-  static func names(in path: String) -> [String] {
-    ((try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(path)")) ?? []).sorted()
+  /// - Throws: if the folder is missing or empty, because a test of no scripts always passes.
+  static func names(in path: String) throws -> [String] {
+    let names = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(path)")
+    guard !names.isEmpty else { throw CocoaError(.fileNoSuchFile) }
+    return names.sorted()
   }
 
   /// Commands and what they print.

@@ -17,30 +17,38 @@ import Testing
     for verdict in report.verdicts where !verdict.isAsExpected {
       Issue.record(
         Comment(
-          rawValue: "\(verdict.property): \(verdict.measured), expected \(verdict.expected)"))
+          rawValue: "seed \(seed), \(verdict.property): \(verdict.measured), "
+            + "expected \(verdict.expected)"))
     }
     return report
   }
 
-  @Test(arguments: Demonstration.ofClusters.map(\.name))
+  /// A short run leaves `membership`, which is slow, to the test of SWIM below.
+  @Test(
+    arguments: Demonstration.ofClusters.map(\.name).filter { Effort.isLong || $0 != "membership" })
   func `a demo has its expected results, and its playback ends with them`(name: String) throws {
-    let report = try check(name, seed: 1)
+    try checkPlayback(of: try check(name, seed: 1))
+  }
+
+  private func checkPlayback(of report: DemonstrationReport) throws {
     let frames = try #require(report.playback).frames
     #expect(frames.count > 3)
     #expect(frames.last?.figure == report.figure())
   }
 
-  @Test(arguments: [
+  private static let variants = [
     "cap nodes=3 r=2 w=2", "raft nodes=3 timeout=300ms", "quorum n=2 r=2", "2pc nodes=3",
     "multimaster nodes=2 skew=0", "clocks skew=1ms", "migrate latency=2ms",
     "membership nodes=8 loss=0",
-  ])
+  ]
+
+  @Test(arguments: Effort.sample(variants, oneIn: 3))
   func `expectations follow from the parameters`(line: String) throws {
     #expect(try check(line, seed: 2).parameters.count > 1)
   }
 
   @Test func `a false positive of SWIM is not an unexpected result`() throws {
-    _ = try check("membership", seed: 3)
+    try checkPlayback(of: try check("membership", seed: 3))
   }
 
   @Test(arguments: [

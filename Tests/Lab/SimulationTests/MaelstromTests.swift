@@ -210,7 +210,8 @@ import Testing
   @Test func `a store stays linearizable while nodes come and go`() throws {
     var (carrier, random) = (try Carrier(.linearizableStore, nodeCount: 5), SeededRandom(seed: 1))
     var asked: [(number: Int, value: Int?, call: Tick)] = []
-    for value in 1...300 {
+    let count = Effort.size(short: 100, long: 300)
+    for value in 1...count {
       if value % 40 == 0 { carrier.isCutOff = [random.below(5), random.below(5)] }
       if value % 40 == 20 { carrier.isCutOff = [] }
       let isRead = random.chance(1, in: 2)
@@ -235,7 +236,7 @@ import Testing
           .read(found: found), by: client, on: 0, call: question.call, end: answer.time)
       }
     }
-    if answeredCount < 150 { Issue.record("only \(answeredCount) answers came") }
+    if answeredCount < count / 2 { Issue.record("only \(answeredCount) answers came") }
     if history.isLinearizable != true { Issue.record("it is not linearizable") }
   }
 

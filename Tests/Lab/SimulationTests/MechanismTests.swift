@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import Simulation
@@ -73,7 +74,7 @@ import Testing
 
   @Test func `false suspicions and lost messages lose no acknowledged write`() {
     var epochCount = 0
-    for seed in 0..<UInt64(30) {
+    for seed in Effort.seeds(30) {
       let options = FleetOptions(
         replicationFactor: 2 + Int(seed % 3), spareCount: 2,
         heartbeatInterval: 100 * Ticks.millisecond, timeout: 180 * Ticks.millisecond,
@@ -91,7 +92,9 @@ import Testing
     ("orchestrator", "copies=2 data=10"), ("orchestrator", "copies=5 heartbeat=20ms timeout=60ms"),
   ])
   func `the verdicts hold for other parameters and seeds`(name: String, words: String) throws {
-    for seed in 2...UInt64(3) { #expect(failures(try play(name, words, seed: seed)) == []) }
+    for seed: UInt64 in Effort.size(short: [2], long: [2, 3]) {
+      #expect(failures(try play(name, words, seed: seed)) == [], "seed \(seed)")
+    }
   }
 
   @Test func `the playbacks show the mechanism`() throws {

@@ -18,7 +18,7 @@ struct QuorumScriptTests {
   }
 
   @Test func `majorities commit and elect as etcd's do`() throws {
-    for file in Scripts.names(in: "etcd-raft/quorum/testdata") {
+    for file in try Scripts.names(in: "etcd-raft/quorum/testdata") {
       let path = "etcd-raft/quorum/testdata/\(file)"
       for block in try Scripts.blocks(of: path, separator: "----") {
         let (words, values) = Scripts.parse(block.commands[0])
@@ -88,7 +88,7 @@ struct QuorumScriptTests {
   }
 
   @Test func `memberships change as etcd's do`() throws {
-    for file in Scripts.names(in: "etcd-raft/confchange/testdata") {
+    for file in try Scripts.names(in: "etcd-raft/confchange/testdata") {
       let path = "etcd-raft/confchange/testdata/\(file)"
       var membership = Membership()
       // Each command is an entry more.

@@ -14,7 +14,7 @@ struct RaftScriptTests {
   @Test func `nodes tell each other what etcd's do`() throws {
     var passed: [String] = []
     var failed: [String] = []
-    for file in Scripts.names(in: "etcd-raft/interaction/testdata") {
+    for file in try Scripts.names(in: "etcd-raft/interaction/testdata") {
       var player = EtcdPlayer()
       let blocks = try Scripts.blocks(
         of: "etcd-raft/interaction/testdata/" + file, separator: "----")
@@ -35,7 +35,7 @@ struct RaftScriptTests {
   @Test func `nodes come to stand as etcd's do`() throws {
     var passed: [String] = []
     var failed: [String] = []
-    for file in Scripts.names(in: "etcd-raft/interaction/testdata") {
+    for file in try Scripts.names(in: "etcd-raft/interaction/testdata") {
       var player = EtcdStates()
       let blocks = try Scripts.blocks(
         of: "etcd-raft/interaction/testdata/" + file, separator: "----")
@@ -56,7 +56,7 @@ struct RaftScriptTests {
   @Test func `clusters come to stand as toydb's do`() throws {
     var passed: [ToyPlayer.Depth: [String]] = [:]
     var failed: [String] = []
-    for file in Scripts.names(in: "toydb/src/raft/testscripts/node") {
+    for file in try Scripts.names(in: "toydb/src/raft/testscripts/node") {
       let blocks = try Scripts.blocks(
         of: "toydb/src/raft/testscripts/node/" + file, separator: "---")
       var complaints: [String] = []

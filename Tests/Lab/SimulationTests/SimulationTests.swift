@@ -10,7 +10,7 @@ import Testing
   }
 
   @Test func `events come by time, and those of one time in their order`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       var heap = EventHeap()
       var due: [Event] = []
       for sequence in 0..<random.below(200) {
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test func `a schedule comes back from its text`() throws {
-    for seed in 0..<50 as Range<UInt64> {
+    for seed in Effort.seeds(50) {
       let schedule = Schedule.drawn(.init(replication: .quorum, defect: "no-repair"), seed: seed)
       check(try Schedule(parsing: schedule.text) == schedule, schedule.text)
     }
@@ -76,7 +76,7 @@ import Testing
   }
 
   @Test func `a crash leaves what was synced, and a beginning of the rest`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       var disk = NodeDisk<Int>()
       disk.latency = .constant(10)
       disk.append([1, 2], at: 0, &random)

@@ -234,7 +234,7 @@ import Testing
   }
 
   @Test func `cells merge in any order to the same`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       let merging = Cell.Merging.allCases[random.below(4)]
       func cell() -> Cell? {
         var cell: Cell?

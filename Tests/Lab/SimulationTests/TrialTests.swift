@@ -1,21 +1,16 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import Simulation
 
 /// Random schedules: protocols keep their promises, and checkers notice where one does not.
-/// `CLUSTER_SEEDS=20000` plays more of them.
 @Suite struct TrialTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["CLUSTER_SEEDS"].flatMap(UInt64.init) ?? 250
-
   @Test(arguments: ["raft", "quorum", "sync", "semi"])
   func `no schedule breaks a protocol`(name: String) throws {
     let subject = try SimulationSubject(parsing: name[...])
     let report = try Nemesis.shake(
-      subject, seeds: 0..<Self.seedCount, duration: Ticks.second, InterruptFlag())
+      subject, seeds: Effort.seeds(10), duration: Ticks.second, InterruptFlag())
     if let shortest = report.shortest {
       Issue.record(Comment(rawValue: "\(report.witness ?? "")\n\(shortest.text)"))
     }
@@ -25,9 +20,14 @@ import Testing
       ? ["a node restarted", "too few replicas responded"]
       : ["the leader changed", "a snapshot was taken", "at least one request went unanswered"]
         + (name == "raft" ? ["a membership change used joint consensus"] : [])
-    for occurrence in due where report.occurrences[occurrence, default: 0] == 0 {
-      Issue.record(Comment(rawValue: "\(name): in no run \(occurrence)"))
+    var missing = Set(due).subtracting(report.occurrences.keys)
+    // A short batch can miss a rare event, so the search continues until each has occurred.
+    for seed in 10..<250 as Range<UInt64> where !missing.isEmpty {
+      let result = Schedule.drawn(subject, seed: seed, duration: Ticks.second).run()
+      if let broken = result.broken { Issue.record("seed \(seed): \(broken)") }
+      missing.subtract(result.occurrences)
     }
+    for occurrence in missing.sorted() { Issue.record("\(name): in no run \(occurrence)") }
   }
 
   /// Schedules that broke something once, as short as they still did.
@@ -48,12 +48,11 @@ import Testing
     }
   }
 
-  /// Seeds from which each mistake is found soon.
+  /// The first seed that reveals each mistake.
   static let defects: [(subject: String, firstSeed: UInt64)] = [
-    ("raft skip-fsync", 200), ("raft ack-before-replicate", 0), ("raft vote-for-anybody", 0),
-    ("raft stale-reads", 0), ("raft forget-vote", 25), ("async", 0), ("quorum small-quorum", 0),
-    ("quorum no-repair", 0),
-    ("quorum skip-fsync", 0),
+    ("raft skip-fsync", 0), ("raft ack-before-replicate", 10), ("raft vote-for-anybody", 0),
+    ("raft stale-reads", 248), ("raft forget-vote", 25), ("async", 1), ("quorum small-quorum", 0),
+    ("quorum no-repair", 30), ("quorum skip-fsync", 1),
   ]
 
   @Test(arguments: defects)
@@ -66,7 +65,7 @@ import Testing
 
   @Test func `a schedule that breaks something is made shorter`() {
     let subject = SimulationSubject(replication: .quorum, defect: "no-repair")
-    let schedule = (0..<50 as Range<UInt64>).lazy.map { Schedule.drawn(subject, seed: $0) }
+    let schedule = (30..<80 as Range<UInt64>).lazy.map { Schedule.drawn(subject, seed: $0) }
       .first { $0.run().broken != nil }
     guard let schedule else {
       Issue.record("nothing is broken")

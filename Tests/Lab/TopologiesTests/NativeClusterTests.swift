@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import ServerKit
 import Testing
 
 @testable import Simulation

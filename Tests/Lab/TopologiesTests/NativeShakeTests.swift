@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import Simulation
@@ -18,19 +19,23 @@ import Testing
     "sql majority", "doc", "stream min.insync.replicas=2", "queue type=quorum", "search", "cypher",
   ])
   func `a strong setting loses no acknowledged write`(subject: String) throws {
-    let report = try Shake.test(try target(subject), seeds: 0..<2, budget.interrupt).report
+    let report = try Shake.test(try target(subject), seeds: Effort.seeds(2), budget.interrupt)
+      .report
     #expect(report.checks.first { $0.property == .durability }?.isGuaranteed == true)
     #expect(report.totals.acknowledgedCount > 0)
     #expect(report.breaks.filter(\.isGuaranteed) == [])
   }
 
+  /// Each search starts at a seed that is known to lose a write.
   @Test(arguments: [
-    "sql async", "doc w=1", "stream acks=1", "stream unclean=on", "queue type=classic",
-    "kv replicas wait=2", "kv cluster wait=1",
+    ("sql async", 0), ("doc w=1", 7), ("stream acks=1", 2), ("stream unclean=on", 7),
+    ("queue type=classic", 0), ("kv replicas wait=2", 3), ("kv cluster wait=1", 3),
   ])
-  func `a weak setting loses one, and its schedule file replays the loss`(subject: String) throws {
+  func `a weak setting loses one, and its schedule file replays the loss`(
+    subject: String, firstSeed: UInt64
+  ) throws {
     let target = try target(subject)
-    for seed in 0..<UInt64(20) {
+    for seed in firstSeed..<firstSeed + 20 {
       let schedule = target.schedule(seed: seed)
       guard let loss = try target.run(schedule, isRecorded: false).violations[.durability] else {
         continue

@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test func `all members apply the same entries, and each verdict is true`() {
-    forAll(seeds: 0..<12) { random in
+    forAll(seeds: 4) { random in
       let bench = try Bench(voterCount: 3, seed: random.next())
       var longest: [UInt8] = []
       for entry in UInt8(0)..<120 {

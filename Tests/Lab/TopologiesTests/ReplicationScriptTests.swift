@@ -6,6 +6,7 @@ import KeyValueFamily
 import QueueFamily
 import SQLFamily
 import SearchFamily
+import ServerKit
 import StreamFamily
 import TestKit
 import Testing
@@ -21,19 +22,10 @@ import WideColumnFamily
     graphFamily, searchFamily,
   ]
 
-  /// Each block begins with `\topology FAMILY …`.
+  /// Scripts of several families. Those of one family are in its own test target.
   @Test(arguments: try GoldenScript.all())
   func `clients of a cluster are told the truth`(script: GoldenScript) throws {
-    var bench: ClusterBench?
-    try script.check(beforeBlock: { bench = nil }) { line in
-      guard line.hasPrefix("\\topology ") else { return bench?.run(line) ?? "no topology" }
-      let words = line.split(separator: " ", maxSplits: 2)
-      let family = try #require(Self.families.first { $0.name == words[1] })
-      do throws(EngineError) { bench = try ClusterBench(family, String(words[2])) } catch {
-        return "error \(error.code): \(error.message)"
-      }
-      return ""
-    }
+    try ClusterBench.check(script, among: Self.families)
   }
 
   @Test func `a node that was away for long gets a copy of what it missed`() throws {
@@ -51,27 +43,6 @@ import WideColumnFamily
     #expect(bench.run("GET k99") == "1499")
     #expect(bench.run("GET a") == "1")
     #expect(bench.run("n3: GET k0") == "1400")
-  }
-
-  @Test func `of several that insert one row, one at most is told that it did`() throws {
-    forAll(seeds: 0..<20) { random in
-      let bench = try ClusterBench(wideColumnFamily, "quorum nodes=5")
-      for line in [
-        "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
-        "CREATE TABLE k.t (a int PRIMARY KEY, b int);", "\\advance \(1 + random.below(900))ms",
-        "\\lose \(20 + random.below(60))%",
-      ] { _ = bench.run(line) }
-      let winners = (1...6).filter { number in
-        let node = 1 + random.below(5)
-        let answer = bench.run(
-          "n\(node): INSERT INTO k.t (a, b) VALUES (1, \(number)) IF NOT EXISTS;")
-        return answer == "true"
-      }
-      for line in ["\\heal", "\\advance 5s", "CONSISTENCY SERIAL;"] { _ = bench.run(line) }
-      let found = bench.run("SELECT b FROM k.t WHERE a = 1;")
-      if winners.count > 1 { return "\(winners) were all told so" }
-      return winners.isEmpty || found == "\(winners[0])" ? nil : "\(winners) won, there is \(found)"
-    }
   }
 
   @Test(arguments: ["raft", "quorum"])

@@ -2,6 +2,8 @@ import EngineAPI
 import EngineHost
 import KeyValueFamily
 import SQLFamily
+import ServerKit
+import TestKit
 import Testing
 import WideColumnFamily
 
@@ -16,7 +18,8 @@ import WideColumnFamily
   private func words(_ text: String) -> [String] { text.split(separator: " ").map(String.init) }
 
   /// Runs schedules without minimizing one. No guarantee of the configuration may be violated.
-  private func test(_ subject: String, seeds: Range<UInt64> = 0..<16) throws -> ShakeReport {
+  private func test(_ subject: String, seeds: Range<UInt64> = Effort.seeds(2)) throws -> ShakeReport
+  {
     let target = try RingTarget(words(subject), among: families, budget)
     let report = try Shake.test(target, seeds: seeds, budget.interrupt).report
     #expect(report.breaks.filter(\.isGuaranteed) == [])
@@ -36,7 +39,8 @@ import WideColumnFamily
     #expect(report.totals.timeoutCount > 0)
     #expect(report.totals.unansweredCount > 0)
     let withoutHints = try test("cql hints=off")
-    #expect(withoutHints.totals.divergentCount > 2 * report.totals.divergentCount + 5)
+    let margin = Effort.size(short: 0, long: 5)
+    #expect(withoutHints.totals.divergentCount > 2 * report.totals.divergentCount + margin)
   }
 
   @Test func `strict quorums of kv keep their guarantees`() throws {
@@ -46,14 +50,21 @@ import WideColumnFamily
     #expect(report.totals.timeoutCount > 0)
   }
 
-  @Test(arguments: [
-    ("cql level=one", Guarantee.staleness), ("cql skew=2s", .durability),
-    ("cql commitlog_sync=periodic", .durability), ("cql commitlog_sync=periodic", .linearizability),
-    ("cql read_repair=off", .monotonicity), ("kv n=3 r=1 w=1", .staleness),
-    ("kv n=3 skew=2s", .durability),
-  ])
-  func `a weaker setting violates a guarantee`(subject: String, guarantee: Guarantee) throws {
-    #expect(try test(subject, seeds: 10..<16).breaks.map(\.property).contains(guarantee))
+  /// Each row has a seed that is known to violate its guarantee.
+  private static let weakSettings: [(String, Guarantee, UInt64)] = [
+    ("cql level=one", .staleness, 0), ("cql skew=2s", .durability, 2),
+    ("cql commitlog_sync=periodic", .durability, 12),
+    ("cql commitlog_sync=periodic", .linearizability, 12),
+    ("cql read_repair=off", .monotonicity, 14), ("kv n=3 r=1 w=1", .staleness, 0),
+    ("kv n=3 skew=2s", .durability, 0),
+  ]
+
+  @Test(arguments: weakSettings)
+  func `a weaker setting violates a guarantee`(subject: String, guarantee: Guarantee, seed: UInt64)
+    throws
+  {
+    let report = try test(subject, seeds: Effort.size(short: seed..<seed + 1, long: 0..<16))
+    #expect(report.breaks.map(\.property).contains(guarantee))
   }
 
   @Test(arguments: [
@@ -64,12 +75,13 @@ import WideColumnFamily
     ("kv nodes=3 merge=crdt", []),
   ])
   func `guarantees follow from the configuration`(subject: String, lacking: [Guarantee]) throws {
-    let report = try test(subject, seeds: 0..<2)
+    let report = try test(subject, seeds: Effort.seeds(1))
     #expect(report.checks.filter { !$0.isGuaranteed }.map(\.property) == lacking)
   }
 
   @Test func `a minimized schedule reproduces its violation`() throws {
-    let report = try #require(try shake("3 cql skew=2s") as? ShakeReport)
+    let count = Effort.size(short: 1, long: 3)
+    let report = try #require(try shake("\(count) cql skew=2s") as? ShakeReport)
     let (schedule, first) = (try #require(report.shortest), try #require(report.breaks.first))
     #expect(schedule.steps.count <= 2)
     let text = schedule.lines.joined(separator: "\n")

@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test func `a split moves keys to the new shard and to no other`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       var map = Self.map(&random)
       let keys =
         (0..<60).map { ShardKey("\($0)") } + [ShardKey(nil), ShardKey("ann"), ShardKey("z")]
@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test func `new machines replace missing replicas before they form a shard`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 200) { random in
       var plan = FleetPlan(
         shardCount: 1 + random.below(4), missingCount: random.below(3),
         normallyDownCount: Double(random.below(5)) / 2)

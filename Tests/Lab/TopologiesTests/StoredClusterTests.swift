@@ -3,6 +3,7 @@ import EngineHost
 import KeyValueEngine
 import KeyValueFamily
 import SQLFamily
+import ServerKit
 import TestKit
 import Testing
 
@@ -17,15 +18,17 @@ import Testing
   private static let keys = (1...12).map { "SET k\($0) \($0)" }
 
   /// Runs `work` once for each of its disk operations, with the disk gone from that operation on.
+  /// - Parameter step: how far apart the operations are that are tried.
   /// - Returns: the distinct results of `question` in a cluster that reopens what was left.
   private func resultsAfterKills(
-    _ family: Family, _ topology: String, setup: [String], work: [String], question: [String]
+    _ family: Family, _ topology: String, setup: [String], work: [String], question: [String],
+    step: Int = 1
   ) throws -> Set<String> {
     let start = MemoryDisk()
     let first = try ClusterBench(family, topology, disk: start)
     for line in setup { _ = first.run(line) }
     var results: Set<String> = []
-    for count in 0... {
+    for count in stride(from: 0, to: .max, by: step) {
       let memory = MemoryDisk(try start.image())
       let disk = FaultyDisk(memory)
       let bench = try ClusterBench(family, topology, disk: disk)
@@ -42,7 +45,7 @@ import Testing
   @Test func `a two-phase commit is applied once or not at all`() throws {
     let results = try resultsAfterKills(
       sqlFamily, "sharded nodes=2", setup: Self.table, work: ["UPDATE t SET n = n + 1;"],
-      question: ["SELECT count(*), min(n), max(n) FROM t;"])
+      question: ["SELECT count(*), min(n), max(n) FROM t;"], step: Effort.size(short: 3, long: 1))
     #expect(results == ["12 | 0 | 0", "12 | 1 | 1"])
   }
 

@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test func `the heap agrees with a list, and reports every index`() {
-    forAll(seeds: 0..<100) { random in
+    forAll(seeds: 100) { random in
       var heap = BinaryHeap(ByKey())
       var model: [Item] = []
       for _ in 0..<200 {

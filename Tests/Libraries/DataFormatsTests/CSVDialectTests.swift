@@ -42,7 +42,7 @@ import Testing
 
   @Test(arguments: [CSVDialect(), copy, backslash, cqlsh])
   func `a written line reads back unchanged`(dialect: CSVDialect) {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       let values = (0...random.below(4)).map { _ in
         (0..<random.below(5)).map { _ in Gen.oneOf(&random, ["a", ",", "\"", "\\", "\n", "\r"]) }
           .joined()

@@ -133,7 +133,7 @@ import Testing
     let dialects: [PCREPattern.Dialect] = [
       .pcre, .java, .oniguruma, .ecmaScript, .lucene(operators: "&~#@<"),
     ]
-    forAll(seeds: 0..<5000) { random in
+    forAll(seeds: 5000) { random in
       let source = (0..<random.below(7)).map { _ in pieces[random.below(pieces.count)] }.joined()
       guard let pattern = try? PCREPattern(source, dialects[random.below(dialects.count)]) else {
         return nil

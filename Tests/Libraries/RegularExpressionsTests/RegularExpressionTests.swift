@@ -14,7 +14,7 @@ import Testing
   ]
 
   @Test func `a regular expression matches where its automaton says, or is refused`() {
-    forAll(seeds: 0..<10_000) { random in
+    forAll(seeds: 2_000) { random in
       let parts = (0..<random.below(9)).map { _ in Self.pieces[random.below(Self.pieces.count)] }
       guard let expression = try? RegularExpression(Array(parts.joined().utf8)) else { return nil }
       let letters = Array("aabbc\n1".utf8)

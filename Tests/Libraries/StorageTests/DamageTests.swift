@@ -61,7 +61,7 @@ private struct SmallStore {
     var complaints: [String] = []
     for (file, content) in store.image.files.sorted(by: { $0.key < $1.key }) {
       let bytes = content.bytes
-      for place in bytes.indices {
+      for place in Effort.sample(bytes.indices, oneIn: 8) {
         for flip in [UInt8(0xFF), 1 << UInt8(place % 8)] {
           var changed = bytes
           changed[place] ^= flip

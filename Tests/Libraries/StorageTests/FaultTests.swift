@@ -170,17 +170,15 @@ func allPairs(of tree: LSMTree) throws(StorageError) -> [Pair] {
 }
 
 @Suite struct FaultTests {
-  private static let seedCount: UInt64 = isSlow ? 40 : 1
-
   @Test(arguments: ["failing", "failing from", "tearing"])
   func `whatever disk operation fails, no acknowledged write is lost and nothing is wrong`(
     kind: String
   ) {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 1) { random in
       let workload = MixedWorkload(seed: random.next())
       let clean = FaultyLife(workload, fault: nil)
       if let fault = clean.run() { return fault }
-      for place in 0..<clean.disk.operationCount {
+      for place in Effort.sample(0..<clean.disk.operationCount, oneIn: 6) {
         let fault: FaultyDisk.Fault =
           kind == "failing"
           ? .failing(at: place) : kind == "tearing" ? .tearing(at: place) : .failingFrom(place)

@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test func `what survives a crash is a prefix that holds all that was synced`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 100) { random in
       let disk = MemoryDisk()
       let records = (0..<random.below(30)).map { _ in [1] + Gen.bytes(&random, countMax: 60) }
       let durableCount = random.below(records.count + 1)
@@ -187,7 +187,7 @@ import Testing
   }
 
   @Test func `the checksum of any stretch is that of its bytes`() {
-    forAll(seeds: 0..<30) { random in
+    forAll(seeds: 30) { random in
       let bytes = (0..<(1 + random.below(20_000))).map { _ in UInt8(random.below(256)) }
       return bytes.withUnsafeBytes { all in
         let index = ChecksumIndex(all)

@@ -33,7 +33,7 @@ private func record(_ number: Int) -> [UInt8] {
 
 @Suite struct LogTests {
   @Test func `a log read back holds what was synced, whatever part of the rest was torn`() {
-    forAll(seeds: 0..<(isSlow ? 2_000 : 200)) { random in
+    forAll(seeds: 50) { random in
       let disk = MemoryDisk()
       let log = try openLog(disk)
       var synced = 0

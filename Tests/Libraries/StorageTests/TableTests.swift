@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test func `what LZ4 has compressed comes back, and changed bytes never crash`() {
-    forAll(seeds: 0..<(isSlow ? 20_000 : 2_000)) { random in
+    forAll(seeds: 500) { random in
       let words = (0..<1 + random.below(6)).map { _ in Gen.bytes(&random, countMax: 12) }
       let text = (0..<random.below(400)).flatMap { _ in Gen.oneOf(&random, words) }
       guard let block = text.withUnsafeBytes(TableFormat.compress) else { return nil }
@@ -47,7 +47,7 @@ import Testing
   }
 
   @Test func `a memtable is a sorted list`() {
-    forAll(seeds: 0..<(isSlow ? 1_000 : 60)) { random in
+    forAll(seeds: 25) { random in
       let memtable = Memtable(sizeBytesMax: 1 << 20)
       var model: [(key: [UInt8], sequence: UInt64)] = []
       let isAscending = random.chance(1, in: 4)
@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test func `range deletes hide what each of them hides, however they are cut`() {
-    forAll(seeds: 0..<(isSlow ? 5_000 : 400)) { random in
+    forAll(seeds: 125) { random in
       var pieces = RangeTombstones()
       var model: [RangeTombstone] = []
       for sequence in 1...UInt64(1 + random.below(14)) {

@@ -24,7 +24,7 @@ import TextAnalysis
 
   @Test func `bytes that are no text end words and nothing else`() {
     forAll(
-      seeds: 0..<200,
+      seeds: 200,
       generate: { random in (0..<40).map { _ in UInt8(random.below(256)) } },
       holds: { bytes in
         var end = 0

@@ -20,7 +20,7 @@ import Testing
 
   @Test func `a family holds what its manual, its journal and its log promise`() throws {
     try FamilyHarness(tallyFamily).checkManual()
-    FamilyHarness.checkReplays(tallyFamily, Self.workload, seeds: 0..<50)
+    FamilyHarness.checkReplays(tallyFamily, Self.workload, seeds: 50)
     let count = try FamilyHarness.checkFaults(tallyFamily, Self.workload)
     #expect(count > 100)
   }

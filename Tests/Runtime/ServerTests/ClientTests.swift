@@ -1,5 +1,7 @@
 import EngineHost
+import KeyValueFamily
 import Server
+import ServerKit
 import Testing
 
 @testable import Workbench
@@ -7,7 +9,7 @@ import Testing
 /// What the workbench has to do with its clients.
 struct ClientTests {
   @Test func aFaultHappensOnce() {
-    let harness = Harness()
+    let harness = Harness([keyValueFamily])
     harness.workbench.clientFaults = [
       ClientFault(
         familyIndex: 0, event: "get", number: 2, action: .error(code: "BUSY", message: "BUSY now"))
@@ -17,7 +19,7 @@ struct ClientTests {
   }
 
   @Test func aConnectionThatBreaksGetsNoAnswer() {
-    let harness = Harness()
+    let harness = Harness([keyValueFamily])
     harness.workbench.clientFaults = [
       ClientFault(familyIndex: 0, event: ClientFault.any, number: 1, action: .drop)
     ]
@@ -27,7 +29,7 @@ struct ClientTests {
   }
 
   @Test func aCopyIsItsClientsOwn() throws {
-    let harness = Harness()
+    let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\n", from: 1)
     let client = Client(number: 9, address: "", familyIndex: 0, of: harness.workbench)
@@ -41,7 +43,7 @@ struct ClientTests {
   }
 
   @Test func goingBackKeepsTheConnection() throws {
-    let harness = Harness()
+    let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\nSET a 2\r\n", from: 1)
     _ = try harness.workbench.undo(in: 0)
@@ -50,7 +52,7 @@ struct ClientTests {
   }
 
   @Test func aRestartEndsIt() throws {
-    let harness = Harness()
+    let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\n", from: 1)
     try harness.workbench.host(0).restart()

@@ -1,9 +1,9 @@
 import DocumentEngine
 import EngineAPI
+import ServerKit
 import TLS
 import Testing
 
-@testable import HTTPWire
 @testable import MongoWire
 @testable import RemoteClient
 
@@ -152,16 +152,4 @@ struct ConnectionSettingsTests {
     #expect(settings.mongoDB.completing(own) == own)
   }
 
-  @Test(arguments: [
-    (#"{"took": 1, "timed_out": false, "_shards": {"total": 2, "failed": 0}}"#, nil),
-    (#"{"took": 1, "_shards": {"total": 2, "failed": 1}}"#, "1 of 2 shards failed"),
-    (#"{"took": 1, "timed_out": true}"#, "the request timed out"),
-    (#"{"responses": [{"took": 1, "timed_out": true}]}"#, "the request timed out"),
-    (#"{"took": 1, "failures": [{}]}"#, "the request failed for 1 of its documents"),
-    (#"{"_source": {"took": 1, "timed_out": true}}"#, nil),
-  ])
-  func `a partial result of a search server is an error`(body: String, reason: String?) {
-    let message = Response(status: 200, body: Array(body.utf8)).partialFailure?.message
-    #expect(message == reason.map { $0 + "; the result is incomplete" })
-  }
 }

@@ -1,5 +1,6 @@
 import Digests
 import EngineAPI
+import ServerKit
 import TLS
 import TestKit
 import Testing
@@ -13,10 +14,7 @@ import Testing
 struct ServerTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Servers"))
   func `a server answers as its scripts say`(script: GoldenScript) {
-    Fuzzing.onLargeStack {
-      let prompt = ConnectedPrompt()
-      script.check { prompt.reply($0) }
-    }
+    ConnectedPrompt.check(script, among: allFamilies, protocols: wireProtocols)
   }
 
   @Test(arguments: [
@@ -32,11 +30,12 @@ struct ServerTests {
   ])
   func `secrets are taken out of addresses`(text: String, cleaned: String?) {
     #expect(AddressSecret.removed(from: text) == cleaned ?? text)
-    #expect(InputRewriter(ConnectedPrompt().console).isSensitive(text) == (cleaned != nil))
+    #expect(
+      InputRewriter(ConnectedPrompt(allFamilies).console).isSensitive(text) == (cleaned != nil))
   }
 
   @Test func `a statement that was begun does not go to another server`() {
-    let prompt = ConnectedPrompt()
+    let prompt = ConnectedPrompt(allFamilies)
     _ = prompt.reply("sql")
     let typing = InputRewriter(prompt.console)
     #expect(typing.take("DELETE FROM t\n\\conninfo") == "\\conninfo")
@@ -62,23 +61,4 @@ struct ServerTests {
     #expect(throws: EngineError.self) { try scram.check(Array("v=AAAA".utf8)) }
   }
 
-  @Test func `redirections of a Redis Cluster are followed`() {
-    let prompt = ConnectedPrompt()
-    var asked: [String] = []
-    func node(_ port: Int, _ answers: [String: String]) {
-      prompt.network.others[port] = { bytes in
-        guard let word = bytes.text.split(separator: "\r\n").last else { return [] }
-        asked.append("\(port) \(word)")
-        return Array("\(answers[String(word)] ?? "-ERR no")\r\n".utf8)
-      }
-    }
-    node(1, ["moved": "-MOVED 7 :2", "moving": "-ASK 8 h:2", "own": ":1", "loop": "-MOVED 9 :1"])
-    node(2, ["moved": ":2", "moving": ":3", "ASKING": "+OK", "own": "-MOVED 1 :1"])
-    _ = prompt.reply("\\connect redis://h:1")
-    #expect(prompt.reply("GET moving") == "3" && prompt.reply("(prompt)") == "kv=h:1>")
-    #expect(asked.suffix(2) == ["2 ASKING", "2 moving"])
-    #expect(prompt.reply("GET moved") == "2" && prompt.reply("(prompt)") == "kv=h:1@2>")
-    #expect(prompt.reply("GET own") == "1")
-    #expect(prompt.reply("GET loop").hasSuffix("too many cluster redirects"))
-  }
 }

@@ -14,8 +14,6 @@ public final class ClaimProperty {
   }
 
   public private(set) var counts: [String: Count] = [:]
-  /// The sentences that came up, each number as `#`, and how often: what a reader of views may see.
-  public private(set) var sentences: [String: Int] = [:]
   private let property: ReplayProperty
   private let workload: Workload
   /// Selects the views to test by name.
@@ -83,8 +81,6 @@ public final class ClaimProperty {
       counts[topic, default: Count()].silentCount += 1
       return nil
     }
-    let sentence = claim.words.replacing(/[0-9.]+/, with: "#")
-    sentences["\(topic): \(sentence)", default: 0] += 1
     guard case .experiment(let experiment) = claim.basis else {
       if case .rule = claim.basis {
         counts[topic, default: Count()].ruleCount += 1

@@ -12,7 +12,7 @@ import Testing
 ///     let harness = try FamilyHarness(.queue)
 ///     try script.check(beforeBlock: harness.reset, harness.run)
 ///     try harness.checkManual()
-///     try FamilyHarness.checkReplays(.queue, workload, seeds: 0..<25)
+///     try FamilyHarness.checkReplays(.queue, workload, seeds: 25)
 ///     try FamilyHarness.checkFaults(.queue, workload)
 ///
 /// | line | does |
@@ -176,7 +176,7 @@ extension FamilyHarness {
 
   /// The same statements over the same image give the same state.
   public static func checkReplays(
-    _ family: Family, _ workload: Workload, seeds: Range<UInt64>,
+    _ family: Family, _ workload: Workload, seeds: Int,
     sourceLocation: SourceLocation = #_sourceLocation
   ) {
     let property = ReplayProperty(family, workload)
@@ -189,13 +189,14 @@ extension FamilyHarness {
   /// and wherever the power goes.
   /// - Returns: how many faults and crash points there were.
   @discardableResult public static func checkFaults(
-    _ family: Family, _ workload: Workload, seed: UInt64 = 1,
+    _ family: Family, _ workload: Workload, seed: UInt64 = 1, oneIn stride: Int = 1,
+    postponesWork: Bool = false,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws -> Int {
     let refused = "refused by the disk: "
     var random = SeededRandom(seed: seed)
     let lines = workload.setup + (0..<30).map { _ in workload.statement(&random) }
-    let loop = FaultLoop<[String]>(lines, isRefusal: { $0.hasPrefix(refused) }) { disk in
+    var loop = FaultLoop<[String]>(lines, isRefusal: { $0.hasPrefix(refused) }) { disk in
       let harness = try FamilyHarness(family, disk: disk)
       return .init(
         run: { line in
@@ -203,7 +204,11 @@ extension FamilyHarness {
           return harness.wasRefused ? refused + answer : answer
         }, contents: { (workload.preamble + workload.questions).map(harness.run) })
     }
-    let reports = [try loop.failEveryOperation(), try loop.crashEverywhere(tearCount: 3)]
+    loop.postponesWork = postponesWork
+    let reports = [
+      try loop.failEveryOperation(oneIn: stride),
+      try loop.crashEverywhere(tearCount: 3, oneIn: stride),
+    ]
     for complaint in reports.compactMap(\.complaint) {
       Issue.record(
         Comment(rawValue: "\(family.name): \(complaint)"), sourceLocation: sourceLocation)

@@ -22,7 +22,7 @@ extension FamilyHarness {
   /// Applies random changes to an engine and a model, mixed with maintenance, `\undo` and `\redo`,
   /// and compares the two after every step.
   public static func checkModel(
-    _ family: Family, _ first: some UndoableModel, seeds: Range<UInt64>, steps: Int,
+    _ family: Family, _ first: some UndoableModel, seeds: Int, steps: Int,
     sourceLocation: SourceLocation = #_sourceLocation
   ) {
     forAll(seeds: seeds, sourceLocation: sourceLocation) { random in

@@ -34,6 +34,9 @@ public struct FaultLoop<Contents: Equatable> {
     public var refusedCount = 0
   }
 
+  /// Whether a failed read may postpone background work whose result is visible, such as log
+  /// compaction. If no line is refused, the power cut must then keep what the engine showed.
+  public var postponesWork = false
   private let workload: [String]
   private let open: (any Disk) throws -> Trial
   private let isRefusal: (String) -> Bool
@@ -62,40 +65,49 @@ public struct FaultLoop<Contents: Equatable> {
   }
 
   /// Fails every disk operation of the workload in turn: once, from there on, and half done.
-  public func failEveryOperation() throws -> Report {
+  /// - Parameter stride: a short run tries one of so many faults.
+  public func failEveryOperation(oneIn stride: Int = 1) throws -> Report {
     let counting = FaultyDisk(MemoryDisk())
     let states = try states(on: counting)
     var report = Report(operationCount: counting.operationCount)
-    for number in 0..<counting.operationCount {
-      for fault in [
-        FaultyDisk.Fault.failing(at: number), .failingFrom(number), .tearing(at: number),
-      ] {
-        let (complaint, hasStruck) = try complaint(under: fault, states)
-        if hasStruck { report.trialCount += 1 }
-        if let complaint {
-          report.complaint = "\(fault), \(counting.operations[number]): \(complaint)"
-          return report
-        }
+    let faults = (0..<counting.operationCount).flatMap { number in
+      [FaultyDisk.Fault.failing(at: number), .failingFrom(number), .tearing(at: number)]
+        .map { (number, $0) }
+    }
+    for (number, fault) in Effort.sample(faults, oneIn: stride) {
+      let (complaint, hasStruck) = try complaint(under: fault, at: number, states)
+      if hasStruck { report.trialCount += 1 }
+      if let complaint {
+        report.complaint = "\(fault), \(complaint)"
+        return report
       }
     }
     return report
   }
 
   /// Runs the workload under one fault up to the first refusal, cuts the power and looks.
-  private func complaint(under fault: FaultyDisk.Fault, _ states: [Contents]) throws
-    -> (String?, hasStruck: Bool)
+  private func complaint(under fault: FaultyDisk.Fault, at number: Int, _ states: [Contents])
+    throws -> (String?, hasStruck: Bool)
   {
     let memory = MemoryDisk()
     let faulty = FaultyDisk(memory, fault: fault)
-    var acknowledged = 0
+    var (acknowledged, states) = (0, states)
+    var operation: String { faulty.hasStruck ? faulty.operations[number] : "no operation" }
     if let trial = try? open(faulty) {
       for line in workload {
         if isRefusal(trial.run(line)) { break }
         acknowledged += 1
       }
+      if postponesWork, acknowledged == workload.count,
+        operation.hasPrefix("read ") || operation.hasPrefix("open ")
+      {
+        faulty.fault = nil
+        states[acknowledged] = trial.contents()
+      }
     }
     try memory.crash()
-    return (complaint(after: acknowledged, states, memory), faulty.hasStruck)
+    let found = complaint(after: acknowledged, states, memory)
+    return (found.map { "\(operation): \($0)" }, faulty.hasStruck)
   }
 
   /// What is there must be what was acknowledged, or that and the one line in flight.
@@ -115,11 +127,13 @@ public struct FaultLoop<Contents: Equatable> {
   /// Fails every disk operation once and goes on: what is there at the end must be there after a
   /// power cut, too.
   /// - Parameter check: says what is wrong with contents by themselves.
-  public func goOnAfterEveryFault(_ check: (Contents) -> String?) throws -> Report {
+  public func goOnAfterEveryFault(oneIn stride: Int = 1, _ check: (Contents) -> String?) throws
+    -> Report
+  {
     let counting = FaultyDisk(MemoryDisk())
     _ = try states(on: counting)
     var report = Report(operationCount: counting.operationCount)
-    for number in 0..<counting.operationCount {
+    for number in Effort.sample(0..<counting.operationCount, oneIn: stride) {
       let memory = MemoryDisk()
       let faulty = FaultyDisk(memory, fault: .failing(at: number))
       guard let trial = try? open(faulty) else { continue }
@@ -142,21 +156,20 @@ public struct FaultLoop<Contents: Equatable> {
   }
 
   /// Cuts the power after every line; of what was not synced, a random part is on the disk.
-  public func crashEverywhere(tearCount: Int) throws -> Report {
+  public func crashEverywhere(tearCount: Int, oneIn stride: Int = 1) throws -> Report {
     let states = try states()
     var report = Report()
-    for count in 0...workload.count {
-      for tear in 0..<UInt64(tearCount) {
-        let memory = MemoryDisk()
-        let trial = try open(memory)
-        for line in workload.prefix(count) { _ = trial.run(line) }
-        var random = SeededRandom(seed: tear)
-        memory.crash(tearing: &random)
-        report.trialCount += 1
-        if let complaint = complaint(after: count, states, memory) {
-          report.complaint = "crash after \(count), tearing \(tear): \(complaint)"
-          return report
-        }
+    let crashes = (0...workload.count).flatMap { count in (0..<tearCount).map { (count, $0) } }
+    for (count, tear) in Effort.sample(crashes, oneIn: stride) {
+      let memory = MemoryDisk()
+      let trial = try open(memory)
+      for line in workload.prefix(count) { _ = trial.run(line) }
+      var random = SeededRandom(seed: UInt64(tear))
+      memory.crash(tearing: &random)
+      report.trialCount += 1
+      if let complaint = complaint(after: count, states, memory) {
+        report.complaint = "crash after \(count), tearing \(tear): \(complaint)"
+        return report
       }
     }
     return report
@@ -164,11 +177,11 @@ public struct FaultLoop<Contents: Equatable> {
 
   /// Flips a bit of every byte that an image holds: each is refused by the name of a file, or cut
   /// off as a torn tail, never believed.
-  public func flipEveryByte(of image: DiskImage) throws -> Report {
+  public func flipEveryByte(of image: DiskImage, oneIn stride: Int = 1) throws -> Report {
     let states = try states()
     var report = Report()
     for name in image.files.keys.sorted() {
-      for offset in 0..<(image.files[name]?.count ?? 0) {
+      for offset in Effort.sample(0..<(image.files[name]?.count ?? 0), oneIn: stride) {
         var damaged = image
         var bytes = image.files[name]?.bytes ?? []
         bytes[offset] ^= 0x40

@@ -9,52 +9,29 @@ import Testing
   import Darwin
 #endif
 
-/// Runs that are as long as one has time: in every test run a few, `FUZZ_SECONDS=600` as many as
-/// go into ten minutes, `FUZZ_SEED=7` just that one.
-///
-/// How many there were is printed at the end. A seed whose run crashes the process is printed by
-/// then, too.
+/// Runs a fuzzer on a large stack. If the process crashes, the seed is printed.
 public enum Fuzzing {
-  private static let environment = ProcessInfo.processInfo.environment
-  private static let seconds = environment["FUZZ_SECONDS"].flatMap(Double.init)
-  private static let onlySeed = environment["FUZZ_SEED"].flatMap(UInt64.init)
-  /// From where on seeds are tried: another number for each of several long runs.
-  private static let firstSeed = environment["FUZZ_FIRST"].flatMap(UInt64.init) ?? 0
-
   /// - Parameters:
-  ///   - what: what is run, for the line that is printed.
-  ///   - quickCount: how many runs there are if nobody asks for more.
-  ///   - run: nil if all is well, else what is wrong: the first such seed is reported, and ends it.
-  ///     It counts its inputs.
+  ///   - what: names the inputs in the log.
+  ///   - seeds: how many to try, times `SEEDS`.
+  ///   - run: counts its inputs, and returns what is wrong. The first such seed ends the test.
   public static func run(
-    _ what: String, quickCount: UInt64, sourceLocation: SourceLocation = #_sourceLocation,
+    _ what: String, seeds: Int, sourceLocation: SourceLocation = #_sourceLocation,
     _ run: @escaping (inout SeededRandom, _ count: inout Int) throws -> String?
   ) {
     CrashReport.install()
-    let complaint = onLargeStack { loop(what, quickCount, run) }
+    let complaint = onLargeStack { loop(what, Effort.seeds(seeds), run) }
     if let complaint {
       Issue.record(Comment(rawValue: complaint), sourceLocation: sourceLocation)
     }
   }
 
   private static func loop(
-    _ what: String, _ quickCount: UInt64,
+    _ what: String, _ seeds: Range<UInt64>,
     _ run: (inout SeededRandom, _ count: inout Int) throws -> String?
   ) -> String? {
-    let start = Date()
     var inputCount = 0
-    let first = onlySeed ?? firstSeed
-    var seed = first
-    func isOver() -> Bool {
-      if onlySeed != nil { return seed > first }
-      if let seconds { return Date().timeIntervalSince(start) >= seconds }
-      return seed - first >= quickCount
-    }
-    defer {
-      let time = Int(Date().timeIntervalSince(start))
-      print("fuzz: \(what): \(seed - first) seeds from \(first), \(inputCount) inputs in \(time) s")
-    }
-    while !isOver() {
+    for seed in seeds {
       CrashReport.seed.store(seed, ordering: .relaxed)
       var random = SeededRandom(seed: seed)
       do {
@@ -62,9 +39,9 @@ public enum Fuzzing {
       } catch {
         return "\(what), seed \(seed): threw \(error)"
       }
-      seed += 1
     }
-    return nil
+    print("fuzz: \(what): \(seeds.count) seeds, \(inputCount) inputs")
+    return inputCount > 0 ? nil : "\(what): no input was tried"
   }
 
   /// Runs something on a large stack: those of tests are small, and frames of debug builds large.

@@ -34,9 +34,11 @@ import Testing
       let listed = names.map { "`\\\($0)`" }.joined(separator: " ")
       index.append("| [\(title)](#\(DocsPage.anchor(of: title))) | \(listed) |")
       sections.append("## \(title)\n")
-      for name in names {
-        let (status, page) = try home.run(["-c", "\\help \\\(name)"])
-        try #require(status == 0, "\(page)")
+      let (status, output) = try home.run(
+        names.flatMap { ["-c", "\\help \\\($0)", "-c", "\\echo END-OF-PAGE"] })
+      let pages = output.split(separator: "END-OF-PAGE\n")
+      try #require(status == 0 && pages.count == names.count, "\(output)")
+      for (name, page) in zip(names, pages) {
         sections.append("### `\\\(name)`\n\n```text\n\(page)```\n")
       }
     }

@@ -25,6 +25,8 @@ public struct LessonRunner {
     public var isVerbose = false
     /// A file for the results in JUnit's format.
     public var reportPath: String?
+    /// Tests only the first variant, and of each exercise the solution and the first wrong answer.
+    var isBrief = false
 
     public init() {}
   }
@@ -92,11 +94,11 @@ public struct LessonRunner {
       lesson = try Lesson.open(path, from: recipe.files).lesson
     }
     var tests: [LessonTest] = []
-    for number in 1...lesson.variantCount {
+    for number in 1...(options.isBrief ? 1 : lesson.variantCount) {
       var variant = lesson.variant(number)
       let label = lesson.variantCount > 1 ? "variant \(number): " : ""
       if lesson.variantCount > 1 { variant.name += " (variant \(number))" }
-      var test = LessonTest(variant)
+      var test = LessonTest(variant, isBrief: options.isBrief)
       try test.run(with: recipe)
       if options.isStrict { test.checkForm() }
       for (line, lines) in test.feedback where options.isVerbose {

@@ -54,8 +54,10 @@ struct LessonTest {
   private(set) var statementCount = 0
   private var stepNumber = 0
   private var captures = ExpectedAnswer.Captures()
+  /// Whether an exercise is judged only twice: after its first wrong answer, and its solution.
+  private let isBrief: Bool
 
-  init(_ lesson: Lesson) { self.lesson = lesson }
+  init(_ lesson: Lesson, isBrief: Bool = false) { (self.lesson, self.isBrief) = (lesson, isBrief) }
 
   mutating func run(with recipe: SandboxConfiguration) throws(EngineError) {
     let stage = LessonSandbox(for: lesson, with: recipe)
@@ -141,20 +143,27 @@ struct LessonTest {
     if let first = exercise.solution.inputs.first { try stage.go(to: first) }
     let judge = try Judge(exercise, startingAt: stage)
     proofs.exercises += 1
-    if try judge.verdict(on: [], leaving: stage) == .passed {
-      note("this exercise is solved before the learner does anything", at: exercise.line)
-    } else {
-      proofs.unsolvedAtStart += 1
+    if !isBrief {
+      try testStart(of: judge, on: stage)
+      try testHiddenData(of: judge)
     }
-    try testHiddenData(of: judge)
-    for answer in exercise.wrongAnswers { try test(wrong: answer, judge) }
-    for answer in exercise.rightAnswers {
+    for answer in exercise.wrongAnswers.prefix(isBrief ? 1 : .max) {
+      try test(wrong: answer, judge)
+    }
+    for answer in exercise.rightAnswers where !isBrief {
       let copy = try judge.start.copied()
       let attempt = answer.inputs.flatMap { type($0, on: copy) }
       expectPass(try judge.verdict(on: attempt, leaving: copy), "this answer", at: answer.line)
     }
     let attempt = compare(exercise.solution, on: stage)
     expectPass(try judge.verdict(on: attempt, leaving: stage), "the solution", at: exercise.line)
+  }
+
+  private mutating func testStart(of judge: Judge, on stage: LessonSandbox) throws(EngineError) {
+    guard try judge.verdict(on: [], leaving: stage) == .passed else {
+      return proofs.unsolvedAtStart += 1
+    }
+    note("this exercise is solved before the learner does anything", at: judge.exercise.line)
   }
 
   /// Hidden data that fails to load would make a query exercise test nothing.
@@ -182,8 +191,9 @@ struct LessonTest {
     proofs.wrongAnswers += 1
     let copy = try judge.start.copied()
     var (attempt, verdict) = ([TypedStatement](), Verdict.failed("It has no statements."))
-    for input in answer.inputs {
+    for (index, input) in answer.inputs.enumerated() {
       attempt += type(input, on: copy)
+      if isBrief, index < answer.inputs.count - 1 { continue }
       verdict = try judge.verdict(on: attempt, leaving: copy)
       guard verdict != .passed else {
         return note("this wrong answer passes after \(input.lines[0])", at: answer.line)

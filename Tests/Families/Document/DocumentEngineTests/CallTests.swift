@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test func `calls are the same with and without a script`() throws {
-    let (direct, scripted) = (try ConformanceCases.engine(), try ConformanceCases.engine())
+    let (direct, scripted) = (try DocumentEngine.inMemory(), try DocumentEngine.inMemory())
     let sessions = (direct.openSession(named: "main"), scripted.openSession(named: "main"))
     for statement in Self.statements {
       // A comment is read by scripts alone.
@@ -98,7 +98,7 @@ import Testing
       " + 1", "\n;", "\n(1)", " print(1)", "; print(1)", "\ninstanceof X", " // a",
       "\n// a\nprint(1)", "\n[1]", "\n`a`", "\nelse", "\n}", ".a", ".a\nuse x",
     ]
-    let shell = DocumentSession(name: "main", engine: try ConformanceCases.engine()).shell
+    let shell = DocumentSession(name: "main", engine: try DocumentEngine.inMemory()).shell
     for start in starts {
       for end in ends {
         for isAtEnd in [true, false] {

@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test func `a collection keeps exactly the documents that were written`() {
-    forAll(seeds: 0..<8, generate: Self.steps, holds: Self.complaint)
+    forAll(seeds: 4, generate: Self.steps, holds: Self.complaint)
   }
 
   private static func steps(_ random: inout SeededRandom) -> [Step] {

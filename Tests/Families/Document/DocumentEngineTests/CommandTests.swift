@@ -13,11 +13,12 @@ import Testing
   }
 
   @Test func `a disk that refuses takes nothing that was acknowledged`() throws {
-    #expect(try FamilyHarness.checkFaults(commandFamily, .commands) > 100)
+    let count = try FamilyHarness.checkFaults(commandFamily, .commands, oneIn: 4)
+    #expect(count > Effort.size(short: 20, long: 100))
   }
 
   @Test func `the same commands over the same image give the same state`() {
-    FamilyHarness.checkReplays(commandFamily, .commands, seeds: 0..<25)
+    FamilyHarness.checkReplays(commandFamily, .commands, seeds: 10)
   }
 }
 

@@ -43,8 +43,8 @@ import Testing
   @Test(arguments: [false, true]) func `a statement changes what its filter matches`(
     hasIndexes: Bool
   ) {
-    forAll(seeds: 0..<10) { random in
-      let engine = try ConformanceCases.engine()
+    forAll(seeds: 2) { random in
+      let engine = try DocumentEngine.inMemory()
       let (session, client) = (engine.openSession(named: "main"), engine.openClient(named: "test"))
       func run(_ command: BSONDocument) throws -> BSONDocument {
         try engine.run(command, in: "test", session: client)

@@ -1,18 +1,13 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import DocumentEngine
 
-/// A query finds the same documents whatever way it takes. `EQUIVALENCE_SEEDS=1000` tries as many
-/// collections.
+/// A query finds the same documents whatever way it takes.
 @Suite struct EquivalenceTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["EQUIVALENCE_SEEDS"].flatMap { Int($0) } ?? 40
-
   @Test func `indexes change nothing but the way`() throws {
-    for seed in 1...UInt64(Self.seedCount) {
+    for seed in Effort.seeds(4, from: 1) {
       if let complaint = try complaint(seed: seed) {
         Issue.record(Comment(rawValue: "seed \(seed): \(complaint)"))
         return
@@ -22,7 +17,7 @@ import Testing
 
   private func complaint(seed: UInt64) throws -> String? {
     var source = RandomDocuments(seed: seed)
-    let engine = try ConformanceCases.engine()
+    let engine = try DocumentEngine.inMemory()
     let client = engine.openClient(named: "main")
     func run(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
       try engine.run(command, in: "test", session: client)

@@ -10,7 +10,7 @@ import Testing
   private let client: ClientSession
 
   init() throws {
-    engine = try ConformanceCases.engine()
+    engine = try DocumentEngine.inMemory()
     client = engine.openClient(named: "main")
   }
 

@@ -1,27 +1,24 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import DocumentEngine
 
 /// On a collection whose indexes have several levels, every plan returns the same documents in the
-/// same order as a collection scan. `INDEX_PLAN_SEEDS=100` tries more collections.
+/// same order as a collection scan.
 @Suite struct IndexPlanTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["INDEX_PLAN_SEEDS"].flatMap(UInt64.init) ?? 1
-
   @Test func `index plans agree with a collection scan`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 1) { random in
       var trial = try IndexTrial(seed: random.next())
       for _ in 0..<3 {
-        for _ in 0..<45 {
+        for _ in 0..<Effort.size(short: 15, long: 45) {
           if let complaint = try trial.checkQuery() { return complaint }
         }
         try trial.write()
       }
       if try trial.run(["validate": "c"])["valid"] != true { return "an index is not valid" }
-      return trial.orderedPlanCount < 10 ? "too few plans used an index's order" : nil
+      let countMin = Effort.size(short: 3, long: 10)
+      return trial.orderedPlanCount < countMin ? "too few plans used an index's order" : nil
     }
   }
 }
@@ -48,10 +45,11 @@ private struct IndexTrial {
 
   init(seed: UInt64) throws {
     source = RandomDocuments(seed: seed)
-    engine = try ConformanceCases.engine()
+    engine = try DocumentEngine.inMemory()
     client = engine.openClient(named: "main")
     _ = try run(["createIndexes": "c", "indexes": .array(Self.indexes.map { .document($0) })])
-    try insert(count: 2500)
+    // A leaf holds 128 keys, so both sizes make trees with more than one level.
+    try insert(count: Effort.size(short: 500, long: 2500))
   }
 
   func run(_ command: BSONDocument) throws(EngineError) -> BSONDocument {

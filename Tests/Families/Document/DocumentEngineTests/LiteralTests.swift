@@ -74,10 +74,11 @@ import Testing
   }
 
   @Test func `data is the same by both ways`() throws {
-    let engine = try ConformanceCases.engine()
+    let engine = try DocumentEngine.inMemory()
     var (deferredCount, reusedCount) = (0, 0)
     var (shell, parsing) = (Self.shell(engine), Self.shell(engine))
-    for seed in 1...UInt64(2000) {
+    let seeds = Effort.seeds(400, from: 1)
+    for seed in seeds {
       var random = SeededRandom(seed: seed)
       // What scripts have left behind is the same in both.
       if seed % 100 == 0 { (shell, parsing) = (Self.shell(engine), Self.shell(engine)) }
@@ -100,8 +101,8 @@ import Testing
         deferredCount += object.deferred == nil ? 0 : 1
       }
     }
-    #expect(deferredCount > 200, "the reader took \(deferredCount)")
-    #expect(reusedCount > 200, "scripts were compiled once for \(reusedCount) others")
+    #expect(deferredCount >= seeds.count / 10, "the reader took \(deferredCount)")
+    #expect(reusedCount >= seeds.count / 10, "scripts were compiled once for \(reusedCount) others")
   }
 
   /// A document that writes itself gives the text that its parts would give.
@@ -112,7 +113,7 @@ import Testing
       try renderer.render(.value(value), to: output)
       return output.text
     }
-    for seed in 1...UInt64(500) {
+    for seed in Effort.seeds(200, from: 1) {
       var source = RandomDocuments(seed: seed)
       let document = source.document()
       let (found, due) = (try text(.encoded(.init(document))), try text(document.decoded))

@@ -128,8 +128,8 @@ import Testing
     ).replacingOccurrences(of: "@", with: whole)
   }
 
-  @Test(.long) func `any script has an answer before long`() {
-    Fuzzing.run("scripts", quickCount: 25) { random, count in
+  @Test func `any script has an answer before long`() {
+    Fuzzing.run("scripts", seeds: 2) { random, count in
       let engine = try documentEngineFamily.open(
         Environment(
           time: VirtualClock(), disk: MemoryDisk(),
@@ -151,7 +151,9 @@ import Testing
           default: break
           }
         } catch {
-          if error.code == "internal" || error.message.isEmpty {
+          // The disk never fails here, so a storage error is a bug.
+          let isStorageError = error.category == .device || error.category == .corruption
+          if isStorageError || error.code == ErrorCode.internalError.name || error.message.isEmpty {
             return "\(text.prefix(300)): \(error)"
           }
         }

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test func `a record store holds what was put into it`() {
-    forAll(seeds: 0..<12, generate: Self.storeSteps, holds: Self.storeComplaint)
+    forAll(seeds: 4, generate: Self.storeSteps, holds: Self.storeComplaint)
   }
 
   private static func storeSteps(_ random: inout SeededRandom) -> [StoreStep] {
@@ -92,7 +92,7 @@ import Testing
   }
 
   @Test func `an index tree holds its keys in order`() {
-    forAll(seeds: 0..<2) { random in
+    forAll(seeds: 2) { random in
       var (tree, model) = (KeyTree(), [Entry]())
       var saved = (tree, model)
       for step in 0..<500 {
@@ -123,7 +123,7 @@ import Testing
   }
 
   @Test func `an index tree grows to three levels and shrinks to one`() {
-    forAll(seeds: 0..<1) { random in
+    forAll(seeds: 1) { random in
       var (tree, model) = (KeyTree(), (0..<17_000).map { Entry(number: $0, record: 1) })
       for entry in model { entry.with { tree.insert($0) } }
       guard tree.height == 3 else { return "the height is \(tree.height)" }
@@ -163,7 +163,7 @@ import Testing
   // MARK: - The hash table of groups and joins
 
   @Test func `a key table numbers keys in the order of their arrival`() {
-    forAll(seeds: 0..<4) { random in
+    forAll(seeds: 4) { random in
       var (table, model) = (KeyTable(), [[UInt8]: Int]())
       for _ in 0..<1000 {
         let key = Gen.bytes(&random, countMax: Gen.oneOf(&random, [1, 2, 40]))
@@ -182,7 +182,7 @@ import Testing
   // MARK: - The oplog
 
   @Test func `the oplog keeps the newest entries that fit`() {
-    forAll(seeds: 0..<2) { random in
+    forAll(seeds: 2) { random in
       var (log, model) = (OperationLog(), [(timestamp: BSONTimestamp, sizeBytes: Int)]())
       var total = 0
       for step in 0..<1500 {

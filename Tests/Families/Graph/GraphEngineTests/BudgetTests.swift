@@ -6,14 +6,15 @@ import Testing
 
 /// Statements that build large values stop when memory runs out or an interrupt comes.
 @Suite struct BudgetTests {
-  /// Has 2 MB for any one request, and interrupts at its 2,000th reading.
+  /// Has 2 MB for any one request, and interrupts after a number of readings.
   private final class Gauge: MemoryGauge {
     let interrupt = InterruptFlag()
     private var count = 0
+    var countMax = 2000
 
     func freeBytes(wanted: Int) -> Int {
       count += 1
-      if count == 2000 { interrupt.set() }
+      if count == countMax { interrupt.set() }
       return 2 << 20
     }
   }
@@ -53,6 +54,7 @@ import Testing
   ])
   func `a long statement can be interrupted`(statement: String) throws {
     let gauge = Gauge()
+    gauge.countMax = Effort.size(short: 200, long: 2000)
     let budget = StatementBudget(interrupt: gauge.interrupt, memory: gauge, intervalBytes: 0)
     let database = try GraphDatabase(
       Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))

@@ -6,11 +6,8 @@ import Testing
 @testable import GraphEngine
 
 /// No clause sees half of what another does: a query answers, and leaves behind, what it would if
-/// all rows passed one clause before the next one began. `ORDER_SEEDS=10000` makes more queries.
+/// all rows passed one clause before the next one began.
 @Suite struct ClauseOrderTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["ORDER_SEEDS"].flatMap(UInt64.init) ?? 50
-
   /// Writes queries. Nodes get other numbers where clauses run in turn, so nothing that it writes
   /// depends on the order of rows: values are counted up, not set to what a row has.
   private struct Author {
@@ -157,8 +154,22 @@ import Testing
     "UNWIND range(0, 9) AS i MATCH (n:A {x: i}) RETURN i, labels(n), n.y;",
   ]
 
-  private static func environment(_ disk: any Disk) -> Environment {
-    Environment(time: VirtualClock(), disk: disk, interrupt: InterruptFlag(), seed: 1)
+  /// Interrupts a query that runs away. A subquery that creates what it matches doubles the graph
+  /// for each row.
+  private final class GrowthLimit: MemoryGauge {
+    let interrupt = InterruptFlag()
+    var pollsLeft = 2
+
+    func freeBytes(wanted: Int) -> Int {
+      pollsLeft -= 1
+      if pollsLeft < 0 { interrupt.set() }
+      return 1 << 30
+    }
+  }
+
+  private static func environment(_ disk: any Disk, _ limit: GrowthLimit? = nil) -> Environment {
+    let budget = StatementBudget(interrupt: limit?.interrupt ?? InterruptFlag(), memory: limit)
+    return Environment(time: VirtualClock(), disk: disk, budget: budget, seed: 1)
   }
 
   private static func state(of database: GraphDatabase) throws -> [[String]] {
@@ -171,8 +182,8 @@ import Testing
     }
   }
 
-  private static func database(on disk: MemoryDisk) throws -> GraphDatabase {
-    let database = try GraphDatabase(environment(disk))
+  private static func database(on disk: MemoryDisk, _ limit: GrowthLimit) throws -> GraphDatabase {
+    let database = try GraphDatabase(environment(disk, limit))
     let session = GraphSession(name: "main", database)
     for line in [
       "CREATE INDEX FOR (a:A) ON (a.x);", "UNWIND range(0, 1) AS i CREATE (:A {x: i});",
@@ -183,18 +194,24 @@ import Testing
   }
 
   @Test func `queries that read and write answer as if clauses took turns`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    var runawayCount = 0
+    forAll(seeds: 10) { random in
       var author = Author(random.split())
       for _ in 0..<4 {
         let query = author.query()
-        let disk = MemoryDisk()
+        let (disk, limit) = (MemoryDisk(), GrowthLimit())
         let (database, inTurns) = (
-          try Self.database(on: disk), try Self.database(on: MemoryDisk())
+          try Self.database(on: disk, limit), try Self.database(on: MemoryDisk(), limit)
         )
         inTurns.choices.separatesClauses = true
         let (found, expected) = (
           try Self.answer(query, in: database), try Self.answer(query, in: inTurns)
         )
+        if limit.interrupt.isSet {
+          runawayCount += 1
+          continue
+        }
+        limit.pollsLeft = .max
         if found != expected { return "\(query)\n\(found) is not \(expected)" }
         let state = try Self.state(of: inTurns)
         if try Self.state(of: database) != state { return "\(query)\nleft something else" }
@@ -207,6 +224,7 @@ import Testing
       }
       return nil
     }
+    #expect(runawayCount <= Effort.times(1))
   }
 
   @Test func `a function whose value changes with the graph says so`() throws {

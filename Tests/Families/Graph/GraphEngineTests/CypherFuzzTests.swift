@@ -62,7 +62,7 @@ import Testing
 
     func freeBytes(wanted: Int) -> Int {
       pollCount += 1
-      if pollCount > 12 { interrupt.set() }
+      if pollCount > Effort.size(short: 12, long: 3000) { interrupt.set() }
       return 64 << 20
     }
   }
@@ -100,8 +100,14 @@ import Testing
     return text
   }
 
+  @Test func `a statement that is nested too deeply is refused`() throws {
+    let value = String(repeating: "[", count: 20_000) + String(repeating: "]", count: 20_000)
+    let answer = try FamilyHarness(graphEngineFamily).run("RETURN \(value);")
+    #expect(answer.hasPrefix("ERROR StackOverflow"), "\(answer.prefix(200))")
+  }
+
   @Test func `any query has an answer`() {
-    Fuzzing.run("cypher queries", quickCount: 10) { random, count in
+    Fuzzing.run("cypher queries", seeds: 1) { random, count in
       let patience = Patience()
       let database = try GraphDatabase(
         Environment(
@@ -127,7 +133,10 @@ import Testing
             while try rows.nextBatch() != nil {}
           }
         } catch {
-          if error.code == "internal" { return "\(text.prefix(500)): \(error.message)" }
+          // The disk never fails here, so a storage error is a bug.
+          if error.category == .device || error.category == .corruption || error.message.isEmpty {
+            return "\(text.prefix(500)): \(error)"
+          }
         }
       }
       patience.pollCount = 0

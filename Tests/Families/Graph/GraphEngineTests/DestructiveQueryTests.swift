@@ -138,7 +138,7 @@ import Testing
   }
 
   @Test func `a statement changes what its filter selects`() {
-    forAll(seeds: 0..<400) { random in
+    forAll(seeds: 100) { random in
       let database = try GraphDatabase(
         Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
       let session = GraphSession(name: "main", database)

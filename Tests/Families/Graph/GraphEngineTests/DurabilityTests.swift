@@ -35,6 +35,7 @@ import Testing
     })
 
   @Test func `nothing acknowledged is lost, and nothing is half there`() throws {
-    #expect(try FamilyHarness.checkFaults(graphEngineFamily, Self.workload) > 100)
+    let count = try FamilyHarness.checkFaults(graphEngineFamily, Self.workload, oneIn: 5)
+    #expect(count > Effort.size(short: 18, long: 100))
   }
 }

@@ -144,7 +144,7 @@ import Testing
   }
 
   @Test func `a long adjacency list and a long ID list agree with a set`() {
-    forAll(seeds: 0..<2) { random in
+    forAll(seeds: 2) { random in
       let column = AdjacencyColumn()
       column.lists.cover(pageCount: 1)
       column.lists.allocate(page: 0)

@@ -160,7 +160,10 @@ import Testing
     let whole = AttachedFiles.joined(
       Array("CALL apoc.load.xml('x.xml', \(arguments));".utf8),
       [("x.xml", Array(Self.books.utf8))])
-    guard case .rows(let rows) = try session.execute(whole.span, parameters: .none) else { return }
+    guard case .rows(let rows) = try session.execute(whole.span, parameters: .none) else {
+      Issue.record("the call returned no rows")
+      return
+    }
     let cell = try rows.nextBatch().flatMap { $0.rowCount > 0 ? $0.cell(row: 0, column: 0) : nil }
     #expect(cell.map { String(decoding: $0, as: UTF8.self) } ?? "" == expected)
   }

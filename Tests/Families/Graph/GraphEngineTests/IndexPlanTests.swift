@@ -1,16 +1,12 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import GraphEngine
 
-/// On a graph of thousands of nodes, a query returns the same rows in the same order with and
-/// without indexes. `INDEX_PLAN_SEEDS=100` tries more graphs.
+/// On a graph of many nodes, a query returns the same rows in the same order with and
+/// without indexes.
 @Suite struct IndexPlanTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["INDEX_PLAN_SEEDS"].flatMap(UInt64.init) ?? 2
-
   /// Values at the borders between types. An index with a list or a point has no usable order.
   private static let rare = [
     "null", "null", "true", "false", "''", "0.0 / 0.0", "-0.0", "1.0 / 0.0", "9007199254740993",
@@ -86,7 +82,7 @@ import Testing
   }
 
   @Test func `index plans agree with a label scan`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 1) { random in
       let database = try GraphDatabase(
         Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
       let session = GraphSession(name: "main", database)
@@ -94,9 +90,9 @@ import Testing
       for key in ["v", "w", "k"] {
         _ = try session.execute("CREATE INDEX FOR (n:A) ON (n.\(key));")
       }
-      _ = try session.execute(Self.create(0..<2500, &random))
+      _ = try session.execute(Self.create(0..<Effort.size(short: 600, long: 2500), &random))
       for round in 0..<3 {
-        for _ in 0..<60 {
+        for _ in 0..<Effort.size(short: 40, long: 60) {
           let query = Self.query(&random)
           database.choices = PlannerChoices(usesIndexes: false)
           let expected = try Rows.all(query, in: GraphSession(name: "scan", database))

@@ -5,12 +5,8 @@ import Testing
 
 @testable import GraphEngine
 
-/// Whichever way the planner goes, the rows are the same. `PLANNER_SEEDS=1000` makes the graphs as
-/// many.
+/// Whichever way the planner goes, the rows are the same.
 @Suite struct PlannerTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["PLANNER_SEEDS"].flatMap(UInt64.init) ?? 60
-
   private static func pattern(_ random: inout SeededRandom) -> String {
     var names = ["a"]
     var text = node("a", &random)
@@ -55,7 +51,7 @@ import Testing
   }
 
   @Test func `every plan finds the same, with and without indexes`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 15) { random in
       let database = try GraphDatabase(
         Environment(
           time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: random.next())

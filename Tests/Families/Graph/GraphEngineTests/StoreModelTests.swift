@@ -161,7 +161,7 @@ import Testing
   }
 
   @Test func `the store holds what a model holds`() {
-    forAll(seeds: 0..<6) { random in
+    forAll(seeds: 2) { random in
       let harness = try FamilyHarness(graphEngineFamily)
       for target in [
         "(e:A) ON (e.v)", "(e:A) ON (e.i)", "(e:A) ON (e.v, e.w)", "()-[e:R]-() ON (e.v)",
@@ -203,7 +203,7 @@ import Testing
   }
 
   @Test func `index entries grow, split and shrink`() {
-    forAll(seeds: 0..<2) { random in
+    forAll(seeds: 2) { random in
       var (ordered, hashed) = (OrderedEntries(), HashedEntries())
       var model: [UInt32: UInt64] = [:]
       func key(_ hash: UInt64) -> [UInt8] {

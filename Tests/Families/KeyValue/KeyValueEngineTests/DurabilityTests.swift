@@ -33,22 +33,21 @@ import Testing
   }
 
   @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
-    let report = try Self.loop.failEveryOperation()
+    let report = try Self.loop.failEveryOperation(oneIn: 6)
     #expect(report.complaint == nil)
     #expect(report.trialCount > 0)
     print(
-      "faults: \(report.operationCount) disk operations, each failed three ways: "
-        + "\(report.trialCount) faults")
+      "faults: \(report.trialCount) faults in \(report.operationCount) disk operations")
   }
 
   @Test func `every crash point recovers to what was acknowledged`() throws {
-    let report = try Self.loop.crashEverywhere(tearCount: 12)
+    let report = try Self.loop.crashEverywhere(tearCount: 12, oneIn: 8)
     #expect(report.complaint == nil)
     print("crashes: \(report.trialCount) crash points recovered, nothing acknowledged was lost")
   }
 
   @Test func `under everysec a crash loses a suffix, never a part from the middle`() throws {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 50) { random in
       let memory = MemoryDisk()
       let harness = try Harness(disk: memory)
       let count = 1 + random.below(60)
@@ -71,7 +70,7 @@ import Testing
   @Test func `a full disk takes back nothing that was acknowledged`() throws {
     let counting = FaultyDisk(MemoryDisk())
     _ = try Self.keysAcknowledged(on: counting)
-    for number in 4..<counting.operationCount {
+    for number in Effort.sample(4..<counting.operationCount, oneIn: 3) {
       for fault in [FaultyDisk.Fault.failing(at: number), .failingFrom(number)] {
         let memory = MemoryDisk()
         let faulty = FaultyDisk(memory, fault: fault)
@@ -114,7 +113,7 @@ import Testing
     let harness = try Harness(disk: memory)
     for line in Self.workload { _ = harness.run(line) }
     try harness.engine.close()
-    let report = try Self.loop.flipEveryByte(of: try memory.image())
+    let report = try Self.loop.flipEveryByte(of: try memory.image(), oneIn: 20)
     #expect(report.complaint == nil)
     #expect(report.refusedCount > 0)
   }

@@ -10,24 +10,17 @@ import Workbench
 
 @testable import KeyValueEngine
 
-/// No input crashes the engine. `FUZZ_SECONDS=600` makes the runs as long.
+/// No input crashes the engine.
 @Suite struct FuzzTests {
-  private static let seconds =
-    ProcessInfo.processInfo.environment["FUZZ_SECONDS"].flatMap(Double.init) ?? 1
-
-  /// Calls with ever new seeds until the time is up.
-  private static func fuzz(_ what: String, _ run: (inout SeededRandom) throws -> Void) {
-    let end = Date().addingTimeInterval(seconds)
-    var count: UInt64 = 0
-    while Date() < end {
-      var random = SeededRandom(seed: count)
-      do { try run(&random) } catch {
-        Issue.record(error, "seed \(count)")
-        return
-      }
+  /// Runs a fuzzer that reports a failure by throwing.
+  private static func fuzz(
+    _ what: String, seeds: Int, _ run: @escaping (inout SeededRandom) throws -> Void
+  ) {
+    Fuzzing.run(what, seeds: seeds) { random, count in
       count += 1
+      try run(&random)
+      return nil
     }
-    print("fuzz: \(count) runs of \(what) in \(Int(seconds)) s, no crash")
   }
 
   /// A word that is likely to mean something: a small number, a key in use, an option.
@@ -58,7 +51,7 @@ import Workbench
     let commands = CommandTable.shared.commands.map { Array($0.name.utf8) }
     let unsafe: Set<String> = ["debug", "save", "bgsave", "bgrewriteaof"]
     let usable = commands.filter { !unsafe.contains(String(decoding: $0, as: UTF8.self)) }
-    Self.fuzz("command sequences") { random in
+    Self.fuzz("command sequences", seeds: 60) { random in
       let harness = try Harness(seed: random.next())
       for _ in 0..<100 {
         var words = [usable[random.below(usable.count)]]
@@ -71,13 +64,17 @@ import Workbench
           try harness.engine.advance()
         }
       }
+      let database = harness.engine.keyspace.databases[0]
+      database.pointee.table.checkInvariants()
+      database.pointee.expiries.checkInvariants()
+      withExtendedLifetime(harness) {}
     }
   }
 
   @Test func `what a sequence of commands leaves behind is what its log replays`() throws {
     let commands = CommandTable.shared.commands.filter { $0.flags.contains(.write) }
       .map { Array($0.name.utf8) }
-    Self.fuzz("replayed sequences") { random in
+    Self.fuzz("replayed sequences", seeds: 50) { random in
       let disk = MemoryDisk()
       let harness = try Harness(disk: disk, seed: random.next())
       for _ in 0..<60 {
@@ -112,7 +109,7 @@ import Workbench
       "#c\n", "\r\n",
       "*1\r\n$4\r\nPING\r\n", "$999999999\r\n", "*99999999\r\n", " ", "\u{0}", "\\",
     ]
-    Self.fuzz("texts") { (random) throws in
+    Self.fuzz("texts", seeds: 80) { (random) throws in
       let harness = try Harness()
       var text: [UInt8] = []
       for _ in 0..<random.below(20) {
@@ -134,7 +131,7 @@ import Workbench
   @Test func `any line at the prompt is answered`() throws {
     let heads =
       MetaCommand.all.map { "\\" + $0.name }.filter { $0 != "\\quit" } + ["kv", "kv/B", "cql"]
-    Self.fuzz("prompt lines") { (random) throws in
+    Self.fuzz("prompt lines", seeds: 4) { (random) throws in
       let workbench = Workbench(
         families: [keyValueEngineFamily], disks: .memory,
         clock: WorkbenchClock(virtual: VirtualClock()),
@@ -160,7 +157,7 @@ import Workbench
     try source.engine.close()
     let image = try clean.image()
     let names = image.files.keys.sorted()
-    Self.fuzz("damaged logs and snapshots") { random in
+    Self.fuzz("damaged logs and snapshots", seeds: 400) { random in
       var damaged = image
       let name = names[random.below(names.count)]
       var bytes = image.files[name]?.bytes ?? []

@@ -14,13 +14,13 @@ import Testing
   @Test(arguments: [0, 8, 512])
   func `a hash becomes a table when it grows or a word is long`(packedCountMax: Int) {
     forAll(
-      seeds: 0..<200, generate: { Gen.array(&$0, countMax: 300, Self.operation) },
+      seeds: 50, generate: { Gen.array(&$0, countMax: 300, Self.operation) },
       holds: { Self.run($0, packedCountMax: packedCountMax) })
   }
 
   @Test func `a value of every kind comes back from its bytes`() {
     forAll(
-      seeds: 0..<200, generate: { Gen.array(&$0, countMax: 60, Self.operation) },
+      seeds: 25, generate: { Gen.array(&$0, countMax: 60, Self.operation) },
       holds: Self.roundTrip)
   }
 

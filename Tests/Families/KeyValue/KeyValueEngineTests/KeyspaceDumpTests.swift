@@ -44,7 +44,10 @@ import Testing
     let questions = ["XPENDING s g - + 9", "XRANGE s - +", "XINFO GROUPS s", "XINFO STREAM s"]
     let due = questions.map(harness.run)
     #expect(due[0].contains("1-1"))
-    guard case .reply(.bulk(let payload)) = try harness.session().execute("DUMP s") else { return }
+    guard case .reply(.bulk(let payload)) = try harness.session().execute("DUMP s") else {
+      Issue.record("DUMP returned no payload")
+      return
+    }
     let lines = try dump(harness)
     _ = harness.run("RESTORE s 0 \(QuotedBytes.text(of: payload)) REPLACE")
     #expect(questions.map(harness.run) == due)

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct KeyspaceModelTests {
   @Test func `every structure holds its model through growth, deletes, restarts and undo`() {
-    FamilyHarness.checkModel(keyValueEngineFamily, KeyspaceModel(), seeds: 0..<2, steps: 120)
+    FamilyHarness.checkModel(keyValueEngineFamily, KeyspaceModel(), seeds: 1, steps: 120)
   }
 }
 

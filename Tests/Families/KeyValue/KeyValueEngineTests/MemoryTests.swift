@@ -7,7 +7,7 @@ import Testing
 /// The structures that values lie in, against plain models.
 @Suite struct MemoryTests {
   @Test func `an entry table holds what a dictionary holds, through every resize`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 100) { random in
       let heap = Heap()
       var table = EntryTable(heap: heap, seed: random.next())
       var model: [[UInt8]: UInt64] = [:]
@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test func `a scan visits every key that stays, whatever else happens`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 80) { random in
       let heap = Heap()
       var table = EntryTable(heap: heap, seed: random.next())
       let stayCount = random.below(60)
@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test func `an expiry queue gives its entries in order`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 80) { random in
       let heap = Heap()
       var queue = ExpiryQueue()
       var entries: [Entry] = []
@@ -118,7 +118,7 @@ import Testing
   }
 
   @Test func `a listpack holds what an array holds`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 100) { random in
       let heap = Heap()
       var pack = Listpack(heap: heap)
       var model: [[UInt8]] = []

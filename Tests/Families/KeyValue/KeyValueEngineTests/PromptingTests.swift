@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import KeyValueEngine
@@ -239,7 +240,7 @@ import Testing
 
   @Test func `at every key press of every example the tokens are in order`() {
     let run = ExampleRun()
-    for example in KeyValueManual.manual.pages.flatMap(\.examples) {
+    for example in Effort.sample(KeyValueManual.manual.pages.flatMap(\.examples), oneIn: 5) {
       let text = Array(example.statement.utf8)
       for count in 0...text.count {
         let typed = String(decoding: text[..<count], as: UTF8.self)

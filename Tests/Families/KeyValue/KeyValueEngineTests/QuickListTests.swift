@@ -21,7 +21,7 @@ import Testing
   @Test(arguments: [-2, -1, 1, 3, 128])
   func `a list does what an array does, whatever its nodes may hold`(setting: Int) {
     forAll(
-      seeds: 0..<200, generate: { Gen.array(&$0, countMax: 400, Self.operation) },
+      seeds: 25, generate: { Gen.array(&$0, countMax: 400, Self.operation) },
       holds: { Self.run($0, limit: QuickList.NodeLimit(setting: setting)) })
   }
 

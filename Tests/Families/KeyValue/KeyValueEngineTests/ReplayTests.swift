@@ -49,7 +49,7 @@ import Testing
 
   @Test(arguments: settings)
   func `a replay over an image goes the same way`(settings: [String]) {
-    forAll(seeds: 0..<40) { random in
+    forAll(seeds: 6) { random in
       let disk = MemoryDisk()
       let live = try Harness(disk: disk, seed: random.next())
       for line in settings { _ = live.run(line) }

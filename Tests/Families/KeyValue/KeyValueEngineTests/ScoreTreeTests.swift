@@ -27,7 +27,7 @@ import Testing
   @Test(arguments: [4, 400, 3000])
   func `a tree does what a sorted array does`(memberCount: Int) {
     forAll(
-      seeds: 0..<220,
+      seeds: 16,
       generate: { random in
         Gen.array(&random, countMax: memberCount == 400 ? 1200 : 300) {
           Self.operation(&$0, memberCount)

@@ -35,7 +35,7 @@ import Testing
     _ = packed.run("CONFIG SET zset-max-listpack-entries 1000")
     _ = packed.run("CONFIG SET zset-max-listpack-value 1000")
     _ = treed.run("CONFIG SET zset-max-listpack-entries 0")
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 60) { random in
       for line in ["DEL z copy", "CONFIG SET appendfsync no"] {
         _ = packed.run(line)
         _ = treed.run(line)
@@ -120,7 +120,7 @@ import Testing
   }
 
   @Test func `scores print as printf prints them`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       for _ in 0..<100 {
         let magnitude = Math.pow(10, Double(random.below(24)) - 6)
         let value = Gen.oneOf(

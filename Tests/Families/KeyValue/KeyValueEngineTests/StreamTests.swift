@@ -25,7 +25,7 @@ import Testing
     settings.streamNodeBytesMax = bytes
     settings.streamNodeEntriesMax = entries
     forAll(
-      seeds: 0..<200,
+      seeds: 40,
       generate: { Gen.array(&$0, countMax: 200, Self.operation) },
       holds: { Self.run($0, settings) })
   }
@@ -134,7 +134,7 @@ import Testing
   // MARK: - Pending lists
 
   @Test func `a pending list does what a sorted dictionary does`() {
-    forAll(seeds: 0..<200) { random in
+    forAll(seeds: 60) { random in
       let heap = Heap()
       defer { heap.destroy() }
       var list = PendingList(heap: heap)

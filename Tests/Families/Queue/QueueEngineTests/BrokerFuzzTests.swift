@@ -34,6 +34,11 @@ import Testing
     "\\view queue.rates", "\\prove", "\\close B", "\\recovery",
   ]
 
+  /// How the broker reports an internal failure. The disk never fails here, so each is a bug.
+  private static let failures = [
+    "ERROR 541:", "ERROR device:", "ERROR damaged:", "ERROR corruption:", "a disk write failed",
+  ]
+
   private static func word(_ random: inout SeededRandom) -> String {
     Gen.oneOf(&random, random.chance(2, in: 3) ? names : values)
   }
@@ -57,14 +62,14 @@ import Testing
   }
 
   @Test func `any line has an answer`() {
-    Fuzzing.run("broker commands", quickCount: 40) { random, count in
+    Fuzzing.run("broker commands", seeds: 8) { random, count in
       let harness = try FamilyHarness(queueEngineFamily)
       _ = harness.run("queue.declare a durable")
       for _ in 0..<100 {
         let line = Self.line(&random)
         let answer = harness.run(line)
         count += 1
-        if answer.contains("ERROR internal") { return "\(line): \(answer)" }
+        if Self.failures.contains(where: answer.contains) { return "\(line): \(answer)" }
         let session = try harness.host.hostedSession(named: "main").session
         guard let prompting = session.prompting else { return "there is no prompting" }
         let end = line.utf8.count
@@ -72,7 +77,25 @@ import Testing
         _ = prompting.hint(after: line)
         for offset in [end, end / 2] { _ = prompting.completions(in: line, at: offset) }
       }
-      return nil
+      return Self.complaintAboutRestart(of: harness)
     }
+  }
+
+  /// The broker still responds, and a restart keeps its virtual hosts and users.
+  private static func complaintAboutRestart(of harness: FamilyHarness) -> String? {
+    func definitions() -> [Substring] {
+      // Lines with a prompt are events of other sessions.
+      ["list_vhosts", "list_users"].flatMap { command in
+        harness.run("probe: rabbitmqctl \(command)").split(separator: "\n")
+      }.filter { !$0.hasPrefix("main> ") && !$0.hasPrefix("B> ") }
+    }
+    let before = definitions()
+    guard before.first?.hasPrefix("ERROR") == false else {
+      return "the broker responds with \(before)"
+    }
+    let restart = harness.run("\\restart")
+    if restart.hasPrefix("ERROR") { return "restart: \(restart)" }
+    let after = definitions()
+    return after == before ? nil : "a restart changed \(before) to \(after)"
   }
 }

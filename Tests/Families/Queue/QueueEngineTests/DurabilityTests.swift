@@ -31,8 +31,8 @@ import Testing
     })
 
   @Test func `nothing acknowledged is lost, whatever fails and wherever the power goes`() throws {
-    let count = try FamilyHarness.checkFaults(queueEngineFamily, Self.workload)
-    #expect(count > 100)
+    let count = try FamilyHarness.checkFaults(queueEngineFamily, Self.workload, oneIn: 4)
+    #expect(count > Effort.size(short: 20, long: 100))
     print("queue: \(count) faults and crash points")
   }
 }

@@ -1,19 +1,14 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import QueueEngine
 
-/// What RabbitMQ promises, counted while the power fails. `GUARANTEE_SEEDS=1000` makes the runs as
-/// many.
+/// What RabbitMQ promises, counted while the power fails.
 @Suite struct GuaranteeTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["GUARANTEE_SEEDS"].flatMap(UInt64.init) ?? 60
-
   @Test func `messages come as often as was promised, and in order`() throws {
     var totals = Run.Totals()
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 20) { random in
       let run = try Run(isStrict: random.chance(1, in: 2), seed: random.next())
       return try run.complaint(&random, &totals)
     }

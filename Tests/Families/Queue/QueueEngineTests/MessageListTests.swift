@@ -29,7 +29,7 @@ import Testing
 
   @Test func `a list with its middle on the disk is as one in memory`() {
     forAll(
-      seeds: 0..<400,
+      seeds: 400,
       generate: { random in
         (0..<60).map { _ in
           switch random.below(8) {

@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test func `the trie finds what patterns say, and forgets what is removed`() {
-    forAll(seeds: 0..<500) { random in
+    forAll(seeds: 500) { random in
       let exchange = Exchange(name: "x", kind: .topic, isDurable: false)
       let target = Exchange(name: "y", kind: .fanout, isDurable: false)
       var patterns: [String] = []

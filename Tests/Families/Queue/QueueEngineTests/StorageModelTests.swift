@@ -33,10 +33,10 @@ import Testing
     }
   }
 
-  @Test(.long) func `a queue matches its model through paging, reopening and undo`() {
+  @Test func `a queue matches its model through paging, reopening and undo`() {
     var pagedStepCount = 0
     forAll(
-      seeds: 0..<16, generate: { random in (0..<45).map { _ in Self.operation(&random) } },
+      seeds: 2, generate: { random in (0..<45).map { _ in Self.operation(&random) } },
       holds: { operations in
         let run = try ModelRun()
         for operation in operations {
@@ -46,7 +46,7 @@ import Testing
         }
         return nil
       })
-    #expect(pagedStepCount > 100)
+    #expect(pagedStepCount > Effort.size(short: 0, long: 100))
   }
 
   @Test func `a checkpoint keeps held messages ahead of the pages`() throws {

@@ -13,7 +13,7 @@ import Testing
     _ = harness.run("confirm.select")
     let padding = String(repeating: "x", count: 100_000)
     for number in 0..<13 { _ = harness.run("publish s m\(number)-\(padding)") }
-    for step in steps { #expect(!harness.run(step).contains("error")) }
+    for step in steps { #expect(!harness.run(step).contains("ERROR"), "\(step)") }
     _ = harness.run("publish s m13-")
     let stored = harness.run("peek s count=100")
     #expect((0...13).filter { stored.contains(" m\($0)-") } == Array(4...13))

@@ -75,7 +75,7 @@ import Testing
   }
 
   @Test func `numbers of different scales and sizes compare like their digits`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       func number() -> Numeric {
         let value = Self.coefficient(&random, bits: [1, 4, 59][random.below(3)])
         return .small(random.chance(1, in: 2) ? -value : value, scale: Int16(random.below(19)))

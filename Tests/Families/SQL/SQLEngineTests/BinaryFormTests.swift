@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import SQLEngine
@@ -88,17 +89,17 @@ import Testing
     return type.hasSuffix("[]") ? "_" + name : name
   }
 
-  @Test func `bytes that are no value are refused`() {
+  @Test func `bytes that are no value are refused`() throws {
     let types = [
       "bool", "int4", "numeric", "interval", "_int4", "int4range", "jsonb", "bit", "inet",
     ]
-    for seed in 0..<2000 {
-      var random = SeededRandom(seed: UInt64(seed))
+    let ids = try types.map { try #require(BuiltinTypes.byName[$0], "\($0)") }
+    for seed in Effort.seeds(500) {
+      var random = SeededRandom(seed: seed)
       let bytes = (0..<Int(random.next() % 40)).map { _ in
         UInt8(truncatingIfNeeded: random.next() % 5 == 0 ? random.next() : 0)
       }
-      for name in types {
-        guard let id = BuiltinTypes.byName[name] else { continue }
+      for id in ids {
         var context = EvaluationContext()
         // An error or a value that can be printed; never a crash.
         if let value = try? BinaryReader.value(bytes, as: SQLType(id), &context) {

@@ -6,7 +6,7 @@ import Testing
 
 /// What works on whole columns gives what values one by one would give.
 @Suite struct ColumnKernelTests {
-  private static let seeds: [UInt64] = [1, 2, 3, 4, 5, 6]
+  private static let seeds = Effort.seeds(1, from: 1)
 
   private static let types: [[TypeID]] = [
     [.int8], [.text], [.bpchar], [.numeric], [.int4, .text], [.bpchar, .bpchar], [.numeric, .date],

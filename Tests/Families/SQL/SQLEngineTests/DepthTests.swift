@@ -46,7 +46,8 @@ import Testing
   func `a statement is answered or refused at any depth`(index: Int) throws {
     let harness = try Harness()
     var random = SeededRandom(seed: UInt64(index))
-    for depth in [10, 100, 1000, 1000 + random.below(4000), 20_000] {
+    let depths = [10, 100, 1000, 1000 + random.below(4000), 20_000]
+    for depth in Effort.size(short: [100, 5000], long: depths) {
       let rows = harness.rows(Self.shapes[index](depth), in: "main")
       let isRefused = rows.first?.hasPrefix("54001: stack depth limit exceeded") == true
       #expect(isRefused || rows.allSatisfy { !$0.contains(": ") }, "\(depth): \(rows.prefix(2))")
@@ -78,7 +79,7 @@ import Testing
 
   @Test(arguments: definitions.indices)
   func `what could be defined can be read again`(index: Int) throws {
-    for depth in [10, 90, 400, 1000, 3000, 20_000] {
+    for depth in Effort.size(short: [90, 400, 3000], long: [10, 90, 400, 1000, 3000, 20_000]) {
       let harness = try Harness()
       for statement in Self.definitions[index](depth).components(separatedBy: "; ") {
         let rows = harness.rows(statement, in: "main")

@@ -75,24 +75,22 @@ import Testing
     #expect(Set(states.map { $0.joined() }).count > 15)
   }
 
-  @Test(.long) func `every disk operation fails once, and nothing acknowledged is lost`() throws {
-    let report = try Self.loop.failEveryOperation()
+  @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
+    let report = try Self.loop.failEveryOperation(oneIn: 20)
     #expect(report.complaint == nil)
     #expect(report.trialCount > 0)
     print(
-      "sql faults: \(report.operationCount) disk operations, each failed three ways: "
-        + "\(report.trialCount) faults")
+      "sql faults: \(report.trialCount) faults in \(report.operationCount) disk operations")
   }
 
-  @Test(.long) func `after a refused operation the engine goes on with what the disk holds`() throws
-  {
-    let report = try Self.loop.goOnAfterEveryFault(Self.sumFault)
+  @Test func `after a refused operation the engine goes on with what the disk holds`() throws {
+    let report = try Self.loop.goOnAfterEveryFault(oneIn: 50, Self.sumFault)
     #expect(report.complaint == nil)
     #expect(report.trialCount > 0)
   }
 
-  @Test(.long) func `every crash point recovers to what was acknowledged`() throws {
-    let report = try Self.loop.crashEverywhere(tearCount: 4)
+  @Test func `every crash point recovers to what was acknowledged`() throws {
+    let report = try Self.loop.crashEverywhere(tearCount: 4, oneIn: 20)
     #expect(report.complaint == nil)
     print("sql crashes: \(report.trialCount) crash points recovered")
   }
@@ -113,7 +111,7 @@ import Testing
   ]
 
   /// Whatever fails between PREPARE and COMMIT PREPARED, and wherever the power is cut.
-  @Test(.long)
+  @Test
   func `what is prepared stays so until it is decided, and then all of it holds or nothing`()
     throws
   {
@@ -136,11 +134,11 @@ import Testing
     #expect(states.last?[1].hasPrefix("d|") == true)
     #expect(Set(states.map { $0[1] }).count == 7)
     for report in [
-      try loop.failEveryOperation(), try loop.crashEverywhere(tearCount: 3),
-      try loop.goOnAfterEveryFault { _ in nil },
+      try loop.failEveryOperation(oneIn: 10), try loop.crashEverywhere(tearCount: 3, oneIn: 10),
+      try loop.goOnAfterEveryFault(oneIn: 10) { _ in nil },
     ] {
       #expect(report.complaint == nil)
-      #expect(report.trialCount > 20)
+      #expect(report.trialCount > Effort.size(short: 1, long: 20))
     }
   }
 
@@ -154,7 +152,7 @@ import Testing
     let harness = try Harness(disk: memory)
     for line in Self.small { _ = harness.run(line) }
     try harness.engine.close()
-    let report = try loop.flipEveryByte(of: try memory.image())
+    let report = try loop.flipEveryByte(of: try memory.image(), oneIn: 16)
     #expect(report.complaint == nil)
     #expect(report.refusedCount > 0)
   }
@@ -179,7 +177,7 @@ import Testing
   ]
 
   @Test func `under group a crash loses a suffix of the commits, never a part`() throws {
-    forAll(seeds: 0..<60) { random in
+    forAll(seeds: 15) { random in
       let memory = MemoryDisk()
       let harness = try Harness(disk: memory)
       _ = harness.run("CREATE TABLE t (n int)")

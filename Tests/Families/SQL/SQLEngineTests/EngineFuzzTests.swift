@@ -38,7 +38,7 @@ import Testing
   private static let scripts = SQLCorpus.scripts ?? [seeds]
 
   @Test func `mutated statements leave the engine in order`() {
-    Fuzzing.run("statements run", quickCount: 4) { random, count in
+    Fuzzing.run("statements run", seeds: 2) { random, count in
       let script = Self.scripts[random.below(Self.scripts.count)]
       guard !script.isEmpty else { return nil }
       let harness = try Harness()

@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test func `ranges find the same rows in every direction of the keys`() {
-    forAll(seeds: 0..<12) { random in
+    forAll(seeds: 3) { random in
       let harness = try Harness()
       let shared = Self.directions[random.below(4)]
       let keys = ["a", "b", "c"].map {

@@ -38,7 +38,7 @@ import Testing
   private static let types = BuiltinTypes.byID.keys.sorted()
 
   @Test func `what a type reads it prints so that it reads the same`() {
-    forAll(seeds: 0..<20_000) { random in
+    forAll(seeds: 4000) { random in
       var context = EvaluationContext()
       let type = SQLType(Self.types[random.below(Self.types.count)])
       let text = mutated(Self.samples[random.below(Self.samples.count)], &random)
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test func `any cast of any value ends`() {
-    forAll(seeds: 0..<10_000) { random in
+    forAll(seeds: 2000) { random in
       var context = EvaluationContext()
       let source = SQLType(Self.types[random.below(Self.types.count)])
       let target = SQLType(Self.types[random.below(Self.types.count)])
@@ -90,7 +90,7 @@ import Testing
       Interval(months: .max, days: .max, microseconds: .max), Interval(months: -1),
     ]
     let numbers: [Double] = [0, -1.5, 123_456.789, 1e300, -.infinity, .nan, .leastNonzeroMagnitude]
-    forAll(seeds: 0..<20_000) { random in
+    forAll(seeds: 2000) { random in
       let text = template(&random)
       let fields = DateTimeFormat.Fields(local: moments[random.below(moments.count)])
       _ = try? DateTimeFormat.format(fields, text)
@@ -116,7 +116,7 @@ import Testing
 
   @Test func `a jsonpath prints what reads the same, and ends on any value`() {
     let root = Array("{\"a\":[1,{\"b\":\"2020-01-01\"},[2,3]],\"b\":{\"a\":null}}".utf8)
-    forAll(seeds: 0..<10_000) { random in
+    forAll(seeds: 2000) { random in
       var context = EvaluationContext()
       let parts = (0..<(1 + random.below(6))).map { _ in
         Self.steps[random.below(Self.steps.count)]

@@ -42,8 +42,8 @@ import Testing
   }
 
   @Test func `serializable transactions answer as if they ran one after the other`() throws {
-    for seed in 0..<120 {
-      var random = SeededRandom(seed: UInt64(seed))
+    for seed in Effort.seeds(40) {
+      var random = SeededRandom(seed: seed)
       let run = try Interleaving("SERIALIZABLE", transactions(2 + random.below(3), &random))
       let isOver = try run.run(&random)
       let table = try run.table()
@@ -55,8 +55,8 @@ import Testing
 
   @Test(arguments: ["REPEATABLE READ", "READ COMMITTED", "SERIALIZABLE"])
   func `no increment is lost, and nobody waits for ever`(level: String) throws {
-    for seed in 0..<60 {
-      var random = SeededRandom(seed: UInt64(seed))
+    for seed in Effort.seeds(15) {
+      var random = SeededRandom(seed: seed)
       let count = 2 + random.below(4)
       let steps = (0..<count).map { _ in
         (0..<(1 + random.below(4))).map { _ in
@@ -75,8 +75,8 @@ import Testing
 
   @Test(arguments: ["REPEATABLE READ", "SERIALIZABLE"])
   func `a transaction with one view reads the same twice`(level: String) throws {
-    for seed in 0..<40 {
-      var random = SeededRandom(seed: UInt64(seed))
+    for seed in Effort.seeds(15) {
+      var random = SeededRandom(seed: seed)
       let writers = transactions(3, &random)
       let run = try Interleaving(level, [[.sum, .sum, .sum]] + writers)
       let isOver = try run.run(&random)

@@ -25,8 +25,14 @@ import Testing
     "ALTER TABLE t DROP COLUMN spare",
   ]
 
-  @Test(arguments: [1, 2, 3] as [UInt64])
-  func `the shorter way answers as the plan does, also after a wait`(seed: UInt64) throws {
+  @Test func `the shorter way answers as the plan does, also after a wait`() throws {
+    let counts = try Effort.seeds(1, from: 1).map(compareRuns)
+    #expect(counts.map(\.waits).reduce(0, +) > counts.count * Effort.size(short: 5, long: 20))
+    #expect(counts.map(\.keyed).reduce(0, +) > counts.count * Effort.size(short: 0, long: 5))
+  }
+
+  /// - Returns: how many statements waited, and how many took the shorter way.
+  private func compareRuns(seed: UInt64) throws -> (waits: Int, keyed: Int) {
     var random = SeededRandom(seed: seed)
     let (keyed, planned) = (try Harness(seed: seed), try Harness(seed: seed))
     let names = ["main", "B", "C"]
@@ -48,7 +54,8 @@ import Testing
     compare(
       "CREATE TABLE t (spare text, id int PRIMARY KEY, n text, a int, b int, x numeric(8,2), "
         + "twice numeric GENERATED ALWAYS AS (2 * x) STORED, UNIQUE (n, a))")
-    for step in 1...2_000 {
+    // A thousand steps reach each of the upheavals once.
+    for step in 1...Effort.size(short: 1_000, long: 2_000) {
       let prefix = ["", "B: ", "C: "][random.below(3)]
       compare(prefix + Self.statements[random.below(Self.statements.count)](&random))
       guard step % 200 == 0 else { continue }
@@ -56,7 +63,6 @@ import Testing
       compare(Self.upheavals[(step / 200 - 1) % Self.upheavals.count])
       compare("SELECT * FROM t ORDER BY id")
     }
-    #expect(waitCount > 20, "seed \(seed)")
-    #expect(unmeasuredCount > 5, "seed \(seed)")
+    return (waitCount, unmeasuredCount)
   }
 }

@@ -69,7 +69,7 @@ import Testing
 
   /// Integers that become dense and are so no longer, and long keys that an integer leads until one
   /// does not.
-  @Test(arguments: 0..<12 as Range<UInt64>)
+  @Test(arguments: Effort.seeds(6))
   func `keys keep their numbers from one form to the next`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let types: [TypeID] = seed % 2 == 0 ? [.int8] : [.text, .int8, .text]

@@ -8,7 +8,7 @@ import Testing
 /// What many rows, statements and writers at once ask of the engine.
 @Suite struct LoadTests {
   @Test func `entries are sorted alike by counting and by comparing`() {
-    forAll(seeds: 0..<400) { random in
+    forAll(seeds: 400) { random in
       let length = 1 + random.below(28)
       let spreads = (0..<length).map { _ in random.chance(1, in: 4) ? 1 + random.below(256) : 1 }
       let entries = (0..<random.below(300)).map { version in

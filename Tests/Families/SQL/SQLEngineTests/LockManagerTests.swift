@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import SQLEngine
@@ -73,7 +74,7 @@ import Testing
     check(locks.take(table, .accessExclusive, owner: 2, part: 5), false, "kept")
   }
 
-  @Test(arguments: [1, 2, 3] as [UInt64])
+  @Test(arguments: Effort.seeds(3, from: 1))
   func `the fast path grants what the table does`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let (fast, plain) = (LockManager(), LockManager())

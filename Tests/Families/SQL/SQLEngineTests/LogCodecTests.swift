@@ -96,7 +96,7 @@ import Testing
   }
 
   @Test func `every value reads as what was written`() {
-    forAll(seeds: 0..<3000) { random in
+    forAll(seeds: 3000) { random in
       let value = Self.value(&random)
       let bytes = Self.encoded(value)
       guard let read = Self.decoded(bytes) else { return "\(value) can't be read" }
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test func `rows in columns are written as their values are`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       let makers: [(inout SeededRandom) -> SQLValue] = [
         { .int(Int64(bitPattern: $0.next()) >> $0.below(64)) },
         { .numeric(.small(Int64($0.below(9_000)) - 4_000, scale: 2)) },
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test func `bytes that were cut or changed never crash the reader`() {
-    forAll(seeds: 0..<5000) { random in
+    forAll(seeds: 5000) { random in
       var bytes = Self.encoded(Self.value(&random))
       if random.chance(1, in: 4) { bytes = (0..<20).map { _ in UInt8(random.below(256)) } }
       for _ in 0..<random.below(4) where !bytes.isEmpty {
@@ -137,7 +137,7 @@ import Testing
     let records = try Self.records()
     #expect(records.count > 20)
     for record in records { #expect(throws: Never.self) { try LogRecord(record) } }
-    forAll(seeds: 0..<5000) { random in
+    forAll(seeds: 5000) { random in
       var bytes = records[random.below(records.count)]
       for _ in 0..<(1 + random.below(4)) {
         bytes[random.below(bytes.count)] = UInt8(random.below(256))
@@ -152,7 +152,7 @@ import Testing
     let harness = try CatalogDurabilityTests.harness()
     let objects = CatalogDurabilityTests.objects(harness).map(ObjectCodec.encoded)
     let session = SQLSession(name: "fuzz", number: 9, engine: harness.engine)
-    forAll(seeds: 0..<4000) { random in
+    forAll(seeds: 4000) { random in
       var bytes = objects[random.below(objects.count)]
       for _ in 0..<(1 + random.below(3)) {
         bytes[random.below(bytes.count)] = UInt8(random.below(256))

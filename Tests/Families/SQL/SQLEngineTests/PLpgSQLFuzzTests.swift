@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test func `any body is read or refused`() {
-    forAll(seeds: 0..<20_000) { random in
+    forAll(seeds: 1000) { random in
       let body = mutated(&random)
       do throws(EngineError) { _ = try PLpgSQLParser.parse(body) } catch {
         guard error.code.count == 5, error.code != "XX000" else { return "\(body): \(error)" }

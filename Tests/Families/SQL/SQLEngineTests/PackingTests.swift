@@ -36,7 +36,7 @@ import Testing
 
   @Test func `a packed column has the values of its vector`() {
     var packedCount = 0
-    forAll(seeds: 0..<150) { random in
+    forAll(seeds: 150) { random in
       let plain = Self.column(&random, count: 24)
       guard let packed = PackedColumn(plain) else { return nil }
       packedCount += 1
@@ -57,7 +57,7 @@ import Testing
 
   @Test func `filters find the same rows in codes as in values`() {
     var comparedCount = 0
-    forAll(seeds: 0..<150) { random in
+    forAll(seeds: 150) { random in
       let plain = Self.column(&random, count: 24)
       guard let packed = PackedColumn(plain), case .offsets(let base, let scale) = packed.encoding
       else { return nil }
@@ -92,7 +92,7 @@ import Testing
   }
 
   @Test func `a packed insert record is read back, and damage to it does not crash`() {
-    forAll(seeds: 0..<100) { random in
+    forAll(seeds: 100) { random in
       let columns = (0..<4).map { _ in Self.column(&random, count: 12) }
       var bytes: [UInt8] = []
       InsertedRows.appendPacked(2..<12, of: columns, to: &bytes)

@@ -9,8 +9,11 @@ import Testing
   /// Does the work as soon as it is offered, the opposite of a budget without a second core.
   private final class EagerCore: SecondCore {
     var offerCount = 0
+    /// If false, the work waits until its result is needed, as it does without a second core.
+    var isEager = true
 
     func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {
+      guard isEager else { return work }
       offerCount += 1
       let result = work()
       return { result }
@@ -36,42 +39,52 @@ import Testing
     ("k IN (SELECT k FROM few)", true), ("k % 10 = 1", false), ("id < 0 AND k = 1 / 0 + j", false),
   ]
 
-  private func filled(_ core: EagerCore?) throws -> Harness {
+  private func filled(_ core: EagerCore, by statements: [String] = tables) throws -> Harness {
     let budget = StatementBudget(interrupt: InterruptFlag(), secondCore: core)
     let harness = try Harness(budget: budget)
-    for statement in Self.tables { _ = harness.run(statement) }
+    for statement in statements { _ = harness.run(statement) }
     return harness
   }
 
-  @Test(.long) func `neither rows nor counts tell of a second core`() throws {
+  @Test func `neither rows nor counts tell of a second core`() throws {
     let core = EagerCore()
-    let (alone, helped) = (try filled(nil), try filled(core))
-    for (condition, hasRuns) in Self.conditions {
+    let harness = try filled(core)
+    var work: WorkCounts? { harness.engine.sessions.compactMap(\.recorder.lastPlan).last?.work }
+    for (condition, hasRuns) in Effort.sample(Self.conditions, oneIn: 3) {
       let query = "SELECT count(*), sum(id), sum(v), min(t) FROM many WHERE "
-      core.offerCount = 0
-      let found = helped.run(query + condition)
+      (core.offerCount, core.isEager) = (0, true)
+      let found = harness.run(query + condition)
       #expect((core.offerCount > 0) == hasRuns, "\(condition)")
-      #expect(alone.run(query + condition) == found, "\(condition)")
-      let work = [alone, helped].map {
-        $0.engine.sessions.compactMap(\.recorder.lastPlan).last?.work
-      }
-      #expect(work[0] == work[1], "\(condition)")
+      let eagerWork = work
+      core.isEager = false
+      #expect(harness.run(query + condition) == found, "\(condition)")
+      #expect(work == eagerWork, "\(condition)")
       // IS TRUE is computed value by value.
-      #expect(alone.run(query + "(\(condition)) IS TRUE") == found, "\(condition)")
+      #expect(harness.run(query + "(\(condition)) IS TRUE") == found, "\(condition)")
     }
   }
 
-  @Test func `runs that were read ahead are of the cursor's own view`() throws {
-    let harness = try filled(EagerCore())
-    let query = "SELECT id FROM many WHERE j = 5"
-    let expected = harness.rows(query)
-    _ = harness.run("probe: BEGIN")
-    _ = harness.run("probe: DECLARE c CURSOR FOR \(query)")
-    var found = harness.rows("FETCH 1800 FROM c")
-    _ = harness.run("UPDATE many SET j = 5 WHERE j = 6 AND id > 80000")
+  @Test func `runs that were read ahead keep the statement's own view`() throws {
+    let narrow = [
+      "CREATE TABLE many AS SELECT i AS id, i % 37 AS j FROM generate_series(1, 84000) i",
+      "DELETE FROM many WHERE id % 4099 = 0 OR id BETWEEN 70000 AND 72500",
+    ]
+    let core = EagerCore()
+    let harness = try filled(core, by: Effort.size(short: narrow, long: Self.tables))
+    let query = "SELECT id FROM many WHERE j < 30"
+    let expectedCount = harness.rows("SELECT count(*) FROM (\(query)) AS rows", in: "main")
+    core.offerCount = 0
+    // A cursor never reads ahead, but a result that its client reads in parts does.
+    guard case .rows(let rows) = try harness.session("probe").execute(query) else {
+      throw EngineError("test", .usage, "a query without rows")
+    }
+    var count = 0
+    while core.offerCount == 0, let batch = try rows.nextBatch() { count += batch.rowCount }
+    #expect(core.offerCount > 0 && count > 0)
+    _ = harness.run("UPDATE many SET j = 5 WHERE j > 30 AND id > 80000")
     _ = harness.run("DELETE FROM many WHERE j = 5 AND id > 78000")
     _ = harness.run("VACUUM many")
-    found += harness.rows("FETCH ALL FROM c")
-    #expect(found == expected && expected.count > 2000)
+    while let batch = try rows.nextBatch() { count += batch.rowCount }
+    #expect(["\(count)"] == expectedCount)
   }
 }

@@ -52,9 +52,8 @@ import Testing
     ]
   }
 
-  @Test(.long, arguments: UInt64(1)...3)
-  func `every plan returns the same rows in the same order`(seed: UInt64) {
-    forAll(seeds: seed..<seed + 1) { random in
+  @Test func `every plan returns the same rows in the same order`() {
+    forAll(seeds: 1, from: 1) { random in
       let harness = try Harness()
       for statement in Self.definitions(&random) {
         let failure = harness.rows(statement)
@@ -64,7 +63,7 @@ import Testing
         for name in names { _ = harness.rows("SET enable_\(name) = off", in: "s\(number)") }
       }
       var generator = QueryGenerator(random: random)
-      for _ in 0..<50 {
+      for _ in 0..<Effort.size(short: 20, long: 50) {
         let query = generator.query()
         let expected = query.normalized(harness.rows(query.text, in: "s0"))
         if expected.first?.contains(": ") == true { return "\(query.text): \(expected)" }

@@ -20,11 +20,11 @@ import Testing
     ["seqscan", "sort"],
   ]
 
-  @Test(.long) func switchesChangeNoAnswer() {
-    forAll(seeds: 0..<4) { random in
+  @Test func switchesChangeNoAnswer() {
+    forAll(seeds: 1) { random in
       let harness = try Harness(seed: 7)
       Self.fill(harness, &random)
-      for _ in 0..<25 {
+      for _ in 0..<Effort.size(short: 12, long: 25) {
         var maker = QueryMaker(random: random)
         let query = maker.query()
         _ = random.next()

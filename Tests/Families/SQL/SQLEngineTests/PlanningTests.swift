@@ -6,7 +6,7 @@ import Testing
 
 /// What a plan is may change how long a statement takes, and nothing else.
 @Suite struct PlanningTests {
-  private static let seeds: [UInt64] = [11, 12, 13]
+  private static let seeds = Effort.seeds(1, from: 11)
 
   private static func fill(_ harness: Harness, _ random: inout SeededRandom, indexed: Bool) {
     let key = indexed ? " PRIMARY KEY" : ""
@@ -67,9 +67,8 @@ import Testing
         "UPDATE p SET n = 'a''b\($0.below(9))' WHERE id > \($0.below(200)) AND x < -\($0.below(9))"
       },
       { "DELETE FROM p WHERE id = \($0.below(200))" },
-      {
-        "SELECT \($0.below(3)) / \($0.below(2)), 'a' || n FROM p ORDER BY \($0.below(3))"
-      },
+      // The first column is constant, so only the second one decides the order.
+      { "SELECT \($0.below(3)) / \($0.below(2)), 'a' || n FROM p ORDER BY \($0.below(3)), 2" },
       { "SELECT count(*) FROM p WHERE id IN (\($0.below(9)), \($0.below(200)), \($0.below(200)))" },
     ]
     for harness in [first, second] {

@@ -54,7 +54,9 @@ import Testing
     let harness = try Self.harness()
     _ = harness.run("BEGIN")
     let query = "SELECT 1 / (39999 - g) FROM t"
-    guard case .rows(let rows) = try harness.session().execute(query) else { return }
+    guard case .rows(let rows) = try harness.session().execute(query) else {
+      throw EngineError("test", .usage, "a query without rows")
+    }
     #expect(throws: EngineError.self) { while try rows.nextBatch() != nil {} }
     #expect(harness.run("SELECT 1").hasPrefix("25P02"))
   }
@@ -63,7 +65,9 @@ import Testing
     let harness = try Self.harness()
     _ = harness.run("CREATE SEQUENCE s")
     for query in ["SELECT nextval('s') FROM t", "SELECT g FROM t FOR UPDATE"] {
-      guard case .rows(let rows) = try harness.session().execute(query) else { continue }
+      guard case .rows(let rows) = try harness.session().execute(query) else {
+        throw EngineError("test", .usage, "a query without rows")
+      }
       #expect(!rows.isStreaming, "\(query)")
     }
     #expect(harness.rows("SELECT last_value FROM s") == ["\(Self.count)"])

@@ -150,8 +150,8 @@ import Testing
     } catch { return "threw \(error)" }
   }
 
-  @Test(.long) func `statements over an image give what they gave the first time`() {
-    Fuzzing.run("replay", quickCount: 40) { random, count in
+  @Test func `statements over an image give what they gave the first time`() {
+    Fuzzing.run("replay", seeds: 3) { random, count in
       var lines = (0..<50).map { _ in
         (random.chance(1, in: 5) ? "B: " : "A: ") + Self.statement(&random)
       }
@@ -164,6 +164,20 @@ import Testing
       return "\(Self.complaint(shortest, &triedCount) ?? reason)\n"
         + shortest.joined(separator: "\n")
     }
+  }
+
+  @Test func `a replay after VACUUM plans as the first run did`() throws {
+    let merge =
+      "MERGE INTO b USING a ON a.id = b.id WHEN MATCHED THEN UPDATE SET x = a.x "
+      + "WHEN NOT MATCHED AND a.x = 3 THEN INSERT VALUES (a.id, 0, nextval('s'))"
+    let lines = [
+      "A: \(merge)",
+      "A: INSERT INTO a (x, t) SELECT n % 27, 'N' || n FROM generate_series(1, 234) AS n",
+      "A: ALTER TABLE a ADD COLUMN e1 int DEFAULT 4", "A: UPDATE a SET x = x + 1", Self.image,
+      "B: SET enable_hashjoin = off", "B: EXPLAIN \(merge)", "B: \(merge)",
+    ]
+    var count = 0
+    #expect(Self.complaint(lines, &count) == nil)
   }
 
   @Test func `a session that is taken up acts as the same role`() throws {

@@ -81,19 +81,20 @@ import Testing
     return (harness, counter)
   }
 
-  @Test(arguments: queries + changes)
-  func `a long statement ends where it is interrupted, and has done nothing`(_ long: Long) throws {
+  @Test func `a long statement ends where it is interrupted, and has done nothing`() throws {
     let (harness, counter) = try Self.harness()
     let state = "SELECT count(*), sum(a), max(v), (SELECT count(*) FROM pg_class) FROM t"
     let before = harness.rows(state)
-    for limit in [1, long.pollCountMin / 2, long.pollCountMin] {
-      counter.stop(at: max(1, limit))
-      let answer = harness.rows(long.statement, in: "main")
-      #expect(
-        answer == ["57014: canceling statement due to user request"],
-        "after \(limit) polls it answered \(answer.prefix(3))")
-      counter.goOn()
-      #expect(harness.rows(state) == before)
+    for long in Self.queries + Self.changes {
+      for limit in [1, long.pollCountMin / 2, long.pollCountMin] {
+        counter.stop(at: max(1, limit))
+        let answer = harness.rows(long.statement, in: "main")
+        #expect(
+          answer == ["57014: canceling statement due to user request"],
+          "\(long.testDescription): after \(limit) polls it answered \(answer.prefix(3))")
+        counter.goOn()
+        #expect(harness.rows(state) == before, "\(long.testDescription)")
+      }
     }
   }
 

@@ -6,9 +6,8 @@ import Testing
 
 /// The heap and the index against models that are too simple to be wrong.
 @Suite struct StorageModelTests {
-  private static let seeds: [UInt64] = [1, 2, 3, 4, 5]
 
-  @Test(arguments: seeds)
+  @Test(arguments: Effort.seeds(1, from: 1))
   func aHeapKeepsWhatIsWritten(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let heap = Heap(id: 1)
@@ -60,7 +59,8 @@ import Testing
     String(describing: a) == String(describing: b)
   }
 
-  @Test(arguments: seeds)
+  /// Three seeds cover both directions and both positions of nulls.
+  @Test(arguments: Effort.seeds(3, from: 1))
   func anIndexIsASortedList(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let order = KeyOrder(
@@ -106,7 +106,7 @@ import Testing
   }
 
   /// Keys compare byte by byte as their values do.
-  @Test(arguments: seeds)
+  @Test(arguments: Effort.seeds(1, from: 1))
   func encodedKeysKeepTheOrder(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var values: [(SQLValue, TypeID)] = []

@@ -26,10 +26,11 @@ import Testing
     "COMMENT ON INDEX person_name_key IS 'names'", "ALTER TABLE child RENAME TO heir", "ANALYZE",
   ]
 
-  @Test(.long) func `the scope of a key's value yields all rows with that value`() throws {
+  @Test func `the scope of a key's value yields all rows with that value`() throws {
     let harness = try Harness()
     for statement in Self.schema { _ = try harness.session().execute(statement) }
     let session = try #require(harness.session() as? SQLSession)
+    let countMax = Effort.size(short: 6, long: 80)
     for table in SystemTables.all {
       let relation = table.definition
       let whole = table.rows(CatalogReader(session: session))
@@ -38,7 +39,7 @@ import Testing
         func values(_ row: [SQLValue]) -> SystemKey.Value? { SystemKey.Value(row[key.attribute]) }
         var checked: Set<SystemKey.Value> = []
         // Built-in objects come first. They are many and alike, so the last ones stand for all.
-        for value in whole.reversed().compactMap(values) where checked.count < 80 {
+        for value in whole.reversed().compactMap(values) where checked.count < countMax {
           guard checked.insert(value).inserted,
             let scope = key.scope(of: value, in: session.catalog, session.oids)
           else { continue }

@@ -6,7 +6,8 @@ import Testing
 
 @Suite struct TableModelTests {
   @Test func `heap and indexes hold their model through growth, deletes, restarts and undo`() {
-    FamilyHarness.checkModel(sqlEngineFamily, TableModel(), seeds: 0..<1, steps: 50)
+    FamilyHarness.checkModel(
+      sqlEngineFamily, TableModel(), seeds: 1, steps: Effort.size(short: 18, long: 50))
   }
 }
 

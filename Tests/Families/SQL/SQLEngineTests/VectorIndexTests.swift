@@ -6,7 +6,7 @@ import Testing
 
 /// An `hnsw` index that is large enough to use its graph, against a sort of the whole table.
 @Suite struct VectorIndexTests {
-  @Test(.long) func `the index finds nearly all of the nearest visible rows`() throws {
+  @Test func `the index finds nearly all of the nearest visible rows`() throws {
     let harness = try Harness()
     for line in [
       "CREATE EXTENSION vector", "CREATE TABLE item (id int, v vector(3))",
@@ -21,12 +21,13 @@ import Testing
       let query =
         "SELECT id FROM item WHERE id % \(round) = 0 ORDER BY v <-> '[0.\(round),0.5,0.3]' LIMIT 60"
       _ = harness.run("SET enable_indexscan = off")
-      let exact = harness.rows(query)
+      let exact = harness.rows(query, in: "main")
+      #expect(!harness.run("EXPLAIN \(query)").contains("Index Scan"))
       _ = harness.run("RESET enable_indexscan")
       // The planner expects the filter to leave few rows, and would rather sort them.
       _ = harness.run("SET enable_seqscan = off")
       #expect(harness.run("EXPLAIN \(query)").contains("Index Scan"))
-      let found = harness.rows(query)
+      let found = harness.rows(query, in: "main")
       _ = harness.run("RESET enable_seqscan")
       #expect(found.count == 60)
       #expect(found.filter(exact.contains) == exact.filter(found.contains))

@@ -24,7 +24,7 @@ import Testing
       + bound(&random, isStart: false) + (exclusion.isEmpty ? "" : " EXCLUDE \(exclusion)")
   }
 
-  @Test(.long, arguments: 0..<4)
+  @Test(arguments: Effort.seeds(1))
   func `a moving frame gives what its rows give`(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)
     let harness = try Harness()
@@ -36,7 +36,7 @@ import Testing
         "INSERT INTO t VALUES (\(random.below(3)), \(key), \(random.below(100) - 50), \(number), "
           + "\(["true", "false", "NULL"][random.below(3)]))")
     }
-    for _ in 0..<30 {
+    for _ in 0..<Effort.size(short: 10, long: 30) {
       let window = Self.window(&random)
       for (call, type) in [
         ("sum(%)", "a"), ("avg(%)", "a"), ("count(%)", "n"), ("sum(%)", "n"), ("avg(%)", "n"),
@@ -51,7 +51,7 @@ import Testing
             + "WHERE s::text IS DISTINCT FROM (SELECT \(named("e"))::text FROM unnest(l) e)")
         // A frame that can hold no row is refused.
         if wrong.first?.hasPrefix("42P20") == true { break }
-        #expect(wrong.isEmpty, "\(named(type)) OVER (\(window)): \(wrong.prefix(2))")
+        #expect(wrong.isEmpty, "seed \(seed): \(named(type)) OVER (\(window)): \(wrong.prefix(2))")
       }
     }
   }

@@ -45,7 +45,7 @@ struct CorpusTests {
     let records = try #require(SQLCorpus.records)
     var problems: [String] = []
     var count = 0
-    for record in records {
+    for record in Effort.sample(records, oneIn: 10) {
       guard let first = try? SQLParser.parse(record.sql).first,
         let text = Deparser.text(first.statement, style: style)
       else { continue }
@@ -57,5 +57,6 @@ struct CorpusTests {
     }
     print("sql corpus: \(count - problems.count) of \(count) round trips, \(style)")
     #expect(problems.isEmpty, "\(problems.prefix(5))")
+    #expect(count > 0)
   }
 }

@@ -21,7 +21,7 @@ import Testing
 
   @Test func `mutated statements are parsed or refused`() {
     let statements = Self.statements
-    Fuzzing.run("statements parsed", quickCount: 50) { random, count in
+    Fuzzing.run("statements parsed", seeds: 10) { random, count in
       for _ in 0..<100 {
         var bytes = Array(statements[random.below(statements.count)].utf8.prefix(2_000))
         let other = Array(statements[random.below(statements.count)].utf8)
@@ -94,7 +94,7 @@ import Testing
   ]
 
   @Test func `any row of words is an expression or refused`() {
-    Fuzzing.run("expressions parsed", quickCount: 50) { random, count in
+    Fuzzing.run("expressions parsed", seeds: 20) { random, count in
       for _ in 0..<200 {
         let length = 1 + random.below(random.chance(1, in: 10) ? 200 : 14)
         let text = (0..<length).map { _ in Self.words[random.below(Self.words.count)] }

@@ -7,7 +7,7 @@ import Testing
 /// The tables and heaps that replace scans of the catalog, each against the scan.
 @Suite struct CatalogTests {
   @Test func `aliases and refresh times follow every change of the indices`() {
-    forAll(seeds: 0..<3) { random in
+    forAll(seeds: 3) { random in
       let clock = VirtualClock()
       let engine = try SearchEngine(
         Environment(time: clock, disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))

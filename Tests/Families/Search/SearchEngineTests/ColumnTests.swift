@@ -131,7 +131,7 @@ import Testing
   }
 
   @Test func `a number index finds what a scan finds`() {
-    forAll(seeds: 0..<6) { random in
+    forAll(seeds: 6) { random in
       let isSingle = random.chance(1, in: 2)
       func number() -> Int64 {
         random.chance(1, in: 3)

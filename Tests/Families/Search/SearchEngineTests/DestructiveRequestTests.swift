@@ -111,7 +111,7 @@ import Testing
   }
 
   @Test func `a request changes what its query selects`() {
-    forAll(seeds: 0..<150) { random in
+    forAll(seeds: 50) { random in
       let asking = try Asking()
       let documents = Self.load(&random, asking)
       let query = Self.query(&random)

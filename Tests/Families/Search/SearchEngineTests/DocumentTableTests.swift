@@ -1,10 +1,11 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import SearchEngine
 
 @Suite struct DocumentTableTests {
-  @Test(arguments: [1, 2, 3] as [UInt64])
+  @Test(arguments: Effort.seeds(3, from: 1))
   func `it has what a dictionary has`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var table = DocumentTable()

@@ -1,16 +1,11 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import SearchEngine
 
 /// Searches find what looking through all documents finds, in whichever segments they are.
-/// `SEARCH_SEEDS=1000` makes the collections as many.
 @Suite struct EquivalenceTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["SEARCH_SEEDS"].flatMap(UInt64.init) ?? 40
-
   private static let words = ["ant", "bee", "cat", "dog", "emu", "fox", "gnu", "hen"]
 
   /// A query with the condition that it stands for.
@@ -77,7 +72,7 @@ import Testing
   }
 
   @Test func `a search finds what is there, and a merge changes no score`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 15) { random in
       let engine = try SearchEngine(
         Environment(
           time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: random.next())

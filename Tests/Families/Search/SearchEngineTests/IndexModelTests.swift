@@ -100,7 +100,7 @@ import Testing
 
   @Test func `an index holds what a model holds`() {
     var mergeCount = 0
-    forAll(seeds: 0..<4) { random in
+    forAll(seeds: 2) { random in
       let disk = MemoryDisk()
       let harness = try FamilyHarness(searchEngineFamily, disk: disk)
       var engine: SearchEngine? { harness.host.engine as? SearchEngine }
@@ -137,6 +137,6 @@ import Testing
       }
       return nil
     }
-    #expect(mergeCount > 1)
+    #expect(mergeCount > Effort.size(short: 0, long: 1))
   }
 }

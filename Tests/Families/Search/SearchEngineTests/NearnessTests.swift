@@ -30,7 +30,7 @@ import Vectors
   }
 
   @Test func `the automaton measures as a table does`() {
-    forAll(seeds: 0..<400) { random in
+    forAll(seeds: 400) { random in
       let (a, b) = (Self.word(&random), Self.word(&random))
       let distanceMax = random.below(3)
       let automaton = LevenshteinAutomaton(Array(a.utf8), within: distanceMax)
@@ -45,7 +45,7 @@ import Vectors
     var random = SeededRandom(seed: 7)
     var vectors = VectorSet(.cosine)
     var graph = HNSWIndex(linkCountMax: 16, choiceCount: 100)
-    for _ in 0..<1500 {
+    for _ in 0..<Effort.size(short: 400, long: 1500) {
       vectors.append((0..<8).map { _ in Float(random.below(1000)) / 500 - 1 })
       graph.addNext(of: vectors)
     }

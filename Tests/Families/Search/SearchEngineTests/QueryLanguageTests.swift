@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test func `any query has an answer`() {
-    Fuzzing.run("queries of the query language", quickCount: 20) { random, count in
+    Fuzzing.run("queries of the query language", seeds: 6) { random, count in
       let asking = try Asking()
       asking.ask("PUT /a/_doc/1 {\"n\": 4, \"t\": \"a fox\", \"d\": \"2020-02-29\", \"m\": [1, 2]}")
       asking.ask(

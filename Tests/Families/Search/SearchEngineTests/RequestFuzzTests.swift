@@ -102,6 +102,10 @@ import Testing
     "ctx._source.n = " + String(repeating: "-", count: 3000) + "1",
   ]
 
+  /// How the engine reports an internal failure. The disk never fails here, so each is a bug.
+  /// Status 500 is not one: Elasticsearch also uses it for some invalid requests.
+  private static let failures = ["ERROR device:", "ERROR damaged:", "ERROR corruption:"]
+
   /// The places of all values in a document: the steps to each.
   private static func places(_ json: JSON) -> [[Int]] {
     let parts: [JSON] =
@@ -153,7 +157,7 @@ import Testing
   }
 
   @Test func `any request has an answer`() {
-    Fuzzing.run("search requests", quickCount: 40) { random, count in
+    Fuzzing.run("search requests", seeds: 3) { random, count in
       let harness = try FamilyHarness(searchEngineFamily)
       _ = harness.run("PUT /a\n" + Self.index)
       for (number, document) in Self.documents.enumerated() {
@@ -163,9 +167,19 @@ import Testing
         let request = try Self.request(&random)
         let answer = harness.run(request)
         count += 1
-        if answer.contains("ERROR internal") { return "\(request): \(answer)" }
+        if Self.failures.contains(where: answer.hasPrefix) { return "\(request): \(answer)" }
       }
-      return harness.run("GET /a/_count").contains("count") ? nil : "the index is gone"
+      _ = harness.run("POST /a/_refresh")
+      let reads = ["GET /a/_count"] + (0..<4).map { "GET /a/_source/\($0)" }
+      let before = reads.map(harness.run)
+      guard before[0].contains("count"), !before[0].contains("error") else {
+        return "the index is gone: \(before[0])"
+      }
+      let restart = harness.run("\\restart")
+      if restart.hasPrefix("ERROR") { return "restart: \(restart)" }
+      _ = harness.run("POST /a/_refresh")
+      let after = reads.map(harness.run)
+      return after == before ? nil : "a restart changed \(before) to \(after)"
     }
   }
 }

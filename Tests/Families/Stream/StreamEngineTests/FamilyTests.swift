@@ -1,4 +1,3 @@
-import Foundation
 import StreamEngine
 import TestKit
 import Testing
@@ -16,14 +15,11 @@ import Testing
     try FamilyHarness(streamEngineFamily).checkManual()
   }
 
-  /// `FAULT_SEEDS=20` makes the runs as many.
-  private static let faultSeedCount =
-    ProcessInfo.processInfo.environment["FAULT_SEEDS"].flatMap(UInt64.init) ?? 1
-
   @Test func `nothing acknowledged is lost, whatever the disk refuses`() throws {
-    for seed in 1...Self.faultSeedCount {
-      let count = try FamilyHarness.checkFaults(streamEngineFamily, .durable, seed: seed)
-      #expect(count > 100)
+    for seed in Effort.seeds(1, from: 1) {
+      let count = try FamilyHarness.checkFaults(
+        streamEngineFamily, .durable, seed: seed, oneIn: 8, postponesWork: true)
+      #expect(count > Effort.size(short: 11, long: 100), "seed \(seed)")
     }
   }
 }

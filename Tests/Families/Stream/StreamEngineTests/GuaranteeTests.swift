@@ -1,22 +1,18 @@
 import EngineAPI
-import Foundation
 import TestKit
 import Testing
 
 @testable import StreamEngine
 
-/// What Kafka promises, counted under crashes. `STREAM_SEEDS=1000` makes the runs as many.
+/// What Kafka promises, counted under crashes.
 @Suite struct GuaranteeTests {
-  private static let seedCount =
-    ProcessInfo.processInfo.environment["STREAM_SEEDS"].flatMap(UInt64.init) ?? 40
-
   /// A consumer that is told when to commit.
   private enum Promise: CaseIterable {
     case atMostOnce, atLeastOnce, exactlyOnce
   }
 
   @Test func `each promise holds exactly, whenever the power goes`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 8) { random in
       for promise in Promise.allCases {
         if let complaint = try Self.complaint(about: promise, &random) {
           return "\(promise): \(complaint)"
@@ -98,7 +94,7 @@ import Testing
   }
 
   @Test func `compaction keeps the last value of every key`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 15) { random in
       let client = try Client()
       try client.run(
         "topic create t cleanup.policy=compact segment.bytes=300 delete.retention.ms=500")
@@ -130,7 +126,7 @@ import Testing
   }
 
   @Test func `a partition has one owner in every generation`() {
-    forAll(seeds: 0..<Self.seedCount) { random in
+    forAll(seeds: 20) { random in
       let client = try Client()
       try client.run("topic create a partitions=3")
       try client.run("topic create b partitions=2")

@@ -34,6 +34,12 @@ import Testing
     "\\prove",
   ]
 
+  /// How the broker reports an internal failure. The disk never fails here, so each is a bug.
+  private static let failures = [
+    "KafkaStorageException", "UnknownServerException", "ERROR device:", "ERROR damaged:",
+    "is damaged at offset",
+  ]
+
   private static func query(_ random: inout SeededRandom) -> String {
     let text = "SELECT \(Gen.oneOf(&random, functions)) FROM s \(Gen.oneOf(&random, endings));"
     return text.split(separator: "#", omittingEmptySubsequences: false).enumerated()
@@ -62,7 +68,7 @@ import Testing
   }
 
   @Test func `any line has an answer`() {
-    Fuzzing.run("stream commands", quickCount: 30) { random, count in
+    Fuzzing.run("stream commands", seeds: 15) { random, count in
       let harness = try FamilyHarness(streamEngineFamily)
       _ = harness.run("topic create t partitions=3")
       _ = harness.run("produce t hello")
@@ -74,9 +80,22 @@ import Testing
         let line = Self.line(&random)
         let answer = harness.run(line)
         count += 1
-        if answer.contains("ERROR internal") { return "\(line): \(answer)" }
+        if Self.failures.contains(where: answer.contains) { return "\(line): \(answer)" }
       }
-      return nil
+      let before = try Self.readableTopics(in: harness)
+      let restart = harness.run("\\restart")
+      if restart.hasPrefix("ERROR") { return "restart: \(restart)" }
+      let after = try Self.readableTopics(in: harness)
+      return after == before ? nil : "a restart changed the topics \(before) to \(after)"
     }
+  }
+
+  /// The user's topics and their partition counts. Throws if a partition cannot be read.
+  private static func readableTopics(in harness: FamilyHarness) throws -> [String: Int] {
+    let topics = try #require(harness.runningEngine as? StreamEngine).broker.topics
+    for log in topics.values.flatMap(\.partitions) {
+      _ = try log.fetch(from: log.startOffset, isCommittedOnly: false)
+    }
+    return topics.filter { !$0.key.hasPrefix("_") }.mapValues(\.partitions.count)
   }
 }

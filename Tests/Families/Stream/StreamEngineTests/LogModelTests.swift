@@ -7,7 +7,7 @@ import Testing
 @Suite struct LogModelTests {
   @Test(arguments: ["delete", "compact"])
   func `a partition holds its model through growth, deletes, restarts and undo`(policy: String) {
-    FamilyHarness.checkModel(streamEngineFamily, LogModel(policy: policy), seeds: 0..<2, steps: 50)
+    FamilyHarness.checkModel(streamEngineFamily, LogModel(policy: policy), seeds: 1, steps: 50)
   }
 }
 

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test func `a pull query by key gives the rows of a scan`() {
-    forAll(seeds: 0..<3) { random in
+    forAll(seeds: 3) { random in
       let client = try Client()
       try client.run("topic create t partitions=2 cleanup.policy=compact,delete")
       try client.run(
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test func `committed readers skip the aborted transactions from every offset`() {
-    forAll(seeds: 0..<3) { random in
+    forAll(seeds: 3) { random in
       let client = try Client()
       try client.run("topic create t")
       let log = try client.engine.broker.topic("t").partitions[0]
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test func `the next timeout is the earliest of all groups`() {
-    forAll(seeds: 0..<3) { random in
+    forAll(seeds: 3) { random in
       let client = try Client()
       try client.run("topic create t")
       for _ in 0..<30 {
@@ -114,7 +114,7 @@ import Testing
   }
 
   @Test func `records in any order form the sessions of sorted records`() {
-    forAll(seeds: 0..<3) { random in
+    forAll(seeds: 3) { random in
       let client = try Client()
       try client.run(
         "CREATE STREAM s (k VARCHAR KEY, v INT) WITH (KAFKA_TOPIC='s', " + Self.options)

@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test func `a batch gives back what was put in, and notices a flipped bit`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       let messages = (0..<1 + random.below(20)).map { _ in Self.message(&random) }
       var builder = BatchBuilder()
       for message in messages { builder.append(message) }
@@ -61,7 +61,7 @@ import Testing
     let bytes = try #require(Base64.bytes(of: row.text))
     let due = Array(repeatElement(Array("abcdefgh".utf8), count: row.count).joined())
     #expect(try bytes.withUnsafeBytes { try row.type.decompress($0) } == due)
-    forAll(seeds: 0..<100) { random in
+    forAll(seeds: 100) { random in
       var broken = bytes
       broken[random.below(bytes.count)] = UInt8(random.below(256))
       broken.removeLast(random.below(bytes.count))
@@ -102,7 +102,7 @@ import Testing
   }
 
   @Test func `offsets and times are found wherever they are`() {
-    forAll(seeds: 0..<60) { random in
+    forAll(seeds: 60) { random in
       let client = try Client()
       try client.run(
         "topic create t segment.bytes=\(200 + random.below(900)) index.interval.bytes=64")
@@ -132,7 +132,7 @@ import Testing
   }
 
   @Test func `sticky assignments are even, and move little`() {
-    forAll(seeds: 0..<300) { random in
+    forAll(seeds: 300) { random in
       let count = 1 + random.below(12)
       var members = (0..<1 + random.below(5)).map {
         Assignor.Member(id: "m\($0)", topics: ["t"])
@@ -150,7 +150,7 @@ import Testing
     }
   }
 
-  /// Words that mean something, in any order: `FUZZ_SECONDS=600` for as long.
+  /// Words that mean something, in any order.
   @Test func `nothing typed ends the process`() {
     let words = [
       "topic", "create", "t", "partitions=3", "partitions=99999999", "produce", "key=a", "{\"a\":",
@@ -168,7 +168,7 @@ import Testing
       "assign", "topics={\"t\": 3}", "members={\"a\": {\"topics\": [\"t\"]}}", "step", "perf",
       "records=10", "size=0", "set", "acks=0", "linger.ms=5", "restore-groups", "0a0b", "partition",
     ]
-    Fuzzing.run("stream statements", quickCount: 60) { random, count in
+    Fuzzing.run("stream statements", seeds: 20) { random, count in
       let client = try Client()
       for _ in 0..<60 {
         let text = Gen.array(&random, countMax: 9) { Gen.oneOf(&$0, words) }.joined(separator: " ")

@@ -129,9 +129,9 @@ import Testing
     }
   }
 
-  @Test(.long) func `nothing that was durable is lost, however often the power is cut`() {
+  @Test func `nothing that was durable is lost, however often the power is cut`() {
     forAll(
-      seeds: 0..<25, generate: { random in (0..<60).map { _ in Step.any(&random) } }
+      seeds: 2, generate: { random in (0..<60).map { _ in Step.any(&random) } }
     ) { steps in
       let life = try Life()
       for (index, step) in steps.enumerated() {

@@ -92,7 +92,9 @@ import Testing
     }
     let whole = try page(nil, after: nil)
     #expect(whole.state == nil && !whole.rows.isEmpty)
-    for size in 1...7 {
+    // Each page of a system table builds the whole table again.
+    let sizeMin = query.contains("system_schema") ? Effort.size(short: 7, long: 1) : 1
+    for size in sizeMin...7 {
       var rows: [[UInt8]] = []
       var (state, pageCount) = ([UInt8]?.none, 0)
       repeat {

@@ -46,13 +46,13 @@ import Testing
   }
 
   @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
-    let report = try Self.loop.failEveryOperation()
+    let report = try Self.loop.failEveryOperation(oneIn: 8)
     #expect(report.complaint == nil)
     #expect(report.trialCount > 0)
   }
 
   @Test func `every crash point recovers to what was acknowledged`() throws {
-    #expect(try Self.loop.crashEverywhere(tearCount: 6).complaint == nil)
+    #expect(try Self.loop.crashEverywhere(tearCount: 6, oneIn: 4).complaint == nil)
   }
 
   @Test func `a folder that lost a file, or the end of one, is refused`() throws {
@@ -69,17 +69,20 @@ import Testing
   @Test func `a refused write is not there, and the next one works`() throws {
     let counting = FaultyDisk(MemoryDisk())
     _ = try Self.loop.states(on: counting)
-    for number in 0..<counting.operationCount {
+    var refusedCount = 0
+    for number in Effort.sample(0..<counting.operationCount, oneIn: 6) {
       let faulty = FaultyDisk(MemoryDisk(), fault: .failing(at: number))
       guard let harness = try? Harness(disk: faulty) else { continue }
       for line in Self.workload {
         let before = Self.contents(harness)
         guard harness.run(line).hasPrefix("device") else { continue }
+        refusedCount += 1
         let after = Self.contents(harness)
         #expect(after == before, "\(counting.operations[number]): \(line)")
         let again = harness.run(line)
         #expect(!again.hasPrefix("device"), "\(counting.operations[number]): \(line): \(again)")
       }
     }
+    #expect(refusedCount > 0)
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import WideColumnEngine
@@ -211,7 +212,7 @@ private func randomSelector(_ random: inout SeededRandom, depth: Int) -> String 
 @Test func `No selector crashes`() throws {
   var random = SeededRandom(seed: 11)
   var answers = 0
-  for _ in 0..<20_000 {
+  for _ in 0..<Effort.times(4_000) {
     let text = randomSelector(&random, depth: 1 + random.below(4))
     do {
       if try selected(text).contains(" ") { answers += 1 }
@@ -219,5 +220,5 @@ private func randomSelector(_ random: inout SeededRandom, depth: Int) -> String 
       continue
     }
   }
-  #expect(answers > 1_000)
+  #expect(answers > Effort.times(150))
 }

@@ -65,7 +65,8 @@ final class Harness {
   }
 
   private func answer(to line: String) throws(EngineError) -> String {
-    let words = line.split(separator: " ").map(String.init)
+    // Commands are short, and a statement can have megabytes.
+    let words = line.prefix(200).split(separator: " ").map(String.init)
     switch words.first {
     case "advance":
       clock.advance(byMilliseconds: words.last.flatMap { Int64($0) } ?? 0)

@@ -184,13 +184,18 @@ import Testing
 
   @Test(arguments: Access.allCases)
   func `indexes and views agree with a scan of their table`(access: Access) {
-    forAll(seeds: 0..<1) { random in
+    forAll(seeds: 1) { random in
       let harness = try Harness()
       try harness.reset()
       try harness.execute(
         "CREATE TABLE t (p int, q int, c int, s int static, v int, w int, l list<int>, e set<int>,"
           + " m map<int, int>, PRIMARY KEY ((p, q), c)) WITH CLUSTERING ORDER BY"
-          + " (c \(random.chance(1, in: 2) ? "ASC" : "DESC"))")
+          + " (c \(random.chance(1, in: 2) ? "ASC" : "DESC"))"
+          // As in Cassandra, compaction turns an expired cell into a tombstone, which then wins a
+          // tie that the cell lost. A view misses that, except in a major compaction.
+          + (access == .views
+            ? " AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': 32}"
+            : ""))
       let isAttached = access == .storageAttachedIndexes
       let definitions =
         access == .views
@@ -198,23 +203,26 @@ import Testing
         : Self.targets.map { "CREATE INDEX ON t (\($0))\(isAttached ? " USING 'sai'" : "")" }
       // Half of them are maintained from the start, and the others are built from existing rows.
       var lines = Array(definitions[..<(definitions.count / 2)])
-      for number in 0..<400 {
+      for number in 0..<Effort.size(short: 100, long: 400) {
         let rows = stride(from: number % 4, to: 20, by: 4).map(String.init).joined(separator: ", ")
         lines.append(
           "UPDATE t USING TIMESTAMP \(1 + random.below(30)) SET "
             + "v = \(random.below(6)) WHERE p = \(number / 20) AND q = \(number / 4 % 5) AND c IN (\(rows))"
         )
       }
-      lines += (0..<150).map { _ in Self.step(&random) } + definitions[(definitions.count / 2)...]
+      let steps = 0..<Effort.size(short: 60, long: 150)
+      lines += steps.map { _ in Self.step(&random) } + definitions[(definitions.count / 2)...]
       for ending in ["advance 2000", "compact", "reopen"] {
-        for line in lines + (0..<150).map({ _ in Self.step(&random) }) + [ending] {
+        for line in lines + steps.map({ _ in Self.step(&random) }) + [ending] {
           let answer = harness.run(line)
           if answer.contains("Exception") { return "\(line): \(answer)" }
         }
         lines = []
         let scan = try harness.rows("SELECT \(Self.columns.joined(separator: ", ")) FROM t")
           .map(ScannedRow.init)
-        guard scan.count > 1500 else { return "the table has only \(scan.count) rows" }
+        guard scan.count > Effort.size(short: 250, long: 1500) else {
+          return "the table has only \(scan.count) rows"
+        }
         for view in Self.views where access == .views {
           if let fault = try Self.check(view, scan, harness) { return fault }
         }

@@ -126,7 +126,7 @@ import Testing
     order: String
   ) throws {
     forAll(
-      seeds: 0..<150,
+      seeds: 25,
       generate: { random in (0..<40).map { _ in Step.any(&random) } }
     ) { steps in
       let harness = try Harness()
@@ -147,7 +147,7 @@ import Testing
   }
 
   @Test func `slices, reversed or not, are what a filter of all rows finds`() throws {
-    forAll(seeds: 0..<100) { random in
+    forAll(seeds: 40) { random in
       let harness = try Harness()
       try harness.reset()
       let order = ["ASC", "DESC"][random.below(2)]
@@ -188,7 +188,7 @@ import Testing
 
   @Test func `a materialized view holds what its base does, under another key`() throws {
     forAll(
-      seeds: 0..<60,
+      seeds: 20,
       generate: { random in
         (0..<30).map { _ in Step.any(&random) }.filter {
           if case .step = $0 { false } else { true }

@@ -188,7 +188,7 @@ func `Commands and statements that are not carried out are recognised`(text: Str
   #expect(parsed("CREATE TABLE t (a \(type)").hasPrefix("SyntaxException: "))
 }
 
-@Test(.long) func `No text crashes the parser`() {
+@Test func `No text crashes the parser`() {
   let seeds = [
     "SELECT JSON DISTINCT a, m['x'..2], (ks.u){a: 1} FROM ks.t WHERE (a,b) IN ((1,?)) LIMIT :l;",
     "INSERT INTO t (a) VALUES ({1: [0xff, 1h2m, P1Y, NaN]}) IF NOT EXISTS USING TTL 5 -- x",
@@ -198,7 +198,7 @@ func `Commands and statements that are not carried out are recognised`(text: Str
     "ALTER TABLE t ADD (a int, b text) CREATE CUSTOM INDEX ON t (keys(m)) USING 'x'",
   ].map { Array($0.utf8) }
   var random = SeededRandom(seed: 7)
-  for _ in 0..<100_000 {
+  for _ in 0..<Effort.times(4_000) {
     var text = seeds[random.below(seeds.count)]
     for _ in 0...random.below(4) where !text.isEmpty {
       let place = random.below(text.count)

@@ -50,7 +50,7 @@ import Testing
     }.joined()
   }
 
-  @Test(arguments: 0..<4 as Range<UInt64>)
+  @Test(arguments: Effort.seeds(1))
   func `no answer tells whether a plan was kept`(seed: UInt64) throws {
     let (keeping, forgetting) = (try Harness(), try Harness())
     for harness in [keeping, forgetting] {

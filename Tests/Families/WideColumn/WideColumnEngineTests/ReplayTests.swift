@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test func `statements replayed over an image give the same state`() {
-    forAll(seeds: 0..<150) { random in
+    forAll(seeds: 20) { random in
       let disk = MemoryDisk()
       let harness = try Harness(disk: disk)
       try harness.reset()

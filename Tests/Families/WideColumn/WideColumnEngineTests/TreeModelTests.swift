@@ -8,7 +8,9 @@ import Testing
 @Suite struct TreeModelTests {
   @Test(arguments: ["SizeTieredCompactionStrategy", "LeveledCompactionStrategy"])
   func `a table holds its model through growth, deletes, restarts and undo`(strategy: String) {
-    FamilyHarness.checkModel(wideColumnEngineFamily, RowsModel(strategy), seeds: 0..<1, steps: 60)
+    FamilyHarness.checkModel(
+      wideColumnEngineFamily, RowsModel(strategy), seeds: 1, steps: Effort.size(short: 30, long: 60)
+    )
   }
 }
 

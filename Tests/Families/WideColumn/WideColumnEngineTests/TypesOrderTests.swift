@@ -1,4 +1,5 @@
 import EngineAPI
+import TestKit
 import Testing
 
 @testable import WideColumnEngine
@@ -75,22 +76,23 @@ private let orderedTypes: [CQLType] = [
 ]
 
 @Test func `The order of ordered bytes is the order of the type, ascending and descending`() {
-  for seed in 0..<40 {
-    var random = SeededRandom(seed: UInt64(seed))
+  for seed in Effort.seeds(3) {
+    var random = SeededRandom(seed: seed)
     for type in orderedTypes {
       let values = (0..<12).map { _ in value(of: type, &random) }
       for a in values {
-        for b in values { check(type, a, b) }
+        for b in values { check(type, a, b, seed: seed) }
       }
     }
   }
 }
 
-private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8]) {
+private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8], seed: UInt64) {
+  func fail(_ text: String) { Issue.record("seed \(seed): \(text)") }
   let order = type.compare(a, b)
-  if order.signum() != -type.compare(b, a).signum() { Issue.record("\(type) \(a) \(b)") }
+  if order.signum() != -type.compare(b, a).signum() { fail("\(type) \(a) \(b)") }
   if !a.isEmpty, !b.isEmpty, let due = model(type, a, b), a != b, (order < 0) != due {
-    Issue.record("\(type.name): \(a) and \(b) are in the wrong order")
+    fail("\(type.name): \(a) and \(b) are in the wrong order")
   }
   for isDescending in [false, true] {
     var (x, y): ([UInt8], [UInt8]) = ([], [])
@@ -98,13 +100,13 @@ private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8]) {
     type.appendOrdered(b, isDescending: isDescending, to: &y)
     let encoded = x == y ? 0 : x.lexicographicallyPrecedes(y) ? -1 : 1
     if encoded != (isDescending ? -order : order).signum() {
-      Issue.record("\(type.name) \(isDescending): \(a) and \(b)")
+      fail("\(type.name) \(isDescending): \(a) and \(b)")
     }
-    if order != 0, x.starts(with: y) { Issue.record("\(type.name): \(a) starts with \(b)") }
+    if order != 0, x.starts(with: y) { fail("\(type.name): \(a) starts with \(b)") }
     var offset = 1
     let read = type.readOrdered(([9] + x + [7])[...], isDescending: isDescending, at: &offset)
     if read.map({ type.compare($0, a) }) != 0 || offset != x.count + 1 {
-      Issue.record("\(type.name): \(a) was read as \(String(describing: read))")
+      fail("\(type.name): \(a) was read as \(String(describing: read))")
     }
   }
 }
@@ -121,7 +123,7 @@ private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8]) {
 
 @Test func `Ordered bytes that are cut off or changed are refused or read, never crash`() {
   var random = SeededRandom(seed: 3)
-  for _ in 0..<2_000 {
+  for _ in 0..<Effort.times(2_000) {
     let type = orderedTypes[random.below(orderedTypes.count)]
     var bytes: [UInt8] = []
     type.appendOrdered(value(of: type, &random), isDescending: false, to: &bytes)

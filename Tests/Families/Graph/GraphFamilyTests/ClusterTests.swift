@@ -1,0 +1,12 @@
+import GraphFamily
+import ServerKit
+import TestKit
+import Testing
+
+/// cypher on several nodes.
+struct ClusterTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
+  func `a cluster responds as the script says`(script: GoldenScript) throws {
+    try ClusterBench.check(script, among: [graphFamily])
+  }
+}

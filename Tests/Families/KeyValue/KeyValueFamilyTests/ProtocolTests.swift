@@ -1,0 +1,18 @@
+import KeyValueFamily
+import ServerKit
+import TestKit
+import Testing
+
+/// `\connect` against Loupe's own server.
+struct ProtocolTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/Connect"))
+  func `the server responds as the script says`(script: GoldenScript) {
+    ConnectedPrompt.check(script, among: [keyValueFamily])
+  }
+
+  @Test func `damaged messages crash neither the server nor the prompt`() throws {
+    let fuzzer = try ProtocolFuzzer(keyValueFamily)
+    fuzzer.checkRequests()
+    fuzzer.checkResponses()
+  }
+}

@@ -1,0 +1,120 @@
+import KeyValueFamily
+import Server
+import ServerKit
+import Testing
+
+struct RESPTests {
+  @Test(arguments: [
+    ("*1\r\n$4\r\nPING\r\n", "+PONG\r\n"), ("PING\r\n", "+PONG\r\n"),
+    ("SET a 1\r\nGET a\r\nGET b\r\n", "+OK\r\n$1\r\n1\r\n$-1\r\n"),
+    ("HELLO 3\r\n", "%7\r\n$6\r\nserver\r\n$5\r\nredis\r\n"),
+    ("SUBSCRIBE a b\r\n", "*3\r\n$9\r\nsubscribe\r\n$1\r\na\r\n:1\r\n*3\r\n"),
+    ("*0\r\n*-1\r\nPING\r\n", "+PONG\r\n"),
+    ("NOPE\r\n", "-ERR unknown command 'NOPE'"), ("CLIENT REPLY OFF\r\nPING\r\n", ""),
+  ])
+  func answers(_ sent: String, _ beginning: String) {
+    let harness = Harness([keyValueFamily])
+    harness.open(1, "kv")
+    let answer = harness.send(sent, from: 1)
+    #expect(answer.hasPrefix(beginning) && answer.isEmpty == beginning.isEmpty, "\(answer)")
+  }
+
+  /// The replies are those of Redis 7.0 in cluster mode, except that DBSIZE counts all shards.
+  @Test(arguments: [
+    (["SET|a b|1", "SET|b|2", "SET|a|3", "DBSIZE", "GET|a b"], ":3\r\n$1\r\n1\r\n"),
+    (["MGET|a|b"], "-CROSSSLOT Keys in request don't hash to the same slot\r\n"),
+    (["MULTI", "PING", "INCR|a", "EXEC"], "*2\r\n+PONG\r\n:1\r\n"),
+    (
+      ["MULTI", "MGET|a|b", "EXEC"],
+      "-EXECABORT Transaction discarded because of previous errors.\r\n"
+    ),
+    (["CLUSTER|KEYSLOT|a b"], ":9817\r\n"),
+    (["SELECT|1"], "-ERR SELECT is not allowed in cluster mode\r\n"),
+    (["HELLO|3", "SET|a|1", "RANDOMKEY", "GET|c"], "$1\r\na\r\n_\r\n"),
+    (["SET|a|1", "SET|b|1", "FLUSHALL", "KEYS|*"], "*0\r\n"),
+  ])
+  func `a driver's commands are routed on shards`(commands: [String], ending: String) throws {
+    let harness = Harness([keyValueFamily])
+    try harness.shard()
+    let arrays = commands.map { command in
+      let words = command.split(separator: "|")
+      return "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
+    }
+    let answer = harness.send(arrays.joined(), from: harness.connect())
+    #expect(answer.hasSuffix(ending), "\(answer)")
+  }
+
+  @Test func `a message that a script publishes at another shard is delivered`() throws {
+    let harness = Harness([keyValueFamily])
+    try harness.shard()
+    let (subscriber, publisher) = (harness.connect(), harness.connect())
+    _ = harness.send("SUBSCRIBE news\r\n", from: subscriber)
+    _ = harness.send("EVAL \"return redis.call('PUBLISH', 'news', 'hi')\" 1 a\r\n", from: publisher)
+    let message = String(decoding: harness.take(subscriber), as: UTF8.self)
+    #expect(message == "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n")
+  }
+
+  /// From some thousand keys on, the session looks at a pipeline's requests ahead of their time.
+  @Test func answersAPipelineOverManyKeys() {
+    let harness = Harness([keyValueFamily])
+    harness.open(1, "kv")
+    func request(_ words: String...) -> String {
+      "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
+    }
+    let sets = (0..<6000).map { request("SET", "k\($0)", "\($0 % 10)") }
+    #expect(harness.send(sets.joined(), from: 1) == String(repeating: "+OK\r\n", count: 6000))
+    let mixed =
+      request("GET", "k17") + "*0\r\n" + request("PING") + "GET k5\r\n" + request("GET", "x")
+    let answers = "$1\r\n7\r\n+PONG\r\n$1\r\n5\r\n$-1\r\n"
+    #expect(
+      harness.send(mixed + mixed + "*2\r\n$3\r\nGET\r\n$2\r\nk", from: 1) == answers + answers)
+    #expect(harness.send("9\r\n", from: 1) == "$1\r\n9\r\n")
+  }
+
+  @Test func takesMessagesInPieces() {
+    let harness = Harness([keyValueFamily])
+    harness.open(1, "kv")
+    let sent = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$5\r\nhello\r\n*2\r\n$3\r\nGET\r\n$1\r\na\r\n"
+    let answers = sent.map { harness.send(String($0), from: 1) }
+    // A carriage return and a line feed are one character.
+    #expect(answers.joined() == "+OK\r\n$5\r\nhello\r\n")
+  }
+
+  @Test(arguments: [
+    ("*x\r\n", "-ERR Protocol error: invalid multibulk length\r\n"),
+    ("*1\r\nPING\r\n", "-ERR Protocol error: expected '$', got 'P'\r\n"),
+    ("*1\r\n$-5\r\n", "-ERR Protocol error: invalid bulk length\r\n"),
+    ("*9999999999\r\n", "-ERR Protocol error: invalid multibulk length\r\n"),
+    ("POST / HTTP/1.1\r\nHost: a\r\n\r\nFLUSHALL\r\n", ""),
+  ])
+  func endsWithWhatCannotBeRead(_ sent: String, _ answer: String) {
+    let harness = Harness([keyValueFamily])
+    harness.open(1, "kv")
+    #expect(harness.send(sent, from: 1) == answer)
+    #expect(harness.ended == [1])
+  }
+
+  @Test func answersWhenAWaitIsOver() {
+    let harness = Harness([keyValueFamily])
+    harness.open(1, "kv")
+    harness.open(2, "kv")
+    #expect(harness.send("BLPOP q 0\r\nPING\r\n", from: 1) == "")
+    #expect(harness.send("RPUSH q x\r\n", from: 2) == ":1\r\n")
+    #expect(
+      String(decoding: harness.take(1), as: UTF8.self)
+        == "*2\r\n$1\r\nq\r\n$1\r\nx\r\n+PONG\r\n")
+  }
+
+  @Test func tellsSubscribersOfWhatOthersPublish() {
+    let harness = Harness([keyValueFamily])
+    harness.open(1, "kv")
+    harness.open(2, "kv")
+    _ = harness.send("SUBSCRIBE news\r\n", from: 1)
+    #expect(harness.send("PUBLISH news hi\r\n", from: 2) == ":1\r\n")
+    #expect(
+      String(decoding: harness.take(1), as: UTF8.self)
+        == "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n")
+    harness.leave(1)
+    #expect(harness.send("PUBLISH news hi\r\n", from: 2) == ":0\r\n")
+  }
+}

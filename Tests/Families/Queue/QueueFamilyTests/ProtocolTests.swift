@@ -1,0 +1,18 @@
+import QueueFamily
+import ServerKit
+import TestKit
+import Testing
+
+/// `\connect` against Loupe's own server.
+struct ProtocolTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/Connect"))
+  func `the server responds as the script says`(script: GoldenScript) {
+    ConnectedPrompt.check(script, among: [queueFamily])
+  }
+
+  @Test func `damaged messages crash neither the server nor the prompt`() throws {
+    let fuzzer = try ProtocolFuzzer(queueFamily)
+    fuzzer.checkRequests()
+    fuzzer.checkResponses()
+  }
+}

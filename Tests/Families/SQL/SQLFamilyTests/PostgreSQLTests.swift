@@ -1,0 +1,65 @@
+import EngineAPI
+import SQLFamily
+import ServerKit
+import TestKit
+import Testing
+
+/// Scripts of messages and what they bring back, as ``PostgreSQLMessages`` writes them. Some are
+/// what drivers have sent, byte by byte. A line with `b: ` in front is another client's.
+struct PostgreSQLTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/PostgreSQL"))
+  func `messages are answered as PostgreSQL answers them`(script: GoldenScript) {
+    let harness = Harness([sqlFamily])
+    var clients: [String: Int] = [:]
+    var clientCount = 0
+    script.check { line in
+      var (name, message) = ("a", line)
+      if line.dropFirst().hasPrefix(": ") {
+        (name, message) = (String(line.prefix(1)), String(line.dropFirst(3)))
+      }
+      if clients[name] == nil { clientCount += 1 }
+      let id = clients[name] ?? clientCount
+      if clients[name] == nil {
+        clients[name] = id
+        harness.open(id, "sql")
+      }
+      guard message != "(hears)" else {
+        return PostgreSQLMessages.lines(of: harness.take(id)).joined(separator: "\n")
+      }
+      if message == "(leaves)" {
+        harness.leave(id)
+        clients[name] = nil
+        return ""
+      }
+      guard let bytes = PostgreSQLMessages.bytes(of: message) else {
+        return "no message: \(message)"
+      }
+      let answer = PostgreSQLMessages.lines(of: harness.send(bytes, from: id))
+      return (answer + (harness.ended.contains(id) ? ["(closed)"] : [])).joined(separator: "\n")
+    }
+  }
+
+  @Test func `messages may come byte by byte`() throws {
+    let lines = [
+      "Startup user anna", "Parse - - select $1 + 1", "Bind - - 41", "Execute -", "Sync",
+    ]
+    let bytes = lines.flatMap { PostgreSQLMessages.bytes(of: $0) ?? [] }
+    let whole = Harness([sqlFamily])
+    whole.open(1, "sql")
+    let pieces = Harness([sqlFamily])
+    pieces.open(1, "sql")
+    let answer = bytes.flatMap { pieces.send([$0], from: 1) }
+    #expect(answer == whole.send(bytes, from: 1))
+    #expect(PostgreSQLMessages.lines(of: answer).suffix(3) == ["D 42", "C SELECT 1", "Z I"])
+  }
+
+  @Test func `a client that does not read is not sent more than it can hold`() {
+    let harness = Harness([sqlFamily])
+    harness.open(1, "sql")
+    _ = harness.send(PostgreSQLMessages.bytes(of: "Startup user anna") ?? [], from: 1)
+    let query = "Query select repeat('x', 1000) from generate_series(1, 100000)"
+    let first = harness.sendOnce(PostgreSQLMessages.bytes(of: query) ?? [], from: 1)
+    #expect(first.count > 1 << 20 && first.count < 3 << 20)
+    #expect(harness.take(1).count > 90_000_000)
+  }
+}

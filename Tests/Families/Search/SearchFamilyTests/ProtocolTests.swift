@@ -1,0 +1,18 @@
+import SearchFamily
+import ServerKit
+import TestKit
+import Testing
+
+/// `\connect` against Loupe's own server.
+struct ProtocolTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/Connect"))
+  func `the server responds as the script says`(script: GoldenScript) {
+    ConnectedPrompt.check(script, among: [searchFamily])
+  }
+
+  @Test func `damaged messages crash neither the server nor the prompt`() throws {
+    let fuzzer = try ProtocolFuzzer(searchFamily)
+    fuzzer.checkRequests()
+    fuzzer.checkResponses()
+  }
+}

@@ -1,0 +1,43 @@
+import EngineAPI
+import ServerKit
+import TestKit
+import Testing
+import WideColumnFamily
+
+@testable import Topologies
+
+/// cql on several nodes.
+struct ClusterTests {
+  @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
+  func `a cluster responds as the script says`(script: GoldenScript) throws {
+    try ClusterBench.check(script, among: [wideColumnFamily]) { view in
+      let versions = (view as? DivergenceSnapshot)?.partitions.flatMap(\.versions) ?? []
+      return versions.map { "\($0.node): \($0.value ?? "stopped")" }.joined(separator: "; ")
+    }
+  }
+
+  private static let replication = ReplicationModel(
+    family: wideColumnFamily,
+    setup: [
+      "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
+      "CREATE TABLE k.t (p int, c int, v int, l list<int>, PRIMARY KEY (p, c));",
+    ],
+    questions: (0..<3).map { "SELECT * FROM k.t WHERE p = \($0);" },
+    statements: { random in
+      let (p, c, v) = (random.below(3), random.below(4), random.below(100))
+      return [
+        "INSERT INTO k.t (p, c, v) VALUES (\(p), \(c), \(v));",
+        "INSERT INTO k.t (p, c, v) VALUES (\(p), \(c), \(v)) IF NOT EXISTS;",
+        "UPDATE k.t SET l = l + [\(v)] WHERE p = \(p) AND c = \(c);",
+        "UPDATE k.t SET v = \(v) WHERE p = \(p) AND c = \(c) IF EXISTS;",
+        "DELETE FROM k.t WHERE p = \(p) AND c = \(c);", "SELECT v FROM k.t WHERE p = \(p);",
+      ]
+    }, resolving: ["CONSISTENCY SERIAL;"] + (0..<3).map { "SELECT v FROM k.t WHERE p = \($0);" })
+
+  @Test(arguments: [
+    "replicas semi", "replicas sync", "raft", "quorum r=2 w=2 commitlog_sync=batch",
+  ])
+  func `a cluster gives the results of one engine`(topology: String) {
+    Self.replication.check(on: topology)
+  }
+}

@@ -1,0 +1,23 @@
+import EngineAPI
+import EngineHost
+import ServerKit
+import Testing
+
+@testable import Workbench
+
+/// A web page must not be able to use the ports that do not speak HTTP.
+struct OtherPortTests {
+  @Test(arguments: allFamilies.map(\.name).filter { $0 != "search" })
+  func `the other ports hang up on HTTP, and change nothing`(name: String) throws {
+    let harness = Harness(allFamilies)
+    let host = try harness.workbench.host(harness.workbench.familyIndex(named: name))
+    let changeCount = host.engine.changeCount
+    for method in ["GET", "HEAD", "POST", "OPTIONS"] {
+      let id = harness.connect(name)
+      _ = harness.send(
+        "\(method) /a HTTP/1.1\r\nHost: localhost\r\n\r\nSET key value\r\n", from: id)
+      #expect(harness.ended.contains(id), "\(method)")
+    }
+    #expect(host.engine.changeCount == changeCount)
+  }
+}

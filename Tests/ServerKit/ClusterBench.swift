@@ -1,0 +1,125 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import TestKit
+import Testing
+import Topologies
+
+/// A family on several nodes, driven by lines. Each is answered on one.
+///
+/// | line | goes to |
+/// | --- | --- |
+/// | `get a` | whoever leads |
+/// | `n2: get a`, `B: get a`, `B@n2: get a` | a node, a session, a session at a node |
+/// | `\stop n1`, `\advance 1s` | the cluster |
+/// | `\pass 500` | the clock: milliseconds |
+/// | `\undo`, `\crash`, `\perform` | the host |
+/// | `\claim TOPIC` | what a view says |
+package final class ClusterBench {
+  package let host: EngineHost
+  private let clock = VirtualClock()
+  package let interrupt = InterruptFlag()
+  /// Formats the view that `\versions` reads. Its type is internal to `Topologies`.
+  package var describeVersions: (any Snapshot) -> String = { _ in "no format for versions" }
+
+  /// - Parameter topology: as `\topology` takes it; nil for one node.
+  package init(_ family: Family, _ topology: String?, disk: any Disk = MemoryDisk())
+    throws(EngineError)
+  {
+    var family = family
+    if let topology {
+      let words = topology.split(separator: " ").map(String.init)
+      family = try Topology(parsing: words).replicating(family)
+    }
+    host = try EngineHost(
+      EngineHost.Recipe(
+        family: family, clock: WorkbenchClock(virtual: clock),
+        budget: StatementBudget(interrupt: interrupt), seed: 1), disk: disk)
+  }
+
+  /// Checks a golden script whose blocks each begin with `\topology FAMILY …`.
+  package static func check(
+    _ script: GoldenScript, among families: [Family],
+    versions: ((any Snapshot) -> String)? = nil, sourceLocation: SourceLocation = #_sourceLocation
+  ) throws {
+    var bench: ClusterBench?
+    try script.check(sourceLocation: sourceLocation, beforeBlock: { bench = nil }) { line in
+      guard line.hasPrefix("\\topology ") else { return bench?.run(line) ?? "no topology" }
+      let words = line.split(separator: " ", maxSplits: 2)
+      let family = try #require(families.first { $0.name == words[1] })
+      do throws(EngineError) { bench = try ClusterBench(family, String(words[2])) } catch {
+        return "error \(error.code): \(error.message)"
+      }
+      if let versions { bench?.describeVersions = versions }
+      return ""
+    }
+  }
+
+  package func run(_ line: String) -> String {
+    var answer: String
+    do throws(EngineError) { answer = try outcome(of: line) } catch {
+      answer = "error \(error.code): \(error.message)"
+    }
+    for event in host.takeEvents() {
+      switch event {
+      case .finished(let conversation, .success(let outcome)):
+        answer += "; \(conversation.name) gets \((try? Renderer.brief(outcome)) ?? "?")"
+      case .finished(let conversation, .failure(let error)):
+        answer += "; \(conversation.name) gets error \(error.code)"
+      case .pushed(let conversation, _): answer += "; \(conversation.name) hears something"
+      case .dropped: break
+      }
+    }
+    return answer
+  }
+
+  private func outcome(of line: String) throws(EngineError) -> String {
+    guard line.hasPrefix("\\") else { return try execute(line) }
+    let words = line.dropFirst().split(separator: " ").map(String.init)
+    switch words[0] {
+    case "pass":
+      clock.advance(byMilliseconds: Int64(words[1]) ?? 0)
+      try host.advance()
+    case "undo": try undo(stepCount: 1, skipsIdle: true)
+    case "crash": try host.crash()
+    case "connect": return try execute(line)
+    case "perform": return try Renderer.brief(try host.perform(.checkpoint))
+    case "versions":
+      let view = try host.engine.snapshot(of: words[1], arguments: Array(words.dropFirst(2)))
+      return describeVersions(view)
+    case "claim":
+      return try host.engine.snapshot(of: words[1], arguments: []).claim?.words ?? "nothing"
+    default:
+      let outcome = try execute(line, in: ClusterCommand.sessionName)
+      if case .view(_, let snapshot) = outcome { return snapshot.claim?.words ?? "" }
+      return try Renderer.brief(outcome)
+    }
+    return "done"
+  }
+
+  package func undo(stepCount: Int, skipsIdle: Bool) throws(EngineError) {
+    guard let way = host.journal.undoPath(stepCount: stepCount, skipsIdle: skipsIdle) else {
+      throw EngineError("history", .usage, "nothing has been changed yet")
+    }
+    try host.rewind(to: way.position)
+  }
+
+  private func execute(_ line: String) throws(EngineError) -> String {
+    var (name, text) = (HostedSession.mainName, line)
+    if let colon = line.firstIndex(of: ":"), line[colon...].hasPrefix(": "),
+      line[..<colon].allSatisfy({ $0.isLetter || $0.isNumber || $0 == "@" })
+    {
+      (name, text) = (String(line[..<colon]), String(line[colon...].dropFirst(2)))
+      if name.hasPrefix("n"), Int(name.dropFirst()) != nil { name = "@\(name)" }
+    }
+    let outcome = try execute(text, in: name)
+    let remarks = outcome.notices.map { " (\($0))" }.joined()
+    let answer = try Renderer.brief(outcome)
+    return (answer.isEmpty ? "nothing" : answer) + remarks
+  }
+
+  private func execute(_ text: String, in session: String) throws(EngineError) -> Outcome {
+    let bytes = Array(text.utf8)
+    return try host.execute(bytes.span, in: try host.hostedSession(named: session))
+  }
+}

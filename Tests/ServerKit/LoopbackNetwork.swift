@@ -1,0 +1,88 @@
+import EngineAPI
+import RemoteClient
+import Server
+
+/// A network without sockets, at whose usual ports a harness answers. It is used by one test.
+package final class LoopbackNetwork: Network, @unchecked Sendable {
+  /// Nil while the server is away.
+  package var server: Harness?
+  /// What was sent on each connection, piece by piece.
+  package private(set) var sent: [[[UInt8]]] = []
+  /// Changes what the server answers.
+  package var alter: ([UInt8]) -> [UInt8] = { $0 }
+  /// The server runs the next request that contains this text, and then the connection breaks.
+  package var lostResponseMarker: String?
+  /// Answers at other ports than the usual ones.
+  package var others: [Int: ([UInt8]) -> [UInt8]] = [:]
+  package var variables = ["USER": "postgres"]
+  package var files: [String: ClientFile] = [:]
+  /// Only sleeping advances it.
+  package private(set) var nowMilliseconds: Int64 = 0
+  package var whileSleeping: () -> Void = {}
+
+  package init(_ server: Harness?) { self.server = server }
+
+  package func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError)
+    -> any Link
+  {
+    if let answer = others[port] { return LoopbackLink(exchange: { answer($0) }) }
+    guard let server, let service = server.services.first(where: { $0.port == port }) else {
+      throw .connection("could not connect to \(host):\(port): Connection refused")
+    }
+    let (id, place) = (server.connect(service.family), sent.count)
+    sent.append([])
+    return LoopbackLink(
+      exchange: { [self] bytes in
+        guard server === self.server else { return nil }
+        if !bytes.isEmpty { sent[place].append(bytes) }
+        if let answer = server.handleEarly(at: bytes) { return answer }
+        let answer = bytes.isEmpty ? server.take(id) : server.send(bytes, from: id)
+        if let marker = lostResponseMarker, bytes.text.contains(marker) {
+          lostResponseMarker = nil
+          return nil
+        }
+        return answer.isEmpty && server.ended.contains(id) ? nil : alter(answer)
+      }, end: { server.leave(id) })
+  }
+
+  package func variable(_ name: String) -> String? { variables[name] }
+
+  package func file(at path: String) -> ClientFile? { files[path] }
+
+  package func sleep(milliseconds: Int) {
+    nowMilliseconds += Int64(milliseconds)
+    whileSleeping()
+  }
+
+  package func nonce() -> String { "nonce" }
+}
+
+private final class LoopbackLink: Link {
+  /// A driver that waits for so many slices waits for ever: nothing happens meanwhile.
+  private static let waitCountMax = 20
+
+  /// Takes what is sent, and gives what has come; nil when the connection is over.
+  private let exchange: ([UInt8]) -> [UInt8]?
+  private let end: () -> Void
+  private var input: [UInt8] = []
+  private var waitCount = 0
+
+  init(exchange: @escaping ([UInt8]) -> [UInt8]?, end: @escaping () -> Void = {}) {
+    (self.exchange, self.end) = (exchange, end)
+  }
+
+  deinit { end() }
+
+  func send(_ bytes: [UInt8]) throws(EngineError) {
+    guard let answer = exchange(bytes) else { throw .connection("the connection is closed") }
+    input += answer
+  }
+
+  func receive(waitingMilliseconds: Int) throws(EngineError) -> [UInt8] {
+    if input.isEmpty { try send([]) }
+    waitCount = input.isEmpty && waitingMilliseconds > 0 ? waitCount + 1 : 0
+    guard waitCount < Self.waitCountMax else { throw .connection("nothing comes") }
+    defer { input = [] }
+    return input
+  }
+}

@@ -1,0 +1,201 @@
+import EngineAPI
+import EngineHost
+import TestKit
+import Testing
+import Topologies
+
+/// Compares a cluster under faults with a single engine: both must agree with the results that
+/// clients received.
+package struct ReplicationModel: Sendable {
+  var family: Family
+  var setup: [String]
+  /// Queries that together read all data.
+  var questions: [String]
+  var statements: @Sendable (inout SeededRandom) -> [String]
+  var transaction: (begin: String, ends: [String])?
+  /// Statements that decide the outcome of a write that timed out.
+  var resolving: [String]
+
+  package init(
+    family: Family, setup: [String] = [], questions: [String],
+    statements: @escaping @Sendable (inout SeededRandom) -> [String],
+    transaction: (begin: String, ends: [String])? = nil, resolving: [String] = []
+  ) {
+    (self.family, self.setup, self.questions) = (family, setup, questions)
+    (self.statements, self.transaction, self.resolving) = (statements, transaction, resolving)
+  }
+
+  /// - Parameter topology: as `\topology` takes it.
+  package func check(on topology: String, sourceLocation: SourceLocation = #_sourceLocation) {
+    Fuzzing.onLargeStack {
+      forAll(
+        seeds: 1, sourceLocation: sourceLocation,
+        generate: { random in
+          (0..<40).map { _ in line(&random, isLeaderless: topology.hasPrefix("quorum")) }
+        },
+        holds: { lines in
+          var comparison = try Comparison(self, on: topology)
+          return try comparison.complaint(about: lines)
+        })
+    }
+  }
+
+  private func line(_ random: inout SeededRandom, isLeaderless: Bool) -> String {
+    let node = "n\(1 + random.below(3))"
+    let other = "n\(1 + random.below(3))"
+    switch random.below(20) {
+    case 0: return "\\stop \(node)"
+    case 1, 2: return "\\start \(node)"
+    case 3: return "\\partition \(node)"
+    case 4, 5: return "\\heal"
+    case 6: return "\\advance \(Gen.oneOf(&random, ["5ms", "100ms", "1s"]))"
+    case 7: return Gen.oneOf(&random, ["\\pause \(node)", "\\partition \(node) > \(other)"])
+    case 8: return "\(node): \(Gen.oneOf(&random, questions))"
+    case 9: return "undo"
+    case 10 where !isLeaderless:
+      return transaction.map { Gen.oneOf(&random, [$0.begin] + $0.ends) } ?? "\\heal"
+    case 11 where isLeaderless: return "\(node): \(Gen.oneOf(&random, statements(&random)))"
+    default: return Gen.oneOf(&random, statements(&random))
+    }
+  }
+
+}
+
+/// A cluster, and what one engine would have come to by what clients were told.
+private struct Comparison {
+  private let family: ReplicationModel
+  private let cluster: ClusterBench
+  /// All that one engine has done.
+  private var log: [String]
+  private var model: ClusterBench
+  /// For each line: how many steps it took the cluster, and how long the log was before.
+  private var groups: [(stepCount: Int, logCount: Int)] = []
+  private var stepCount = 0
+  private var isInTransaction = false
+
+  init(_ family: ReplicationModel, on topology: String) throws(EngineError) {
+    self.family = family
+    cluster = try ClusterBench(family.family, topology)
+    model = try ClusterBench(family.family, nil)
+    log = family.setup
+    for line in log { _ = (cluster.run(line), model.run(line)) }
+  }
+
+  private mutating func run(_ line: String) -> String {
+    stepCount += 1
+    return cluster.run(line)
+  }
+
+  private func alone(_ log: [String]) throws(EngineError) -> ClusterBench {
+    let bench = try ClusterBench(family.family, nil)
+    for line in log { _ = bench.run(line) }
+    return bench
+  }
+
+  /// Another past of the one engine.
+  private mutating func replaceLog(_ new: [String]) throws(EngineError) {
+    (log, model) = (new, try alone(new))
+  }
+
+  mutating func complaint(about lines: [String]) throws(EngineError) -> String? {
+    for line in lines {
+      if line == "undo" {
+        guard !isInTransaction, let last = groups.popLast() else { continue }
+        try cluster.undo(stepCount: last.stepCount, skipsIdle: false)
+        try replaceLog(Array(log.prefix(last.logCount)))
+        continue
+      }
+      let logCount = log.count
+      stepCount = 0
+      let wasInTransaction = isInTransaction
+      if let complaint = try step(line) { return "\(line): \(complaint)" }
+      groups.append((stepCount, logCount))
+      // Going back into a transaction would need the other half of it.
+      if isInTransaction || wasInTransaction { groups.removeAll() }
+    }
+    if isInTransaction, let end = family.transaction?.ends.last, let complaint = try step(end) {
+      return complaint
+    }
+    recover()
+    return difference(cluster, alone: model)
+  }
+
+  private mutating func step(_ line: String) throws(EngineError) -> String? {
+    let answer = run(line)
+    // What is asked of a node may be old.
+    if line.hasPrefix("\\") || family.questions.contains(where: { line.hasSuffix(": \($0)") }) {
+      return nil
+    }
+    let text = line.hasPrefix("n") ? String(line.dropFirst(4)) : line
+    if answer.contains("connection was lost") { return try rollBack() }
+    let hasNotHappened = [
+      "no-leader", "unreachable", "57P03", "CLUSTERDOWN", "ReadTimeout", "ReadConcern",
+      "FailedToSatisfyReadPreference",
+      "Unavailable",
+    ]
+    if hasNotHappened.contains(where: { answer.hasPrefix("error \($0)") }) {
+      // A transaction that has only read is over, whether that can be told or not.
+      let isOver = answer.hasPrefix("error CLUSTERDOWN") && isInTransaction && text == "EXEC"
+      return isOver ? try rollBack() : nil
+    }
+    let isOpen = ["40003", "NOREPLICAS", "WriteTimeout", "WriteConcernFailed", "InterruptedDueTo"]
+    if isOpen.contains(where: { answer.hasPrefix("error \($0)") }) { return try decide(text) }
+    // Without a timeout, MongoDB's write waits for its majority until the cluster recovers.
+    if answer == "(waits)" { return try decide(text) }
+    log.append(text)
+    let due = model.run(text)
+    if text == family.transaction?.begin { isInTransaction = true }
+    if family.transaction?.ends.contains(text) == true { isInTransaction = false }
+    return answer == due ? nil : "answers \(answer), and one engine \(due)"
+  }
+
+  /// The cluster has forgotten a transaction.
+  private mutating func rollBack() throws(EngineError) -> String? {
+    guard isInTransaction, let end = family.transaction?.ends.last else {
+      return "a transaction was lost that nobody began"
+    }
+    isInTransaction = false
+    log.append(end)
+    _ = model.run(end)
+    return nil
+  }
+
+  /// It is open whether a write has happened: either is right, and nothing else.
+  private mutating func decide(_ line: String) throws(EngineError) -> String? {
+    var without = log
+    if isInTransaction, let end = family.transaction?.ends.last {
+      _ = run(end)
+      isInTransaction = false
+      without.append(end)
+    }
+    recover()
+    let isEnd = family.transaction?.ends.contains(line) == true
+    for candidate in [without, isEnd || without.count == log.count ? log + [line] : without] {
+      let bench = try alone(candidate)
+      if difference(cluster, alone: bench) == nil {
+        (log, model) = (candidate, bench)
+        return nil
+      }
+    }
+    return difference(cluster, alone: try alone(without))
+  }
+
+  private mutating func recover() {
+    _ = run("\\heal")
+    for node in 1...3 { _ = run("\\start n\(node)") }
+    // Gossip needs a few rounds to mark a node up, and hints follow after that.
+    _ = run(cluster.host.engine is RingEngine ? "\\advance 10s" : "\\advance 3s")
+    for line in family.resolving { _ = run("serial: \(line)") }
+  }
+
+  private mutating func difference(_ cluster: ClusterBench, alone: ClusterBench) -> String? {
+    for question in family.questions {
+      let due = alone.run("look: \(question)")
+      for prefix in ["look", "n1", "n2", "n3"] {
+        let found = run("\(prefix): \(question)")
+        if found != due { return "\(prefix): \(question) is \(found), and due is \(due)" }
+      }
+    }
+    return nil
+  }
+}
