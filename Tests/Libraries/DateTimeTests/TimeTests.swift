@@ -49,6 +49,8 @@ import Testing
     ("America/Vancouver", 1_797_336_000, -25_200), ("America/Vancouver", 1_765_800_000, -28_800),
     ("Europe/Amsterdam", -1_262_304_000, 1172), ("Europe/Berlin", 813_715_200, 3600),
     ("Europe/Berlin", 845_337_600, 7200),
+    // October 28, 2054. A fifth Sunday of that month would be November 1.
+    ("Europe/Berlin", 2_676_801_600, 3600),
   ])
   func `zones have recent rules and their own history`(name: String, moment: Int64, east: Int64) {
     #expect(TimeZone(region: name)?.secondsEast(at: moment) == east)
