@@ -14,7 +14,8 @@ let families = [
     uses: ["CPrefetch", "Collations", "Vectors"]),
   Family(
     "doc", "Document", ["BSON", "DocumentEngine", "MongoWire"], uses: ["Collations", "JavaScript"]),
-  Family("kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLua", "CPrefetch"]),
+  Family(
+    "kv", "KeyValue", ["KeyValueEngine", "RESPWire"], uses: ["CLongDouble", "CLua", "CPrefetch"]),
   Family("cql", "WideColumn", ["WideColumnEngine", "CQLWire"], uses: ["Vectors"]),
   Family("cypher", "Graph", ["GraphEngine", "BoltWire"]),
   Family("search", "Search", ["SearchEngine", "HTTPWire"], uses: ["CPrefetch", "Vectors"]),
@@ -45,30 +46,38 @@ let passesLeftToRelease = [
   "preserve-always-emit-conformance-metadata",
 ]
 
-let rules: [SwiftSetting] = [
-  .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
-  .enableUpcomingFeature("MemberImportVisibility"), .treatAllWarnings(as: .error),
-  // The builds in which tests run keep these checks (docs/internals/performance.md).
-  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
-  // These shorten the build (docs/internals/build.md).
-  .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
-  .unsafeFlags(
-    [
-      "-driver-batch-size-limit", "200", "-Xllvm",
-      "-sil-disable-pass=" + passesLeftToRelease.joined(separator: ","),
-    ], .when(configuration: .debug)),
-]
+/// `.ci/run` sets the variable. A new compiler's deprecation must not stop a user's build.
+let warnings: [SwiftSetting] =
+  Context.environment["LOUPE_WARNINGS"] == "errors" ? [.treatAllWarnings(as: .error)] : []
+
+let rules: [SwiftSetting] =
+  warnings + [
+    .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+    // The builds in which tests run keep these checks (docs/internals/performance.md).
+    .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+    // These shorten the build (docs/internals/build.md).
+    .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
+    .unsafeFlags(
+      [
+        "-driver-batch-size-limit", "200", "-Xllvm",
+        "-sil-disable-pass=" + passesLeftToRelease.joined(separator: ","),
+      ], .when(configuration: .debug)),
+  ]
 
 /// Modules that an engine calls for each value, and whose code a release build must therefore
 /// inline (docs/internals/performance.md).
 let inlinedModules = ["BSON"]
 let inlining = SwiftSetting.unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
 
+/// See `CStartup`.
+let startupWrapper = "--wrap=swift_copyAuxiliaryExecutablePath"
+
 /// Loading shared libraries takes half of the start-up time. So a release build is fully static
 /// where the system has the archives, and otherwise links only Swift's libraries statically.
 let staticLinking = LinkerSetting.unsafeFlags(
   hasArchives
-    ? ["-static-executable", "-ltinfo", "-lbsd", "-lmd"]
+    ? ["-static-executable", "-ltinfo", "-lbsd", "-lmd", "-Xlinker", startupWrapper]
     : ["-static-stdlib", "-Xclang-linker", "-no-pie"],
   .when(platforms: [.linux], configuration: .release))
 
@@ -78,29 +87,30 @@ let linking = Context.environment["LOUPE_TESTS"] == nil ? [staticLinking] : []
 /// Whether all system libraries are available as static archives. On Debian they come with the
 /// packages that Scripts/needs installs.
 var hasArchives: Bool {
-  areLibraries(
-    [
-      "edit", "tinfo", "bsd", "md", "stemmer", "pcre2-8", "utf8proc", "z", "zstd", "lz4", "snappy",
-      "c",
-    ] + (hasLua ? ["lua5.1"] : [])
-      + (hasOpenSSL ? ["ssl", "crypto"] : []), ending: "a")
+  let required = [
+    "edit", "tinfo", "bsd", "md", "stemmer", "pcre2-8", "utf8proc", "z", "zstd", "lz4", "snappy",
+    "c",
+  ]
+  let optional = (luaLibrary.map { [$0] } ?? []) + (hasOpenSSL ? ["ssl", "crypto"] : [])
+  return (required + optional).allSatisfy { hasLibrary($0, endings: ["a"]) }
 }
 
-/// Without Lua 5.1 all works but the scripts of the kv family.
-var hasLua: Bool { areLibraries(["lua5.1"], ending: "so") }
+/// The name that this system gives Lua 5.1. Without it, everything works except kv's scripts.
+var luaLibrary: String? { ["lua5.1", "lua-5.1", "lua.5.1"].first { hasLibrary($0) } }
+var hasLua: Bool { luaLibrary != nil }
 
 /// Without OpenSSL, everything works except TLS.
-var hasOpenSSL: Bool { areLibraries(["ssl", "crypto"], ending: "so") }
+var hasOpenSSL: Bool { hasLibrary("ssl") && hasLibrary("crypto") }
 
-func areLibraries(_ names: [String], ending: String) -> Bool {
-  #if os(Linux)
-    let folders = ["x86_64-linux-gnu", "aarch64-linux-gnu", ""].map { "/usr/lib/\($0)/" }
-    return folders.contains { folder in
-      names.allSatisfy { access("\(folder)lib\($0).\(ending)", R_OK) == 0 }
-    }
-  #else
-    return false
-  #endif
+/// Looks where the linker does. `Scripts/libraries` adds pkg-config's folders to `LIBRARY_PATH`.
+func hasLibrary(_ name: String, endings: [String] = ["so", "dylib"]) -> Bool {
+  let added = (Context.environment["LIBRARY_PATH"] ?? "").split(separator: ":").map(String.init)
+  let system = ["lib/x86_64-linux-gnu", "lib/aarch64-linux-gnu", "lib64", "lib"].map {
+    "/usr/\($0)"
+  }
+  return (added + system).contains { folder in
+    endings.contains { access("\(folder)/lib\(name).\($0)", R_OK) == 0 }
+  }
 }
 
 /// The name of a target is the last component of its path.
@@ -255,14 +265,12 @@ let platform: [Target] = [
   module("Platform/TLS", uses: ["COpenSSL", "Digests", "EngineAPI"]),
   .systemLibrary(name: "CAllocator", path: "Sources/Platform/C/CAllocator"),
   .target(name: "CChecksum", path: "Sources/Platform/C/CChecksum"),
-  .systemLibrary(
-    name: "CEdit", path: "Sources/Platform/C/CEdit", pkgConfig: "libedit",
-    providers: [.apt(["libedit-dev"]), .brew(["libedit"])]),
+  .systemLibrary(name: "CEdit", path: "Sources/Platform/C/CEdit"),
   .target(name: "CFibers", path: "Sources/Platform/C/CFibers"),
   .target(
     name: "CLua", path: "Sources/Platform/C/CLua",
     cSettings: hasLua ? [.define("LOUPE_HAS_LUA")] : [],
-    linkerSettings: hasLua ? [.linkedLibrary("lua5.1"), .linkedLibrary("m")] : []),
+    linkerSettings: luaLibrary.map { [.linkedLibrary($0), .linkedLibrary("m")] } ?? []),
   .target(
     name: "COpenSSL", path: "Sources/Platform/C/COpenSSL",
     cSettings: hasOpenSSL ? [.define("LOUPE_HAS_OPENSSL")] : [],
@@ -271,6 +279,8 @@ let platform: [Target] = [
   .systemLibrary(name: "CPCRE2", path: "Sources/Platform/C/CPCRE2"),
   .systemLibrary(name: "CUTF8Proc", path: "Sources/Platform/C/CUTF8Proc"),
   .systemLibrary(name: "CPrefetch", path: "Sources/Platform/C/CPrefetch"),
+  .systemLibrary(name: "CLongDouble", path: "Sources/Platform/C/CLongDouble"),
+  .target(name: "CStartup", path: "Sources/Platform/C/CStartup"),
   .target(name: "CSockets", path: "Sources/Platform/C/CSockets"),
   .systemLibrary(name: "CStemmer", path: "Sources/Platform/C/CStemmer"),
 ]
@@ -281,7 +291,8 @@ let plugins: [Target] = [
 ]
 
 let programModules = [
-  "BundledLessons", "CAllocator", "CFibers", "ConsistencyCheckers", "Core", "Demos", "EngineHost",
+  "BundledLessons", "CAllocator", "CFibers", "CStartup", "ConsistencyCheckers", "Core", "Demos",
+  "EngineHost",
   "Lessons", "LineEditor", "RemoteClient", "Rendering", "Server", "Shell", "Simulation", "Sockets",
   "Storage", "TLS", "Topologies", "Workbench",
 ]

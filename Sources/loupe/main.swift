@@ -1,7 +1,12 @@
+import CStartup
 #if canImport(Glibc)
   import Glibc
 #else
   import Darwin
 #endif
 
-exit(Program(arguments: Array(CommandLine.arguments.dropFirst())).run())
+var commandLine: [String] = []
+while let argument = loupe_argument(Int32(commandLine.count + 1)) {
+  commandLine.append(String(cString: argument))
+}
+exit(Program(arguments: commandLine).run())

@@ -13,13 +13,13 @@ enum ImportRules {
     "EngineAPI": ["Synchronization"], "DateTime": ["Synchronization"],
     "Compression": ["CCompression"],
     "RegularExpressions": ["CPCRE2"], "UnicodeText": ["CUTF8Proc"], "TextAnalysis": ["CStemmer"],
-    "KeyValueEngine": ["CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
+    "KeyValueEngine": ["CLongDouble", "CLua", "CPrefetch"], "SQLEngine": ["CPrefetch"],
     "SearchEngine": ["CPrefetch"], "TLS": ["COpenSSL"],
     // Signal handlers count in atomics.
     "LineEditor": system + ["CEdit", "Synchronization"],
     // Another thread than the engines' may ask to stop a statement.
     "Server": ["Synchronization"], "Sockets": system + ["CSockets", "Synchronization"],
-    "loupe": system + ["CAllocator", "CFibers"], "TestKit": ["Foundation", "Testing"],
+    "loupe": system + ["CAllocator", "CFibers", "CStartup"], "TestKit": ["Foundation", "Testing"],
   ]
 
   /// Whether a file may import a Swift module of the project, which is in the folder `group`.

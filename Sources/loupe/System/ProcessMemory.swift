@@ -73,7 +73,11 @@ final class ProcessMemory: MemoryGauge {
   }
 
   private func usage() -> (mappedBytes: Int, residentBytes: Int)? {
-    guard status >= 0 else { return nil }
+    guard status >= 0 else {
+      // Without /proc, only the heap is counted.
+      let heapBytes = Int(allocator_total_bytes())
+      return (heapBytes, heapBytes)
+    }
     var text = [UInt8](repeating: 0, count: 64)
     let count = pread(status, &text, text.count, 0)
     guard count > 0 else { return nil }

@@ -26,6 +26,8 @@ extension LineEditor {
     }
     loadEditrc()
     bind(Self.privateKey, to: "loupe-key")
+    // Without locale files, libedit takes é and the rest of Latin-1 for Meta keys.
+    for byte in UInt8(0xA0)...0xFF { bind(Unicode.Scalar(byte), to: "ed-insert") }
     let usesViKeys = cedit_uses_vi_keys(editLine) != 0
     decoder.escapeIsKey = usesViKeys
     if usesViKeys {

@@ -70,7 +70,8 @@ public final class LineEditor: LineSource {
     environment: TerminalEnvironment = .current, isInterrupted: @escaping () -> Bool = { false }
   ) {
     guard environment.canEdit, TerminalDevice.isTerminal(input), TerminalDevice.isTerminal(output),
-      let file = fopen("/dev/null", "r+")
+      // Without /dev, a buffer serves as well: once it is full, it discards what libedit paints.
+      let file = fopen("/dev/null", "r+") ?? fmemopen(nil, 64, "w+")
     else { return nil }
     Self.chooseEncoding()
     guard let editLine = el_init_fd("loupe", file, file, file, input, output, output),

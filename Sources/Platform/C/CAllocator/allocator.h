@@ -25,6 +25,16 @@ static inline size_t allocator_unused_bytes(void) {
 #endif
 }
 
+/// Bytes that the allocator has from the system.
+static inline size_t allocator_total_bytes(void) {
+#if __GLIBC_PREREQ(2, 33)
+  struct mallinfo2 info = mallinfo2();
+  return info.arena + info.hblkhd;
+#else
+  return 0;
+#endif
+}
+
 /// Where the heap ends, of which all but the largest allocations are made.
 static inline uintptr_t allocator_heap_end(void) { return (uintptr_t)sbrk(0); }
 
@@ -47,6 +57,7 @@ static inline void allocator_set_step(int bytes) {}
 static inline void allocator_advise_huge_pages(uintptr_t start, uintptr_t end) {}
 static inline void allocator_trim(void) {}
 static inline size_t allocator_unused_bytes(void) { return 0; }
+static inline size_t allocator_total_bytes(void) { return 0; }
 #endif
 
 #endif

@@ -1,6 +1,5 @@
 #ifdef LOUPE_HAS_LUA
 
-#include <lua5.1/lauxlib.h>
 #include <math.h>
 
 #include "Sandbox.h"

@@ -32,10 +32,6 @@ bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32
 
 #else
 
-#include <lua5.1/lauxlib.h>
-#include <lua5.1/lua.h>
-#include <lua5.1/lualib.h>
-
 #include "Sandbox.h"
 
 // Instructions between two questions whether the script may go on: about a millisecond.

@@ -2,9 +2,6 @@
 
 #include "Sandbox.h"
 
-#include <lua5.1/lauxlib.h>
-#include <lua5.1/lualib.h>
-
 // What scripts see, and what they can't change.
 //
 // Every library is a table that scripts never get hold of. They have an empty one instead, which

@@ -1,7 +1,20 @@
 #ifndef LOUPE_SANDBOX_H
 #define LOUPE_SANDBOX_H
 
-#include <lua5.1/lua.h>
+// Each distribution has its own folder for Lua 5.1.
+#if __has_include(<lua5.1/lua.h>)
+#include <lua5.1/lauxlib.h>
+#include <lua5.1/lualib.h>
+#elif __has_include(<lua-5.1/lua.h>)
+#include <lua-5.1/lauxlib.h>
+#include <lua-5.1/lualib.h>
+#else
+#include <lauxlib.h>
+#include <lualib.h>
+#endif
+#if LUA_VERSION_NUM != 501
+#error "Redis scripts need the headers of Lua 5.1"
+#endif
 
 #include "CLua.h"
 

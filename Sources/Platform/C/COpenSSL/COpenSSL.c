@@ -7,7 +7,9 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 // The system's configuration may name modules, and a program that is linked whole loads none.
 static void begin(void) {
@@ -64,13 +66,35 @@ void *loupe_tls_server_context(const char *certificate_path, const char *key_pat
   return NULL;
 }
 
+// OpenSSL knows only the folder of the distribution that built it, and the program may have been
+// copied to another one.
+static bool load_system_roots(SSL_CTX *context) {
+  static const char *const bundles[] = {
+      "/etc/ssl/certs/ca-certificates.crt",                 // Debian, Ubuntu, Arch, Gentoo, NixOS
+      "/etc/pki/tls/certs/ca-bundle.crt",                   // Fedora, RHEL
+      "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",  // Fedora, RHEL
+      "/etc/ssl/ca-bundle.pem",                             // openSUSE
+      "/etc/ssl/cert.pem",                                  // Alpine, macOS
+  };
+  if (!SSL_CTX_set_default_verify_paths(context)) return false;
+  if (getenv(X509_get_default_cert_file_env()) || getenv(X509_get_default_cert_dir_env()) ||
+      access(X509_get_default_cert_file(), R_OK) == 0)
+    return true;
+  for (size_t index = 0; index < sizeof bundles / sizeof *bundles; index++) {
+    if (SSL_CTX_load_verify_locations(context, bundles[index], NULL)) break;
+  }
+  SSL_CTX_load_verify_locations(context, NULL, "/etc/ssl/certs");
+  ERR_clear_error();
+  return true;
+}
+
 void *loupe_tls_client_context(bool verifies, const char *roots_path) {
   begin();
   SSL_CTX *context = new_context(TLS_client_method());
   if (!context || !verifies) return context;
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
   if (roots_path ? SSL_CTX_load_verify_locations(context, roots_path, NULL)
-                 : SSL_CTX_set_default_verify_paths(context))
+                 : load_system_roots(context))
     return context;
   SSL_CTX_free(context);
   return NULL;

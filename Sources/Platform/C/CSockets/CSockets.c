@@ -45,7 +45,9 @@ static int first_socket(
   char service[16];
   snprintf(service, sizeof service, "%d", port);
   struct addrinfo wish = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV}, *all;
-  if (getaddrinfo(host, service, &wish, &all) != 0) {
+  // A minimal container may have no /etc/hosts.
+  if (getaddrinfo(host, service, &wish, &all) != 0 &&
+      (strcmp(host, "localhost") != 0 || getaddrinfo("127.0.0.1", service, &wish, &all) != 0)) {
     errno = LOUPE_UNKNOWN_HOST;
     return -1;
   }

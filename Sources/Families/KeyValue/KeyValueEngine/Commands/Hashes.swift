@@ -152,11 +152,11 @@ enum HashCommands {
   /// machine.
   static func incrementFloat(_ call: Call) throws(EngineError) -> Reply {
     let increment = try LongDouble(call[3])
-    do throws(EngineError) { _ = try LongDouble(0).adding(increment) } catch {
+    do throws(EngineError) { _ = try LongDouble().adding(increment) } catch {
       throw .notFiniteNumber
     }
     let present = try call.findHash(call[1], forWriting: true)
-    var value = LongDouble(0)
+    var value = LongDouble()
     if let word = present?.value(of: call[2]) {
       do throws(EngineError) { value = try LongDouble(word) } catch { throw .hashValueNotFloat }
     }

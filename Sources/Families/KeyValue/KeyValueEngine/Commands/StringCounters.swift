@@ -21,7 +21,7 @@ enum StringCounters {
 
   static func addFloat(_ call: Call) throws(EngineError) -> Reply {
     let present = try call.findString(call[1], forWriting: true)
-    let old = try present.map { (entry) throws(EngineError) in try double(entry) } ?? LongDouble(0)
+    let old = try present.map { (entry) throws(EngineError) in try double(entry) } ?? LongDouble()
     let delta = try LongDouble(call[2])
     let sum = try old.adding(delta)
     let text = Array(sum.text.utf8)
