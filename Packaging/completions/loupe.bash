@@ -18,16 +18,16 @@ _loupe() {
       mapfile -t COMPREPLY < <(compgen -W 'echo unique-ids broadcast g-set g-counter pn-counter lin-kv
         txn-list-append txn-rw-register kafka' -- "$word")
       return ;;
-    -f | --file | --junit | --report | --cast | --svg | --certificate | --key)
+    -f | --file | --junit | --report | --cast | --svg | --certificate | --key | --control)
       mapfile -t COMPREPLY < <(compgen -f -- "$word") && return ;;
     --workspace) mapfile -t COMPREPLY < <(compgen -d -- "$word") && return ;;
-    -c | --command | --seed | --timeout | --memory | --set | --connect | --port | --listen) return ;;
+    -c | --command | --seed | --timeout | --memory | --set | --connect | --port | --listen | --advertise) return ;;
   esac
   case $word in
     -*)
       mapfile -t COMPREPLY < <(compgen -W '--command --file --family --format --seed --clock
         --keep-going --timeout --memory --set --no-history --workspace --connect --port --listen
-        --panes --svg --size --explain --report --strict --verbose
+        --panes --svg --size --explain --report --strict --verbose --advertise --control --wait --addresses
         --certificate --key --update --junit --pace --cast --check --workload --help --version' -- "$word") ;;
     *)
       if [ "$COMP_CWORD" = 1 ]; then
@@ -37,4 +37,4 @@ _loupe() {
       fi ;;
   esac
 }
-complete -F _loupe loupe
+complete -F _loupe loupe loupe-workbench

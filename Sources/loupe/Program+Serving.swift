@@ -26,7 +26,7 @@ extension Program {
       return makeConsole(workbench, options, output: output, errors: errors, files: files)
     }
     let gateway = Gateway(
-      workbench, host: address, tls: tls, control: control,
+      workbench, host: address, advertisement: Advertisement(options), tls: tls, control: control,
       fibers: Fibers(callDepthMax: StackLimit.callDepthMax(), timer: statementTimer), errors: errors
     )
     try gateway.open(options.ports, isAnyFree: !options.program.isEmpty)
@@ -49,8 +49,12 @@ extension Program {
       console.familyHints = nil
       console.progress = nil
     }
+    do throws(EngineError) { try gateway.openControlSocket(options) } catch {
+      errors.write("loupe: --control: \(error.message)\n")
+      gateway.close()
+      finish(console, .cannotOpen)
+    }
     gateway.startTurns()
-    gateway.openControlSocket()
     gateway.startClusterTime()
   }
 

@@ -30,6 +30,22 @@ import Testing
     ("serve redis", { ($0.command, $0.family) = (.serve, "kv") }),
     ("serve -c x -f y", { ($0.command, $0.inputs) = (.serve, [.text("x"), .file("y")]) }),
     ("control a b", { ($0.command, $0.controlCommands) = (.control, ["a", "b"]) }),
+    (
+      "control --wait --addresses --control s",
+      {
+        ($0.command, $0.waitsForServer, $0.printsAddresses, $0.controlPath) = (
+          .control, true, true, "s"
+        )
+      }
+    ),
+    (
+      "serve --advertise [::1] --advertise mongo=7 --port sql-primary=8",
+      {
+        ($0.command, $0.advertisedHost) = (.serve, "::1")
+        $0.advertisedPorts = [.init(family: "doc", number: 7)]
+        $0.ports = [.init(family: "sql-primary", number: 8)]
+      }
+    ),
     ("mongo --workspace d", { ($0.family, $0.directory) = ("doc", "d") }),
     (
       "serve --port Postgres=5433",
@@ -68,12 +84,21 @@ import Testing
     ("a b", "unexpected argument 'b' (To run a file: loupe run b)"), ("run", "run needs a FILE"),
     ("test a --report b", "--report works only with learn"),
     ("learn --strict", "--strict and --verbose work only with test"), ("test", "test needs a FILE"),
+    ("--advertise db", "--advertise works only with serve"),
+    ("serve --wait", "--wait works only with control"),
+    ("--control s", "--control works only with serve and control"),
+    ("serve --advertise sql=0", "--advertise needs a port above 0"),
+    (
+      "serve --advertise db:1",
+      "--advertise needs a host that clients can connect to, not 'db:1' "
+        + "(Give a port separately: --advertise localhost --advertise doc=37017)"
+    ),
     ("pipe -c x", "pipe reads requests, not -c or -f"),
     ("control", "control needs a COMMAND (loupe control 'sql \\stop n1')"),
     (
       "control a --seed 1",
       "control does not accept --seed (It takes commands as arguments, and --format, --family, "
-        + "--keep-going and --timeout.)"
+        + "--keep-going, --timeout, --control, --wait and --addresses.)"
     ),
     ("--workload lin-kw echo", "there is no workload 'lin-kw' (Available: \(workloads).)"),
     ("maelstrom", "maelstrom needs --workload NAME (Available: \(workloads).)"),

@@ -81,6 +81,55 @@ import Testing
         control 'kv RPUSH from item'; wait
         """#, output: "1\n2\n0\nitem\n"),
     Case(
+      rule: "the primary's port follows a failover, and outlives the cluster",
+      script: #"""
+        url=$("$LOUPE" control '\topology kv replicas' --addresses | grep -o 'KV_PRIMARY_URL[^,]*')
+        nodes[8]=127.0.0.1:$(echo "${url##*:}" | cut -d / -f 1)
+        connect 3 n9; ask 3 'SET a 1'
+        control 'kv \stop n1'; hear 3; connect 3 n9
+        control 'kv \advance 60s'; connect 3 n9; ask 3 'SET a 2'
+        control 'kv \start n1' 'kv \advance 30s'; ask 3 'SET a 3'
+        control '\topology kv standalone'; hear 3; connect 3 n9; ask 3 'EXISTS seed a'
+        """#, output: "+OK\nclosed\nn9 refuses\n+OK\n+OK\nclosed\n:1\n"),
+    Case(
+      rule: "a cql node's own address follows its state",
+      script: #"""
+        probe() { (exec 3<>"/dev/tcp/127.0.0.$1/$CASSANDRA_PORT") 2>/dev/null && echo open || echo closed; }
+        control '\topology cql cluster' 'cql \stop n2'; probe 1; probe 2; probe 3; probe 4
+        control 'cql \start n2' 'cql \stop n1'; probe 1; probe 2
+        "$LOUPE" control 'cql@n2 SELECT rpc_address FROM system.peers;' | grep 127 | sort
+        """#, output: "open\nclosed\nopen\nclosed\nclosed\nopen\n127.0.0.1\n127.0.0.3\n"),
+    Case(
+      rule: "discovery reports the advertised address",
+      script: #"""
+        "$LOUPE" serve --advertise db.example --advertise search=19200 --port search=0 -- bash -c '
+          echo "$ES_URL"; "$LOUPE" control "\topology kv cluster" "kv@n2 ROLE" | grep -o db.example
+          ' 2>/dev/null
+        ask_http() { exec 3<>"/dev/tcp/127.0.0.1/$1"; printf 'GET /_nodes/_all/http HTTP/1.0\r\n\r\n' >&3; cat <&3; }
+        export -f ask_http
+        "$LOUPE" serve --advertise localhost -- bash -c '
+          ask_http "${ES_URL##*:}" | grep -c "publish_address\":\"${ES_URL#*//}"' 2>/dev/null
+        """#, output: "http://db.example:19200\ndb.example\n1\n"),
+    Case(
+      rule: "a chosen control socket replaces only that of a killed server",
+      script: #"""
+        cd "${LOUPE_CONTROL%/*}"; echo kept >file
+        for path in file "$LOUPE_CONTROL"; do "$LOUPE" serve --control "$path" -- true 2>/dev/null; echo $?; done
+        cat file; control --control s --wait --timeout 0.1 2>/dev/null; echo $?
+        { "$LOUPE" serve --control s -- sh -c 'kill -9 $PPID'; } 2>/dev/null
+        LOUPE_CONTROL=s "$LOUPE" serve -- "$LOUPE" control --control s --wait 'kv PING' 2>/dev/null
+        rm file; ls
+        """#, output: "3\n3\nkept\n5\nPONG\ncontrol\n"),
+    Case(
+      rule: "a baseline discards clusters and faults, and disconnects clients",
+      script: #"""
+        control '\baseline save' 2>/dev/null; echo $?
+        control '\topology kv standalone' '\baseline save' 'kv SET a 1' '\topology kv quorum'
+        connect 3 n2; ask 3 PING; control '\fault kv any drop' '\baseline restore'
+        hear 3; connect 3 n2; connect 3 n1; ask 3 'EXISTS seed a'
+        control '\baseline restore'; hear 3
+        """#, output: "1\n+PONG\nclosed\nn2 refuses\n:1\nclosed\n"),
+    Case(
       rule: "a failed input keeps the program from starting",
       script: #""$LOUPE" serve -c 'kv PING' -c NOPE -- echo started 2>/dev/null; echo $?"#,
       output: "1\n"),

@@ -19,8 +19,12 @@ package struct ServedCluster {
   package let engine: any Engine
   /// Empty for a cluster that clients reach through a single port.
   package private(set) var nodes: [Node] = []
-  /// The ports that the cluster reports to drivers, by node.
-  package private(set) var ports: [Int] = []
+  /// The addresses that the cluster reports to drivers, by node.
+  package private(set) var addresses: [NodeAddress] = []
+  /// Whether all writes go to one node at a time.
+  package private(set) var hasSinglePrimary = false
+  /// That node; nil during a failover.
+  package private(set) var primary: Int?
   package let followsClock: Bool
   /// The words of its `\topology` command, if its nodes have ports.
   package private(set) var settings: [String] = []
@@ -31,8 +35,10 @@ package struct ServedCluster {
     switch engine {
     case let native as NativeEngine:
       let network = native.cluster.network
-      (followsClock, ports) = (network.followsClock, network.addresses.map(\.port))
+      (followsClock, addresses) = (network.followsClock, network.addresses)
       settings = native.topology.settings
+      hasSinglePrimary = native.model.hasSinglePrimary
+      if hasSinglePrimary { primary = native.model.primaryNode }
       nodes = native.cluster.nodes.map {
         Node(
           state: Self.state(of: $0.id, in: network), generation: $0.connectionEpoch,
@@ -40,7 +46,7 @@ package struct ServedCluster {
       }
     case let ring as RingEngine:
       let network = ring.cluster.network
-      (followsClock, ports) = (network.followsClock, network.addresses.map(\.port))
+      (followsClock, addresses) = (network.followsClock, network.addresses)
       settings = ring.topology.settings
       nodes = ring.cluster.members.map {
         // Cassandra opens its client port only after a node has joined.
@@ -65,20 +71,22 @@ package struct ServedCluster {
 
   /// The cluster command that sets the addresses and starts or stops the clock. It changes no data,
   /// and it is a command so that the undo journal replays it.
-  package static func command(host: String, ports: [Int], followsClock: Bool) -> String {
-    ([commandName, followsClock ? "real" : "virtual", host] + ports.map { "\($0)" })
+  package static func command(addresses: [NodeAddress], followsClock: Bool) -> String {
+    ([commandName, followsClock ? "real" : "virtual"] + addresses.map { "\($0.host) \($0.port)" })
       .joined(separator: " ")
   }
 
-  /// Runs ``command(host:ports:followsClock:)``.
+  /// Runs ``command(addresses:followsClock:)``.
   static func run(_ words: [Substring], on engine: any ClusterEngine) throws(EngineError) {
-    let ports = words.dropFirst(3).compactMap { UInt16($0) }
-    guard words.count == 3 + ports.count, words[1] == "real" || words[1] == "virtual" else {
-      throw .cluster("usage: \(commandName) real|virtual HOST [PORT…]")
+    let addresses = stride(from: 3, to: words.count, by: 2).compactMap { index in
+      UInt16(words[index]).map { NodeAddress(host: String(words[index - 1]), port: Int($0)) }
+    }
+    guard words.count == 2 + 2 * addresses.count, words[1] == "real" || words[1] == "virtual" else {
+      throw .cluster("usage: \(commandName) real|virtual [HOST PORT]…")
     }
     let followsClock = words[1] == "real"
     func configure(_ network: ClusterNetwork) {
-      network.addresses = ports.map { NodeAddress(host: String(words[2]), port: Int($0)) }
+      network.addresses = addresses
       network.followsClock = followsClock
     }
     switch engine {

@@ -61,6 +61,13 @@ public final class SocketServer: Sendable {
     try table.withLock { (table) throws(SocketRefusal) in try table.listen(on: host, port: port) }
   }
 
+  /// Listens on a further address, which counts as the port `target` in events and modes.
+  public func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketRefusal) {
+    try table.withLock { (table) throws(SocketRefusal) in
+      try table.listen(on: host, port: port, aliasOf: target)
+    }
+  }
+
   /// Listens on a new Unix socket, which only its owner can open.
   public func listen(atPath path: String) throws(SocketRefusal) {
     try table.withLock { (table) throws(SocketRefusal) in try table.listen(atPath: path) }

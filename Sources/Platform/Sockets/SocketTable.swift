@@ -31,18 +31,24 @@ public enum PortMode: Sendable {
 
 /// All ports and connections, and what has happened to them. One thread uses it at a time.
 struct SocketTable {
+  private struct Binding {
+    let host: String
+    let port: Int
+    /// Listens, or reserves the address while the port is closed; negative if that failed.
+    var descriptor: Int32
+  }
+
   private static let readSizeBytes = 64 << 10
 
   let poller: Int32
   private let tls: TLSContext?
   private let handleEarly: @Sendable ([UInt8]) -> [UInt8]?
-  /// Ports by their descriptors.
+  /// Ports by their listening descriptors.
   private var listeners: [Int32: Int] = [:]
-  private var hosts: [Int: String] = [:]
+  /// The addresses of each port: its own, then its aliases.
+  private var bindings: [Int: [Binding]] = [:]
   /// The ports that are not open.
   private var modes: [Int: PortMode] = [:]
-  /// The descriptors that hold closed ports.
-  private var reservations: [Int: Int32] = [:]
   /// By their descriptors, which are small numbers.
   private var sockets: [Socket?] = []
   private var openedCount = 0
@@ -65,9 +71,17 @@ struct SocketTable {
     let descriptor = loupe_listen(host, Int32(port))
     guard descriptor >= 0 else { throw SocketRefusal() }
     let port = Socket.address(of: descriptor, isOwn: true).port
-    hosts[port] = host
+    bindings[port] = [Binding(host: host, port: port, descriptor: descriptor)]
     addListener(descriptor, port: port)
     return port
+  }
+
+  mutating func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketRefusal) {
+    let isClosed = modes[target] == .closed
+    let descriptor = isClosed ? loupe_reserve(host, Int32(port)) : loupe_listen(host, Int32(port))
+    guard descriptor >= 0 else { throw SocketRefusal() }
+    bindings[target]?.append(Binding(host: host, port: port, descriptor: descriptor))
+    if !isClosed { addListener(descriptor, port: target) }
   }
 
   mutating func listen(atPath path: String) throws(SocketRefusal) {
@@ -83,26 +97,28 @@ struct SocketTable {
 
   mutating func set(_ mode: PortMode, forPort port: Int) throws(SocketRefusal) {
     let old = modes[port] ?? .open
-    guard mode != old, let host = hosts[port] else { return }
-    if old == .closed {
-      try reopen(port, on: host)
-    } else if mode == .closed, let descriptor = listeners.first(where: { $0.value == port })?.key {
-      listeners[descriptor] = nil
-      loupe_poll_for(poller, descriptor, false, false)
-      close(descriptor)
-      let reserved = loupe_reserve(host, Int32(port))
-      if reserved >= 0 { reservations[port] = reserved }
+    guard mode != old, let all = bindings[port] else { return }
+    for (index, binding) in all.enumerated() {
+      if old == .closed, listeners[binding.descriptor] == nil {
+        let descriptor = reopen(binding)
+        bindings[port]?[index].descriptor = descriptor
+        guard descriptor >= 0 else { throw SocketRefusal() }
+        addListener(descriptor, port: port)
+      } else if mode == .closed {
+        listeners[binding.descriptor] = nil
+        loupe_poll_for(poller, binding.descriptor, false, false)
+        close(binding.descriptor)
+        bindings[port]?[index].descriptor = loupe_reserve(binding.host, Int32(binding.port))
+      }
     }
     modes[port] = mode == .open ? nil : mode
     for case let socket? in sockets where socket.port == port { socket.isPaused = mode == .paused }
   }
 
-  private mutating func reopen(_ port: Int, on host: String) throws(SocketRefusal) {
-    if let reserved = reservations.removeValue(forKey: port) {
-      if loupe_listen_reserved(reserved) == 0 { return addListener(reserved, port: port) }
-      close(reserved)
-    }
-    _ = try listen(on: host, port: port)
+  private func reopen(_ binding: Binding) -> Int32 {
+    if loupe_listen_reserved(binding.descriptor) == 0 { return binding.descriptor }
+    close(binding.descriptor)
+    return loupe_listen(binding.host, Int32(binding.port))
   }
 
   /// Does what a descriptor is ready for. It need not be ready any more.
@@ -186,7 +202,9 @@ struct SocketTable {
 
   mutating func closeAll() {
     for descriptor in listeners.keys { close(descriptor) }
-    for descriptor in reservations.values { close(descriptor) }
-    (listeners, reservations, hosts, sockets) = ([:], [:], [:], [])
+    for binding in bindings.values.joined() where listeners[binding.descriptor] == nil {
+      close(binding.descriptor)
+    }
+    (listeners, bindings, sockets) = ([:], [:], [])
   }
 }

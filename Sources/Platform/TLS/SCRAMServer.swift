@@ -1,7 +1,7 @@
 import EngineAPI
 import Digests
 
-/// The server's side of SCRAM-SHA-256. It needs only a verifier, not the password.
+/// The server's side of SCRAM. It needs only a verifier, not the password.
 ///
 ///     client-first ─► challenge(for:) ─► client ─► client-final ─► signature(for:) ─► client
 ///
@@ -10,6 +10,7 @@ public struct SCRAMServer {
   /// The name of the SASL mechanism.
   public static let mechanism = "SCRAM-SHA-256"
 
+  private let digest: Digest
   private let iterations: String
   private let salt: String
   private let storedKey: [UInt8]
@@ -25,7 +26,26 @@ public struct SCRAMServer {
     guard parts.count == 5, parts[0] == Self.mechanism, let storedKey = Base64.bytes(of: parts[3]),
       let serverKey = Base64.bytes(of: parts[4])
     else { return nil }
-    (iterations, salt, self.storedKey, self.serverKey) = (parts[1], parts[2], storedKey, serverKey)
+    self.init(
+      .sha256, iterations: parts[1], salt: parts[2], storedKey: storedKey, serverKey: serverKey)
+  }
+
+  /// - Parameter salt: in Base64.
+  public init(
+    _ digest: Digest, iterations: String, salt: String, storedKey: [UInt8], serverKey: [UInt8]
+  ) {
+    (self.digest, self.iterations, self.salt) = (digest, iterations, salt)
+    (self.storedKey, self.serverKey) = (storedKey, serverKey)
+  }
+
+  /// The user name in a client's first message; nil if that is malformed.
+  public static func user(in message: [UInt8]) -> String? {
+    let parts = attributes(of: message)
+    guard parts.count >= 4, parts[2].hasPrefix("n=") else { return nil }
+    let pieces = parts[2].dropFirst(2).split(separator: "=", omittingEmptySubsequences: false)
+    return pieces.dropFirst().reduce(String(pieces[0])) { name, piece in
+      name + (piece.hasPrefix("2C") ? "," : "=") + piece.dropFirst(2)
+    }
   }
 
   /// Whether the challenge has been sent.
@@ -52,9 +72,9 @@ public struct SCRAMServer {
       proof.count == storedKey.count
     else { return nil }
     let signed = Array(([transcript] + parts.dropLast()).joined(separator: ",").utf8)
-    let mask = Digest.sha256.hmac(signed, key: storedKey)
-    guard Digest.sha256.hash(zip(proof, mask).map { $0 ^ $1 }) == storedKey else { return nil }
-    return Array("v=\(Base64.text(of: Digest.sha256.hmac(signed, key: serverKey)))".utf8)
+    let mask = digest.hmac(signed, key: storedKey)
+    guard digest.hash(zip(proof, mask).map { $0 ^ $1 }) == storedKey else { return nil }
+    return Array("v=\(Base64.text(of: digest.hmac(signed, key: serverKey)))".utf8)
   }
 
   private static func attributes(of message: [UInt8]) -> [String] {

@@ -62,8 +62,7 @@ extension EngineHost {
     if !recipe.hasCheapImages, cause == nil, isImageTooDear { return }
     // Short statements take memory without saying so; an image stands for many of them.
     _ = recipe.budget.poll(taking: StatementBudget.readingIntervalBytes)
-    imageCount += 1
-    let seed = StableHash.hash(imageCount, seed: recipe.seed)
+    let seed = takeSeed()
     do throws(EngineError) {
       try settle()
       do throws(DiskError) {

@@ -10,7 +10,10 @@ extension EngineHost {
   /// one stays as it is.
   ///
   /// Needs no ``unsettledSession``, and no journal: the new one begins here.
-  public func moved(to disk: any Disk, as recipe: Recipe) throws(EngineError) -> EngineHost {
+  /// - Parameter reseeds: false for the start of a cluster, whose nodes get seeds of their own.
+  public func moved(to disk: any Disk, as recipe: Recipe, reseeds: Bool = true) throws(EngineError)
+    -> EngineHost
+  {
     guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
       throw EngineError("unsettled", .conflict, "the \(family.name) family has an open transaction")
     }
@@ -18,10 +21,12 @@ extension EngineHost {
     var journal = UndoHistory()
     do throws(DiskError) {
       journal.begin(
-        image: try self.disk.image(), seed: recipe.seed, enginePreamble: enginePreamble,
+        image: try self.disk.image(), seed: reseeds ? takeSeed() : recipe.seed,
+        enginePreamble: enginePreamble,
         sessions: sessions, clock: clock, cause: nil)
     } catch { throw .device(error) }
     let moved = try EngineHost(replaying: journal, upTo: journal.end, of: recipe, disk: disk)
+    moved.seedCount = seedCount
     if let reason = recipe.journalRefusal { moved.journal.giveUp(reason) }
     return moved
   }

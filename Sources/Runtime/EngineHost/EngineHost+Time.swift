@@ -120,19 +120,19 @@ extension EngineHost {
   /// Empties the family: nothing on disk, no sessions.
   public func reset() throws(EngineError) {
     guard !recipe.hasCheapImages else {
-      return try reopen(cause: "\\reset") { (disk) throws(DiskError) in
+      return try reopen(cause: "\\reset", seed: recipe.seed) { (disk) throws(DiskError) in
         try disk.restore(DiskImage())
       }
     }
     recipe.clock.set(clock)
     try openEmptyEngine()
     forgetSessions()
-    beginHistory(after: "\\reset")
+    beginHistory(after: "\\reset", seed: recipe.seed)
   }
 
   /// Loses power and recovers; all connections are gone.
   public func crash() throws(EngineError) {
-    try reopen(cause: "\\crash") { (disk) throws(DiskError) in try disk.crash() }
+    try reopen(cause: "\\crash", seed: takeSeed()) { (disk) throws(DiskError) in try disk.crash() }
   }
 
   /// Stops cleanly and starts again; all connections are gone.
@@ -140,10 +140,10 @@ extension EngineHost {
     for conversation in hostedSessions.reversed() { conversation.session.close() }
     forgetSessions()
     try engine.close()
-    try reopen(cause: "\\restart") { (_) throws(DiskError) in }
+    try reopen(cause: "\\restart", seed: takeSeed()) { (_) throws(DiskError) in }
   }
 
-  private func reopen(cause: String, _ change: (any Disk) throws(DiskError) -> Void)
+  private func reopen(cause: String, seed: UInt64, _ change: (any Disk) throws(DiskError) -> Void)
     throws(EngineError)
   {
     recipe.clock.set(clock)
@@ -151,13 +151,13 @@ extension EngineHost {
     do throws(DiskError) { try change(disk) } catch { throw .device(error) }
     forgetSessions()
     undone.removeAll()
-    try openEngineAnew()
-    beginHistory(after: cause)
+    try openEngineAnew(seed: seed)
+    beginHistory(after: cause, seed: seed)
   }
 
-  private func beginHistory(after cause: String) {
+  private func beginHistory(after cause: String, seed: UInt64) {
     undone.removeAll()
     beginJournal(
-      seed: recipe.seed, cause: UndoHistory.Cause(description: cause, step: recipe.steps.next()))
+      seed: seed, cause: UndoHistory.Cause(description: cause, step: recipe.steps.next()))
   }
 }

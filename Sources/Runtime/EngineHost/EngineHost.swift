@@ -63,8 +63,8 @@ public final class EngineHost {
   /// Futures that were left, the last one at the end; empty again after the next change.
   public internal(set) var undone: [Undone] = []
   private var byName: [String: HostedSession] = [:]
-  /// The number of images taken, from which each image's seed is derived.
-  var imageCount: UInt64 = 0
+  /// The number of seeds taken for images and restarts.
+  var seedCount: UInt64 = 0
   /// ``StatementBudget/memoryStopCount`` when the last statement began.
   var memoryStopCount = 0
   /// The sessions whose statement is paused, oldest first.
@@ -80,6 +80,13 @@ public final class EngineHost {
   var isImageDue = false
 
   public var family: Family { recipe.family }
+
+  /// A seed that this data has not had yet. With an earlier one, the engine would generate UUIDs
+  /// that it has already stored.
+  func takeSeed() -> UInt64 {
+    seedCount += 1
+    return StableHash.hash(seedCount, seed: recipe.seed)
+  }
 
   /// Opens the engine from a disk's contents.
   public convenience init(_ recipe: Recipe, disk: any Disk) throws(EngineError) {
@@ -144,8 +151,8 @@ public final class EngineHost {
   }
 
   /// Reopens the engine from the disk's current contents.
-  func openEngineAnew() throws(EngineError) {
-    engine = try Self.openEngine(recipe, disk, clock, seed: recipe.seed)
+  func openEngineAnew(seed: UInt64) throws(EngineError) {
+    engine = try Self.openEngine(recipe, disk, clock, seed: seed)
   }
 
   /// Opens an empty engine in memory, and replaces the disk's files with its files in one step. A

@@ -11,9 +11,7 @@ public struct ClusterAddresses: Sendable {
   }
 
   /// Each node as `host:port`.
-  public var all: [String] {
-    ports.map { host.contains(":") ? "[\(host)]:\($0)" : "\(host):\($0)" }
-  }
+  public var all: [String] { ports.map { Service.address(host, $0) } }
 
   /// `host:port,host:port`
   public var list: String { all.joined(separator: ",") }

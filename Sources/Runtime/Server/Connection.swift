@@ -14,8 +14,11 @@ public final class Connection {
 
   public let client: Client
   public let protocolName: String
-  /// The server address that the client connected to, such as `127.0.0.1:27017`.
+  /// The address that discovery reports, such as `127.0.0.1:27017`: the advertised one, or else
+  /// ``socketAddress``.
   public let serverAddress: String
+  /// The address at which the connection arrived.
+  public let socketAddress: String
   /// State shared by the connections of one protocol.
   package let notes: SharedNotes
   package let cancellations: Cancellations
@@ -47,14 +50,14 @@ public final class Connection {
   /// Its node is paused, so no input is processed and no output is sent.
   var isFrozen = false
 
-  /// - Parameter serverAddress: the client's own one is in `client`.
   init(
     _ client: Client, _ service: Service, _ cancellations: Cancellations,
-    serverAddress: String = "", notes: SharedNotes = SharedNotes()
+    serverAddress: String = "", advertisedAddress: String? = nil, notes: SharedNotes = SharedNotes()
   ) {
     self.client = client
     self.cancellations = cancellations
-    (self.serverAddress, self.notes) = (serverAddress, notes)
+    (self.serverAddress, socketAddress) = (advertisedAddress ?? serverAddress, serverAddress)
+    self.notes = notes
     protocolName = service.protocolName
     dialogue = service.makeHandler(self)
     client.resume = { [unowned self] in

@@ -39,9 +39,11 @@ public final class ConnectionManager {
   ///   - id: of its socket.
   ///   - address: where it is.
   ///   - serverAddress: where it has found this end.
+  ///   - advertisedAddress: what discovery reports in place of that.
   ///   - node: whose port that is; nil if the family has a single port.
   public func open(
-    _ id: Int, _ service: Service, address: String, serverAddress: String = "", node: Int? = nil
+    _ id: Int, _ service: Service, address: String, serverAddress: String = "",
+    advertisedAddress: String? = nil, node: Int? = nil
   ) {
     guard let family = workbench.familyNames.firstIndex(of: service.family) else { return }
     clientCount += 1
@@ -50,7 +52,8 @@ public final class ConnectionManager {
     let notes = notes[service.protocolName] ?? SharedNotes()
     self.notes[service.protocolName] = notes
     let connection = Connection(
-      client, service, cancellations, serverAddress: serverAddress, notes: notes)
+      client, service, cancellations, serverAddress: serverAddress,
+      advertisedAddress: advertisedAddress, notes: notes)
     connection.id = id
     connection.markReady = { [unowned self] in markReady($0) }
     connection.willClose = { [unowned self] in remove($0) }
@@ -76,6 +79,14 @@ public final class ConnectionManager {
       markReady(connection)
       isBusy = true
     }
+  }
+
+  /// Closes a connection without a response, as a proxy does.
+  public func drop(_ id: Int) {
+    guard let connection = connections[id] else { return }
+    connection.drop()
+    markReady(connection)
+    isBusy = true
   }
 
   private func markReady(_ connection: Connection) {

@@ -20,16 +20,28 @@ public struct Service: Sendable {
   /// Those of them that differ for a cluster, because they list its nodes.
   var clusterVariables: @Sendable (ClusterAddresses) -> Variables
 
+  /// The URL of a port that follows a cluster's primary; nil if clusters have none.
+  public var primaryURL: (@Sendable (_ address: String) -> String)?
+  /// Whether drivers tell a cluster's nodes apart by IP address, and use one port for all.
+  public var hasAddressPerNode: Bool
+
   package init(
     family: String, protocolName: String, port: Int,
     makeHandler: @escaping @Sendable (Connection) -> any ProtocolHandler,
-    handleEarly: EarlyHandler? = nil,
+    handleEarly: EarlyHandler? = nil, hasAddressPerNode: Bool = false,
+    primaryURL: (@Sendable (_ address: String) -> String)? = nil,
     variables: @escaping @Sendable (_ host: String, _ port: Int) -> Variables,
     clusterVariables: @escaping @Sendable (ClusterAddresses) -> Variables = { _ in [] }
   ) {
     (self.family, self.protocolName, self.port) = (family, protocolName, port)
     (self.makeHandler, self.handleEarly, self.variables) = (makeHandler, handleEarly, variables)
     self.clusterVariables = clusterVariables
+    (self.primaryURL, self.hasAddressPerNode) = (primaryURL, hasAddressPerNode)
+  }
+
+  /// `host:port`, with brackets around an IPv6 address.
+  public static func address(_ host: String, _ port: Int) -> String {
+    host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
   }
 
   /// The variables for a cluster. Those that cannot list several nodes point to the first one.

@@ -18,7 +18,8 @@ extension Workbench {
     if source === slots[familyIndex].main, let store = ClusterStore(family, on: disks) {
       return try replicate(familyIndex, from: source, as: family, on: topology, in: store)
     }
-    let host = try source.moved(to: MemoryDisk(), as: recipe(for: family, on: .memory))
+    let host = try source.moved(
+      to: MemoryDisk(), as: recipe(for: family, on: .memory), reseeds: false)
     try enterCluster(host, of: familyIndex, on: topology)
     return unsavedWarnings(of: [familyIndex])
   }
@@ -41,7 +42,7 @@ extension Workbench {
       try store.write(entries.filter { $0 != found } + [found])
     } else {
       host = try store.add(topology.settings) { (disk) throws(EngineError) in
-        let host = try source.moved(to: disk, as: recipe)
+        let host = try source.moved(to: disk, as: recipe, reseeds: false)
         // If the folder opened in a cluster, the user's sessions are there.
         if source.hostedSessions.isEmpty, let current = slots[familyIndex].current {
           host.copySessions(from: current)

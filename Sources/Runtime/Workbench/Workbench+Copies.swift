@@ -36,7 +36,7 @@ extension Workbench {
       }
     }
     copy.lastFailure = lastFailure
-    copy.flows = flows
+    (copy.flows, copy.baselines) = (flows, baselines)
     copy.switchTo(family: currentFamilyIndex, session: currentSessionName)
     return copy
   }

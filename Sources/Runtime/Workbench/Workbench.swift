@@ -89,6 +89,8 @@ public final class Workbench {
   var servedClusters: [Int: ServedCluster] = [:]
   /// The copies of a family's data that some clients use.
   var copies: [ClientCopy] = []
+  /// The states that `\baseline save` has stored, by name.
+  var baselines: [String: Baseline] = [:]
   /// Real servers that families are connected to.
   package internal(set) var servers: [ConnectedServer] = []
   /// Returns the family for a server address; nil if there is no network.

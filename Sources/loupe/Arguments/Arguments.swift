@@ -1,7 +1,6 @@
 import Compression
 import EngineAPI
 import Lessons
-import Server
 import Shell
 import Simulation
 
@@ -58,6 +57,15 @@ struct Arguments: Equatable {
   var ports: [Port] = []
   /// The address that `serve` listens on.
   var listeningAddress = "127.0.0.1"
+  /// The host and ports that `serve` reports, if clients reach it through forwarded ports.
+  var advertisedHost: String?
+  var advertisedPorts: [Port] = []
+  /// The socket of `serve` and `control`, in place of `LOUPE_CONTROL`.
+  var controlPath: String?
+  /// `control` waits for the server to be ready.
+  var waitsForServer = false
+  /// `control` prints the server's addresses.
+  var printsAddresses = false
   /// What `serve` shows clients that ask for TLS, and its key.
   var certificatePath: String?
   var keyPath: String?
@@ -125,7 +133,7 @@ struct Arguments: Equatable {
       }
     }
     try place(places, kind)
-    if command == .control { try Self.checkControlOptions(given) }
+    try checkServerOptions(given)
     if keyPath != nil, certificatePath == nil {
       throw Refusal(message: "--key needs --certificate")
     }
@@ -136,14 +144,6 @@ struct Arguments: Equatable {
       throw Refusal(message: "--report works only with learn")
     }
     try checkScreenOptions()
-  }
-
-  private static func checkControlOptions(_ given: [Usage.Option]) throws(Refusal) {
-    let accepted: [Usage.Option.Kind] = [.format, .family, .keepGoing, .timeout]
-    guard let other = given.first(where: { !accepted.contains($0.kind) }) else { return }
-    throw Refusal(
-      message: "control does not accept \(other.names[0])",
-      hint: "It takes commands as arguments, and --format, --family, --keep-going and --timeout.")
   }
 
   // Words without a dash.
@@ -162,7 +162,7 @@ struct Arguments: Equatable {
       try refuse(Array(others.dropFirst()))
     case "control":
       (command, controlCommands) = (.control, others)
-      guard !others.isEmpty else {
+      guard !others.isEmpty || waitsForServer || printsAddresses else {
         throw Refusal(message: "control needs a COMMAND", hint: "loupe control 'sql \\stop n1'")
       }
     case "run":
@@ -280,10 +280,8 @@ struct Arguments: Equatable {
     case .family: family = value
     case .format: format = value
     case .workspace: directory = value
-    case .port: ports.append(try Self.port(value))
-    case .listen: listeningAddress = value
-    case .certificate: certificatePath = value
-    case .key: keyPath = value
+    case .port, .listen, .advertise, .controlPath, .wait, .addresses, .certificate, .key:
+      try setServerOption(kind, name, value)
     case .connect: serverAddress = value
     case .keepGoing: keepsGoing = true
     case .noHistory: keepsHistory = false
@@ -337,27 +335,5 @@ struct Arguments: Equatable {
       throw Refusal(message: "\(option) needs NAME=VALUE, not '\(text)'")
     }
     return Variable(name: String(parts[0]), value: String(parts[1]))
-  }
-
-  /// `sql=5433`
-  private static func port(_ text: String) throws(Refusal) -> Port {
-    let parts = text.split(separator: "=", omittingEmptySubsequences: false)
-    guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
-      throw Refusal(message: "--port must be FAMILY=NUMBER, as in sql=5433, not '\(text)'")
-    }
-    if auxiliaryServices.contains(where: { $0.name == parts[0] }) {
-      return Port(family: String(parts[0]), number: number)
-    }
-    let name = families.canonicalName(of: String(parts[0]))
-    if let error = omittedFamilies.first(where: { $0.name == name })?.omissionError {
-      throw Refusal(message: error.message, hint: error.hint)
-    }
-    let known = services.map(\.family)
-    guard let family = name, known.contains(family) else {
-      throw Refusal(
-        message: "'\(parts[0])' is not a family with a port",
-        hint: "Available: " + (known + auxiliaryServices.map(\.name)).joined(separator: ", ") + ".")
-    }
-    return Port(family: family, number: number)
   }
 }

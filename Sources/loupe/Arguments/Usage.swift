@@ -1,6 +1,7 @@
 /// What `loupe --help` says: the options as data, from which the parser reads them too.
 enum Usage {
-  static let version = "0.1.0"
+  /// The packages take their version from `loupe --version`.
+  static let version = "0.2.0"
 
   #if WITHOUT_LUA
     private static let luaNotice = "built without Lua 5.1: Lua scripts are refused\n"
@@ -25,7 +26,8 @@ enum Usage {
   struct Option: Sendable {
     enum Kind: Sendable {
       case text, file, family, format, seed, clock, keepGoing, timeout, set, noHistory, workspace,
-        memory, port, listen, certificate, key, connect, update, strict, verbose, junit, report,
+        memory, port, listen, advertise, controlPath, wait, addresses, certificate, key, connect,
+        update, strict, verbose, junit, report,
         pace, cast, check,
         explain, workload, panes, picture, pictureSize, help, version
     }
@@ -69,6 +71,12 @@ enum Usage {
       ["--port"], value: "FAMILY=N", .port, "with serve: set a family's port (0: any free port)"),
     Option(
       ["--listen"], value: "ADDRESS", .listen, "with serve: listen address (default 127.0.0.1)"),
+    Option(
+      ["--advertise"], value: "HOST", .advertise,
+      "with serve: outside host, or FAMILY=N for a port"),
+    Option(["--control"], value: "PATH", .controlPath, "with serve or control: the control socket"),
+    Option(["--wait"], .wait, "with control: wait until the server is ready"),
+    Option(["--addresses"], .addresses, "with control: print the addresses as JSON"),
     Option(
       ["--certificate"], value: "FILE", .certificate,
       "with serve: enable TLS with this PEM certificate"),

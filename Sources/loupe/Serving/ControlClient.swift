@@ -10,6 +10,7 @@ import Sockets
 /// `loupe control`: sends commands to a running `loupe serve`, and prints their results.
 struct ControlClient {
   private static let sliceMilliseconds = 200
+  private static let retryMilliseconds: Int32 = 20
 
   let output: DescriptorOutput
   let errors: DescriptorOutput
@@ -17,7 +18,7 @@ struct ControlClient {
   func run(_ options: Arguments) -> ExitStatus {
     defer { errors.flush() }
     let name = ControlSocket.variableName
-    guard let path = TerminalState.variable(name), !path.isEmpty else {
+    guard let path = options.controlPath ?? TerminalState.variable(name), !path.isEmpty else {
       errors.write(
         "loupe: \(name) is not set, so there is no server to control\n"
           + "HINT:  `loupe serve -- PROGRAM` sets it for PROGRAM, and `loupe serve` prints it.\n")
@@ -25,19 +26,19 @@ struct ControlClient {
     }
     var request = ControlRequest(commands: options.controlCommands)
     (request.format, request.family) = (options.format, options.family)
-    request.keepsGoing = options.keepsGoing
+    (request.keepsGoing, request.wantsAddresses) = (options.keepsGoing, options.printsAddresses)
     if isatty(STDOUT_FILENO) == 1 { request.width = TerminalState.size(of: STDOUT_FILENO).width }
     let socket: ClientSocket
     do throws(SocketRefusal) {
-      socket = try ClientSocket(toPath: path, interrupt: Signals.interrupt)
+      socket = try connect(to: path, waits: options.waitsForServer)
     } catch {
       errors.write(
         "loupe: cannot reach a server at \(path): \(SystemMessage.text(of: error.code))\n"
           + "HINT:  \(name) must name the socket of a `loupe serve` that is still running.\n")
-      return .cannotOpen
+      return Signals.interrupt.isSet ? interruptedStatus : .cannotOpen
     }
     guard let response = ControlResponse(bytes: exchange(request, over: socket)) else {
-      if Signals.interrupt.isSet { return Signals.timeLimit.isSet ? .timeLimit : .interrupted }
+      if Signals.interrupt.isSet { return interruptedStatus }
       errors.write("loupe: the server closed the connection without a complete response\n")
       return .cannotOpen
     }
@@ -45,6 +46,22 @@ struct ControlClient {
     output.flush()
     errors.write(response.errors)
     return response.status
+  }
+
+  private var interruptedStatus: ExitStatus { Signals.timeLimit.isSet ? .timeLimit : .interrupted }
+
+  /// A server creates its socket when its data is loaded and its ports are open.
+  private func connect(to path: String, waits: Bool) throws(SocketRefusal) -> ClientSocket {
+    while true {
+      do throws(SocketRefusal) {
+        return try ClientSocket(toPath: path, interrupt: Signals.interrupt)
+      } catch {
+        guard waits, [ENOENT, ECONNREFUSED].contains(error.code), !Signals.interrupt.isSet else {
+          throw error
+        }
+        poll(nil, 0, Self.retryMilliseconds)
+      }
+    }
   }
 
   /// - Returns: all that the server sent before it closed the connection.

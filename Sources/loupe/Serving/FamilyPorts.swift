@@ -1,42 +1,82 @@
 import EngineAPI
 import EngineHost
 import Server
+import Simulation
 import Sockets
 import Topologies
 
-/// The ports of one family: its usual one, which is also n1's, and one for each further node that
-/// its clusters have had. A node keeps its port until the process ends.
+/// The ports of one family: its usual one, which is also n1's, one for each further node that its
+/// clusters have had, and one that follows the primary. A port stays until the process ends.
 final class FamilyPorts {
+  /// The default distance of the primary's port from the usual one.
+  private static let primaryOffset = 100
+  private static let loopback = "127.0.0.1"
+
   let service: Service
   let familyIndex: Int
   private(set) var ports: [Int]
+  /// Nil until `--port` or a cluster needs it.
+  var primaryPort: Int?
+  /// The connections that came through ``primaryPort``.
+  var primaryConnections: Set<Int> = []
   /// The cluster as the ports last reflected it; nil for a single node.
   var served: (host: EngineHost, cluster: ServedCluster)?
+  private let host: String
+  private let advertisement: Advertisement
   private let picksAnyPort: Bool
+  /// Whether node N also listens on 127.0.0.N, at n1's port.
+  private var hasAddressPerNode: Bool
 
   /// - Parameter picksAnyPort: whether further nodes get arbitrary ports, not consecutive ones.
-  init(_ service: Service, familyIndex: Int, port: Int, picksAnyPort: Bool) {
-    (self.service, self.familyIndex) = (service, familyIndex)
-    (ports, self.picksAnyPort) = ([port], picksAnyPort)
+  init(
+    _ service: Service, familyIndex: Int, host: String, port: Int, picksAnyPort: Bool,
+    advertisement: Advertisement
+  ) {
+    (self.service, self.familyIndex, self.host) = (service, familyIndex, host)
+    (ports, self.picksAnyPort, self.advertisement) = ([port], picksAnyPort, advertisement)
+    hasAddressPerNode =
+      service.hasAddressPerNode && host == Self.loopback
+      && !advertisement.applies(to: service.family)
   }
 
   /// Empty unless each node has a port.
   var nodes: [ServedCluster.Node] { served?.cluster.nodes ?? [] }
 
-  /// Listens on further ports until there is one for each node.
-  func grow(to count: Int, on server: SocketServer, host: String) throws(SocketRefusal) {
-    while ports.count < count {
-      let next = ports[0] + ports.count
-      if !picksAnyPort, next <= 65535, let port = try? server.listen(on: host, port: next) {
-        ports.append(port)
-      } else {
-        ports.append(try server.listen(on: host, port: 0))
-      }
+  /// The node behind ``primaryPort``; nil during a failover, and in a cluster without a primary.
+  var primary: Int? {
+    guard !nodes.isEmpty else { return 0 }
+    return served?.cluster.primary.flatMap { nodes[$0].state == .stopped ? nil : $0 }
+  }
+
+  /// Listens on the further ports that a cluster needs.
+  func grow(for cluster: ServedCluster, on server: SocketServer) throws(SocketRefusal) {
+    while ports.count < cluster.nodes.count {
+      let port = try listen(on: server, offset: ports.count)
+      ports.append(port)
+      guard hasAddressPerNode else { continue }
+      // macOS has no such addresses unless they are configured.
+      let alias: Void? = try? server.listen(
+        on: Self.address(ofNode: ports.count - 1), port: ports[0], aliasOf: port)
+      hasAddressPerNode = alias != nil
+    }
+    if cluster.hasSinglePrimary, primaryPort == nil {
+      primaryPort = try listen(on: server, offset: Self.primaryOffset)
     }
   }
 
+  private func listen(on server: SocketServer, offset: Int) throws(SocketRefusal) -> Int {
+    let next = ports[0] + offset
+    if !picksAnyPort, next <= 65535, let port = try? server.listen(on: host, port: next) {
+      return port
+    }
+    return try server.listen(on: host, port: 0)
+  }
+
+  private static func address(ofNode node: Int) -> String { "127.0.0.\(node + 1)" }
+
   /// How the port of a node must treat clients now.
-  func mode(of node: Int) -> PortMode {
+  func mode(of node: Int?) -> PortMode {
+    guard let node else { return .closed }
     guard node < nodes.count else { return node == 0 ? .open : .closed }
     return switch nodes[node].state {
     case .running: .open
@@ -45,10 +85,22 @@ final class FamilyPorts {
     }
   }
 
-  /// Nil unless each node has a port.
-  func addresses(at host: String) -> ClusterAddresses? {
-    guard let cluster = served?.cluster, !cluster.nodes.isEmpty else { return nil }
-    let present = zip(ports, cluster.nodes).filter { !$0.1.hasLeft }.map(\.0)
-    return ClusterAddresses(host: host, ports: present, settings: cluster.settings)
+  /// The number by which clients know one of these ports.
+  func advertised(_ port: Int) -> Int {
+    advertisement.port(port, of: service.family, first: ports[0])
+  }
+
+  /// The addresses that discovery reports for the first nodes.
+  func discoveryAddresses(count: Int, at host: String) -> [NodeAddress] {
+    ports.prefix(count).enumerated().map { node, port in
+      hasAddressPerNode
+        ? NodeAddress(host: Self.address(ofNode: node), port: ports[0])
+        : NodeAddress(host: host, port: advertised(port))
+    }
+  }
+
+  /// The ports of the nodes that have not left, by node; empty unless each node has a port.
+  var nodePorts: [(node: Int, port: Int)] {
+    zip(nodes.indices, ports).filter { !nodes[$0.0].hasLeft }.map { ($0.0, $0.1) }
   }
 }

@@ -1,15 +1,13 @@
 import EngineAPI
 import EngineHost
 import Server
+import Simulation
 import Sockets
 import Topologies
 import Workbench
 
 /// Keeps ports and connections in step with the nodes of each family's cluster.
 extension Gateway {
-  /// The address that discovery reports. Clients cannot connect to a wildcard address.
-  var advertisedHost: String { ["0.0.0.0": "127.0.0.1", "::": "::1"][host] ?? host }
-
   /// Opens the clusters that the data folder has saved, so that their nodes get ports.
   func openSavedClusters() {
     for family in familyPorts {
@@ -34,34 +32,40 @@ extension Gateway {
       let (old, new) = (family.served, workbench.servedCluster(of: family.familyIndex))
       if case (nil, nil) = (old, new) { continue }
       if let new { announcePorts(of: family, to: new.cluster, at: new.host) }
-      guard old?.cluster.engine !== new?.cluster.engine || old?.cluster.nodes != new?.cluster.nodes
+      guard
+        old?.cluster.engine !== new?.cluster.engine || old?.cluster.nodes != new?.cluster.nodes
+          || old?.cluster.primary != new?.cluster.primary
       else { continue }
+      let oldPrimary = family.primary
       family.served = new
       // Ports close before connections do, so that a client that reconnects at once is refused.
-      for (node, port) in family.ports.enumerated() {
-        do throws(SocketRefusal) { try server.set(family.mode(of: node), forPort: port) } catch {
-          warn("port \(port) of \(family.service.family) n\(node + 1): \(error.reason)")
-        }
-      }
+      for (node, port) in family.ports.enumerated() { set(port, of: family, toFollow: node) }
+      if let port = family.primaryPort { set(port, of: family, toFollow: family.primary) }
       reception.followNodes(of: family.familyIndex, dropsAll: old?.host !== new?.host)
+      if family.primary != oldPrimary {
+        for id in family.primaryConnections.sorted() { reception.drop(id) }
+      }
       hasChanged = true
     }
     return hasChanged
   }
 
+  private func set(_ port: Int, of family: FamilyPorts, toFollow node: Int?) {
+    do throws(SocketRefusal) { try server.set(family.mode(of: node), forPort: port) } catch {
+      warn("port \(port) of \(family.service.family): \(error.reason)")
+    }
+  }
+
   private func announcePorts(
     of family: FamilyPorts, to cluster: ServedCluster, at owner: EngineHost
   ) {
-    do throws(SocketRefusal) {
-      try family.grow(to: cluster.nodes.count, on: server, host: host)
-    } catch {
-      warn("no port for \(family.service.family) n\(family.ports.count + 1): \(error.reason)")
+    do throws(SocketRefusal) { try family.grow(for: cluster, on: server) } catch {
+      warn("no further port for \(family.service.family)'s cluster: \(error.reason)")
     }
-    let ports = Array(family.ports.prefix(cluster.nodes.count))
-    guard cluster.ports != ports || cluster.followsClock != runsClusterTime else { return }
+    let addresses = family.discoveryAddresses(count: cluster.nodes.count, at: advertisedHost)
+    guard cluster.addresses != addresses || cluster.followsClock != runsClusterTime else { return }
     do throws(EngineError) {
-      try workbench.announce(
-        address: advertisedHost, ports: ports, followsClock: runsClusterTime, to: owner)
+      try workbench.announce(addresses, followsClock: runsClusterTime, to: owner)
     } catch { warn(error.message) }
   }
 }

@@ -20,15 +20,16 @@ final class Gateway {
   let reception: ConnectionManager
   let server: SocketServer
   let host: String
+  let advertisement: Advertisement
   private(set) var familyPorts: [FamilyPorts] = []
-  private var auxiliaryPorts: [(auxiliary: AuxiliaryService, port: Int)] = []
+  private(set) var auxiliaryPorts: [(auxiliary: AuxiliaryService, port: Int)] = []
   /// Whether cluster time follows the wall clock.
   var runsClusterTime = false
   private let control: ControlServer
   let fibers: Fibers
   /// The events that have been taken from the sockets and not yet handled, last first.
   private var events: [SocketEvent] = []
-  private var controlSocket: ControlSocket?
+  private(set) var controlSocket: ControlSocket?
   private let errors: DescriptorOutput
   private var lastWarning = ""
   /// There is no prompt, so Ctrl-C ends the process.
@@ -36,14 +37,14 @@ final class Gateway {
 
   /// - Parameter tls: nil if there is no certificate.
   init(
-    _ workbench: Workbench, host: String, tls: TLSContext?, control: ControlServer,
-    fibers: Fibers, errors: DescriptorOutput
+    _ workbench: Workbench, host: String, advertisement: Advertisement, tls: TLSContext?,
+    control: ControlServer, fibers: Fibers, errors: DescriptorOutput
   ) {
     reception = ConnectionManager(
       workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
       offersTLS: tls != nil)
     (self.workbench, self.host, self.control, self.errors) = (workbench, host, control, errors)
-    self.fibers = fibers
+    (self.fibers, self.advertisement) = (fibers, advertisement)
     let cancellations = reception.cancellations
     TerminalSignals.install()
     server = SocketServer(
@@ -51,6 +52,7 @@ final class Gateway {
       interrupt: workbench.interrupt, wake: { TerminalSignals.wake() })
     reception.report = { [unowned self] in warn($0.message) }
     workbench.didChangeCluster = { [weak self] in _ = self?.followClusters() }
+    control.describeAddresses = { [unowned self] in addresses }
     control.serveClients = { [unowned self] milliseconds in
       serve(waitingAtMost: milliseconds)
       if ownsMainLoop, Signals.farewell.isSet { workbench.interrupt.set() }
@@ -69,9 +71,20 @@ final class Gateway {
       do throws(SocketRefusal) {
         let bound = try server.listen(on: host, port: port)
         familyPorts.append(
-          FamilyPorts(service, familyIndex: familyIndex, port: bound, picksAnyPort: port == 0))
+          FamilyPorts(
+            service, familyIndex: familyIndex, host: host, port: bound, picksAnyPort: port == 0,
+            advertisement: advertisement))
       } catch {
         throw failure(error, at: port, of: service, named: service.family)
+      }
+    }
+    for family in familyPorts {
+      let name = Arguments.primaryPortName(of: family.service)
+      guard let port = ports.last(where: { $0.family == name })?.number else { continue }
+      do throws(SocketRefusal) {
+        family.primaryPort = try server.listen(on: host, port: port)
+      } catch {
+        throw failure(error, at: port, of: family.service, named: name)
       }
     }
     for auxiliary in auxiliaryServices {
@@ -116,8 +129,20 @@ final class Gateway {
       hint: "`--port \(name)=0` picks a free port.")
   }
 
-  /// Without a control socket, everything else still works.
-  func openControlSocket() {
+  /// - Throws: only for the path of `--control`. Without a control socket, everything else works.
+  func openControlSocket(_ options: Arguments) throws(EngineError) {
+    if let path = options.controlPath {
+      return controlSocket = try ControlSocket(on: server, at: path)
+    }
+    let name = ControlSocket.variableName
+    if let path = TerminalState.variable(name), !path.isEmpty {
+      do throws(EngineError) {
+        return controlSocket = try ControlSocket(on: server, at: path)
+      } catch {
+        // A server that another one has started inherits that server's path.
+        if options.program.isEmpty { warn("\(name) is not used: \(error.message)") }
+      }
+    }
     do throws(EngineError) { controlSocket = try ControlSocket(on: server) } catch {
       warn("`loupe control` is not available: \(error.message)")
     }
@@ -156,22 +181,35 @@ final class Gateway {
     switch event {
     case .opened(let id, SocketServer.localPort, _, _): control.open(id)
     case .opened(let id, let port, let address, let serverAddress):
-      if let service = auxiliaryPorts.first(where: { $0.port == port })?.auxiliary.service {
-        return reception.open(id, service, address: address, serverAddress: serverAddress)
-      }
-      for family in familyPorts {
-        guard let node = family.ports.firstIndex(of: port) else { continue }
-        guard family.mode(of: node) != .closed else { return server.end(id) }
-        reception.open(
-          id, family.service, address: address, serverAddress: serverAddress,
-          node: family.nodes.isEmpty ? nil : node)
-      }
+      open(id, at: port, address: address, serverAddress: serverAddress)
     case .received(let id, let bytes) where control.owns(id): control.receive(bytes, from: id)
     case .received(let id, let bytes): reception.receive(bytes, from: id)
     case .drained(let id, let size): reception.note(unsentSizeBytes: size, of: id)
     case .closed(let id):
+      for family in familyPorts { family.primaryConnections.remove(id) }
       control.close(id)
       reception.close(id)
+    }
+  }
+
+  private func open(_ id: Int, at port: Int, address: String, serverAddress: String) {
+    func advertised(_ name: String, _ outside: Int) -> String? {
+      advertisement.applies(to: name) ? Service.address(advertisedHost, outside) : nil
+    }
+    if let auxiliary = auxiliaryPorts.first(where: { $0.port == port })?.auxiliary {
+      let outside = advertisement.port(port, of: auxiliary.name, first: port)
+      return reception.open(
+        id, auxiliary.service, address: address, serverAddress: serverAddress,
+        advertisedAddress: advertised(auxiliary.name, outside))
+    }
+    for family in familyPorts where port == family.primaryPort || family.ports.contains(port) {
+      let node = port == family.primaryPort ? family.primary : family.ports.firstIndex(of: port)
+      guard family.mode(of: node) != .closed else { return server.end(id) }
+      if port == family.primaryPort { family.primaryConnections.insert(id) }
+      reception.open(
+        id, family.service, address: address, serverAddress: serverAddress,
+        advertisedAddress: advertised(family.service.family, family.advertised(port)),
+        node: family.nodes.isEmpty ? nil : node)
     }
   }
 
@@ -186,36 +224,6 @@ final class Gateway {
 
   /// Which ports check passwords. It is true of any data, so no engine has to be opened for it.
   static let passwordNotice =
-    "passwords are checked only by queue, and by sql for roles that have one; "
+    "passwords are required only by queue, and by sql for roles that have one; "
     + "doc, kv, cql, cypher, search and stream accept any client"
-
-  /// A line for each family, with its address or the addresses of its nodes.
-  var summary: [String] {
-    let width = familyPorts.map(\.service.family.count).max() ?? 0
-    return familyPorts.map { family in
-      let name = family.service.family
-      let blanks = String(repeating: " ", count: width - name.count + 2)
-      return name + blanks + (family.addresses(at: host)?.list ?? "\(host):\(family.ports[0])")
-    }
-  }
-
-  /// The addresses that ``summary`` omits: the auxiliary ports, and the assignment that lets
-  /// `loupe control` find this server.
-  var otherAddresses: [String] {
-    auxiliaryPorts.map { "\($0.auxiliary.title) on \(host):\($0.port)" }
-      + (controlSocket.map { ["\(ControlSocket.variableName)=\($0.path)"] } ?? [])
-  }
-
-  /// The environment variables that point a program to this server.
-  var variables: Service.Variables {
-    var variables = familyPorts.flatMap { family -> Service.Variables in
-      guard let cluster = family.addresses(at: advertisedHost) else {
-        return family.service.variables(host, family.ports[0])
-      }
-      return family.service.variables(of: cluster)
-    }
-    variables += auxiliaryPorts.flatMap { $0.auxiliary.service.variables(host, $0.port) }
-    if let controlSocket { variables.append((ControlSocket.variableName, controlSocket.path)) }
-    return variables
-  }
 }

@@ -1,5 +1,7 @@
+import EngineAPI
 import EngineHost
 import KeyValueFamily
+import SQLFamily
 import Server
 import ServerKit
 import Testing
@@ -40,6 +42,39 @@ struct ClientTests {
     #expect(harness.workbench.copies.count == 1)
     client.leave()
     #expect(harness.workbench.copies.isEmpty && harness.workbench.clients.count == 1)
+  }
+
+  @Test(arguments: [["AUTH"], ["hello", "2", "auth"]])
+  func `a kv login selects a copy`(command: [String]) {
+    let harness = Harness([keyValueFamily])
+    let (base, copy) = (harness.connect(), harness.connect())
+    _ = harness.send("SET a 1\r\n", from: base)
+    let words = command + ["default@test-1", "any\r\n"]
+    let login = "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
+    for byte in login.utf8 { #expect(harness.send([byte], from: copy).first != UInt8(ascii: "-")) }
+    #expect(harness.send("INCR a\r\n", from: copy) == ":2\r\n")
+    #expect(harness.send("GET a\r\n", from: base) == "$1\r\n1\r\n")
+  }
+
+  @Test func `a copy has the committed data, and replays no statement`() throws {
+    let harness = Harness([sqlFamily])
+    func run(_ text: String, as number: Int, in copy: String?) throws -> Client {
+      let client = Client(number: number, address: "", familyIndex: 0, of: harness.workbench)
+      try client.useCopy(named: copy)
+      for statement in text.split(separator: ";") {
+        try client.session().run(Array(statement.utf8).span) {
+          if case .failure(let error) = $0 { Issue.record("\(statement): \(error.message)") }
+        }
+      }
+      return client
+    }
+    let insert = "INSERT INTO t (id) VALUES (gen_random_uuid())"
+    let table = "CREATE TABLE t (id uuid PRIMARY KEY, n int UNIQUE)"
+    _ = try run("\(table); \(insert); BEGIN; UPDATE t SET n = 1", as: 1, in: nil)
+    let copy = try run("\(insert); INSERT INTO t VALUES (gen_random_uuid(), 1)", as: 2, in: "a")
+    let journal = try #require(harness.workbench.copies.first).host.journal
+    #expect(journal.end.event <= 4)
+    copy.leave()
   }
 
   @Test func goingBackKeepsTheConnection() throws {

@@ -1,3 +1,4 @@
+import Digests
 import DocumentEngine
 import EngineAPI
 import RemoteClient
@@ -22,6 +23,7 @@ final class MessageHandler: ProtocolHandler {
   private var answerCount: Int32 = 0
   private var session: ClientSession?
   private var held: HeldAnswer?
+  private var login = MongoLogin()
   private(set) var disconnectRule = DisconnectRule.finish
   /// The database of the last command.
   private var database = DatabaseName("")
@@ -65,6 +67,7 @@ final class MessageHandler: ProtocolHandler {
       return write(BSONDocument(refusing: [:], for: error).bytes, to: message)
     }
     if ServerGreeting.commands.contains(request.name) { return greet(request, in: message) }
+    if let reply = loginReply(to: request) { return write(reply.bytes, to: message) }
     guard message.form == .message else {
       let refusal = ServerMessage.refusal(
         "Unsupported OP_QUERY command: \(request.name). The client driver may require an upgrade.",
@@ -79,6 +82,42 @@ final class MessageHandler: ProtocolHandler {
     answerCount &+= 1
     ServerMessage.write(
       document, to: message.id, message.form, number: answerCount, output: &connection.output)
+  }
+
+  // Logins.
+
+  private func loginReply(to request: DocumentRequest) -> BSONDocument? {
+    guard MongoLogin.commands.contains(request.name) else { return nil }
+    let nonce = connection.cancellations.nonce(for: client.number)
+    let (source, count) = (request.database ?? "", answerCount)
+    var login = login
+    defer { self.login = login }
+    do throws(EngineError) {
+      return try login.reply(to: request, nonce: Digest.sha256.hash(nonce + BigEndian.bytes(count)))
+      {
+        (name) throws(EngineError) in try user(name, in: source)
+      }
+    } catch { return ServerMessage.refusal(error) }
+  }
+
+  /// A user's stored document. The database `shop@test-17` means `shop` in that copy.
+  private func user(_ name: String, in source: String) throws(EngineError) -> BSONDocument? {
+    let session = try openSession(for: DocumentRequest(["saslStart": 1, "$db": .string(source)]))
+    let words = Credentials.lookup(of: "\(database.name).\(name)")
+    guard case .reply(.bulk(let stored))? = try session.session.peek(words: words) else {
+      return nil
+    }
+    return BSONDocument(trusting: stored)
+  }
+
+  /// Adds the mechanisms of the user that a driver's first `hello` names, as `DATABASE.USER`.
+  private func addingMechanisms(to greeting: BSONDocument, for request: DocumentRequest)
+    -> BSONDocument
+  {
+    guard let id = request.command["saslSupportedMechs"]?.text, let dot = id.firstIndex(of: "."),
+      let user = try? user(String(id[dot...].dropFirst()), in: String(id[..<dot]))
+    else { return greeting }
+    return greeting.setting("saslSupportedMechs", MongoLogin.mechanisms(of: user))
   }
 
   // Greetings.
@@ -107,14 +146,16 @@ final class MessageHandler: ProtocolHandler {
   }
 
   private func writeGreeting(_ request: DocumentRequest, to message: ClientMessage) {
-    if let greeting = nodeGreeting(request) { return write(greeting.bytes, to: message) }
+    if let greeting = nodeGreeting(request) {
+      return write(addingMechanisms(to: greeting, for: request).bytes, to: message)
+    }
     let address = connection.serverAddress
     let greeting = ServerGreeting(
       address: address.isEmpty ? "localhost:27017" : address, connectionNumber: client.number,
       nowMilliseconds: now)
     let answer = greeting.answer(
       to: request.name, knowsHello: (try? HelloRequest(request.command))?.offersHello ?? false)
-    write(answer.bytes, to: message)
+    write(addingMechanisms(to: answer, for: request).bytes, to: message)
   }
 
   // Commands.

@@ -7,9 +7,10 @@ import Server
 public let mongoWire: WireProtocol = {
   let service = Service(
     family: "doc", protocolName: "MongoDB", port: 27017, makeHandler: { MessageHandler($0) },
+    primaryURL: { "mongodb://\($0)/?directConnection=true" },
     variables: { host, port in
       // Frameworks append the database name, so the address ends after the port.
-      let address = "mongodb://\(host):\(port)"
+      let address = "mongodb://\(Service.address(host, port))"
       return [("MONGODB_URI", address), ("MONGO_URL", address)]
     },
     clusterVariables: { cluster in

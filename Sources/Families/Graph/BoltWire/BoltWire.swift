@@ -7,8 +7,9 @@ import Server
 public let boltWire: WireProtocol = {
   let service = Service(
     family: "cypher", protocolName: "Bolt", port: 7687, makeHandler: { BoltHandler($0) },
+    primaryURL: { "bolt://\($0)" },
     variables: { host, port in
-      let address = "bolt://\(host):\(port)"
+      let address = "bolt://\(Service.address(host, port))"
       return [("NEO4J_URI", address), ("NEO4J_URL", address)]
     },
     clusterVariables: { cluster in

@@ -8,6 +8,7 @@ import Workbench
 final class RESPHandler: ProtocolHandler {
   /// As in Redis, for a line that is no array.
   private static let lineSizeMax = 64 << 10
+  private static let loginSizeMax = 4 << 10
 
   private unowned let connection: Connection
   private var session: ClientSession?
@@ -21,6 +22,11 @@ final class RESPHandler: ProtocolHandler {
 
   func receive(_ input: Span<UInt8>) -> Int {
     do throws(EngineError) {
+      if self.session == nil, input[0] == UInt8(ascii: "*") {
+        guard let count = try request.extent(in: input) else { return 0 }
+        request = RESPRequest()
+        if try logInToCopy(input.extracting(0..<count)) { return count }
+      }
       let session = try openSession()
       if !request.isStarted, let count = runPipeline(input, in: session) { return count }
       guard let count = try extent(of: input, in: session) else { return 0 }
@@ -57,6 +63,23 @@ final class RESPHandler: ProtocolHandler {
       }
       return nil
     }
+  }
+
+  /// Runs a connection's first command in a copy of the data, if it logs in as `default@NAME`.
+  /// - Returns: false for any other command.
+  private func logInToCopy(_ command: Span<UInt8>) throws(EngineError) -> Bool {
+    guard command.count < Self.loginSizeMax else { return false }
+    var words = RESPRequest.words(of: command)
+    let names = words.map { String(decoding: $0, as: UTF8.self).lowercased() }
+    guard names.first == "auth" || names.first == "hello", let auth = names.firstIndex(of: "auth"),
+      auth + 2 < words.count
+    else { return false }
+    let login = Login(String(decoding: words[auth + 1], as: UTF8.self))
+    guard let copy = login.copy, login.user == "default" else { return false }
+    try connection.client.useCopy(named: copy)
+    words[auth + 1] = Array(login.user.utf8)
+    try openSession().run(words: words, then: takeAnswer)
+    return true
   }
 
   private func openSession() throws(EngineError) -> ClientSession {

@@ -46,6 +46,19 @@ struct RESPRequest {
     return offset
   }
 
+  /// The words of a request that ``extent(in:)`` has found complete.
+  static func words(of request: Span<UInt8>) -> [[UInt8]] {
+    var rest = request.withUnsafeBufferPointer { Array($0) }.drop { $0 != 0x0A }.dropFirst()
+    var words: [[UInt8]] = []
+    while let end = rest.firstIndex(of: 0x0A),
+      let size = Int(String(decoding: rest[..<end].filter(ASCII.isDigit), as: UTF8.self))
+    {
+      words.append(Array(rest[(end + 1)...].prefix(size)))
+      rest = rest[(end + 1)...].dropFirst(size + 2)
+    }
+    return words
+  }
+
   /// Reads a line that is a letter and a number.
   /// - Returns: nil if the line is not whole.
   @inline(__always)

@@ -7,8 +7,12 @@ import Server
 public let respWire: WireProtocol = {
   let service = Service(
     family: "kv", protocolName: "RESP", port: 6379, makeHandler: { RESPHandler($0) },
+    primaryURL: { "redis://\($0)/0" },
     variables: { host, port in
-      [("REDIS_URL", "redis://\(host):\(port)/0"), ("REDIS_HOST", host), ("REDIS_PORT", "\(port)")]
+      [
+        ("REDIS_URL", "redis://\(Service.address(host, port))/0"), ("REDIS_HOST", host),
+        ("REDIS_PORT", "\(port)"),
+      ]
     })
   var wire = WireProtocol(
     service: service, schemes: keyValueNames.schemes, makeClient: RESPClient.init,

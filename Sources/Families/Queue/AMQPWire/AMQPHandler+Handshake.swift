@@ -55,8 +55,11 @@ extension AMQPHandler {
 
   private func authenticate(_ candidate: AMQPLogin) {
     connection.client.program = candidate.program
-    guard let (user, password) = candidate.credentials else { return connection.end() }
+    guard let (name, password) = candidate.credentials else { return connection.end() }
+    var candidate = candidate
     do throws(EngineError) {
+      let user = try connection.client.selectData(forUser: name, password: password)
+      candidate.credentials = (user, password)
       let session = try connection.client.session().session
       // An engine that cannot tell yet returns nil. `connection.open` checks the password again.
       let result = try session.peek(words: LoginCheck.words(user: user, password: password))

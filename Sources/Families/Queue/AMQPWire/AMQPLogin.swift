@@ -7,7 +7,7 @@ struct AMQPLogin {
   let program: String
   let mechanism: String
   /// Nil for an unknown mechanism or a malformed response.
-  private(set) var credentials: (user: String, password: String)?
+  var credentials: (user: String, password: String)?
   private var capabilities: FieldTable = []
 
   init(_ reader: inout AMQPReader) throws(AMQPReader.Fault) {

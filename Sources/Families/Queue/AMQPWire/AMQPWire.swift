@@ -9,8 +9,9 @@ public let amqpWire: WireProtocol = {
     family: "queue", protocolName: "AMQP", port: 5672, makeHandler: { AMQPHandler($0) },
     variables: { host, port in
       [
-        ("AMQP_URL", "amqp://guest:guest@\(host):\(port)/%2F"),
-        ("RABBITMQ_URL", "amqp://guest:guest@\(host):\(port)/%2F"), ("RABBITMQ_HOST", host),
+        ("AMQP_URL", "amqp://guest:guest@\(Service.address(host, port))/%2F"),
+        ("RABBITMQ_URL", "amqp://guest:guest@\(Service.address(host, port))/%2F"),
+        ("RABBITMQ_HOST", host),
         ("RABBITMQ_PORT", "\(port)"),
       ]
     })

@@ -9,17 +9,20 @@ public let managementService = AuxiliaryService(
   service: Service(
     family: "queue", protocolName: "HTTP", port: 15672,
     makeHandler: { HTTPHandler($0, serving: ManagementApplication()) },
-    variables: { host, port in [("RABBITMQ_MANAGEMENT_URL", "http://\(host):\(port)")] }))
+    variables: { host, port in
+      [("RABBITMQ_MANAGEMENT_URL", "http://\(Service.address(host, port))")]
+    }))
 
 /// Passes the HTTP requests of one connection to the broker, which checks the credentials.
 final class ManagementApplication: HTTPApplication {
-  private var isSessionMarked = false
+  /// The copies of the data whose session is marked as remote; nil stands for the data itself.
+  private var markedCopies: Set<String?> = []
 
   func respond(
     to request: HTTPRequest, body: [UInt8], on connection: Connection,
     send: @escaping (HTTPResponse) -> Void
   ) {
-    guard let (user, password) = Self.credentials(of: request) else {
+    guard let (name, password) = request.credentials else {
       return send(Self.framed(.credentialsMissing))
     }
     func finish(_ result: ClientSession.Answer) {
@@ -30,10 +33,13 @@ final class ManagementApplication: HTTPApplication {
       }
     }
     do throws(EngineError) {
+      let user = try connection.client.selectData(forUser: name, password: password)
       let session = try connection.client.session()
       // Otherwise the session would get an implicit connection as `guest`.
-      if !isSessionMarked { _ = try session.runUnlisted(words: ["session.remote"]) }
-      isSessionMarked = true
+      if !markedCopies.contains(connection.client.copyName) {
+        _ = try session.runUnlisted(words: ["session.remote"])
+        markedCopies.insert(connection.client.copyName)
+      }
       session.run(
         request: ManagementRequest(
           method: request.method, target: request.target, user: user, password: password,
@@ -46,19 +52,6 @@ final class ManagementApplication: HTTPApplication {
     let advice = refusal.status == 406 ? "; send Content-Type: application/json" : ""
     return Self.framed(
       ManagementResponse(refusal.status, error: error, reason: refusal.reason + advice))
-  }
-
-  /// Parses HTTP Basic authentication (RFC 7617).
-  private static func credentials(of request: HTTPRequest) -> (user: String, password: String)? {
-    let words = request.headers["authorization"]?.split(separator: " ") ?? []
-    guard words.count == 2, words[0].lowercased() == "basic",
-      let bytes = Base64.bytes(of: String(words[1])),
-      let colon = bytes.firstIndex(of: UInt8(ascii: ":"))
-    else { return nil }
-    return (
-      String(decoding: bytes[..<colon], as: UTF8.self),
-      String(decoding: bytes[(colon + 1)...], as: UTF8.self)
-    )
   }
 
   private static func framed(_ response: ManagementResponse) -> HTTPResponse {

@@ -8,10 +8,12 @@ public let postgresWire: WireProtocol = {
   let service = Service(
     family: "sql", protocolName: "PostgreSQL", port: PostgreSQLSettings.defaultPort,
     makeHandler: { PostgreSQLHandler($0) }, handleEarly: StartupRequest.handleEarly,
+    primaryURL: { "postgresql://postgres@\($0)/postgres" },
     variables: { host, port in
       [
         ("PGHOST", host), ("PGPORT", "\(port)"), ("PGUSER", "postgres"), ("PGDATABASE", "postgres"),
-        ("DATABASE_URL", "postgresql://postgres@\(host):\(port)/postgres"),
+        ("DATABASE_URL", "postgresql://postgres@\(Service.address(host, port))/postgres"),
+        ("JDBC_DATABASE_URL", jdbcURL(Service.address(host, port))),
       ]
     },
     clusterVariables: { cluster in
@@ -19,6 +21,7 @@ public let postgresWire: WireProtocol = {
       return [
         ("PGHOST", cluster.ports.map { _ in cluster.host }.joined(separator: ",")),
         ("PGPORT", cluster.ports.map { "\($0)" }.joined(separator: ",")), ("DATABASE_URL", url),
+        ("JDBC_DATABASE_URL", jdbcURL(cluster.list) + "&targetServerType=primary"),
       ]
     })
   var wire = WireProtocol(
@@ -36,6 +39,10 @@ public let postgresWire: WireProtocol = {
   wire.catalog = CatalogQuery.all
   return wire
 }()
+
+private func jdbcURL(_ addresses: String) -> String {
+  "jdbc:postgresql://\(addresses)/postgres?user=postgres"
+}
 
 extension CatalogQuery {
   fileprivate static let all = [

@@ -9,7 +9,10 @@ public let httpWire: WireProtocol = {
     family: "search", protocolName: "HTTP", port: 9200,
     makeHandler: { HTTPHandler($0, serving: RESTApplication()) },
     variables: { host, port in
-      [("ELASTICSEARCH_URL", "http://\(host):\(port)"), ("ES_URL", "http://\(host):\(port)")]
+      [
+        ("ELASTICSEARCH_URL", "http://\(Service.address(host, port))"),
+        ("ES_URL", "http://\(Service.address(host, port))"),
+      ]
     },
     clusterVariables: { cluster in
       let urls = cluster.all.map { "http://\($0)" }.joined(separator: ",")

@@ -14,12 +14,18 @@ struct RESTApplication: HTTPApplication {
   ) {
     func finish(_ response: Response) { send(Self.framed(response, for: request)) }
     let session: ClientSession
-    do throws(EngineError) { session = try connection.client.session() } catch {
+    do throws(EngineError) {
+      let login = request.credentials.map { Login($0.user) }
+      try connection.client.useCopy(named: login?.user == Login.anyUser ? login?.copy : nil)
+      session = try connection.client.session()
+    } catch {
       return finish(Self.error(503, "unavailable", error.message))
     }
     do throws(EngineError) {
+      var parsed = try RESTRequest(httpMethod: request.method, target: request.target, body: body)
+      if !connection.serverAddress.isEmpty { parsed.serverAddress = connection.serverAddress }
       session.run(
-        request: try RESTRequest(httpMethod: request.method, target: request.target, body: body),
+        request: parsed,
         recordedAs: .text(Array("\(request.method) \(request.target)\n".utf8) + body)
       ) { finish(Self.response(for: $0)) }
     } catch { finish(Self.response(for: .failure(error))) }

@@ -83,10 +83,8 @@ final class KafkaHandler: ProtocolHandler {
   /// - Parameter token: of SASL PLAIN: `authorization ID ∅ user name ∅ password`.
   private func logIn(token: [UInt8]) throws(EngineError) {
     let parts = token.split(separator: 0, omittingEmptySubsequences: false)
-    let name = DatabaseName(parts.count == 3 ? String(decoding: parts[1], as: UTF8.self) : "")
-    guard let copy = name.copy, copy != client.copyName,
-      name.name == "anyone" || !copy.contains(".")
-    else { return }
+    let login = Login(parts.count == 3 ? String(decoding: parts[1], as: UTF8.self) : "")
+    guard let copy = login.copy, copy != client.copyName else { return }
     if let session { client.close(session) }
     session = nil
     try client.useCopy(named: copy)

@@ -8,7 +8,7 @@ public let kafkaWire: WireProtocol = {
   let service = Service(
     family: "stream", protocolName: "Kafka", port: 9092, makeHandler: { KafkaHandler($0) },
     variables: { host, port in
-      let address = "\(host):\(port)"
+      let address = Service.address(host, port)
       return [
         ("KAFKA_BOOTSTRAP_SERVERS", address), ("SPRING_KAFKA_BOOTSTRAP_SERVERS", address),
         ("KAFKA_BROKERS", address),

@@ -122,7 +122,7 @@ extension CQLHandler {
     _ kind: CQLRequest.Kind, _ statement: CQLStatement?, _ exchange: Exchange
   ) -> CQLRequest {
     var request = CQLRequest(kind, statement, version: version)
-    request.serverAddress = connection.serverAddress
+    request.serverAddress = numericServerAddress
     request.trace = exchange.traceID.map { ($0, connection.client.address) }
     return request
   }
@@ -255,5 +255,19 @@ extension CQLRequest {
     case .batch: .words
     case .statement, .prompt: hasValues ? .words : .text(text)
     }
+  }
+}
+
+extension CQLHandler {
+  /// The system tables can report only IP addresses. For an advertised host name, they report the
+  /// address at which the connection arrived, with the advertised port.
+  fileprivate var numericServerAddress: String {
+    let (advertised, own) = (connection.serverAddress, connection.socketAddress)
+    guard advertised != own, let colon = advertised.lastIndex(of: ":"),
+      let ownColon = own.lastIndex(of: ":")
+    else { return advertised }
+    let host = advertised[..<colon]
+    if host.hasPrefix("[") || host.allSatisfy({ $0.isNumber || $0 == "." }) { return advertised }
+    return (host == "localhost" ? "127.0.0.1" : String(own[..<ownColon])) + advertised[colon...]
   }
 }

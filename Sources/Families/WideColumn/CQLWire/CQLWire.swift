@@ -7,6 +7,7 @@ import WideColumnEngine
 public let cqlWire: WireProtocol = {
   let service = Service(
     family: "cql", protocolName: "CQL", port: 9042, makeHandler: { CQLHandler($0) },
+    hasAddressPerNode: true,
     variables: { host, port in
       [
         ("CASSANDRA_HOST", host), ("CASSANDRA_PORT", "\(port)"),

@@ -46,7 +46,7 @@ extension Comparison {
       "screenshot", "session":
       return .console
     case "set" where call.arguments.first == "AUTOCOMMIT": return .refused
-    case "record", "learn", "last": return .refused
+    case "record", "learn", "last", "baseline": return .refused
     case "fork" where !call.arguments.isEmpty: return .step(.command(line))
     case "nodes", "sessions", "step", "fault": return .sides
     case "topology" where call.arguments.isEmpty: return .sides

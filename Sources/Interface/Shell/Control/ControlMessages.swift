@@ -4,7 +4,7 @@ import EngineAPI
 ///
 ///     {"commands":["sql \\stop n1"],"format":"json","family":"sql","keepGoing":true,"width":80}
 ///
-/// Only `commands` is required.
+/// Only `commands` is required. The Python package in `Packaging/python` sends these requests too.
 public struct ControlRequest: Equatable, Sendable {
   static let sizeBytesMax = 16 << 20
 
@@ -13,6 +13,8 @@ public struct ControlRequest: Equatable, Sendable {
   public var format: String?
   public var family: String?
   public var keepsGoing = false
+  /// Whether the server's addresses, as a line of JSON, follow the results.
+  public var wantsAddresses = false
   /// The width of the terminal that shows the results; nil if they go to a file or a pipe.
   public var width: Int?
 
@@ -26,6 +28,7 @@ public struct ControlRequest: Equatable, Sendable {
     commands = texts.compactMap(\.stringValue)
     (format, family) = (json["format"]?.stringValue, json["family"]?.stringValue)
     keepsGoing = json["keepGoing"] == .bool(true)
+    wantsAddresses = json["addresses"] == .bool(true)
     if case .number(let text)? = json["width"] { width = Int(text).map { min(max($0, 20), 1000) } }
   }
 
@@ -36,6 +39,7 @@ public struct ControlRequest: Equatable, Sendable {
       .init("format", format.map { .string($0) } ?? .null),
       .init("family", family.map { .string($0) } ?? .null),
       .init("keepGoing", .bool(keepsGoing)), .init("width", width.map { .int($0) } ?? .null),
+      .init("addresses", .bool(wantsAddresses)),
     ])
     return Array((json.serialized() + "\n").utf8)
   }

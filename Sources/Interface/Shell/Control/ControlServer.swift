@@ -59,6 +59,8 @@ public final class ControlServer {
   private var calls: [Call] = []
   /// Serves clients for up to this long, while a command waits between two of its statements.
   public var serveClients: (_ milliseconds: Int) -> Void = { _ in }
+  /// Describes the server's ports for ``ControlRequest/wantsAddresses``.
+  public var describeAddresses: () -> JSON = { .null }
 
   /// - Parameter makeConsole: called for the first request.
   public init(
@@ -219,6 +221,9 @@ public final class ControlServer {
     else {
       // An unclosed `\if` must not skip the commands of later requests.
       console.conditions.close(to: 0)
+      if status == .ok, call.request?.wantsAddresses == true {
+        call.response.output += (describeAddresses().serialized() + "\n").utf8
+      }
       call.isFinished = true
       return
     }

@@ -68,6 +68,21 @@ extension MetaCommand {
       argument: .fork
     ) { (call) throws(EngineError) in try ForkCommand.run(call) },
     MetaCommand(
+      name: "baseline", group: .time, syntax: "save|restore [NAME]",
+      summary: "remember the data of all families, or return to it, as before each test",
+      details: [
+        "`restore` discards every change since `save`, with all sessions, forks, clusters, faults "
+          + "and the undo history. It sets back the clock and disconnects all clients. A baseline "
+          + "can be restored any number of times.",
+        "A baseline holds committed data, and needs a workbench in memory without clusters.",
+      ],
+      examples: [
+        .init("\\baseline save", "after loading a test suite's data"),
+        .init("\\baseline restore", "before each test"),
+      ],
+      argument: .words(["save", "restore"])
+    ) { (call) throws(EngineError) in try BaselineCommand.run(call) },
+    MetaCommand(
       name: "reset", group: .time, syntax: "[FAMILY]",
       summary: "delete all of a family's data and close its sessions", argument: .family
     ) { (call) throws(EngineError) in

@@ -8,7 +8,7 @@ extension Console {
   /// statements are logged individually.
   private static let loggedCommands: Set = [
     "import", "copy", "undo", "redo", "rewind", "fork", "reset", "clock", "restart", "crash",
-    "close", "set", "unset", "back", "forward",
+    "close", "set", "unset", "back", "forward", "baseline",
   ]
 
   /// Writes a statement down, unless it holds a secret or goes to a real server, which keeps it.

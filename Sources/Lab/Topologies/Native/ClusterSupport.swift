@@ -53,6 +53,10 @@ package protocol ClusterModel: AnyObject {
   func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection
   /// The node that serves clients and views that name none.
   var defaultNode: Int { get }
+  /// Whether all writes go to one node at a time.
+  var hasSinglePrimary: Bool { get }
+  /// The node to which a proxy would send writes; nil during a failover.
+  var primaryNode: Int? { get }
   /// A node's engine, for its views and events; nil while the node is stopped.
   func engine(of node: Int) -> (any Engine)?
   /// All open engines of a node, which are advanced, settled and closed with it.
@@ -69,6 +73,10 @@ package protocol ClusterModel: AnyObject {
 }
 
 extension ClusterModel {
+  package var hasSinglePrimary: Bool { false }
+
+  package var primaryNode: Int? { nil }
+
   package func didApply(_ fault: Fault) {}
 
   package func prepareToJoin(_ node: Int) throws(EngineError) {

@@ -43,6 +43,12 @@ final class ShardedSession: Session {
     try run(ClientStatement(request: request))
   }
 
+  /// Such lookups are about databases and users, which the home shard knows.
+  func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
+    let node = if let node = client.node { node } else { try cluster.home() }
+    return try cluster.session(of: client, at: node).peek(words: words)
+  }
+
   func peek(request: any Request) throws(EngineError) -> Outcome? {
     try cluster.router.peek(request, for: client, on: cluster)
   }

@@ -16,8 +16,10 @@ extension EngineHost {
     }
     var recipe = recipe
     recipe.hasCheapImages = true
-    return try EngineHost(
+    let copy = try EngineHost(
       replaying: journal, upTo: position ?? journal.end, of: recipe, disk: MemoryDisk())
+    copy.seedCount = seedCount
+    return copy
   }
 
   /// Selects a part of an engine, such as one node of a cluster, with its open sessions. For an

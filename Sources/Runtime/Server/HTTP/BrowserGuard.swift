@@ -13,11 +13,18 @@ enum BrowserGuard {
     ".localhost", ".localdomain", ".docker.internal", ".containers.internal",
   ]
 
-  /// - Parameter serverAddress: the address at which the connection arrived.
+  /// - Parameters:
+  ///   - serverAddress: the address at which the connection arrived.
+  ///   - advertisedAddress: a `Host` that the user has allowed.
   /// - Returns: nil if the request may run.
-  static func refusal(of request: HTTPRequest, hasBody: Bool, serverAddress: String) -> HTTPRefusal?
+  static func refusal(
+    of request: HTTPRequest, hasBody: Bool, serverAddress: String, advertisedAddress: String
+  )
+    -> HTTPRefusal?
   {
-    if let reason = foreignOrigin(of: request) ?? foreignHost(of: request, serverAddress) {
+    let isAdvertised = request.headers["host"]?.lowercased() == advertisedAddress.lowercased()
+    let hostReason = isAdvertised ? nil : foreignHost(of: request, serverAddress)
+    if let reason = foreignOrigin(of: request) ?? hostReason {
       return HTTPRefusal(403, reason)
     }
     let type = request.headers["content-type"] ?? ""

@@ -108,7 +108,8 @@ package final class HTTPHandler: ProtocolHandler {
     part = .head
     guard let request else { return }
     let refusal = BrowserGuard.refusal(
-      of: request, hasBody: !body.isEmpty, serverAddress: connection.serverAddress)
+      of: request, hasBody: !body.isEmpty, serverAddress: connection.socketAddress,
+      advertisedAddress: connection.serverAddress)
     if let refusal { return refuse(refusal) }
     do throws(ContentCoding.Failure) {
       let coding = request.headers["content-encoding"]

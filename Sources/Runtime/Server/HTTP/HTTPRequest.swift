@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// The head of an HTTP/1.1 request.
 ///
 /// **Source:** RFC 9112.
@@ -53,6 +55,19 @@ package struct HTTPRequest: Equatable {
     }
     let connection = headers["connection"]?.lowercased()
     isKeptAlive = words[2] == "HTTP/1.1" ? connection != "close" : connection == "keep-alive"
+  }
+
+  /// The user name and password of HTTP Basic authentication (RFC 7617).
+  package var credentials: (user: String, password: String)? {
+    let words = headers["authorization"]?.split(separator: " ") ?? []
+    guard words.count == 2, words[0].lowercased() == "basic",
+      let bytes = Base64.bytes(of: String(words[1])),
+      let colon = bytes.firstIndex(of: UInt8(ascii: ":"))
+    else { return nil }
+    return (
+      String(decoding: bytes[..<colon], as: UTF8.self),
+      String(decoding: bytes[(colon + 1)...], as: UTF8.self)
+    )
   }
 
   /// How long the body is; nil if it comes in chunks.

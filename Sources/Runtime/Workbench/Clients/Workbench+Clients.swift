@@ -21,11 +21,19 @@ extension Workbench {
       // Another client may have made the copy during that wait.
       return try joinCopy(named: name, of: familyIndex)
     }
-    let host = try copyOfHost(familyIndex)
-    // The sessions of others came along with what they have locked, and nobody would end them.
-    for conversation in host.hostedSessions { host.close(conversation) }
+    let host = try copyOfData(familyIndex)
     copies.append(
       ClientCopy(name: name, familyIndex: familyIndex, host: host, clientCount: 1))
+  }
+
+  private func copyOfData(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+    let source = try ownHost(familyIndex)
+    if let image = try source.image() {
+      return try EngineHost(image, as: recipe(for: source.family, on: disks))
+    }
+    let replayed = try copyOfHost(familyIndex)
+    replayed.closeSessions()
+    return replayed
   }
 
   /// The last one to leave takes the copy away.

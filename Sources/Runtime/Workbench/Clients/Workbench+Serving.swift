@@ -1,5 +1,6 @@
 import EngineAPI
 import EngineHost
+import Simulation
 import Topologies
 
 extension Workbench {
@@ -14,13 +15,13 @@ extension Workbench {
     return servedClusters[familyIndex].map { (host, $0) }
   }
 
-  /// Gives a cluster its nodes' ports, and lets its time follow the clock or not. The command joins
-  /// the last step, so the timeline does not list it and `\undo` does not stop at it.
-  package func announce(
-    address: String, ports: [Int], followsClock: Bool, to host: EngineHost
-  ) throws(EngineError) {
+  /// Gives a cluster its nodes' addresses, and lets its time follow the clock or not. The command
+  /// joins the last step, so the timeline does not list it and `\undo` does not stop at it.
+  package func announce(_ addresses: [NodeAddress], followsClock: Bool, to host: EngineHost)
+    throws(EngineError)
+  {
     guard !host.isBusy else { return }
-    let command = ServedCluster.command(host: address, ports: ports, followsClock: followsClock)
+    let command = ServedCluster.command(addresses: addresses, followsClock: followsClock)
     let conversation = try host.hostedSession(named: ClusterCommand.sessionName)
     _ = try host.continueStep(with: Array("\\\(command)".utf8).span, in: conversation)
   }

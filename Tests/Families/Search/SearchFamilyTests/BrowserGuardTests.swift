@@ -59,7 +59,9 @@ struct BrowserGuardTests {
     let head = Array("GET / HTTP/1.1\r\nHost: es.example.com\r\nUser-Agent: \(agent)\r\n\r\n".utf8)
     let read = try HTTPRequest.read(head.span)
     let request = try #require(read).request
-    let refusal = BrowserGuard.refusal(of: request, hasBody: false, serverAddress: "192.0.2.1:9200")
+    let refusal = BrowserGuard.refusal(
+      of: request, hasBody: false, serverAddress: "192.0.2.1:9200",
+      advertisedAddress: "192.0.2.1:9200")
     #expect((refusal == nil) == isAllowed)
   }
 

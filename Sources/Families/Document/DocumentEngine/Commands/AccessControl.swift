@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Users and roles. They are kept and told, as on a server without access control, and open or
-/// close nothing.
+/// Users and roles. As on a server without `--auth`, a login checks the password, and no command
+/// needs a login or a privilege.
 ///
 /// Each is a document of `admin.system.users` or `admin.system.roles`.
 enum AccessControl {
@@ -36,7 +36,9 @@ enum AccessControl {
     for (kind, word) in [(user, "User"), (role, "Role")] {
       add("create" + word) { (command) throws(EngineError) in try create(kind, command) }
       add("update" + word) { (command) throws(EngineError) in
-        try change(kind, command) { $0 = fields(of: command, kind, over: $0) }
+        try change(kind, command) { (document) throws(EngineError) in
+          document = try fields(of: command, kind, over: document)
+        }
       }
       add("drop" + word) { (command) throws(EngineError) in
         try remove(kind, command, name: command[command.name]?.text ?? "")
@@ -56,8 +58,7 @@ enum AccessControl {
       add(name) { (_) throws(EngineError) in
         throw .server(
           .authenticationFailed, "Authentication failed.",
-          hint:
-            "Loupe does not authenticate clients; remove the user name from the connection string")
+          hint: "Only drivers log in, through `loupe serve`.")
       }
     }
     add("grantPrivilegesToRole") { (command) throws(EngineError) in
@@ -78,9 +79,9 @@ enum AccessControl {
     }
     if name.hasSuffix("Info") {
       _ = try options.document("filter")
-      _ = try options.flag("showCustomData")
-      // Stored privileges and restrictions are always shown, and no credentials are stored.
-      for hint in ["showPrivileges", "showAuthenticationRestrictions", "showCredentials"] {
+      _ = (try options.flag("showCustomData"), try options.flag("showCredentials"))
+      // Stored privileges and restrictions are always shown.
+      for hint in ["showPrivileges", "showAuthenticationRestrictions"] {
         try options.ignoreHint(hint, .any)
       }
       try options.refuse("showBuiltinRoles", unless: false)
@@ -89,9 +90,8 @@ enum AccessControl {
     _ = (try options.array("roles"), try options.array("authenticationRestrictions"))
     guard name.hasSuffix("User") else { return _ = try options.array("privileges") }
     _ = try options.document("customData")
-    try options.ignoreHint("pwd", .string)
-    try options.ignoreHint("mechanisms", .any)
-    try options.ignoreHint("digestPassword", .flag)
+    _ = (try options.string("pwd"), try options.strings("mechanisms"))
+    _ = try options.flag("digestPassword")
   }
 
   // MARK: - Documents
@@ -112,7 +112,7 @@ enum AccessControl {
   }
 
   private static func fields(of command: Command, _ kind: Kind, over old: BSONDocument)
-    -> BSONDocument
+    throws(EngineError) -> BSONDocument
   {
     var document = old
     for (name, value) in command.document {
@@ -120,11 +120,11 @@ enum AccessControl {
       case "roles": document = document.setting(name, .array(roles(of: command)))
       case "privileges", "customData", "authenticationRestrictions":
         document = document.setting(name, value)
-      // Nobody is asked for a password.
       default: break
       }
     }
-    return document
+    let credentials = try Credentials.after(command, old: old["credentials"]?.document)
+    return credentials.map { document.setting("credentials", .document($0)) } ?? document
   }
 
   private static func add(_ values: [BSONValue], to field: String, of document: inout BSONDocument)
@@ -162,22 +162,17 @@ enum AccessControl {
       throw .server(
         kind.existsCode, "\(kind.title) \"\(name)@\(command.database)\" already exists")
     }
-    let document = fields(
+    let document = try fields(
       of: command, kind,
       over: ["_id": .string(id), kind.field: .string(name), "db": .string(command.database)])
     try document.withView { (view) throws(EngineError) in
       try Writing.insert(view.start, into: collection, command)
     }
-    return reply(to: command)
-  }
-
-  /// Warns that a password protects nothing.
-  private static func reply(to command: Command) -> BSONDocument {
-    command["pwd"] == nil ? [:] : ["note": "the password has no effect: Loupe does not check it"]
+    return [:]
   }
 
   private static func change(
-    _ kind: Kind, _ command: Command, _ body: (inout BSONDocument) -> Void
+    _ kind: Kind, _ command: Command, _ body: (inout BSONDocument) throws(EngineError) -> Void
   ) throws(EngineError) -> BSONDocument {
     let name = command[command.name]?.text ?? ""
     guard let collection = command.catalog.collection(namespace(kind)),
@@ -186,11 +181,11 @@ enum AccessControl {
     else { throw missing(kind, name, command) }
     let old = BSONDocument(copying: start)
     var new = old
-    body(&new)
+    try body(&new)
     if new != old {
       try command.writer.replace(record, old, with: new, in: collection, .computed)
     }
-    return reply(to: command)
+    return [:]
   }
 
   private static func missing(_ kind: Kind, _ name: String, _ command: Command) -> EngineError {
@@ -236,9 +231,18 @@ enum AccessControl {
       next = record + 1
       let document = BSONDocument(copying: start)
       guard matches(document), try test(start) else { continue }
-      let hidesData = command["showCustomData"]?.isTrue == false
-      found.append(.document(hidesData ? document.removing("customData") : document))
+      found.append(.document(shown(document, for: command)))
     }
     return [kind.field + "s": .array(found)]
+  }
+
+  private static func shown(_ stored: BSONDocument, for command: Command) -> BSONDocument {
+    var document = stored
+    if let credentials = stored["credentials"]?.document {
+      let names = Credentials.mechanisms.map(\.name).filter { credentials[$0] != nil }
+      document = document.setting("mechanisms", .array(names.map { .string($0) }))
+    }
+    if command["showCredentials"]?.isTrue != true { document = document.removing("credentials") }
+    return command["showCustomData"]?.isTrue == false ? document.removing("customData") : document
   }
 }

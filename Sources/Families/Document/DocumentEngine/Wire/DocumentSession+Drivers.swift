@@ -44,8 +44,10 @@ extension DocumentSession {
     }
   }
 
-  /// Answers `has database NAME`, which tells a name that contains `@` from that of a copy.
+  /// Answers `has database NAME`, which tells a name that contains `@` from that of a copy, and
+  /// ``Credentials/lookup(of:)``.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
+    if let user = Credentials.result(of: words, at: engine) { return user }
     guard words.count == 3, words[0].elementsEqual("has".utf8) else { return nil }
     let name = String(decoding: words[2], as: UTF8.self)
     return .value(.boolean(engine.catalog.databases.contains(name)))

@@ -154,6 +154,10 @@ final class DocumentCluster: ClusterModel {
     return try DocumentConnection(client, shells)
   }
 
+  var hasSinglePrimary: Bool { !isSharded }
+
+  var primaryNode: Int? { primary(of: 0)?.id }
+
   var defaultNode: Int { freshestMember(of: 0)?.id ?? cluster.present.first?.id ?? 0 }
 
   func engine(of node: Int) -> (any Engine)? { members[node]?.store.engine }

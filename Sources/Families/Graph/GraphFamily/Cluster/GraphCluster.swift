@@ -143,6 +143,10 @@ final class GraphCluster: ClusterModel {
     return GraphConnection(client, on: empty, of: self)
   }
 
+  var hasSinglePrimary: Bool { true }
+
+  var primaryNode: Int? { writer }
+
   var defaultNode: Int {
     writer ?? raft.leader ?? servers.keys.min() ?? cluster.present.first?.id ?? 0
   }

@@ -212,6 +212,10 @@ final class StreamingCluster: ClusterModel {
     try StreamingConnection(client, to: self)
   }
 
+  var hasSinglePrimary: Bool { true }
+
+  var primaryNode: Int? { primary?.id }
+
   var defaultNode: Int { primary?.id ?? sortedServers.first?.id ?? cluster.present.first?.id ?? 0 }
 
   func engine(of node: Int) -> (any Engine)? { servers[node]?.database.engine }

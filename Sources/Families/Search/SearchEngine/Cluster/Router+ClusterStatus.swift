@@ -150,39 +150,6 @@ extension Router {
       ])
   }
 
-  /// Clients that sniff read the nodes' addresses here.
-  private static func nodesInfo(_ call: Call) throws(SearchFault) -> Response {
-    let view = clusterView(call)
-    try call.acceptNodeOptions()
-    let words = JSON.string(call.arguments["nodes"] ?? "_all").names
-    let metrics = JSON.string(call.arguments["metric"] ?? "").names
-    if let name = (words + metrics).first(where: ["stats", "usage", "hot_threads"].contains) {
-      throw .unsupported("[_nodes/\(name)]")
-    }
-    let all = [
-      "_all", "*", "http", "info", "settings", "os", "process", "jvm", "plugins", "ingest",
-    ]
-    let nodes = view.state.nodes.filter { node in
-      var names = all + [ClusterNames.name(of: node), ClusterNames.id(of: node)]
-      if node == view.master { names.append("_master") }
-      if node == call.catalog.access?.node { names.append("_local") }
-      return words.contains(where: names.contains)
-    }
-    let members = nodes.map { node in
-      let (host, port) = view.addresses[node] ?? ("", 0)
-      let address = JSON.string(host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)")
-      let json: JSON = [
-        "name": .string(ClusterNames.name(of: node)), "host": .string(host), "ip": .string(host),
-        "version": "7.10.2", "roles": ["data", "ingest", "master"],
-        "http": ["bound_address": [address], "publish_address": address],
-        "modules": [["name": "analysis-common"], ["name": "lang-painless"]],
-      ]
-      return JSON.Member(ClusterNames.id(of: node), json)
-    }
-    return Response(
-      status: 200, ["cluster_name": .string(ClusterNames.cluster), "nodes": .object(members)])
-  }
-
   private static func explainAllocation(_ call: Call) throws(SearchFault) -> Response {
     try call.url.hint(.flag, "include_disk_info", "include_yes_decisions")
     let state = clusterView(call).state

@@ -40,13 +40,15 @@ final class SearchSession: Session {
   }
 
   func request(storedWords words: [[UInt8]]) throws(EngineError) -> RESTRequest {
-    guard words.count == 3 else {
+    guard words.count == 3 || words.count == 4 else {
       throw EngineError("usage", .usage, "this family accepts a statement only as a single string")
     }
     let (method, target) = (words[0], words[1])
-    return try RESTRequest(
+    var request = try RESTRequest(
       httpMethod: String(decoding: method, as: UTF8.self),
       target: String(decoding: target, as: UTF8.self), body: words[2])
+    if words.count == 4 { request.serverAddress = String(decoding: words[3], as: UTF8.self) }
+    return request
   }
 
   private func run(_ request: RESTRequest) throws(EngineError) -> Outcome {

@@ -3,7 +3,8 @@ import EngineAPI
 /// A request to the REST API, from an HTTP client, a curl command, or the prompt
 /// (`GET /products/_search`, followed by a body).
 ///
-/// The stored form is three words: the method, the target and the body.
+/// The stored form is three words: the method, the target and the body. `_nodes` adds the server's
+/// address.
 package struct RESTRequest: Request {
   static let methods: Set<String> = ["GET", "POST", "PUT", "DELETE", "HEAD", "PATCH"]
 
@@ -15,6 +16,8 @@ package struct RESTRequest: Request {
   var path: [String]
   var parameters: RequestParameters
   var body: [UInt8]
+  /// The `host:port` that `_nodes` reports for a single node; nil at the prompt.
+  package var serverAddress: String?
 
   /// - Parameters:
   ///   - text: a request or a line of curl.
@@ -62,7 +65,11 @@ package struct RESTRequest: Request {
     return RequestSummary(operation: method + (endpoint ?? ""), targets: targets)
   }
 
-  package var storedWords: [[UInt8]] { [Array(method.utf8), Array(target.utf8), body] }
+  package var storedWords: [[UInt8]] {
+    let words = [Array(method.utf8), Array(target.utf8), body]
+    guard path.first == "_nodes", let serverAddress else { return words }
+    return words + [Array(serverAddress.utf8)]
+  }
 
   /// Path and parameters as a request line has them.
   var target: String {

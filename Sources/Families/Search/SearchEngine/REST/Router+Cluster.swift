@@ -7,7 +7,8 @@ extension Router {
     ("GET /_cluster/settings", settings), ("PUT /_cluster/settings", changeSettings),
     ("GET /_cluster/state", state), ("GET /_cluster/state/:metric", state),
     ("GET /_cluster/state/:metric/:index", state), ("GET /_cluster/stats", clusterStats),
-    ("GET /_nodes", nodes), ("GET /_nodes/:metric", nodes),
+    ("GET /_nodes", nodesInfo), ("GET /_nodes/:nodes", nodesInfo),
+    ("GET /_nodes/:nodes/:metric", nodesInfo),
     ("GET /_cluster/pending_tasks", noTasks),
     ("GET,POST /_scripts/painless/_execute", executeScript), ("PUT,POST /_scripts/:id", putScript),
     ("GET /_scripts/:id", storedScript), ("DELETE /_scripts/:id", deleteScript),
@@ -203,24 +204,6 @@ extension Router {
           "count": .int(indices.count),
           "docs": ["count": .int(indices.reduce(0) { $0 + $1.visibleCount })],
         ], "nodes": ["count": ["total": 1]],
-      ])
-  }
-
-  private static func nodes(_ call: Call) throws(SearchFault) -> Response {
-    try call.acceptNodeOptions()
-    if let name = call.arguments["metric"], ["stats", "usage", "hot_threads"].contains(name) {
-      throw .unsupported("[_nodes/\(name)]")
-    }
-    let node: JSON = [
-      "name": .string(ClusterNames.node), "version": "7.10.2",
-      "roles": ["data", "ingest", "master"],
-      "modules": [["name": "analysis-common"], ["name": "lang-painless"]],
-    ]
-    return Response(
-      status: 200,
-      [
-        "cluster_name": .string(ClusterNames.cluster),
-        "nodes": .object([.init(ClusterNames.nodeID, node)]),
       ])
   }
 

@@ -30,17 +30,22 @@ package struct ClusterNode {
   private let rack: String
   private let tokens: [Int64]
   private let port: Int?
+  private let listensAtAddress: Bool
 
-  /// - Parameter port: the node's port under `loupe serve`.
+  /// - Parameters:
+  ///   - port: the node's port under `loupe serve`.
+  ///   - listensAtAddress: false if all nodes share one address for clients.
   package init(
-    name: String, address: String, port: Int?, dataCenter: String, rack: String, tokens: [Int64]
+    name: String, address: String, port: Int?, listensAtAddress: Bool, dataCenter: String,
+    rack: String, tokens: [Int64]
   ) {
+    self.listensAtAddress = listensAtAddress
     (self.name, self.address, self.tokens) = (name, address, tokens)
     (self.port, self.dataCenter, self.rack) = (port, dataCenter, rack)
   }
 
   /// The columns of `system.local`, `peers` and `peers_v2` that differ from a standalone node's.
-  /// - Parameter server: under `loupe serve`, all nodes have this address for clients.
+  /// - Parameter server: the address for clients, if the nodes share one.
   func cells(at server: ServerPlace) -> [String: [UInt8]?] {
     var hostID = [UInt64(1), 2].flatMap {
       BigEndian.bytes(StableHash.hash(Array(name.utf8), seed: $0))
@@ -61,7 +66,7 @@ package struct ClusterNode {
     for column in ["rpc_port", "native_port"] {
       cells[column] = BigEndian.bytes(Int32(truncatingIfNeeded: port ?? 9042))
     }
-    for column in ["rpc_address", "native_address"] where port != nil {
+    for column in ["rpc_address", "native_address"] where port != nil && !listensAtAddress {
       cells[column] = server.address
     }
     return cells

@@ -1,3 +1,4 @@
+import DataFormats
 import EngineAPI
 
 /// A change of another node that drivers can register for.
@@ -14,11 +15,13 @@ package enum NodeEvent: String {
 
 extension StorageNode {
   /// Pushes the event's type and the remainder of its body to the drivers that have registered.
-  package func announce(_ event: NodeEvent, port: Int) {
+  /// - Parameter host: nil if all nodes share one address for clients.
+  package func announce(_ event: NodeEvent, host: String?, port: Int) {
+    let address = host.flatMap { IPAddressText.bytes(of: $0) } ?? core.place.address
     var body: [UInt8] = []
     body.append(event.rawValue.utf8, sizedBy: UInt16.self)
-    body.append(UInt8(core.place.address.count))
-    body += core.place.address + BigEndian.bytes(Int32(truncatingIfNeeded: port))
+    body.append(UInt8(address.count))
+    body += address + BigEndian.bytes(Int32(truncatingIfNeeded: port))
     core.push(.array([.text(event.type), .bulk(body)]))
   }
 

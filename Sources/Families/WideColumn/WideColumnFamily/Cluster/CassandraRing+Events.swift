@@ -18,7 +18,8 @@ extension CassandraRing {
     let down = owners.filter { !cluster.gossip.liveNodes[member.id].contains($0) }
     func announce(_ event: NodeEvent, of nodes: [Int], unlessIn known: [Int]) {
       for node in nodes where node != member.id && node < addresses.count && !known.contains(node) {
-        replica.node.announce(event, port: addresses[node].port)
+        let host = cluster.hasAddressPerNode ? addresses[node].host : nil
+        replica.node.announce(event, host: host, port: addresses[node].port)
       }
     }
     announce(.added, of: owners, unlessIn: replica.announcedOwners)
@@ -26,5 +27,12 @@ extension CassandraRing {
     announce(.down, of: down, unlessIn: replica.announcedDown)
     announce(.up, of: replica.announcedDown.filter(owners.contains), unlessIn: down)
     (replica.announcedOwners, replica.announcedDown) = (owners, down)
+  }
+}
+
+extension RingCluster {
+  /// Whether each node accepts clients at its own IP address, instead of only at its own port.
+  var hasAddressPerNode: Bool {
+    network.addresses.contains { $0.host != network.addresses[0].host }
   }
 }

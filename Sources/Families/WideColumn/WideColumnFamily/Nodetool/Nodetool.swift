@@ -27,6 +27,7 @@ struct Nodetool: ClusterAccess {
     return ClusterNode(
       name: member.name, address: member.address,
       port: member.id < addresses.count ? addresses[member.id].port : nil,
+      listensAtAddress: cluster.hasAddressPerNode,
       dataCenter: member.location.dataCenterName, rack: member.location.rackName,
       tokens: tokens(of: member))
   }

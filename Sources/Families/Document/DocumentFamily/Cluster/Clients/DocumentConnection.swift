@@ -58,7 +58,7 @@ final class DocumentConnection: ClusterConnection {
     }
   }
 
-  /// Answers `hello`, which drivers send all the time, and `has database NAME`.
+  /// Answers `hello`, which drivers send all the time, `has database NAME`, and user lookups.
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     let node = client.node ?? model.defaultNode
     if let request = statement.request as? DocumentRequest {
@@ -69,6 +69,10 @@ final class DocumentConnection: ClusterConnection {
       return .reply(.bulk(reply.bytes))
     }
     let words = statement.allWords
+    let member = model.isSharded ? model.freshestMember(of: 0) : model.members[node]
+    if let user = member.flatMap({ Credentials.result(of: words, at: $0.store.engine) }) {
+      return user
+    }
     guard words.count == 3, words[0].elementsEqual("has".utf8) else { return nil }
     let databases = model.freshestMember(of: 0)?.store.databases ?? []
     return .value(.boolean(databases.contains(String(decoding: words[2], as: UTF8.self))))

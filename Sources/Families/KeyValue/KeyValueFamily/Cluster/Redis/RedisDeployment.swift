@@ -248,6 +248,10 @@ final class RedisDeployment: ClusterModel {
     server.bus?.replicas(of: server.id).count ?? cluster.present.count - 1
   }
 
+  var hasSinglePrimary: Bool { options.shardCount == nil }
+
+  var primaryNode: Int? { primary(ofSlot: 0) }
+
   var defaultNode: Int {
     if let primary = primary(ofSlot: 0), cluster.isRunning(primary) { return primary }
     return running.first?.id ?? cluster.present.first?.id ?? 0

@@ -1,0 +1,76 @@
+import Digests
+import EngineAPI
+import UnicodeText
+
+/// What `admin.system.users` stores in place of a password: SCRAM keys for each mechanism.
+///
+/// **Source:** MongoDB specifications, "Authentication"; RFC 5802, 3. **Differs:** the keys take
+/// 4,096 iterations, the least that drivers accept, instead of 10,000 and 15,000.
+package enum Credentials {
+  package static let mechanisms: [(name: String, digest: Digest)] = [
+    ("SCRAM-SHA-1", .sha1), ("SCRAM-SHA-256", .sha256),
+  ]
+  private static let iterationCount = 4096
+  private static let lookupWord = Array("user".utf8)
+
+  /// The `credentials` of a user after `createUser` or `updateUser`; nil if there is no password.
+  static func after(_ command: Command, old: BSONDocument?) throws(EngineError) -> BSONDocument? {
+    let listed = command["mechanisms"]?.array?.map { $0.text ?? "" }
+    if let unknown = listed?.first(where: { name in !mechanisms.contains { $0.name == name } }) {
+      throw .server(.badValue, "Unknown auth mechanism '\(unknown)'")
+    }
+    if listed?.isEmpty == true { throw .server(.badValue, "mechanisms field must not be empty") }
+    let chosen = mechanisms.filter { listed?.contains($0.name) ?? true }
+    guard let password = command["pwd"]?.text else {
+      guard let old, listed != nil else { return old }
+      let kept = chosen.compactMap { mechanism in old[mechanism.name].map { (mechanism.name, $0) } }
+      guard kept.count == chosen.count else {
+        throw .server(.badValue, "mechanisms field must be a subset of previously set mechanisms")
+      }
+      return BSONDocument(kept)
+    }
+    guard !password.isEmpty else { throw .server(.badValue, "Password cannot be empty") }
+    let isDigested = command["digestPassword"]?.isTrue == false
+    if isDigested, chosen.contains(where: { $0.digest == .sha256 }) {
+      throw .server(.badValue, "Use of SCRAM-SHA-256 requires undigested passwords")
+    }
+    let user = command[command.name]?.text ?? ""
+    let legacy = Hexadecimal.text(of: Digest.md5.hash(Array("\(user):mongo:\(password)".utf8)))
+    return BSONDocument(
+      chosen.map { name, digest in
+        let secret = digest == .sha256 ? SASLprep.prepare(password) : isDigested ? password : legacy
+        return (name, keys(of: secret, digest, seed: command.context.random.next()))
+      })
+  }
+
+  private static func keys(of secret: String, _ digest: Digest, seed: UInt64) -> BSONValue {
+    // MongoDB's C driver requires a salt that is four bytes shorter than the hash.
+    let salt = Array(digest.hash(BigEndian.bytes(seed)).dropLast(4))
+    let salted = digest.pbkdf2(Array(secret.utf8), salt: salt, rounds: iterationCount)
+    let storedKey = digest.hash(digest.hmac(Array("Client Key".utf8), key: salted))
+    let serverKey = digest.hmac(Array("Server Key".utf8), key: salted)
+    return [
+      "iterationCount": .integer(iterationCount), "salt": .string(Base64.text(of: salt)),
+      "storedKey": .string(Base64.text(of: storedKey)),
+      "serverKey": .string(Base64.text(of: serverKey)),
+    ]
+  }
+
+  /// The words for a session's `peek(words:)`, whose result is the user's stored document.
+  /// - Parameter id: `DATABASE.USER`.
+  package static func lookup(of id: String) -> [[UInt8]] { [lookupWord, Array(id.utf8)] }
+
+  /// Answers ``lookup(of:)``.
+  /// - Returns: nil for an unknown user, and for any other words.
+  package static func result(of words: [[UInt8]], at engine: any Engine) -> Outcome? {
+    let namespace = Namespace(database: "admin", collection: "system.users")
+    guard words.count == 2, words[0] == lookupWord,
+      let users = (engine as? DocumentEngine)?.catalog.collection(namespace)
+    else { return nil }
+    let filter: BSONDocument = ["_id": .string(String(decoding: words[1], as: UTF8.self))]
+    guard case let record?? = filter.withView({ Command.find($0, users, nil) }),
+      let start = users.records.document(record)
+    else { return nil }
+    return .reply(.bulk(BSONDocument(copying: start).bytes))
+  }
+}

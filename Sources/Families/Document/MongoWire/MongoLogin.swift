@@ -1,0 +1,111 @@
+import Digests
+import DocumentEngine
+import EngineAPI
+import TLS
+
+/// The login of one connection. As on a server without `--auth`, it is optional.
+///
+///     saslStart ─► challenge ─► saslContinue ─► signature ─► (an empty saslContinue)
+///
+/// **Source:** MongoDB specifications, "Authentication".
+struct MongoLogin {
+  private struct Exchange {
+    var scram: SCRAMServer
+    let user: BSONDocument
+    let skipsEmptyStep: Bool
+    var isProven = false
+  }
+
+  static let commands: Set<String> = ["saslStart", "saslContinue", "logout", "connectionStatus"]
+
+  private var exchange: Exchange?
+  /// The stored document of the user who has logged in.
+  private var user: BSONDocument?
+
+  /// - Parameters:
+  ///   - nonce: unpredictable.
+  ///   - findUser: returns the stored document for a user name.
+  /// - Returns: nil unless the command is about the login.
+  mutating func reply(
+    to request: DocumentRequest, nonce: [UInt8],
+    findUser: (String) throws(EngineError) -> BSONDocument?
+  ) throws(EngineError) -> BSONDocument? {
+    let command = request.command
+    switch request.name {
+    case "saslStart":
+      exchange = nil
+      let found = try SCRAMServer.user(in: Self.payload(of: command)).flatMap(findUser)
+      return start(command, as: found, nonce: nonce)
+    case "saslContinue": return proceed(command)
+    case "logout":
+      user = nil
+      return ["ok": 1.0]
+    case "connectionStatus":
+      guard let user else { return nil }
+      let name: BSONValue = ["user": user["user"] ?? .null, "db": user["db"] ?? .null]
+      let roles: BSONValue = user["roles"] ?? []
+      return [
+        "authInfo": ["authenticatedUsers": [name], "authenticatedUserRoles": roles], "ok": 1.0,
+      ]
+    default: return nil
+    }
+  }
+
+  /// The value of `saslSupportedMechs` in a greeting.
+  static func mechanisms(of user: BSONDocument) -> BSONValue {
+    let names = Credentials.mechanisms.map(\.name)
+    return .array(names.filter { user["credentials"]?.document?[$0] != nil }.map { .string($0) })
+  }
+
+  private mutating func start(_ command: BSONDocument, as user: BSONDocument?, nonce: [UInt8])
+    -> BSONDocument
+  {
+    let name = command["mechanism"]?.text ?? ""
+    guard let digest = Credentials.mechanisms.first(where: { $0.name == name })?.digest else {
+      return ServerMessage.refusal(
+        "Received authentication for mechanism \(name) which is not enabled", code: 334,
+        name: "MechanismUnavailable")
+    }
+    guard let user, let keys = user["credentials"]?.document?[name]?.document,
+      let count = keys["iterationCount"]?.integer, let salt = keys["salt"]?.text,
+      let storedKey = keys["storedKey"]?.text.flatMap(Base64.bytes(of:)),
+      let serverKey = keys["serverKey"]?.text.flatMap(Base64.bytes(of:))
+    else { return Self.failure }
+    var scram = SCRAMServer(
+      digest, iterations: "\(count)", salt: salt, storedKey: storedKey, serverKey: serverKey)
+    let text = Base64.text(of: Array(nonce.prefix(24)))
+    guard let challenge = scram.challenge(for: Self.payload(of: command), nonce: text) else {
+      return Self.failure
+    }
+    let skips = command["options"]?.document?["skipEmptyExchange"]?.isTrue == true
+    exchange = Exchange(scram: scram, user: user, skipsEmptyStep: skips)
+    return Self.step(challenge, isDone: false)
+  }
+
+  private mutating func proceed(_ command: BSONDocument) -> BSONDocument {
+    guard var current = exchange.take() else {
+      return ServerMessage.refusal("No SASL session state found", code: 17, name: "ProtocolError")
+    }
+    let signature = current.isProven ? [] : current.scram.signature(for: Self.payload(of: command))
+    guard let signature else { return Self.failure }
+    let isDone = current.isProven || current.skipsEmptyStep
+    current.isProven = true
+    if isDone { user = current.user } else { exchange = current }
+    return Self.step(signature, isDone: isDone)
+  }
+
+  private static func payload(of command: BSONDocument) -> [UInt8] {
+    command["payload"]?.binary ?? command["payload"]?.text.flatMap(Base64.bytes(of:)) ?? []
+  }
+
+  private static func step(_ payload: [UInt8], isDone: Bool) -> BSONDocument {
+    [
+      "conversationId": 1, "done": .bool(isDone), "payload": .binary(payload, subtype: 0),
+      "ok": 1.0,
+    ]
+  }
+
+  private static var failure: BSONDocument {
+    ServerMessage.refusal("Authentication failed.", code: 18, name: "AuthenticationFailed")
+  }
+}

@@ -1,0 +1,21 @@
+import EngineAPI
+import QueueEngine
+import Server
+import Workbench
+
+extension Client {
+  /// Selects the data that a user name stands for: `guest@test-17` logs in to the copy `test-17`,
+  /// unless the broker has a user of that name and password.
+  /// - Returns: the name that the broker knows.
+  func selectData(forUser user: String, password: String) throws(EngineError) -> String {
+    try useCopy(named: nil)
+    let login = Login(user)
+    guard let copy = login.copy else { return user }
+    let lookup = try session(named: ".lookup")
+    defer { close(lookup) }
+    let result = try lookup.session.peek(words: LoginCheck.words(user: user, password: password))
+    guard case .value(.boolean(false))? = result else { return user }
+    try useCopy(named: copy)
+    return login.user
+  }
+}

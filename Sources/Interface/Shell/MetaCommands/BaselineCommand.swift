@@ -1,0 +1,22 @@
+import EngineAPI
+import Workbench
+
+/// `\baseline`.
+enum BaselineCommand {
+  static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let words = call.arguments
+    let name = words.count == 2 ? words[1] : ""
+    let title = name.isEmpty ? "baseline" : "baseline '\(name)'"
+    switch words.count <= 2 ? words.first : nil {
+    case "save":
+      try call.workbench.saveBaseline(named: name)
+      return .said("saved the \(title)")
+    case "restore":
+      guard try call.workbench.restoreBaseline(named: name) else {
+        throw .usage("there is no \(title)", hint: "`\\baseline save` creates one.")
+      }
+      return .said("restored the \(title)")
+    default: throw .usage("usage: \\baseline save|restore [NAME]")
+    }
+  }
+}

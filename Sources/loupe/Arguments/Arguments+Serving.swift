@@ -1,0 +1,97 @@
+import EngineAPI
+import Server
+
+/// The options of `serve` and `control`.
+extension Arguments {
+  /// The name for `--port` of the port that follows a cluster's primary.
+  static func primaryPortName(of service: Service) -> String { service.family + "-primary" }
+
+  mutating func setServerOption(_ kind: Usage.Option.Kind, _ name: String, _ value: String)
+    throws(Refusal)
+  {
+    switch kind {
+    case .port:
+      let primaries = services.filter { $0.primaryURL != nil }.map(Self.primaryPortName)
+      ports.append(try Self.port(value, of: name, otherNames: primaries))
+    case .advertise where value.contains("="):
+      advertisedPorts.append(try Self.port(value, of: name, otherNames: []))
+      if advertisedPorts.last?.number == 0 {
+        throw Refusal(message: "\(name) needs a port above 0")
+      }
+    case .advertise: advertisedHost = try Self.host(value, of: name)
+    case .listen: listeningAddress = value
+    case .controlPath:
+      guard !value.isEmpty else { throw Refusal(message: "\(name) needs a PATH") }
+      controlPath = value
+    case .wait: waitsForServer = true
+    case .addresses: printsAddresses = true
+    case .certificate: certificatePath = value
+    case .key: keyPath = value
+    default: break
+    }
+  }
+
+  func checkServerOptions(_ given: [Usage.Option]) throws(Refusal) {
+    let ofControl: [Usage.Option.Kind] = [
+      .format, .family, .keepGoing, .timeout, .controlPath, .wait, .addresses,
+    ]
+    for option in given where command != .help {
+      let name = option.names[0]
+      if command == .control, !ofControl.contains(option.kind) {
+        throw Refusal(
+          message: "control does not accept \(name)",
+          hint: "It takes commands as arguments, and --format, --family, --keep-going, --timeout, "
+            + "--control, --wait and --addresses.")
+      }
+      switch option.kind {
+      case .advertise where command != .serve:
+        throw Refusal(message: "\(name) works only with serve")
+      case .controlPath where command != .serve && command != .control:
+        throw Refusal(message: "\(name) works only with serve and control")
+      case .wait where command != .control, .addresses where command != .control:
+        throw Refusal(message: "\(name) works only with control")
+      default: break
+      }
+    }
+  }
+
+  /// A host name or an IP address that clients can connect to.
+  private static func host(_ text: String, of option: String) throws(Refusal) -> String {
+    let host =
+      text.hasPrefix("[") && text.hasSuffix("]") ? String(text.dropFirst().dropLast()) : text
+    let isPlain = host.allSatisfy {
+      $0.isASCII && ($0.isLetter || $0.isNumber || "-_.:".contains($0))
+    }
+    let hasPort = host.count { $0 == ":" } == 1
+    guard isPlain, !hasPort, !["", "0.0.0.0", "::"].contains(host) else {
+      throw Refusal(
+        message: "\(option) needs a host that clients can connect to, not '\(text)'",
+        hint: "Give a port separately: \(option) localhost \(option) doc=37017")
+    }
+    return host
+  }
+
+  /// `sql=5433`
+  /// - Parameter otherNames: accepted besides families and auxiliary services.
+  private static func port(_ text: String, of option: String, otherNames: [String]) throws(Refusal)
+    -> Port
+  {
+    let parts = text.split(separator: "=", omittingEmptySubsequences: false)
+    guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
+      throw Refusal(message: "\(option) must be FAMILY=NUMBER, as in sql=5433, not '\(text)'")
+    }
+    let others = auxiliaryServices.map(\.name) + otherNames
+    if others.contains(String(parts[0])) { return Port(family: String(parts[0]), number: number) }
+    let name = families.canonicalName(of: String(parts[0]))
+    if let error = omittedFamilies.first(where: { $0.name == name })?.omissionError {
+      throw Refusal(message: error.message, hint: error.hint)
+    }
+    let known = services.map(\.family)
+    guard let family = name, known.contains(family) else {
+      throw Refusal(
+        message: "'\(parts[0])' is not a family with a port",
+        hint: "Available: " + (known + others).joined(separator: ", ") + ".")
+    }
+    return Port(family: family, number: number)
+  }
+}
