@@ -7,7 +7,7 @@ PREFIX ?= /usr/local
 SOURCES = Package.swift Plugins Sources Tests Benchmarks
 export SWIFT PREFIX DESTDIR
 
-.PHONY: run build test test-long bench conformance pictures format lint install uninstall package clean
+.PHONY: run build test test-long bench conformance pictures format lint install uninstall package dist clean
 
 run:
 	@LOUPE_FAMILIES='$(FAMILIES)' Scripts/run $(ARGUMENTS)
@@ -46,5 +46,8 @@ uninstall:
 package: build
 	@Scripts/package
 
+dist: build
+	@Scripts/dist
+
 clean:
-	@rm -rf .build Benchmarks/.build
+	@rm -rf .build dist Benchmarks/.build
