@@ -103,13 +103,14 @@ import Testing
       rule: "discovery reports the advertised address",
       script: #"""
         "$LOUPE" serve --advertise db.example --advertise search=19200 --port search=0 -- bash -c '
-          echo "$ES_URL"; "$LOUPE" control "\topology kv cluster" "kv@n2 ROLE" | grep -o db.example
+          echo "$ES_URL"; "$LOUPE" control "\topology search cluster" --addresses | grep -o :19202 | uniq
+           "$LOUPE" control "\topology kv cluster" "kv@n2 ROLE" | grep -o db.example
           ' 2>/dev/null
         ask_http() { exec 3<>"/dev/tcp/127.0.0.1/$1"; printf 'GET /_nodes/_all/http HTTP/1.0\r\n\r\n' >&3; cat <&3; }
         export -f ask_http
         "$LOUPE" serve --advertise localhost -- bash -c '
           ask_http "${ES_URL##*:}" | grep -c "publish_address\":\"${ES_URL#*//}"' 2>/dev/null
-        """#, output: "http://db.example:19200\ndb.example\n1\n"),
+        """#, output: "http://db.example:19200\n:19202\ndb.example\n1\n"),
     Case(
       rule: "a chosen control socket replaces only that of a killed server",
       script: #"""

@@ -27,7 +27,9 @@ class _SharedServer:
         is_loaded = setup is not None and setup == self._setup
         server.run(r"\baseline restore " + ("pytest-data" if is_loaded else "pytest-empty"))
         for name, value in server.variables.items():
-            monkeypatch.setenv(name, value)
+            # Such a port remains from an earlier test's cluster, on which no test may depend.
+            if not name.endswith("_PRIMARY_URL"):
+                monkeypatch.setenv(name, value)
         if setup is not None and not is_loaded:
             setup(server)
             # The first test must not see the setup's sessions either.

@@ -3,18 +3,16 @@ import Server
 
 /// The options of `serve` and `control`.
 extension Arguments {
-  /// The name for `--port` of the port that follows a cluster's primary.
+  /// The name for `--port` and `--advertise` of the port that follows a cluster's primary.
   static func primaryPortName(of service: Service) -> String { service.family + "-primary" }
 
   mutating func setServerOption(_ kind: Usage.Option.Kind, _ name: String, _ value: String)
     throws(Refusal)
   {
     switch kind {
-    case .port:
-      let primaries = services.filter { $0.primaryURL != nil }.map(Self.primaryPortName)
-      ports.append(try Self.port(value, of: name, otherNames: primaries))
+    case .port: ports.append(try Self.port(value, of: name))
     case .advertise where value.contains("="):
-      advertisedPorts.append(try Self.port(value, of: name, otherNames: []))
+      advertisedPorts.append(try Self.port(value, of: name))
       if advertisedPorts.last?.number == 0 {
         throw Refusal(message: "\(name) needs a port above 0")
       }
@@ -72,15 +70,15 @@ extension Arguments {
   }
 
   /// `sql=5433`
-  /// - Parameter otherNames: accepted besides families and auxiliary services.
-  private static func port(_ text: String, of option: String, otherNames: [String]) throws(Refusal)
+  private static func port(_ text: String, of option: String) throws(Refusal)
     -> Port
   {
     let parts = text.split(separator: "=", omittingEmptySubsequences: false)
     guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
       throw Refusal(message: "\(option) must be FAMILY=NUMBER, as in sql=5433, not '\(text)'")
     }
-    let others = auxiliaryServices.map(\.name) + otherNames
+    let others =
+      auxiliaryServices.map(\.name) + services.filter { $0.primaryURL != nil }.map(primaryPortName)
     if others.contains(String(parts[0])) { return Port(family: String(parts[0]), number: number) }
     let name = families.canonicalName(of: String(parts[0]))
     if let error = omittedFamilies.first(where: { $0.name == name })?.omissionError {

@@ -9,10 +9,11 @@ struct Advertisement {
   /// Whether clients of a family or an auxiliary service use other addresses than its sockets have.
   func applies(to name: String) -> Bool { host != nil || ports.contains { $0.family == name } }
 
-  /// The outside number of a port. A family's ports keep their distance from its first one.
-  func port(_ port: Int, of name: String, first: Int) -> Int {
-    guard let outside = ports.last(where: { $0.family == name })?.number else { return port }
-    let shifted = outside + port - first
-    return (1...65535).contains(shifted) ? shifted : port
+  /// The outside number of a port; nil if `--advertise` gives none.
+  /// - Parameter offset: the port's usual distance from the first one of that name.
+  func port(of name: String, offset: Int = 0) -> Int? {
+    ports.last { $0.family == name }.flatMap {
+      $0.number + offset <= 65535 ? $0.number + offset : nil
+    }
   }
 }

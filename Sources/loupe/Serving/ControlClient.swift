@@ -32,9 +32,14 @@ struct ControlClient {
     do throws(SocketRefusal) {
       socket = try connect(to: path, waits: options.waitsForServer)
     } catch {
+      let source = options.controlPath == nil ? name : "--control"
+      let hint =
+        options.waitsForServer && Signals.timeLimit.isSet
+        ? "No server became ready before --timeout. See the error output of `loupe serve`."
+        : "\(source) must name the socket of a `loupe serve` that is still running."
       errors.write(
         "loupe: cannot reach a server at \(path): \(SystemMessage.text(of: error.code))\n"
-          + "HINT:  \(name) must name the socket of a `loupe serve` that is still running.\n")
+          + "HINT:  \(hint)\n")
       return Signals.interrupt.isSet ? interruptedStatus : .cannotOpen
     }
     guard let response = ControlResponse(bytes: exchange(request, over: socket)) else {

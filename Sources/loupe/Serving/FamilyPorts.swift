@@ -87,7 +87,11 @@ final class FamilyPorts {
 
   /// The number by which clients know one of these ports.
   func advertised(_ port: Int) -> Int {
-    advertisement.port(port, of: service.family, first: ports[0])
+    if let node = ports.firstIndex(of: port) {
+      return advertisement.port(of: service.family, offset: node) ?? port
+    }
+    return advertisement.port(of: Arguments.primaryPortName(of: service))
+      ?? advertisement.port(of: service.family, offset: Self.primaryOffset) ?? port
   }
 
   /// The addresses that discovery reports for the first nodes.

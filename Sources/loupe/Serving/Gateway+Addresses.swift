@@ -36,7 +36,7 @@ extension Gateway {
   var variables: Service.Variables {
     var variables = familyPorts.flatMap { self.variables(of: $0) }
     for (auxiliary, port) in auxiliaryPorts {
-      let outside = advertisement.port(port, of: auxiliary.name, first: port)
+      let outside = advertisement.port(of: auxiliary.name) ?? port
       variables += auxiliary.service.variables(advertisedHost, outside)
     }
     if let controlSocket { variables.append((ControlSocket.variableName, controlSocket.path)) }

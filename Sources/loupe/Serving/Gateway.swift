@@ -194,10 +194,11 @@ final class Gateway {
 
   private func open(_ id: Int, at port: Int, address: String, serverAddress: String) {
     func advertised(_ name: String, _ outside: Int) -> String? {
-      advertisement.applies(to: name) ? Service.address(advertisedHost, outside) : nil
+      advertisement.applies(to: name) || outside != port
+        ? Service.address(advertisedHost, outside) : nil
     }
     if let auxiliary = auxiliaryPorts.first(where: { $0.port == port })?.auxiliary {
-      let outside = advertisement.port(port, of: auxiliary.name, first: port)
+      let outside = advertisement.port(of: auxiliary.name) ?? port
       return reception.open(
         id, auxiliary.service, address: address, serverAddress: serverAddress,
         advertisedAddress: advertised(auxiliary.name, outside))
