@@ -130,10 +130,14 @@ public final class EngineHost {
     try replay(from: first, upTo: end)
   }
 
+  // The engine, and with it the queue, can outlive the host.
+  deinit { queue.pausedStatements = { [] } }
+
   private func attachEngine() {
     interleaving = engine as? any InterleavingEngine
     resuming = engine as? any ResumingEngine
-    queue.pausedStatements = { [weak self] in self?.pausedSessions.map(\.pausedStatement) ?? [] }
+    // A weak reference would slow down every retain and release of this host.
+    queue.pausedStatements = { [unowned self] in pausedSessions.map(\.pausedStatement) }
     interleaving?.attach(queue)
   }
 
