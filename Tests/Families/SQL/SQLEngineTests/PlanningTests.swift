@@ -52,6 +52,13 @@ import Testing
     }
   }
 
+  @Test(arguments: ["-", "- ", "- - -", "+", "- -"])
+  func `a plan made for zero keeps the sign of later numbers`(sign: String) throws {
+    let (cached, fresh) = (try Harness(seed: 1), try Harness(seed: 1))
+    for _ in 0..<3 { _ = cached.run("SELECT \(sign)0") }
+    #expect(cached.run("SELECT \(sign)5") == fresh.run("SELECT \(sign)5"))
+  }
+
   @Test(arguments: seeds)
   func sharedPlansChangeNoAnswer(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)

@@ -15,7 +15,7 @@ final class LiteralSlots {
   private let literals: [StatementShape.Literal]
   /// Numbers of literals by where they end.
   private let numbers: [Int32: Int]
-  /// A literal was taken as two types: then no plan is right for all.
+  /// A literal was taken as two types, or its sign is unknown: then no plan is right for all.
   var isContradictory = false
 
   init(_ literals: [StatementShape.Literal]) {
@@ -46,6 +46,8 @@ final class LiteralSlots {
     switch (literal, source.kind) {
     case (.integer(let value), .integer), (.integer(let value), .bigInteger):
       guard value.magnitude == source.integer.magnitude else { return nil }
+      // The parser has folded the sign into the value, and 0 does not show whether it had one.
+      if value == 0, Int(span.start) != source.start { isContradictory = true }
       isNegated = value < 0
     case (.numeric(let digits), .numeric): isNegated = digits.hasPrefix("-")
     case (.string, .string): break
