@@ -20,6 +20,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
+import pyte
 import redis
 
 NOBODY = 65534
@@ -38,7 +39,12 @@ STATEMENTS = {
 class Program:
     def __init__(self, command: list[str], folder: str) -> None:
         self.command, self.folder = command, folder
-        environment = {"PATH": "/usr/sbin:/usr/bin:/bin", "HOME": folder, "TERM": "xterm-256color"}
+        environment = {
+            "PATH": "/usr/sbin:/usr/bin:/bin",
+            "HOME": folder,
+            "TERM": "xterm",
+            "LANG": "C.UTF-8",
+        }
         self.options: dict[str, Any] = {"cwd": "/", "env": environment}
         # chroot needs root, and changes the user itself.
         if os.getuid() == 0 and command[0] != "chroot":
@@ -62,18 +68,19 @@ class Program:
                 process.kill()
 
     def converse(self, arguments: list[str], *steps: tuple[str, str]) -> None:
-        """In a terminal, types each text and waits for its pattern."""
+        """In a terminal, types each text and waits until the screen shows its pattern."""
         master, terminal = pty.openpty()
         fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack("4H", 45, 160, 0, 0))
+        screen = pyte.Screen(160, 45)
+        stream = pyte.ByteStream(screen)
         with self.start(*arguments, stream=terminal):
             for typed, pattern in steps:
                 os.write(master, typed.encode())
-                received, text, deadline = b"", "", time.monotonic() + 60
-                while not re.search(pattern, text):
+                deadline = time.monotonic() + 60
+                while not re.search(pattern, text := "\n".join(screen.display)):
                     assert time.monotonic() < deadline, f"no {pattern!r} in:\n{text}"
                     if select.select([master], [], [], 1)[0]:
-                        received += os.read(master, 65536)
-                    text = re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", received.decode(errors="replace"))
+                        stream.feed(os.read(master, 65536))
         os.close(master)
         os.close(terminal)
 
@@ -89,8 +96,9 @@ def check_terminal(program: Program) -> None:
     program.converse(
         ["--panes", "--no-history"],
         ("", "keyspace"),
-        ("\\learn first-steps\r", "First steps"),
-        ("\r", "greeting"),
+        ("\\learn first-steps\r", "Enter continues"),
+        ("\r", "Enter runs 2 statements"),
+        ("\r", "keyspace .* 1 key"),
     )
 
 

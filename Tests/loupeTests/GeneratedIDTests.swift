@@ -14,4 +14,19 @@ struct GeneratedIDTests {
     let ids = output.matches(of: /[0-9a-f]{8}-[-0-9a-f]{27}|amq\.gen-[-\w]{22}/).map(\.output)
     #expect(Set(ids).count == 5, "\(output)")
   }
+
+  @Test func `a replay draws the same numbers after it has restored a session's settings`() throws {
+    // The long statement makes the undo journal take an image.
+    let script = """
+      :param n => 3
+      UNWIND range(1, 3) AS n CREATE (:Old {text: '\(String(repeating: "x", count: 1 << 20))'});
+      CREATE (d:Draw {id: randomUUID()}) RETURN d.id;
+      CREATE ();
+      \\undo
+      MATCH (d:Draw) RETURN d.id;
+      """
+    let output = try ScratchHome(["s.cypher": script]).run(["run", "s.cypher"]).output
+    let ids = output.matches(of: /[0-9a-f]{8}-[-0-9a-f]{27}/).map(\.output)
+    #expect(ids.count == 2 && ids[0] == ids[1], "\(output)")
+  }
 }

@@ -39,6 +39,10 @@ extension EngineHost {
       session.close()
     }
     for recipe in segment.sessions { try restore(recipe) }
+    // A preamble may draw random numbers, which the original did not do after its image.
+    let hasRun =
+      !segment.enginePreamble.isEmpty || segment.sessions.contains { !$0.preamble.isEmpty }
+    if hasRun, !segment.opensSessionsAfterSeed { engine.reseed(segment.seed) }
   }
 
   func restore(_ recipe: UndoHistory.SessionRecipe) throws(EngineError) {

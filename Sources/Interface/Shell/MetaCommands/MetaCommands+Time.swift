@@ -72,8 +72,8 @@ extension MetaCommand {
       summary: "remember the data of all families, or return to it, as before each test",
       details: [
         "`restore` discards every change since `save`, with all sessions, forks, clusters, faults "
-          + "and the undo history. It reverts \\clock and disconnects all clients. A baseline can be "
-          + "restored any number of times, but its TTLs run out as real time passes.",
+          + "and the undo history. It reverts \\clock and disconnects all clients. A baseline can "
+          + "be restored any number of times, but its TTLs run out as real time passes.",
         "A baseline holds committed data, and needs a workbench in memory without clusters.",
       ],
       examples: [

@@ -207,7 +207,7 @@ final class MergeJob {
       return
     }
     if retention.rule == .cell {
-      if let tombstone = Self.tombstone(ofExpired: bytes) {
+      if let tombstone = tombstone(ofExpired: bytes, candidate) {
         progress.expiredCount += 1
         // The buffer may move, but nothing points into it any more.
         let start = valueBuffer.count
@@ -222,11 +222,15 @@ final class MergeJob {
     try add(trailer, value, candidate.count, makeFile)
   }
 
-  /// What is left of a cell that has expired; nil for a tombstone.
-  private static func tombstone(ofExpired cell: UnsafeRawBufferPointer) -> [UInt8]? {
-    guard let header = StoredCell.Header(cell), case .expiring(let end, _) = header.kind else {
-      return nil
-    }
+  /// What is left of a cell that has expired; nil for a tombstone. It is also nil while a version
+  /// outside the merge may have the same timestamp, because a tombstone would win a tie that the
+  /// expired cell loses.
+  private func tombstone(
+    ofExpired cell: UnsafeRawBufferPointer, _ candidate: RetentionRule.Candidate
+  ) -> [UInt8]? {
+    guard let header = StoredCell.Header(cell), case .expiring(let end, _) = header.kind,
+      !older.mayHold(keyBuffer.bytes, sequence: candidate.sequence, timestamp: header.timestamp)
+    else { return nil }
     return StoredCell.bytes(
       .tombstone(deletedAtMilliseconds: end), timestamp: header.timestamp, flags: header.flags)
   }

@@ -21,6 +21,8 @@ extension UndoHistory {
     var cause: Cause?
     /// False if replaying it may not give the next segment's image, which must then be kept.
     var isReplayable = true
+    /// Its sessions were restored after the engine had its seed, not before.
+    var opensSessionsAfterSeed = false
     public var bytes: [UInt8] = []
     /// Where each event starts in `bytes`.
     public var offsets: [UInt32] = []

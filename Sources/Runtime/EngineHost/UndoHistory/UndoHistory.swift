@@ -276,7 +276,9 @@ public struct UndoHistory {
 
   /// Sets the sessions that the newest segment starts with. It must have no events yet.
   mutating func setInitialSessions(_ sessions: [SessionRecipe]) {
-    if !segments.isEmpty { segments[segments.count - 1].sessions = sessions }
+    guard !segments.isEmpty else { return }
+    segments[segments.count - 1].sessions = sessions
+    segments[segments.count - 1].opensSessionsAfterSeed = true
   }
 
   /// Forgets everything; nothing is recorded until the next segment begins.

@@ -182,6 +182,20 @@ import Testing
     return "\(query): row \(index) is \(one ?? []), and in the scan \(other ?? [])"
   }
 
+  @Test func `a flush does not change the winner of a timestamp tie`() throws {
+    let harness = try Harness()
+    try harness.reset()
+    try harness.execute("CREATE TABLE t (p int PRIMARY KEY, v int)")
+    for line in [
+      "INSERT INTO t (p, v) VALUES (1, 1) USING TIMESTAMP 23 AND TTL 4", "flush",
+      "INSERT INTO t (p, v) VALUES (1, 2) USING TIMESTAMP 23 AND TTL 1", "advance 1000",
+    ] { _ = harness.run(line) }
+    for line in ["flush", "compact"] {
+      _ = harness.run(line)
+      #expect(try harness.rows("SELECT v FROM t") == [["1"]], "after \(line)")
+    }
+  }
+
   @Test(arguments: Access.allCases)
   func `indexes and views agree with a scan of their table`(access: Access) {
     forAll(seeds: 1) { random in
@@ -190,12 +204,7 @@ import Testing
       try harness.execute(
         "CREATE TABLE t (p int, q int, c int, s int static, v int, w int, l list<int>, e set<int>,"
           + " m map<int, int>, PRIMARY KEY ((p, q), c)) WITH CLUSTERING ORDER BY"
-          + " (c \(random.chance(1, in: 2) ? "ASC" : "DESC"))"
-          // As in Cassandra, compaction turns an expired cell into a tombstone, which then wins a
-          // tie that the cell lost. A view misses that, except in a major compaction.
-          + (access == .views
-            ? " AND compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': 32}"
-            : ""))
+          + " (c \(random.chance(1, in: 2) ? "ASC" : "DESC"))")
       let isAttached = access == .storageAttachedIndexes
       let definitions =
         access == .views
