@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// What went wrong below an engine. Engines wrap it with what they were doing.
+/// An error in the storage layer. Engines wrap it with the context of their operation.
 public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {
-  /// A file does not hold what was written to it, and not because a power cut tore its end.
+  /// A file is corrupt in a way that a torn write at its end cannot explain.
   case damaged(file: String, offset: Int, reason: String)
-  /// A file is whole, and of a format that a later release brought.
+  /// A file is intact, but uses a format from a newer release.
   case later(file: String, format: Int)
   case device(DiskError)
-  /// The user has cancelled the statement that this was done for.
+  /// The user canceled the statement that needed this operation.
   case interrupted
 
   public var description: String {
@@ -21,7 +21,7 @@ public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// As the error of an engine.
+  /// The equivalent ``EngineError``.
   public var engineError: EngineError {
     switch self {
     case .damaged: EngineError("damaged", .corruption, description)

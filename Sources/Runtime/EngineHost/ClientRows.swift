@@ -4,10 +4,11 @@ import EngineAPI
 /// client, to free the engine for others.
 package final class ClientRows: RowSource {
   package let owner: HostedSession
-  /// Whether the server is computing it ahead.
+  /// Whether the server is computing rows ahead of the client.
   package var isReadingAhead = false
   private let rows: any RowSource
-  /// The last one is the end of the result or an error, once ``hasEnded`` is set.
+  /// The batches computed ahead. Once ``hasEnded`` is set, the last entry is the end marker or an
+  /// error.
   private var batches: [Result<RowBatch?, EngineError>] = []
   private var nextIndex = 0
   private var hasEnded = false

@@ -2,12 +2,12 @@ import EngineAPI
 
 /// Provides one disk per family, opened on first use.
 public struct DiskProvider {
-  /// Further directories of a data folder, by their paths in it. They have no locks of their own.
+  /// Access to subdirectories of a data folder, by relative path. They have no locks of their own.
   public struct Subfolders {
-    /// Opens one as a disk, and creates it if it is missing.
+    /// Opens a subdirectory as a disk, creating it if necessary.
     public var open: (_ path: String) throws(DiskError) -> any Disk
     public var contains: (_ path: String) -> Bool
-    /// Deletes one with its files, if it exists.
+    /// Deletes a subdirectory and its files, if it exists.
     public var remove: (_ path: String) throws(DiskError) -> Void
 
     public init(
@@ -19,11 +19,12 @@ public struct DiskProvider {
     }
   }
 
-  /// Opens the disk of a family. Throws `.locked` where another process has it.
+  /// Opens a family's disk. Throws `.locked` if another process has it open.
   public var open: (_ family: String) throws(DiskError) -> any Disk
-  /// The disks are in memory: images cost next to nothing, and nothing need be saved at the end.
+  /// Whether the disks are in memory, in which case images are cheap and nothing needs saving on
+  /// exit.
   public var isInMemory: Bool
-  /// Where clusters are saved; nil if they are not.
+  /// The subdirectories in which clusters are saved; nil if clusters are not persisted.
   public var subfolders: Subfolders?
 
   public init(
@@ -35,7 +36,7 @@ public struct DiskProvider {
     self.open = open
   }
 
-  /// Everything in memory, and gone at the end.
+  /// A provider of in-memory disks, whose data is lost on exit.
   public static var memory: DiskProvider {
     DiskProvider(isInMemory: true) { (_) throws(DiskError) in MemoryDisk() }
   }

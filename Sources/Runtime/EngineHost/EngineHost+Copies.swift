@@ -2,17 +2,19 @@ import EngineAPI
 
 /// Copies of an engine's committed data, whose cost does not depend on earlier statements.
 extension EngineHost {
-  /// The state of an engine at one moment. Any number of hosts can start from it.
+  /// A point-in-time copy of an engine's state. Any number of hosts can start from it.
   package struct Image {
     fileprivate let journal: UndoHistory
     fileprivate let seed: UInt64
   }
 
+  /// Captures the engine's committed state.
   /// - Returns: nil for a cluster, whose state only a replay can restore.
   package func image() throws(EngineError) -> Image? {
     guard let enginePreamble = engine.preamble else { return nil }
     try settle()
-    // An engine's preamble can refer to its sessions. A transaction is lost as in a crash.
+    // An engine's restore statements can refer to its sessions. Open transactions are lost, as in a
+    // crash.
     let sessions = hostedSessions.map { hosted in
       guard !hosted.isWaiting, let preamble = hosted.session.preamble else {
         return UndoHistory.SessionRecipe(name: hosted.name, preamble: [])
@@ -39,6 +41,6 @@ extension EngineHost {
     if let reason = recipe.journalRefusal { journal.giveUp(reason) }
   }
 
-  /// Closes the sessions that came along in a copy, which would otherwise keep their locks.
+  /// Closes the sessions inherited by a copy, which would otherwise keep their locks.
   package func closeSessions() { for hosted in hostedSessions.reversed() { close(hosted) } }
 }

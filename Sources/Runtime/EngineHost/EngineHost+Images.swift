@@ -12,13 +12,14 @@ extension EngineHost {
     }
   }
 
-  /// Runs many statements that are one step. Where they are too much to be done again when somebody
-  /// goes back, the journal keeps an image of what came of them in their place.
+  /// Runs many statements as a single undo step. If they would be too expensive to replay, the
+  /// journal stores an image of the resulting state instead.
   ///
-  /// While a transaction is open there can be no image: then all is recorded as ever.
+  /// No image can be taken while a transaction is open, so the statements are then journaled
+  /// normally.
   /// - Parameters:
-  ///   - name: of the step.
-  ///   - sizeBytes: of the statements, about.
+  ///   - name: the step's display name.
+  ///   - sizeBytes: the approximate total size of the statements.
   public func runStep<Result>(
     named name: String, sizeBytes: Int, _ work: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
@@ -40,9 +41,9 @@ extension EngineHost {
     }
   }
 
-  /// Takes an image if nothing stands in the way; if something does for long, the past is
-  /// forgotten.
-  /// - Parameter cause: what was done without being recorded, so that only an image tells of it.
+  /// Takes a disk image if possible. If that stays impossible for too long, the undo history is
+  /// discarded.
+  /// - Parameter cause: an unjournaled operation whose effects only this image captures.
   public func takeImage(after cause: UndoHistory.Cause? = nil) {
     guard recipe.journalRefusal == nil, journal.isRecording || awaitsJournalRestart,
       !journal.isPaused
@@ -60,7 +61,7 @@ extension EngineHost {
     }
     (isImageDue, awaitsJournalRestart) = (false, false)
     if !recipe.hasCheapImages, cause == nil, isImageTooDear { return }
-    // Short statements take memory without saying so; an image stands for many of them.
+    // Short statements do not report their allocations, so check the memory gauge once per image.
     _ = recipe.budget.poll(taking: StatementBudget.readingIntervalBytes)
     let seed = takeSeed()
     do throws(EngineError) {
@@ -99,7 +100,8 @@ extension EngineHost {
       || sizeBytes > min(journal.imageSizeBytes, UndoHistory.sizeBytesMax / 2)
   }
 
-  /// A copy of a real folder is worth its cost only after as many bytes of statements.
+  /// Whether fewer statement bytes have been journaled than a copy of the on-disk folder would
+  /// take.
   private var isImageTooDear: Bool {
     guard let last = journal.segments.last, last.isReplayable else { return false }
     return last.bytes.count < max(UndoHistory.sizeBytesPerImage, journal.imageSizeBytes)

@@ -1,16 +1,18 @@
 import EngineAPI
 
 extension EngineHost {
-  /// A session that can't be taken along: it waits, or it has an open transaction.
+  /// The first session that cannot be moved to another host, because it is blocked or in a
+  /// transaction.
   public var unsettledSession: HostedSession? {
     hostedSessions.first { $0.isWaiting || $0.session.preamble == nil }
   }
 
-  /// A host that goes on from here over another disk, with all data, settings and sessions. This
-  /// one stays as it is.
+  /// Returns a new host that continues on another disk with all of this host's data, settings and
+  /// sessions. This host is unchanged.
   ///
-  /// Needs no ``unsettledSession``, and no journal: the new one begins here.
-  /// - Parameter reseeds: false for the start of a cluster, whose nodes get seeds of their own.
+  /// Requires that there be no ``unmovableSession``. No journal is needed; the new host starts its
+  /// own.
+  /// - Parameter reseeds: false when starting a cluster, whose nodes get their own seeds.
   public func moved(to disk: any Disk, as recipe: Recipe, reseeds: Bool = true) throws(EngineError)
     -> EngineHost
   {
@@ -31,9 +33,9 @@ extension EngineHost {
     return moved
   }
 
-  /// A host that starts from a copy of this one's files, with the same sessions. Unlike
-  /// ``moved(to:as:)``, it works for an engine whose state no preamble describes, and drops that
-  /// state. This host stays as it is.
+  /// Returns a host that starts from a copy of this one's files, with the same sessions. Unlike
+  /// ``moved(to:as:)``, it works for an engine with state that restore statements cannot describe,
+  /// and drops that state. This host is unchanged.
   public func restarted(on disk: any Disk, as recipe: Recipe) throws(EngineError) -> EngineHost {
     try settle()
     do throws(DiskError) { try disk.restore(try self.disk.image()) } catch { throw .device(error) }

@@ -7,7 +7,7 @@ extension EngineHost {
     try restorePreambles(journal.segments[first])
     for segment in first...end.segment {
       if segment > first {
-        // The image that has been given up was taken with new generators.
+        // This segment's image was discarded, but the engine was reseeded when it was taken.
         clock.nowMilliseconds = journal.segments[segment].nowMilliseconds
         engine.reseed(journal.segments[segment].seed)
       }
@@ -39,7 +39,8 @@ extension EngineHost {
       session.close()
     }
     for recipe in segment.sessions { try restore(recipe) }
-    // A preamble may draw random numbers, which the original did not do after its image.
+    // Restore statements may draw random numbers that the original run did not draw after its
+    // image.
     let hasRun =
       !segment.enginePreamble.isEmpty || segment.sessions.contains { !$0.preamble.isEmpty }
     if hasRun, !segment.opensSessionsAfterSeed { engine.reseed(segment.seed) }
@@ -55,7 +56,7 @@ extension EngineHost {
     _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?
   ) throws(EngineError) {
     let name = journal.sessionNames[event.session] ?? HostedSession.mainName
-    // Housekeeping lets time act first, as a statement does.
+    // Like a statement, a maintenance task runs the engine's timers first.
     if event.isStep, event.kind != .open, event.payload == .none { try? engine.advance() }
     switch event.kind {
     case .statement, .words:
@@ -128,7 +129,7 @@ extension EngineHost {
 }
 
 extension Parameters {
-  /// As the journal keeps them, nil for none.
+  /// The parameters in their journal representation; nil if there are none.
   var json: JSON? {
     switch self {
     case .none: nil
@@ -141,7 +142,7 @@ extension Parameters {
     self.init(json: try? JSON(parsing: text))
   }
 
-  /// An array or an object; anything else is none.
+  /// Converts an array to positional and an object to named parameters. Anything else gives `none`.
   init(json: JSON?) {
     switch json {
     case .array(let values): self = .positional(values)

@@ -52,7 +52,7 @@ extension EngineHost {
     )
   }
 
-  /// The oldest session whose blocked statement can continue and has not been taken up yet.
+  /// The oldest session whose blocked statement can continue but has not been resumed yet.
   package func nextUnblocked(where isWanted: (HostedSession) -> Bool) -> HostedSession? {
     guard queue.resumesWaits, let resuming else { return nil }
     for session in resuming.unblockedSessions {
@@ -151,7 +151,8 @@ extension EngineHost {
     return outcome
   }
 
-  /// After a statement: whether it waits, whether it changed anything, whether an image is due.
+  /// Post-statement bookkeeping: records whether it blocked or changed data, and takes an image if
+  /// one is due.
   private func finish(_ conversation: HostedSession, _ changes: Int?, _ outcome: Outcome) {
     if case .blocked = outcome {
       conversation.waitCount += 1
@@ -194,7 +195,8 @@ extension EngineHost {
     }
   }
 
-  /// The engine's change count, without what others did while the session was paused.
+  /// The engine's change count, excluding changes that other sessions made while this one was
+  /// paused.
   private func ownChangeCount(of conversation: HostedSession) -> Int? {
     engine.changeCount.map { $0 - conversation.othersChangeCount }
   }

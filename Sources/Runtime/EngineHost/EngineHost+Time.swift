@@ -1,13 +1,13 @@
 import EngineAPI
 
 extension EngineHost {
-  /// The moment at which going back began.
+  /// The workbench's state at the start of an undo operation.
   package struct Departure {
-    /// Counts across hosts: futures that were left together have the same number.
+    /// Identifies the undo operation across hosts, so that their redo entries can be matched.
     package var number: UInt64
-    /// The newest step number at that moment.
+    /// The newest step number when the undo began.
     package var lastStep: UInt64
-    /// ``WorkbenchClock/movedMilliseconds`` at that moment.
+    /// The value of ``WorkbenchClock/movedMilliseconds`` when the undo began.
     package var clockMilliseconds: Int64
 
     package init(number: UInt64, steps: StepNumbers, clock: WorkbenchClock) {
@@ -15,23 +15,23 @@ extension EngineHost {
     }
   }
 
-  /// A future that was left by going back.
+  /// Undone history that can be reapplied by a redo.
   public struct Undone {
-    /// As it was before.
+    /// The complete journal from before the undo.
     package var journal: UndoHistory
     package var departure: Departure
     /// The first step of `journal` that is not applied.
     package var nextStep: UInt64
 
-    /// Counts across hosts: futures that were left together have the same number.
+    /// Identifies the undo operation. Entries that were undone together on different hosts share
+    /// it.
     public var number: UInt64 { departure.number }
   }
 
   private static let undoneCountMax = 32
 
-  /// Goes back to a position of the journal. What came after can be taken up again until something
-  /// else changes.
-  /// - Parameter number: of the journey, see ``Undone/number``.
+  /// Rewinds to a journal position. The undone events can be redone until the next change.
+  /// - Parameter number: identifies the undo operation; see ``RedoEntry/number``.
   public func rewind(to position: UndoHistory.Position, number: UInt64 = 0) throws(EngineError) {
     try rewind(to: position, Departure(number: number, steps: recipe.steps, clock: recipe.clock))
   }
@@ -46,7 +46,8 @@ extension EngineHost {
     if undone.count > Self.undoneCountMax { undone.removeFirst() }
   }
 
-  /// Goes back before a step. Repeated calls with the same departure extend one future.
+  /// Undoes `step` and all later steps. Repeated calls for the same undo operation extend one redo
+  /// entry.
   package func goBack(before step: UInt64, _ departure: Departure) throws(EngineError) {
     guard undone.last?.number == departure.number else {
       try rewind(to: journal.position(undoing: step), departure)
@@ -57,14 +58,14 @@ extension EngineHost {
     undone[undone.count - 1].nextStep = step
   }
 
-  /// Goes back before a step, and keeps no future.
+  /// Undoes `step` and all later steps, without creating a redo entry.
   package func dropSteps(from step: UInt64) throws(EngineError) {
     let position = journal.position(undoing: step)
     try travel(to: position, of: journal)
     journal.cut(at: position)
   }
 
-  /// Applies the future that was left last, up to but not including a step.
+  /// Reapplies the most recent redo entry, up to but not including `step`.
   package func goForward(before step: UInt64) throws(EngineError) {
     guard let future = undone.last?.journal, future.stepNumber(from: step) != nil else {
       return try redo()
@@ -88,7 +89,7 @@ extension EngineHost {
     return try execute(statement, in: conversation)
   }
 
-  /// Takes up the future that was left last.
+  /// Reapplies the most recent redo entry in full.
   public func redo() throws(EngineError) {
     guard let future = undone.last else { return }
     try travel(to: future.journal.end, of: future.journal)
@@ -100,7 +101,7 @@ extension EngineHost {
   private func travel(to position: UndoHistory.Position, of journal: UndoHistory)
     throws(EngineError)
   {
-    // What views and flows record from here on must not count as part of an undone step.
+    // Anything that views and flows record from now on must not count as part of an undone step.
     _ = recipe.steps.next()
     let memory = MemoryDisk()
     guard !recipe.hasCheapImages else {
@@ -117,7 +118,7 @@ extension EngineHost {
     become(past, disk)
   }
 
-  /// Empties the family: nothing on disk, no sessions.
+  /// Resets the engine to an empty disk with no sessions.
   public func reset() throws(EngineError) {
     guard !recipe.hasCheapImages else {
       return try reopen(cause: "\\reset", seed: recipe.seed) { (disk) throws(DiskError) in
@@ -130,12 +131,12 @@ extension EngineHost {
     beginHistory(after: "\\reset", seed: recipe.seed)
   }
 
-  /// Loses power and recovers; all connections are gone.
+  /// Simulates a power failure and runs recovery. All sessions are lost.
   public func crash() throws(EngineError) {
     try reopen(cause: "\\crash", seed: takeSeed()) { (disk) throws(DiskError) in try disk.crash() }
   }
 
-  /// Stops cleanly and starts again; all connections are gone.
+  /// Shuts the engine down cleanly and reopens it. All sessions are closed.
   public func restart() throws(EngineError) {
     for conversation in hostedSessions.reversed() { conversation.session.close() }
     forgetSessions()
@@ -147,7 +148,7 @@ extension EngineHost {
     throws(EngineError)
   {
     recipe.clock.set(clock)
-    // A disk that refuses has changed nothing: then everything goes on as it is.
+    // A failed disk operation changes nothing, so the current engine keeps running.
     do throws(DiskError) { try change(disk) } catch { throw .device(error) }
     forgetSessions()
     undone.removeAll()

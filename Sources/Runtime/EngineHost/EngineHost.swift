@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// One running engine with its disk, its clock, its sessions and its journal.
+/// Owns one running engine and its disk, clock, sessions and undo journal.
 ///
-/// Whatever acts on an engine passes here, so that the journal knows of it: a statement is recorded
-/// when it ends, with the clock's reading at its start.
+/// Every operation on the engine goes through its host, so that it is journaled. A statement is
+/// recorded when it ends, with the clock reading from its start.
 public final class EngineHost {
   /// The configuration of a host, shared by a family's forks.
   public struct Recipe {
@@ -12,15 +12,16 @@ public final class EngineHost {
     /// The resource limits for each statement.
     public var budget: StatementBudget
     public var seed: UInt64
-    /// Numbers steps; shared by all hosts that are undone together.
+    /// Assigns step numbers. Shared by all hosts that are undone together.
     public var steps: StepNumbers
-    /// Taking an image costs next to nothing.
+    /// Whether taking a disk image is nearly free.
     public var hasCheapImages: Bool
-    /// Why no journal is kept, nil if one is.
+    /// The reason that journaling is disabled; nil if it is enabled.
     public var journalRefusal: String?
-    /// See ``Environment/callDepthMax``.
+    /// The call depth limit; see ``Environment/callDepthMax``.
     public var callDepthMax: Int
-    /// See ``ResumingEngine``. It cannot change, because a replay must do the same.
+    /// Whether the host resumes unblocked statements (``ResumingEngine``). It must not change,
+    /// because a replay has to behave the same way.
     public var resumesWaits = false
 
     public init(
@@ -48,11 +49,12 @@ public final class EngineHost {
       attachEngine()
     }
   }
-  /// ``engine``, if it adopts the protocol. A cast is too slow for each statement.
+  /// ``engine`` as an ``InterleavingEngine``, if it is one. Cached because casting for each
+  /// statement is too slow.
   private(set) var interleaving: (any InterleavingEngine)?
   private(set) var resuming: (any ResumingEngine)?
   package let queue: StatementQueue
-  /// The last ``QueuedWork/number``.
+  /// The most recently assigned ``QueuedWork/number``.
   var arrivalCount = 0
   /// A client's result whose rows are still being computed.
   package weak var openResult: ClientRows?
@@ -60,7 +62,7 @@ public final class EngineHost {
   package private(set) var engineNumber: Int
   public private(set) var hostedSessions: [HostedSession] = []
   public internal(set) var journal: UndoHistory
-  /// Futures that were left, the last one at the end; empty again after the next change.
+  /// The redo stack, with the most recent undo last. The next change clears it.
   public internal(set) var undone: [Undone] = []
   private var byName: [String: HostedSession] = [:]
   /// The number of seeds taken for images and restarts.
@@ -69,9 +71,9 @@ public final class EngineHost {
   var memoryStopCount = 0
   /// The sessions whose statement is paused, oldest first.
   var pausedSessions: [HostedSession] = []
-  /// Whether a statement has changed data since ``settle()``.
+  /// Whether a statement has changed data since the last ``flushBuffers()``.
   package internal(set) var hasUnsettledChanges = false
-  /// How often ``settle()`` has failed.
+  /// The number of times that ``flushBuffers()`` has failed.
   package private(set) var failedSettleCount = 0
   /// The journal has been discarded, and restarts with the next image.
   var awaitsJournalRestart = false
@@ -81,8 +83,8 @@ public final class EngineHost {
 
   public var family: Family { recipe.family }
 
-  /// A seed that this data has not had yet. With an earlier one, the engine would generate UUIDs
-  /// that it has already stored.
+  /// Returns a seed that has never been used with this data. Reusing a seed would generate UUIDs
+  /// that the engine has already stored.
   func takeSeed() -> UInt64 {
     seedCount += 1
     return StableHash.hash(seedCount, seed: recipe.seed)
@@ -93,7 +95,8 @@ public final class EngineHost {
     try self.init(recipe, disk: disk, open: recipe.family.open)
   }
 
-  /// - Parameter open: supplies the first engine, in place of the family.
+  /// Creates a host around a custom engine.
+  /// - Parameter open: creates the initial engine, instead of the family's factory.
   init(_ recipe: Recipe, disk: any Disk, open: (Environment) throws(EngineError) -> any Engine)
     throws(EngineError)
   {
@@ -184,13 +187,13 @@ public final class EngineHost {
     }
   }
 
-  // Sessions.
+  // Session management.
 
-  /// The open session of a name, nil if there is none.
+  /// The open session with this name, or nil if there is none.
   public func existingSession(named name: String) -> HostedSession? { byName[name] }
 
-  /// The session of a name, opened if need be.
-  /// - Throws: what the engine says if it lets no such session in.
+  /// Returns the session with this name, opening it if necessary.
+  /// - Throws: the engine's error if it rejects the session.
   public func hostedSession(named name: String) throws(EngineError) -> HostedSession {
     if let open = byName[name] { return open }
     let number = journal.number(ofSession: name)
@@ -232,7 +235,7 @@ public final class EngineHost {
     hostedSessions.removeAll { $0 === conversation }
   }
 
-  /// Lets go of all sessions, without a word to the engine: it is gone, or soon will be.
+  /// Drops all sessions without notifying the engine, which is gone or about to be replaced.
   public func forgetSessions() {
     for conversation in hostedSessions { conversation.isOpen = false }
     hostedSessions.removeAll()
@@ -241,7 +244,7 @@ public final class EngineHost {
 
   // Other events.
 
-  /// Whose doing the next event is.
+  /// The session, step number and clock to record with the next journal event.
   func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
     UndoHistory.Origin(
       session: session, step: isStep ? recipe.steps.next() : recipe.steps.last, clock: clock)
@@ -257,12 +260,12 @@ public final class EngineHost {
       case .compact(let oneStep): oneStep ? .compactStep : .compact
       }
     journal.record(kind, isStep: true, by: origin(0, isStep: true))
-    // Data stays as it is: `\undo` steps over this.
+    // Maintenance changes no data, so `\undo` skips it.
     journal.markLastIdle()
     return try engine.perform(task)
   }
 
-  /// Lets time act up to the clock's present reading.
+  /// Runs the engine's timers up to the current time.
   public func advance() throws(EngineError) {
     recipe.clock.set(clock)
     journal.record(.advance, isStep: false, by: origin(0, isStep: false))
@@ -302,7 +305,7 @@ public final class EngineHost {
     conversation.waitCount = 0
   }
 
-  // The end.
+  // Shuts the engine down cleanly.
 
   public func closeEngine() throws(EngineError) { try engine.close() }
 }

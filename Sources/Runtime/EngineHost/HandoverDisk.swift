@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// A disk that an engine starts on and leaves behind while it runs: time travel replays statements
-/// in memory, and puts what came of it into the real folder in one step.
+/// A disk whose backing store can be swapped while the engine runs. Time travel replays statements
+/// in memory, then installs the result in the real folder atomically.
 ///
 ///     engine ─► HandoverDisk ─► memory          while statements are replayed
-///                            ╲► real folder     from ``handOver(to:)`` on
+///                            ╲► real folder     after ``handOver(to:)``
 ///
-/// Files that are open then are opened again under their present names.
+/// Files that are open during the handover are reopened under their current names.
 final class HandoverDisk: Disk {
   private var disk: any Disk
   /// The references are weak, so that only files that are still in use are opened again.
@@ -18,7 +18,7 @@ final class HandoverDisk: Disk {
 
   init(_ disk: any Disk) { self.disk = disk }
 
-  /// Goes on with another disk, which holds the same files.
+  /// Switches to another disk, which must hold the same files.
   func handOver(to other: any Disk) throws(DiskError) {
     for file in files { try file.reopen(on: other) }
     disk = other

@@ -47,7 +47,7 @@ extension EngineHost {
     .compactMap(hosted)
   }
 
-  /// Waits that ended; messages stay.
+  /// Removes and returns the results of blocked statements, leaving pushed messages queued.
   public func takeFinishedWaits() -> [HostEvent] {
     continueShellStatements()
     return takeEngineFinishedWaits()

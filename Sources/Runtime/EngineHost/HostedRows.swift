@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// Rows that a statement makes while they are read. If it is interrupted on the way, the journal
-/// hears of it as of any other statement.
+/// Wraps a streaming result so that an interrupt during reading is journaled like any other.
 final class HostedRows: RowSource {
   private let rows: any RowSource
   private let host: EngineHost

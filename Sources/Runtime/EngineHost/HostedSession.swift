@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A session that a host holds open, under its name.
+/// A named session that an ``EngineHost`` has opened.
 public final class HostedSession {
   /// The name of the default session.
   public static let mainName = "main"
@@ -22,7 +22,8 @@ public final class HostedSession {
   package var arrivalNumber: Int?
   /// How long the statement that is about to start has been queued.
   package var queuedMilliseconds: Int64 = 0
-  /// Holds the place of its paused statement in the queue, after others have made it stand still.
+  /// The queue entry that reserves its paused statement's turn while other statements prevent it
+  /// from resuming.
   package var resumeEntry: QueuedWork?
   /// Whether its unblocked statement is queued or running.
   package var isContinuing = false
@@ -30,11 +31,11 @@ public final class HostedSession {
   package internal(set) var hasChangedData = false
   /// Whether its last statement was paused, or started while another one was.
   var isOverlapping = false
-  /// What others have added to the engine's change count while its statements were paused.
+  /// The number of changes that other sessions made while this one's statements were paused.
   var othersChangeCount = 0
-  /// Its number in the host's journal.
+  /// The number that identifies this session in the host's journal.
   let journalNumber: Int
-  /// Stops the statement that this session runs, and none of another. Any thread may hold it.
+  /// Interrupts only this session's running statement. It can be used from any thread.
   public let interrupt: InterruptFlag.Holder
   /// Receives the session's asynchronous events; nil if they are polled from the host.
   public var listener: ((HostEvent) -> Void)?
@@ -58,7 +59,7 @@ public final class HostedSession {
       interrupt: { self.isStopRequested = true })
   }
 
-  /// How it is addressed: `kv`, `kv/B`, `kv@n2`.
+  /// The name by which users address the session: `kv`, `kv/B`, `kv@n2`.
   public var label: String { host.family.name + Self.suffix(of: name) }
 
   /// A session's suffix after the family name: empty for the main session, `/B`, or `@n2` for a

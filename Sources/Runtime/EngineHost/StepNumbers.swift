@@ -22,7 +22,7 @@ public final class StepNumbers {
     return engineCount
   }
 
-  /// Everything until the matching ``release()`` is one step, of this name.
+  /// Groups everything until the matching ``release()`` into one new step with this name.
   public func hold(as name: String) {
     if holdCount == 0 {
       last += 1
@@ -31,7 +31,7 @@ public final class StepNumbers {
     holdCount += 1
   }
 
-  /// Everything until the matching ``release()`` belongs to the last step: it follows from it.
+  /// Adds everything until the matching ``release()`` to the last step, as a consequence of it.
   public func holdLast() { holdCount += 1 }
 
   public func release() { holdCount -= 1 }

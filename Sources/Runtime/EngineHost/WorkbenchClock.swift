@@ -8,18 +8,18 @@ public final class WorkbenchClock {
 
   private let source: any TimeSource
   private let virtual: VirtualClock?
-  /// How far `\clock +…` has moved a real clock.
+  /// The offset that `\clock +…` has applied to a real clock.
   public private(set) var offsetMilliseconds: Int64 = 0
   /// The sum of all moves, of a real or a virtual clock.
   package private(set) var movedMilliseconds: Int64 = 0
 
-  /// A clock that runs with the system's.
+  /// Creates a clock that follows the system time.
   public init(_ source: any TimeSource) {
     self.source = source
     virtual = nil
   }
 
-  /// A clock that only `\clock` moves.
+  /// Creates a virtual clock, which only `\clock` advances.
   public init(virtual: VirtualClock) {
     source = virtual
     self.virtual = virtual
@@ -43,7 +43,7 @@ public final class WorkbenchClock {
     movedMilliseconds = total
   }
 
-  /// Moves the time forward. `duration >= 0`.
+  /// Moves the time forward. Requires `duration >= 0`.
   public func advance(byMilliseconds duration: Int64) {
     movedMilliseconds += duration
     if let virtual {

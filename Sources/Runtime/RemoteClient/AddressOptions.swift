@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The options of an address, and the environment variables that stand in for them.
+/// The options of a server address, with the environment variables that can supply them.
 ///
-/// Reading an option consumes it, and ``finish(ignoring:)`` refuses whatever is left. So an option
+/// Reading an option consumes it, and ``finish(ignoring:)`` rejects whatever is left, so an option
 /// that no driver implements is an error before a connection is opened. Errors name options but
 /// never repeat their values, which may be secrets.
 package struct AddressOptions {
@@ -56,6 +56,7 @@ package struct AddressOptions {
     return isName ? "the option '\(name)'" : "an option of the address"
   }
 
+  /// Reads a string option.
   /// - Parameter names: synonyms, which must agree if several are set.
   package mutating func text(_ names: String...) throws(EngineError) -> String? {
     try read(names, expecting: "a text") { $0 }
@@ -71,7 +72,7 @@ package struct AddressOptions {
     }
   }
 
-  /// A time in milliseconds.
+  /// Reads a duration option and returns it in milliseconds.
   /// - Parameters:
   ///   - seconds: the synonyms that count in seconds, which may have a fraction.
   ///   - milliseconds: those that count in milliseconds. They take precedence.
@@ -95,7 +96,7 @@ package struct AddressOptions {
     try duration(seconds: seconds, milliseconds: milliseconds).flatMap { $0 > 0 ? $0 : nil }
   }
 
-  /// The meaning of a keyword in any letter case.
+  /// Reads a keyword option, ignoring case, and returns the value that it maps to.
   mutating func choice<Meaning: Equatable>(
     _ names: [String], _ meanings: KeyValuePairs<String, Meaning>, expecting: String? = nil
   ) throws(EngineError) -> Meaning? {
@@ -114,8 +115,9 @@ package struct AddressOptions {
     }
   }
 
+  /// Checks that no unsupported option remains.
   /// - Parameter harmless: options that affect neither TLS, the target nor write safety.
-  /// - Returns: those of them that are set.
+  /// - Returns: the harmless options that are set.
   /// - Throws: for any other option that has not been read.
   func finish(ignoring harmless: [String]) throws(EngineError) -> [String] {
     let names = values.keys.sorted()
@@ -149,7 +151,7 @@ package struct AddressOptions {
 }
 
 extension EngineError {
-  /// An address cannot be used as it is written.
+  /// The error for an invalid server address.
   package static func address(_ message: String, hint: String? = nil) -> EngineError {
     EngineError("usage", .usage, message, hint: hint)
   }

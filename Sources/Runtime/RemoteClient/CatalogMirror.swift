@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// An engine of the family with the names that a real server has, and none of its data. The family
-/// completes from it as from any other.
+/// An empty local engine that mirrors a real server's object names, so that the family's normal
+/// completion works for remote sessions.
 final class CatalogMirror {
-  /// Of each question, so many rows are looked at.
+  /// The maximum number of rows used from each catalog query.
   private static let rowCountMax = 2000
 
-  /// Sessions don't keep their engines.
+  /// Retains the engine, because its sessions do not.
   private let engine: any Engine
   let session: any Session
-  /// A statement has run since it was made.
+  /// Whether a statement has run since the mirror was built.
   var isStale = false
 
   init(of remote: ServerSession) throws(EngineError) {
@@ -20,7 +20,7 @@ final class CatalogMirror {
       let answer = try remote.relay.relay(text.span, parameters: .none, to: remote)
       let rows = try Self.rows(of: answer, field: question.field)
       for statement in question.remake(Array(rows.prefix(Self.rowCountMax))) {
-        // What the family has no counterpart for is not completed.
+        // Objects that the local engine does not support are left out of completion.
         _ = try? session.execute(statement)
       }
     }
@@ -49,13 +49,14 @@ final class CatalogMirror {
 }
 
 extension RowSource {
-  /// All rows; NULL is an empty text.
+  /// Reads all rows as text, with an empty string for NULL.
   package func texts() throws(EngineError) -> [[String]] {
     try cellTexts().map { $0.map { $0 ?? "" } }
   }
 }
 
-/// A statement that lists names of a server, and the statements that make the same names here.
+/// A query that lists a server's object names, and a function that builds statements to recreate
+/// them locally.
 package struct CatalogQuery: Sendable {
   var statement: String
   /// The field that holds the name, if the result consists of records.
@@ -66,7 +67,8 @@ package struct CatalogQuery: Sendable {
     (self.statement, self.remake) = (statement, remake)
   }
 
-  /// - Parameter remake: of the first cell of a row.
+  /// Creates a query with one local statement per row.
+  /// - Parameter recreate: builds the statement from the row's first cell.
   package init(
     _ statement: String, field: String = "", each remake: @escaping @Sendable (String) -> String
   ) {

@@ -11,7 +11,7 @@ package struct ConnectionSettings: Sendable {
 
   package var address: ServerAddress
   var encryption = Encryption()
-  /// For connecting, and for each step of logging in.
+  /// The timeout for connecting and for each step of authentication.
   package var timeoutMilliseconds = 10_000
   /// How long the server may stay silent during a statement; nil for no limit.
   package var responseTimeoutMilliseconds: Int?
@@ -32,6 +32,7 @@ package struct ConnectionSettings: Sendable {
   /// The client negotiates TLS itself, so the ``Dialer`` starts no handshake.
   let negotiatesTLS: Bool
 
+  /// Validates and applies the address's options and environment variables.
   /// - Throws: `usage` for an option or variable that is invalid or not supported.
   init(_ address: ServerAddress, of system: WireProtocol, _ network: any Network)
     throws(EngineError)

@@ -4,14 +4,15 @@ import TLS
 /// Opens the connections of one session. A driver's updates to the address, such as the selected
 /// database and discovered nodes, also apply to the next connection.
 package final class Dialer {
-  /// A server that sends warnings without end must not fill the memory.
+  /// The limit on queued notices, so that a server that sends endless warnings cannot exhaust
+  /// memory.
   private static let noticeCountMax = 10_000
 
   package var address: ServerAddress
   package let settings: ConnectionSettings
   package let network: any Network
   package let budget: StatementBudget
-  /// Warnings of the driver that the session has not shown yet.
+  /// The driver's warnings that the session has not shown yet.
   package var notices: [String] = []
   /// When the current request stops retrying. It outlasts a reconnect.
   var retryDeadlineMilliseconds: Int64 = 0
@@ -27,9 +28,10 @@ package final class Dialer {
 
   package var timeoutMilliseconds: Int { settings.timeoutMilliseconds }
 
-  /// The first place of the address at which a driver can begin.
-  /// - Parameter begin: logs in.
-  /// - Throws: why the last place could not be reached, or what a server has refused.
+  /// Tries the address's endpoints in order and returns the first connection that succeeds.
+  /// - Parameter begin: performs the login.
+  /// - Throws: the last endpoint's connection error, or the error with which a server rejected the
+  ///   login.
   package func dial(beginning begin: (Wire) throws(EngineError) -> Void) throws(EngineError) -> Wire
   {
     var failure = EngineError.connection("the address has no host name")
@@ -92,7 +94,8 @@ package final class Dialer {
 
   package func warn(_ message: String) { notify("WARNING:  " + message) }
 
-  /// - Throws: where the address has none, and no variable either.
+  /// The password for the login.
+  /// - Throws: if neither the address nor an environment variable supplies one.
   package func password() throws(EngineError) -> String {
     guard let password = address.password else {
       throw EngineError(

@@ -5,13 +5,13 @@ import TLS
 package struct Encryption: Equatable, Sendable {
   package enum Level: Comparable, Sendable {
     case none
-    /// If the server offers it; only a protocol that negotiates TLS can ask.
+    /// Uses TLS if the server offers it. Only a protocol that negotiates TLS supports this.
     case offered
     /// Requires TLS, but accepts a certificate from any issuer.
     case required
-    /// The certificate is signed by an authority that is trusted.
+    /// Requires a certificate signed by a trusted CA.
     case signed
-    /// And it is one for the host.
+    /// Requires a trusted certificate that also matches the host name.
     case verified
   }
 
@@ -49,7 +49,7 @@ package struct Encryption: Equatable, Sendable {
   /// The name to request and verify instead of the host's.
   var serverName: String?
 
-  /// As in libpq, an authority that is named is checked even where TLS is optional.
+  /// As in libpq, an explicitly configured CA is checked even if TLS is optional.
   var checksAuthority: Bool { level >= .signed || level == .offered && files.rootsPath != nil }
 
   /// The levels that the parts of an address allow. Two parts that exclude each other are an error.
@@ -84,7 +84,7 @@ package struct Encryption: Equatable, Sendable {
     try readFiles(&options)
     let negotiation = system.tlsNegotiation
     if files.rootsPath != nil, !options.has(["sslmode"]) {
-      // A variable may raise the level that an authority in the address implies, but not drop TLS.
+      // A variable may raise the level implied by a CA in the address, but may not disable TLS.
       let variable = bounds.isStated ? nil : try negotiation?.level(&options)
       let most = variable == .required || variable == .signed ? Level.signed : .verified
       try bounds.allow(.required...most, by: "the certificate authority")
@@ -115,12 +115,12 @@ package struct Encryption: Equatable, Sendable {
       mode = max(try negotiation.level(&options) ?? .offered, impliesTLS ? .required : .none)
     }
     if let mode {
-      // As in libpq, `require` checks an authority that is named.
+      // As in libpq, `require` verifies the certificate if a CA is configured.
       let most = mode == .required && files.rootsPath != nil ? Level.signed : mode
       try bounds.allow(mode...most, by: "sslmode")
     }
     level = bounds.isStated ? bounds.most.level : .none
-    // libpq falls back to plain text if its default authority rejects an optional TLS connection.
+    // libpq falls back to plain text if its default CA rejects an optional TLS connection.
     if level == .offered, !isRootNamed { files.rootsPath = nil }
   }
 

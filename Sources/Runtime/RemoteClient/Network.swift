@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// The way to other programs. It is handed in: the program's has sockets, that of tests has none.
+/// Access to the network. It is injected: the executable uses sockets, and tests use a fake.
 public protocol Network: Sendable {
-  /// - Throws: `connection` with the system's reason.
+  /// Opens a connection to a server.
+  /// - Throws: a `connection` error with the operating system's reason.
   func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link
-  /// A variable of the process, where clients look for passwords.
+  /// Reads an environment variable, such as one that holds a client's password.
   func variable(_ name: String) -> String?
   /// An unpredictable string.
   func nonce() -> String
@@ -28,19 +29,20 @@ public struct ClientFile: Sendable {
   }
 }
 
-/// One connection to a server. It ends when nothing holds it any more.
+/// A connection to a server. It closes when the last reference is released.
 public protocol Link: AnyObject {
-  /// - Throws: `connection` when the connection is over.
+  /// Sends bytes to the server.
+  /// - Throws: a `connection` error if the connection is closed.
   func send(_ bytes: [UInt8]) throws(EngineError)
-  /// What has come; nothing if nothing has in time.
-  /// - Throws: `connection` when the connection is over.
+  /// Returns the bytes received; empty if none arrive before the timeout.
+  /// - Throws: a `connection` error if the connection is closed.
   func receive(waitingMilliseconds: Int) throws(EngineError) -> [UInt8]
 }
 
 extension EngineError {
   private static let connectionCode = "connection"
 
-  /// A connection can't be made, or is over.
+  /// The error for a connection that failed or was closed.
   public static func connection(_ message: String, hint: String? = nil) -> EngineError {
     EngineError(connectionCode, .device, message, hint: hint)
   }

@@ -7,7 +7,7 @@ import EngineAPI
 package protocol ProtocolClient: RemoteServer {
   /// Connects and logs in.
   init(_ dialer: Dialer) throws(EngineError)
-  /// That of the next request.
+  /// The connection that the next request will use.
   var wire: Wire { get }
   /// The product and version that the server reports: `PostgreSQL 15.4`.
   var product: String { get }
@@ -19,21 +19,21 @@ package protocol ProtocolClient: RemoteServer {
   var sessionState: SessionState { get }
   /// Whether a response is outstanding.
   var isWaiting: Bool { get }
-  /// The server may send something unasked.
+  /// Whether the server may push unsolicited messages.
   var isListening: Bool { get }
   /// The ID of the server process for this connection, if the protocol has one.
   var serverProcess: Int? { get }
   /// Receives the server processes of the other sessions, whose locks a statement may wait for.
   func note(otherProcesses: [Int])
-  /// Reads what the server has sent since the last answer.
-  /// - Parameter milliseconds: how long it may wait for the end of a wait.
+  /// Reads the messages that the server has sent since the last response.
+  /// - Parameter milliseconds: how long to wait for a blocked statement to finish.
   func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent]
-  /// Gives up a wait.
-  /// - Returns: whether the connection can be used still.
+  /// Cancels the blocked statement.
+  /// - Returns: whether the connection is still usable.
   func cancelWait() -> Bool
-  /// The server's data as the lines of a script; nil where the system has no such form.
+  /// Dumps the server's data as the lines of a script; nil if the system has no such format.
   func dump() throws(EngineError) -> RowBatch?
-  /// Says good-bye, where the protocol has a word for it.
+  /// Sends the protocol's termination message, if it has one.
   func close()
 }
 
@@ -44,7 +44,8 @@ package enum DriverEvent {
 }
 
 extension ProtocolClient {
-  /// So many are taken at once: a server that never pauses must not keep the prompt away.
+  /// The maximum number of events read at once, so that a server that never stops sending cannot
+  /// block the prompt.
   package static var eventCountMax: Int { 1000 }
 
   package var promptMark: String { isInTransaction ? "(TX)" : "" }
@@ -76,6 +77,6 @@ extension ProtocolClient {
 }
 
 extension [UInt8] {
-  /// The bytes as text, whatever they are.
+  /// The bytes decoded as UTF-8, with invalid sequences replaced.
   package var text: String { String(decoding: self, as: UTF8.self) }
 }

@@ -1,11 +1,12 @@
 import EngineAPI
 
-/// Where a real server is, as its own clients are told:
+/// The address of a real server, in the URL format that its own clients use:
 ///
 ///     postgresql://ann:secret@db1:5432,db2/shop?sslmode=require
-///     scheme       user password places    path options
+///     scheme       user password endpoints path options
 ///
-/// No error repeats a part of the text: a password in the wrong place is a password still.
+/// Errors never quote any part of the text, because a misplaced password could appear anywhere in
+/// it.
 package struct ServerAddress: Equatable, Sendable {
   package struct Place: Hashable, Sendable, CustomStringConvertible {
     package var host: String
@@ -13,7 +14,7 @@ package struct ServerAddress: Equatable, Sendable {
     /// The IP address to connect to instead of resolving ``host``.
     package var networkAddress: String?
 
-    /// Reads `host`, `host:port` or `[::1]:port`.
+    /// Parses `host`, `host:port` or `[::1]:port`.
     package init?(_ text: Substring, usualPort: Int) {
       let colon = text.lastIndex(of: ":").flatMap { text[$0...].contains("]") ? nil : $0 }
       host = String(text[..<(colon ?? text.endIndex)].filter { $0 != "[" && $0 != "]" })
@@ -29,16 +30,16 @@ package struct ServerAddress: Equatable, Sendable {
   package var scheme: String
   package var user: String?
   package var password: String?
-  /// Tried in their order; at least one.
+  /// The endpoints to try, in order. There is at least one.
   package var places: [Place] = []
-  /// The database, keyspace or virtual host; empty if none is named.
+  /// The database, keyspace or virtual host; empty if none is specified.
   package var path = ""
-  /// Whether the text names a host and a port, or ``places`` holds the defaults.
+  /// Whether the text specifies a host and a port. If not, ``endpoints`` holds the defaults.
   package private(set) var hasHost = false
   package private(set) var hasPort = false
   /// An `@` follows the hosts, so they may be part of a password with an unescaped `/` or `?`.
   private(set) var isAmbiguous = false
-  /// By their names in lower case. ``ConnectionSettings`` interprets them.
+  /// The options, keyed by lowercase name. ``ConnectionSettings`` interprets them.
   var options: [String: String] = [:]
 
   /// The text before `://`, in lowercase.
@@ -89,7 +90,7 @@ package struct ServerAddress: Equatable, Sendable {
     }
   }
 
-  /// False for the path of a socket, and for options that were written in place of a host.
+  /// False for a socket path, and for options that were written instead of a host.
   package static func isHost(_ text: String) -> Bool { !text.contains(where: "/@=&;# ".contains) }
 
   private static func decoded(_ text: Substring) -> String {

@@ -3,12 +3,12 @@ import Workbench
 
 /// An engine that forwards statements to a real server.
 ///
-///     statement ─► ServerSession ─► stand-in ─► ServerSession.ask ─► ProtocolClient ─► Wire
+///     statement ─► ServerSession ─► local engine ─► sendRequest ─► ProtocolClient ─► Wire
 ///
-/// The stand-in is an empty local engine of the same family. It parses statements and formats
+/// The local engine is an empty engine of the same family. It parses statements and formats
 /// responses, so local and remote results look the same. Each session has its own connection.
 final class ServerEngine: RemoteEngine {
-  /// While something may come unasked, it is looked for so often.
+  /// The polling interval while unsolicited messages are expected.
   private static let lookingMilliseconds: Int64 = 50
 
   let system: WireProtocol
@@ -20,7 +20,7 @@ final class ServerEngine: RemoteEngine {
   private(set) var sessions: [ServerSession] = []
   var events = EventQueue()
   var notices: [String] = []
-  /// How the last connection was made.
+  /// Details of the most recently opened connection.
   var connection = RemoteConnection()
   private var lookedMilliseconds: Int64 = 0
 
@@ -37,7 +37,7 @@ final class ServerEngine: RemoteEngine {
     }
   }
 
-  /// An engine of the family that holds nothing.
+  /// Opens an empty engine of the same family.
   func emptyEngine() throws(EngineError) -> any Engine {
     try Self.emptyEngine(family, environment, network)
   }
@@ -45,7 +45,7 @@ final class ServerEngine: RemoteEngine {
   private static func emptyEngine(
     _ family: Family, _ environment: Environment, _ network: any Network
   ) throws(EngineError) -> any Engine {
-    // Ids that the shell of doc makes must be new to the server, whatever the seed of this run is.
+    // IDs that the doc shell generates must be unique on the server, regardless of this run's seed.
     let seed = StableHash.hash(network.nonce(), seed: environment.seed)
     return try family.open(
       Environment(

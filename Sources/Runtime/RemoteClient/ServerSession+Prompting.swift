@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// The stand-in supplies colors and hints, and the server supplies names and listings.
+/// The local session supplies highlighting and hints, and the server supplies names and listings.
 extension ServerSession: Prompting {
   var promptMark: String {
     driver.map { (standIn.prompting?.promptMark ?? "") + $0.promptMark } ?? "(lost)"
   }
 
   func completions(in text: String, at offset: Int) -> CompletionList {
-    // A question would become a part of the transaction, and one that fails would end it.
+    // A catalog query would run inside the open transaction, and would abort it on failure.
     let isFree = driver.map { !$0.isInTransaction } ?? false
     let session = (isFree && !expectsEvents ? try? freshMirror() : mirror)?.session ?? standIn
     return session.prompting?.completions(in: text, at: offset)
@@ -46,7 +46,7 @@ extension ServerSession: Prompting {
 }
 
 /// Files are transferred to and from the server as statements. Operations that would access the
-/// stand-in's own data instead are refused.
+/// local engine's data instead are rejected.
 extension ServerSession: ImportExportSupport {
   private var importing: (any ImportExportSupport)? {
     engine.system.importsFiles ? standIn.importExport : nil

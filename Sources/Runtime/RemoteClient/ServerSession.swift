@@ -1,14 +1,14 @@
 import EngineAPI
 import Workbench
 
-/// A session at a real server. It outlives its connections.
+/// A session on a real server, which survives the loss of its connection.
 ///
-/// | the connection ends | then |
+/// | connection lost | effect |
 /// | --- | --- |
-/// | between statements | the next one reconnects, restores the session's settings, and says so |
+/// | between statements | the next one reconnects, restores the settings and reports it |
 /// | in a transaction, or with watched keys | statements fail until the transaction is ended |
 /// | with state that cannot be restored | statements fail until `\connect` starts a new session |
-/// | while a statement runs | that fails, and is not sent again: it may have had its effect |
+/// | while a statement runs | it fails and is not retried, because it may have taken effect |
 final class ServerSession: Session, RemoteServer {
   /// How long to wait for statements that this one unblocks, so that their results follow its own.
   private static let freeingMilliseconds = 100
@@ -17,11 +17,11 @@ final class ServerSession: Session, RemoteServer {
   let standIn: any Session
   let relay: any RemoteExecution
   let dialer: Dialer
-  /// Nil while there is no connection.
+  /// The protocol client; nil while disconnected.
   private(set) var driver: (any ProtocolClient)?
   /// The state of the lost connection, until it is restored or discarded.
   private var lost = SessionState()
-  /// The server's names, as they were; nil when a statement may have changed them.
+  /// A mirror of the server's object names for completion; nil until it is first needed.
   var mirror: CatalogMirror?
 
   init(_ standIn: any Session, _ dialer: Dialer, of engine: ServerEngine) throws(EngineError) {
@@ -69,7 +69,7 @@ final class ServerSession: Session, RemoteServer {
     return .blocked(waitsFor: holder?.name)
   }
 
-  // The connection.
+  // Connection handling.
 
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if driver?.isWaiting != true { takeEvents() }
@@ -110,7 +110,7 @@ final class ServerSession: Session, RemoteServer {
       otherProcesses: engine.sessions.compactMap { $0 === self ? nil : $0.driver?.serverProcess })
     let state = driver.sessionState
     do throws(EngineError) { return try work(driver) } catch {
-      // An AMQP channel takes its transaction with it.
+      // Closing an AMQP channel also aborts its transaction.
       if error.scope == .channel { lost.hasTransaction = state.hasTransaction }
       guard error.endsConnection else { throw error }
       (self.driver, lost) = (nil, state)

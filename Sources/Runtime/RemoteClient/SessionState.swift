@@ -3,7 +3,7 @@ package struct SessionState {
   /// How a request ends a transaction.
   package enum Ending {
     case commit
-    /// With the tag that reports it.
+    /// A rollback, with the command tag that reports it.
     case rollback(String)
   }
 

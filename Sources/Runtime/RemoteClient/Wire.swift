@@ -4,9 +4,9 @@ import TLS
 /// A buffered connection to a server, with optional TLS. Reads block until the data arrives, the
 /// timeout expires or the user presses Ctrl-C.
 package final class Wire {
-  /// A wait looks at the interrupt so often.
+  /// The interval at which a blocking read checks for an interrupt.
   private static let sliceMilliseconds = 50
-  /// No protocol here has a larger message.
+  /// The maximum message size of any supported protocol.
   private static let messageSizeMax = 1 << 30
 
   package let place: ServerAddress.Place
@@ -17,7 +17,7 @@ package final class Wire {
   private var awaitsTLSAcceptance = false
   private var input: [UInt8] = []
   private var start = 0
-  /// How long the server may say nothing; nil for ever.
+  /// The read timeout; nil to wait indefinitely.
   package var waitLimitMilliseconds: Int?
   /// False while a driver waits for the server's response to Ctrl-C.
   package var hearsInterrupt = true
@@ -33,7 +33,7 @@ package final class Wire {
 
   /// Performs the handshake. All later data is encrypted.
   func encrypt(_ session: TLSSession) throws(EngineError) {
-    // What has come in the open must not pass for a part of what is encrypted.
+    // Plaintext received before the handshake must not be mistaken for encrypted data.
     guard start == input.count else {
       throw .unreadableAnswer("unexpected data before the TLS handshake")
     }
@@ -62,7 +62,7 @@ package final class Wire {
     return error
   }
 
-  /// Whether something is there to be read, now or within some time.
+  /// Whether input is available now or arrives within the given time.
   package func hasInput(withinMilliseconds milliseconds: Int = 0) throws(EngineError) -> Bool {
     start < input.count ? true : try receive(waitingMilliseconds: milliseconds)
   }
@@ -73,7 +73,7 @@ package final class Wire {
     return bytes
   }
 
-  /// The next bytes, which stay to be taken.
+  /// Returns the next `count` bytes without consuming them.
   package func peek(_ count: Int) throws(EngineError) -> [UInt8] {
     guard (0...Self.messageSizeMax).contains(count) else {
       throw .unreadableAnswer("a message has \(count) bytes; the port may belong to another system")
@@ -94,7 +94,7 @@ package final class Wire {
     Int(try take(Number.bitWidth / 8).reduce(Number(0)) { $0 << 8 | .init(truncatingIfNeeded: $1) })
   }
 
-  /// The bytes up to a line's end, without it.
+  /// Reads a line and strips its terminator.
   package func line() throws(EngineError) -> String {
     var count = 0
     while true {
@@ -108,7 +108,7 @@ package final class Wire {
     }
   }
 
-  /// All that comes until the server ends the connection.
+  /// Reads until the server closes the connection.
   package func rest() throws(EngineError) -> [UInt8] {
     do throws(EngineError) { while true { try fill() } } catch {
       guard error.category == .device else { throw error }
@@ -116,7 +116,7 @@ package final class Wire {
     }
   }
 
-  /// Waits for more than there is.
+  /// Blocks until more input has been buffered.
   private func fill() throws(EngineError) {
     var waited = 0
     repeat {
@@ -138,7 +138,7 @@ package final class Wire {
     if let tls, !bytes.isEmpty { bytes = try tls.unsealed(bytes) }
     guard !bytes.isEmpty else { return false }
     awaitsTLSAcceptance = false
-    // What is made of the bytes takes about as much again.
+    // Decoding the bytes takes about as much memory again.
     if case .memory? = budget.poll(taking: 2 * bytes.count) {
       throw .connection("out of memory for the result", hint: "Request less data per query.")
     }

@@ -12,7 +12,7 @@ public struct WireProtocol: Sendable {
   /// Reads the address options that only this protocol has.
   let readOptions: ConnectionSettings.Reader
 
-  // Addresses.
+  // Address parsing.
 
   /// The default port of each scheme that does not use the service's port.
   package var schemePorts: [String: Int] = [:]
@@ -30,7 +30,7 @@ public struct WireProtocol: Sendable {
   /// Set if the client negotiates TLS inside the protocol instead of starting with a handshake.
   package var tlsNegotiation: Encryption.Negotiation?
 
-  // Sessions.
+  // Session handling.
 
   /// Whether a request ends a transaction, and how.
   package var ending: @Sendable ([[UInt8]]) -> SessionState.Ending? = { _ in nil }
@@ -40,9 +40,9 @@ public struct WireProtocol: Sendable {
   package var rollbackCommand = "ROLLBACK"
   /// A connection holds no state, so reconnecting is not reported.
   package var isStateless = false
-  /// The statement that selects the address's database in a stand-in session, if it needs one.
+  /// The statement that selects the address's database in the local session, if one is needed.
   package var standInSetup: @Sendable (_ database: String) -> String? = { _ in nil }
-  /// As ``RemoteEngine/comparable(_:)``.
+  /// Normalizes output for comparison; see ``RemoteEngine/comparable(_:)``.
   package var comparable: @Sendable (String) -> String = { $0 }
 
   // Completion and files.

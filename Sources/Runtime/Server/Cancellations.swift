@@ -2,15 +2,16 @@ import Digests
 import EngineAPI
 import Synchronization
 
-/// Which statement a request to stop is about, for protocols where it comes on a connection of its
-/// own. The thread that reads sockets asks while the other one runs the statement.
+/// Maps cancel keys to statements, for protocols that send a cancel request on a separate
+/// connection. The I/O thread uses it while the engine thread runs the statement.
 ///
 /// **Source:** PostgreSQL 15, manual, "Canceling Requests in Progress".
 public final class Cancellations: Sendable {
   private struct State {
     /// Keyed by the eight bytes that the client received: its process ID and a secret.
     var holders: [[UInt8]: (InterruptFlag.Holder, client: Int)] = [:]
-    /// Clients whose statement did not run when it was to stop: it may wait.
+    /// Clients whose statement was not running when the cancel request arrived. It may be blocked
+    /// instead.
     var missed: [Int] = []
   }
 
@@ -24,7 +25,8 @@ public final class Cancellations: Sendable {
     (self.secret, self.nonceSecret, self.offersTLS) = (secret, nonceSecret, offersTLS)
   }
 
-  /// - Returns: the key by which the statement can be stopped.
+  /// Registers a client's session for cancellation.
+  /// - Returns: the cancel key that identifies it.
   package func add(_ holder: InterruptFlag.Holder, process: Int32, client: Int) -> [UInt8] {
     let hash = StableHash.hash("\(process).\(client)", seed: secret)
     let key = BigEndian.bytes(process) + BigEndian.bytes(UInt32(truncatingIfNeeded: hash))

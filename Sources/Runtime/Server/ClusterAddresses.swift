@@ -1,7 +1,7 @@
-/// Where drivers find the nodes of a cluster.
+/// The addresses at which drivers reach the nodes of a cluster.
 public struct ClusterAddresses: Sendable {
   public var host: String
-  /// By node, without the nodes that have left.
+  /// The port of each node, excluding nodes that have left the cluster.
   public var ports: [Int]
   /// The words of the `\topology` command, such as `cluster` and `shards=2`.
   public var settings: [String]
@@ -13,6 +13,6 @@ public struct ClusterAddresses: Sendable {
   /// Each node as `host:port`.
   public var all: [String] { ports.map { Service.address(host, $0) } }
 
-  /// `host:port,host:port`
+  /// The node addresses as a comma-separated list: `host:port,host:port`.
   public var list: String { all.joined(separator: ",") }
 }

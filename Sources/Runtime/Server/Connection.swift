@@ -2,14 +2,14 @@ import EngineAPI
 import EngineHost
 import Workbench
 
-/// A client with the bytes that came from it and those that it is to get.
+/// A client connection with its input and output buffers.
 ///
-///     socket ─► input ─► dialogue ─► client's sessions
+///     socket ─► input ─► handler ─► client's sessions
 ///     socket ◄─ output ◄─┘
 public final class Connection {
   /// The limit on unread output, beyond which a client is disconnected.
   public static let outputSizeMax = 256 << 20
-  /// Above this a dialogue that can wait does so.
+  /// Above this amount of pending output, a handler that supports backpressure pauses.
   public static let outputPauseSize = 1 << 20
 
   public let client: Client
@@ -22,30 +22,31 @@ public final class Connection {
   /// State shared by the connections of one protocol.
   package let notes: SharedNotes
   package let cancellations: Cancellations
-  /// Of its socket.
+  /// The ID of the connection's socket.
   var id = 0
-  /// Tells the reception that it has something to do or to send.
+  /// Notifies the connection manager that this connection has work or output.
   var markReady: (Connection) -> Void = { _ in }
-  /// The reception knows that already.
+  /// Whether the connection is already in the manager's active list.
   var isStirred = false
   private var dialogue: (any ProtocolHandler)?
   private var input: [UInt8] = []
   private var start = 0
   /// Called when its sessions are about to be closed.
   var willClose: (Connection) -> Void = { _ in }
-  /// Its handler is in a call. Another stack sees this only while that call is suspended.
+  /// Whether its handler is in a call. Another fiber sees this only while that call is suspended.
   private(set) var isInCall = false
   /// The bytes to send to the client.
   public var output: [UInt8] = []
-  /// Nothing more is taken from it, and when it has its output the socket is closed.
+  /// Whether the connection is closing: it accepts no more input, and closes once its output is
+  /// sent.
   public private(set) var isEnding = false
-  /// Until then the client gets nothing, by the stopwatch; nil for no delay.
+  /// The monotonic time until which output is held back; nil for no delay.
   private var heldUntilNanoseconds: UInt64?
   /// Set when a wait ends, so that ``receive(_:)`` must be called again.
   var isReady = false
   /// The number of bytes that are still in the operating system's send buffer.
   private var unsentSizeBytes = 0
-  /// The dialogue waits for the client to read.
+  /// Whether the handler is paused until the client reads its pending output.
   private var isPaused = false
   /// Its node is paused, so no input is processed and no output is sent.
   var isFrozen = false
@@ -81,7 +82,8 @@ public final class Connection {
     return !isPaused
   }
 
-  /// - Returns: whether it can go on by that.
+  /// Updates the size of the unsent output.
+  /// - Returns: whether this lets a paused handler resume.
   func note(unsentSizeBytes: Int) -> Bool {
     self.unsentSizeBytes = unsentSizeBytes
     guard isPaused, output.count + unsentSizeBytes <= Self.outputPauseSize else { return false }
@@ -114,14 +116,15 @@ public final class Connection {
     isInCall = true
     work(dialogue)
     (isInCall, client.isCancelRequested) = (false, false)
-    // Other stacks may have run meanwhile, and have taken it off the list or seen its socket close.
+    // Other fibers may have removed it from the active list or seen its socket close in the
+    // meantime.
     if !isStirred { markReady(self) }
     if client.hasLeft { leave() }
   }
 
   private func proceed(_ dialogue: any ProtocolHandler) {
     isReady = false
-    // It was given away with the last delivery, and would grow by doubling from a few bytes.
+    // The last delivery took the buffer, so reserve capacity to avoid repeated doubling.
     if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
     if client.isLost, client.hasLostNode { end() }
     while !isEnding, dialogue.isConcurrent || !client.isWaiting {
@@ -146,7 +149,8 @@ public final class Connection {
 
   private var now: UInt64 { client.workbench.clock.stopwatch.monotonicNanoseconds }
 
-  /// How long its output is still held back, or its dialogue has nothing to look at; nil for ever.
+  /// The time until held output is released or the handler must be woken; nil if there is no
+  /// deadline.
   var millisecondsToDeadline: Int? {
     guard !isFrozen, !isInCall else { return nil }
     if let end = heldUntilNanoseconds {

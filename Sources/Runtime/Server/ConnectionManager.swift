@@ -1,7 +1,7 @@
 import EngineAPI
 import Workbench
 
-/// All connections: what the network brings goes in, and what clients are to get comes out.
+/// Manages all client connections: it takes in received bytes and hands out the bytes to send.
 ///
 /// It runs on the thread that owns the engines. Responses are released after the engines have
 /// written their logs, so killing the process loses no acknowledged write. If a log cannot be
@@ -23,10 +23,11 @@ public final class ConnectionManager {
   /// Whether a client that was waiting for the network can continue.
   public private(set) var isBusy = false
 
+  /// Creates a manager with no connections.
   /// - Parameters:
-  ///   - secret: what the keys are made of by which clients may stop their statements.
-  ///   - nonceSecret: what the nonces of password authentication are derived from.
-  ///   - offersTLS: clients that ask are told that they may begin a handshake.
+  ///   - secret: the secret from which clients' cancel keys are derived.
+  ///   - nonceSecret: the secret from which password authentication nonces are derived.
+  ///   - offersTLS: whether to accept clients' requests to start a TLS handshake.
   public init(
     _ workbench: Workbench, secret: UInt64 = 0, nonceSecret: UInt128 = 0, offersTLS: Bool = false
   ) {
@@ -34,13 +35,13 @@ public final class ConnectionManager {
     cancellations = Cancellations(secret: secret, nonceSecret: nonceSecret, offersTLS: offersTLS)
   }
 
-  /// A client has come.
+  /// Registers a newly accepted connection.
   /// - Parameters:
-  ///   - id: of its socket.
-  ///   - address: where it is.
-  ///   - serverAddress: where it has found this end.
-  ///   - advertisedAddress: what discovery reports in place of that.
-  ///   - node: whose port that is; nil if the family has a single port.
+  ///   - id: the ID of its socket.
+  ///   - address: the client's address.
+  ///   - serverAddress: the local address that the client connected to.
+  ///   - advertisedAddress: the address that discovery reports instead of `serverAddress`.
+  ///   - node: the cluster node that owns the port; nil if the family has a single port.
   public func open(
     _ id: Int, _ service: Service, address: String, serverAddress: String = "",
     advertisedAddress: String? = nil, node: Int? = nil
@@ -112,7 +113,8 @@ public final class ConnectionManager {
     isBusy = true
   }
 
-  /// A client has gone. Its transactions are rolled back when its last request has ended.
+  /// Handles a client's disconnect. Its transactions are rolled back when its last request has
+  /// ended.
   public func close(_ id: Int) {
     guard let connection = connections[id] else { return }
     // A cancel request has a connection of its own. Acting on it now keeps it from stopping a
@@ -134,11 +136,11 @@ public final class ConnectionManager {
   private func remove(_ connection: Connection) {
     connections[connection.id] = nil
     if connection.isStirred { stirred.removeAll { $0 === connection } }
-    // Nothing that happens while it leaves puts it there again.
+    // Leave the flag set so that nothing re-adds the connection while it closes.
     connection.isStirred = true
   }
 
-  /// How long nothing has to be done unless something comes in; nil for ever.
+  /// The time until the next timer is due, if no input arrives; nil if there is none.
   public var millisecondsToDeadline: Int? {
     var earliest = workbench.millisecondsToDeadline
     for connection in stirred {
@@ -179,7 +181,7 @@ public final class ConnectionManager {
     stirred.removeAll { !$0.isStirred }
     for delivery in deliveries where delivery.isLast {
       ended.append(delivery.id)
-      // Others may have waited for what it held.
+      // Other clients may have been waiting for its locks.
       isBusy = true
     }
     // Closing a session may wait for a busy engine, which must not delay the deliveries.
@@ -205,7 +207,7 @@ public final class ConnectionManager {
     }
   }
 
-  /// All connections end, in order.
+  /// Closes all connections, in the order in which they were opened.
   public func closeAll() {
     for connection in connections.values.sorted(by: { $0.client.number < $1.client.number }) {
       connection.end()

@@ -22,6 +22,6 @@ package struct DatabaseName: Equatable {
     if copy != nil, try client.hasDatabase(named: text) { (name, copy) = (text, nil) }
   }
 
-  /// As addresses have it.
+  /// The name as written in an address, including any `@copy` suffix.
   package var text: String { name + (copy.map { "@\($0)" } ?? "") }
 }

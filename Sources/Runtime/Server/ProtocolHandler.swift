@@ -7,18 +7,18 @@ import Workbench
 /// called while a statement of its client is waiting, unless it sets ``isConcurrent``. Its
 /// ``Connection`` owns it and outlives it.
 public protocol ProtocolHandler: AnyObject {
-  /// Does the first message of what has come.
-  /// - Returns: how many bytes that was; 0 if the message is not whole yet.
+  /// Processes the first message in `input`.
+  /// - Returns: the number of bytes consumed; 0 if the message is incomplete.
   func receive(_ input: Span<UInt8>) -> Int
-  /// A session was sent something that it did not ask for.
+  /// Delivers an unsolicited message for one of the client's sessions.
   func take(_ push: Push, for session: ClientSession)
-  /// Goes on with what a message has begun and not ended. It is asked before each message, and
-  /// when a wait is over or the client has read what was sent.
-  /// - Returns: false if it can't go on yet, so that no further message is to come.
+  /// Resumes a partly processed message. Called before each message, when a wait ends, and when the
+  /// client has read its pending output.
+  /// - Returns: false if it is still blocked, in which case no further message is delivered.
   func resume() -> Bool
   /// Cancels the client's statement while it is waiting rather than running.
   func interrupt()
-  /// Messages are taken while a statement waits.
+  /// Whether the handler accepts messages while a statement is blocked.
   var isConcurrent: Bool { get }
   /// Rechecks a delayed response or a timed message (``Client/wakeMilliseconds``) after time has
   /// passed or another client has acted.

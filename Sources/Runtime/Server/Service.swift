@@ -17,12 +17,12 @@ public struct Service: Sendable {
   var handleEarly: EarlyHandler?
   /// Environment variables that tell drivers and frameworks where the service listens.
   public var variables: @Sendable (_ host: String, _ port: Int) -> Variables
-  /// Those of them that differ for a cluster, because they list its nodes.
+  /// The environment variables that differ for a cluster, because they list its nodes.
   var clusterVariables: @Sendable (ClusterAddresses) -> Variables
 
   /// The URL of a port that follows a cluster's primary; nil if clusters have none.
   public var primaryURL: (@Sendable (_ address: String) -> String)?
-  /// Whether drivers tell a cluster's nodes apart by IP address, and use one port for all.
+  /// Whether drivers distinguish a cluster's nodes by IP address, and use one port for all.
   public var hasAddressPerNode: Bool
 
   package init(

@@ -1,6 +1,6 @@
 /// State shared by the connections of one protocol, under keys that their clients choose.
 package final class SharedNotes {
-  /// Beyond so many the oldest are forgotten.
+  /// The maximum number of entries; the oldest are evicted first.
   private static let countMax = 10_000
 
   private var texts: [[UInt8]: String] = [:]

@@ -32,7 +32,7 @@ struct ClusterStore {
   private let family: String
   private var name: String { "\(family).cluster" }
 
-  /// Nil for disks in memory.
+  /// Fails for in-memory disks, which store no clusters.
   init?(_ family: Family, on disks: DiskProvider) {
     guard let folders = disks.subfolders else { return nil }
     (self.folders, self.family) = (folders, family.name)
@@ -41,6 +41,7 @@ struct ClusterStore {
   /// False if there are certainly no clusters. Creates and locks nothing.
   var exists: Bool { folders.contains(name) }
 
+  /// Reads the list of saved clusters.
   /// - Throws: if the list is damaged or has a newer format.
   func entries() throws(EngineError) -> [Entry] {
     guard exists else { return [] }
@@ -139,10 +140,10 @@ struct ClusterStore {
     } catch { throw .device(error) }
   }
 
-  /// Deletes all clusters, also if the list is damaged.
+  /// Deletes all clusters, even if the list is damaged.
   func removeAll() throws(EngineError) {
     try write([])
-    // Whatever cannot be deleted has no effect any longer.
+    // Files that cannot be deleted are harmless, because they are no longer listed.
     do throws(DiskError) {
       for folder in try folders.open(name).names() where folder != Self.fileName {
         try folders.remove("\(name)/\(folder)")

@@ -3,14 +3,14 @@ import EngineHost
 
 /// A directory in the real file system that stores data, with one subdirectory per family.
 public struct DataFolder {
-  /// As it was named.
+  /// The path as the user specified it.
   public var path: String
   public var disks: DiskProvider
-  /// The families that have data there already.
+  /// The families that already have data in the folder.
   public var familyNames: Set<String>
-  /// Gives a new folder its name. Until then nothing has that name.
+  /// Moves a new folder to its final path, which does not exist until then.
   public var finish: () throws(DiskError) -> Void
-  /// Removes a new folder that is not wanted after all.
+  /// Removes a new folder that has not been finished.
   public var discard: () -> Void
 
   public init(

@@ -6,7 +6,7 @@ struct FamilySlot {
   /// The fork that `\topology` created. There is at most one.
   struct Cluster {
     var topology: Topology
-    /// It started from the main fork, so a data folder saves it.
+    /// Whether the cluster started from the main fork, in which case a data folder saves it.
     var isFromMain: Bool
 
     var name: String { FamilySlot.name(of: topology) }
@@ -14,7 +14,8 @@ struct FamilySlot {
 
   private(set) var forks: [(name: String, host: EngineHost)] = []
   private var currentIndex = 0
-  /// The fork that a cluster began from, and that is gone back to.
+  /// The fork that the cluster started from, and to which the family returns when it leaves the
+  /// cluster.
   private(set) var clusterOrigin = Workbench.mainFork
   private(set) var cluster: Cluster?
 

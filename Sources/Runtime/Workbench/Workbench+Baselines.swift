@@ -1,9 +1,9 @@
 import EngineAPI
 import EngineHost
 
-/// The committed data of all families at one moment, to which a test suite returns.
+/// A point-in-time copy of the committed data of all families, which a test suite can restore.
 struct Baseline {
-  /// For the families that were open.
+  /// An image of each family that was open.
   var images: [(familyIndex: Int, image: EngineHost.Image)] = []
   var flows: [LiveFlow]
   var clockMovedMilliseconds: Int64

@@ -7,7 +7,7 @@ extension Workbench {
   ///
   /// A cluster that starts from the main fork of a data folder is saved there. If the folder has a
   /// cluster with this topology already, that one resumes with its data.
-  /// - Returns: whole lines that say where the cluster's data is; none without a folder.
+  /// - Returns: message lines that say where the cluster's data is stored; empty without a folder.
   @discardableResult
   package func replicate(_ familyIndex: Int, on topology: Topology) throws(EngineError) -> String {
     let family = try topology.replicating(families[familyIndex], among: families)
@@ -34,7 +34,7 @@ extension Workbench {
     let host: EngineHost
     if let found, found == entries.last, let running = slots[familyIndex].mainCluster {
       host = running
-      // As a new cluster would, it starts without faults.
+      // Restart a resumed cluster so that, like a new one, it starts without faults.
       if host.engine.changeCount != 0 { try host.restartKeepingSessions() }
     } else if let found {
       host = try EngineHost(recipe, disk: try store.disk(of: found))
@@ -88,7 +88,7 @@ extension Workbench {
 
   /// Returns to the fork that a family's cluster started from. Unless that is a fork in memory,
   /// this deletes the family's saved clusters.
-  /// - Returns: whole lines that say what was deleted; nil if there was no cluster.
+  /// - Returns: message lines that say what was deleted; nil if there was no cluster.
   package func leaveCluster(_ familyIndex: Int) throws(EngineError) -> String? {
     let family = families[familyIndex]
     let isFromFork = slots[familyIndex].cluster?.isFromMain == false
@@ -105,7 +105,7 @@ extension Workbench {
     return "Deleted the \(clusters) saved in \(folderPath ?? "").\n"
   }
 
-  /// Forgets a family's running cluster. A copy of it is a fork like any other, and stays.
+  /// Drops a family's running cluster. A copy of it is an ordinary fork and is kept.
   /// - Returns: whether there was a cluster, or the current fork was a copy of one.
   @discardableResult
   private func dropCluster(_ familyIndex: Int) -> Bool {
@@ -133,7 +133,7 @@ extension Workbench {
     _ = try ownHost(familyIndex)
   }
 
-  /// The cluster that commands are for: of the current family, or the only one that there is.
+  /// The cluster that commands act on: the current family's, or else the only one that exists.
   package func clusterHost() throws(EngineError) -> EngineHost {
     guard !families.isEmpty else { throw .noCluster("FAMILY") }
     try openSavedCluster(currentFamilyIndex)
@@ -151,7 +151,7 @@ extension Workbench {
     return try host.execute(Array("\\\(command)".utf8).span, in: conversation)
   }
 
-  /// The nodes of the cluster.
+  /// A view of the cluster's nodes.
   package func nodes() throws(EngineError) -> any Snapshot {
     let host = try clusterHost()
     try host.advance()

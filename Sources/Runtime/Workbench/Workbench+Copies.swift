@@ -4,10 +4,10 @@ import Topologies
 
 /// Copies of the whole workbench, and forks of one family.
 extension Workbench {
-  /// A workbench of its own that stands where this one does, open sessions with their transactions
-  /// too. It lives in memory under a virtual clock, and nothing that happens to it is felt here. Of
-  /// each family it has the current fork, and of one that runs on several nodes what it began from.
-  /// - Throws: `history` if a journal does not tell how things came to be as they are.
+  /// Returns an independent in-memory copy of the workbench with a virtual clock, including open
+  /// sessions and their transactions. It has each family's current fork or, for a cluster, the fork
+  /// that the cluster started from.
+  /// - Throws: a `history` error if a journal cannot reproduce its engine's state.
   package func copied() throws(EngineError) -> Workbench {
     try expectOwnEngine(currentFamilyIndex)
     let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
@@ -16,7 +16,7 @@ extension Workbench {
     let copy = Workbench(
       families: families, disks: .memory, clock: WorkbenchClock(virtual: now), budget: budget,
       options: options)
-    // The copied journals go on counting.
+    // The copied journals continue the same step numbering.
     copy.steps = steps
     for (index, host) in openHostsByFamily {
       var name = Self.mainFork
@@ -41,8 +41,8 @@ extension Workbench {
     return copy
   }
 
-  /// Without a journal, a copy starts from the files. That needs no open transaction, and a cluster
-  /// comes up without its faults.
+  /// Without a journal, a copy starts from the files. No transaction may be open, and a cluster
+  /// starts without its faults.
   private func copied(_ host: EngineHost, for copy: Workbench) throws(EngineError) -> EngineHost {
     let recipe = copy.recipe(for: host.family, on: copy.disks)
     guard !options.keepsJournal else { return try host.copied(as: recipe) }
@@ -50,7 +50,7 @@ extension Workbench {
       ? host.restarted(on: MemoryDisk(), as: recipe) : host.moved(to: MemoryDisk(), as: recipe)
   }
 
-  // Forks.
+  // Fork management.
 
   /// A separate engine that starts from a family's current state.
   func copyOfHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
@@ -58,27 +58,28 @@ extension Workbench {
     return try source.copied(as: recipe(for: source.family, on: disks))
   }
 
-  /// Copies the current state of a family into a fork and goes there.
+  /// Copies a family's current state into a new fork and switches to it.
   package func fork(_ familyIndex: Int, named name: String) throws(EngineError) {
     try settleBeforeLeaving(familyIndex)
     slots[familyIndex].add(try copyOfHost(familyIndex), named: name)
     currentFound = nil
   }
 
-  /// Goes to a fork that exists; false if there is none of that name.
+  /// Switches to an existing fork; returns false if there is none with that name.
   package func switchFork(_ familyIndex: Int, to name: String) throws(EngineError) -> Bool {
     try settleBeforeLeaving(familyIndex)
     currentFound = nil
     return slots[familyIndex].select(name)
   }
 
-  /// ``settle()`` reaches only the current fork, so the log of another one would stay buffered.
+  /// ``flushBuffers()`` reaches only the current fork, so the log of the fork being left would stay
+  /// buffered.
   private func settleBeforeLeaving(_ familyIndex: Int) throws(EngineError) {
     if !isInMemory { try slots[familyIndex].current?.settle() }
   }
 
   /// Drops a fork and everything in it. Dropping a cluster is the same as leaving it.
-  /// - Returns: whole lines that say which files were deleted; nil if there is no such fork.
+  /// - Returns: message lines that say which files were deleted; nil if there is no such fork.
   package func dropFork(_ familyIndex: Int, named name: String) throws(EngineError) -> String? {
     currentFound = nil
     if !isInMemory, let cluster = slots[familyIndex].cluster, cluster.isFromMain,

@@ -17,10 +17,10 @@ package struct LiveFlow {
 }
 
 extension Workbench {
-  /// The session that flows have in each family.
+  /// The name of the session that flows use in each family.
   static let flowSession = "flow"
 
-  /// Begins a flow, or takes one up that another process began.
+  /// Starts a flow, or resumes one that another process started.
   package func begin(_ flow: ChangeFlow) throws(EngineError) {
     var flow = flow
     try expectOwnEngine(try familyIndex(named: flow.sourceFamily))
@@ -38,9 +38,9 @@ extension Workbench {
     flows.append(LiveFlow(flow: flow))
   }
 
-  /// Lets changes go on, as a part of the step that made them.
-  /// - Parameter host: is asked next. What is written to a source moves on when somebody looks
-  ///   elsewhere, so a long script is not held up.
+  /// Propagates pending changes, as part of the undo step that made them.
+  /// - Parameter host: the host about to be used. Flows from that host are deferred until another
+  ///   family is accessed, so that a long script is not slowed down.
   package func advanceFlows(before host: EngineHost? = nil) {
     guard !hasPausedStatements else { return }
     for index in flows.indices where !flows[index].isPaused {
@@ -50,7 +50,8 @@ extension Workbench {
     }
   }
 
-  /// - Returns: whether all changes have arrived.
+  /// Propagates one flow's pending changes.
+  /// - Returns: whether all changes have been applied.
   private func advanceFlow(_ index: Int) -> Bool {
     steps.holdLast()
     let isComplete = flows[index].flow.advance(HostedDatabases(self))
@@ -86,7 +87,7 @@ extension Workbench {
   }
 }
 
-/// The databases that people work with, in sessions of their own.
+/// Gives flows access to the workbench's databases, through dedicated sessions.
 private final class HostedDatabases: Databases {
   private static let catalogVersionQuery = ["catalog", "version"].map { Array($0.utf8) }
 
@@ -125,7 +126,7 @@ private final class HostedDatabases: Databases {
   }
 }
 
-/// All flows, one under the other.
+/// A view of all flows, stacked vertically.
 struct FlowsSnapshot: Snapshot {
   var flows: [FlowSnapshot]
 

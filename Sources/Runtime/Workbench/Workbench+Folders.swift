@@ -3,7 +3,7 @@ import EngineHost
 import Topologies
 
 extension Workbench {
-  /// Everything is in memory, and gone at the end.
+  /// Whether all data is in memory and is lost on exit.
   public var isInMemory: Bool { disks.isInMemory }
 
   /// Opens a family's standalone data and, if there is one, its saved cluster.
@@ -22,8 +22,8 @@ extension Workbench {
     try EngineHost(recipe(for: family, on: disks), disk: openDisk(of: family, on: disks))
   }
 
-  /// Writes what is there now into a new folder, and goes on there. If it fails, all is as it was.
-  /// - Returns: whole lines that say what was not saved.
+  /// Saves the current data to a new folder and continues there. On failure, nothing changes.
+  /// - Returns: message lines that say what was not saved.
   package func save(into folder: DataFolder) throws(EngineError) -> String {
     var moved: [FamilySlot]
     do throws(EngineError) {
@@ -92,8 +92,8 @@ extension Workbench {
     }.joined()
   }
 
-  /// Goes on with what a folder holds.
-  /// - Throws: `conflict` if something would be lost that is in memory only.
+  /// Switches to the data in an existing folder.
+  /// - Throws: `conflict` if data that exists only in memory would be lost.
   package func open(_ folder: DataFolder) throws(EngineError) {
     guard folder.path != folderPath else { throw .usage("\(folder.path) is already open") }
     try expectSettled()
@@ -108,14 +108,15 @@ extension Workbench {
     try resume(in: folder, with: opened)
   }
 
-  /// - Throws: `conflict` for a session that waits or has an open transaction.
+  /// Checks that all sessions can be moved to another disk.
+  /// - Throws: `conflict` if a session is blocked or has an open transaction.
   private func expectSettled() throws(EngineError) {
     for host in slots.flatMap(\.savedHosts) {
       if let conversation = host.unsettledSession { throw .unsettled(conversation) }
     }
   }
 
-  /// Leaves the engines that are open, and takes others in their place.
+  /// Replaces the open engines with those opened from `folder`.
   private func resume(in folder: DataFolder, with opened: [FamilySlot]) throws(EngineError) {
     let left = slots.flatMap(\.savedHosts)
     let wasInMemory = isInMemory

@@ -2,19 +2,19 @@ import EngineAPI
 import EngineHost
 
 extension Workbench {
-  /// When the next engine has something to do, by the workbench's clock; nil if none ever has.
+  /// The earliest engine deadline, on the workbench's clock; nil if there is none.
   public var nextDeadlineMilliseconds: Int64? {
     (liveHosts + servers.map(\.host)).compactMap(\.nextDeadlineMilliseconds).min()
   }
 
-  /// How long a caller may sleep before ``advanceDue()`` has something to do; nil for as long as it
-  /// likes. Under a virtual clock time does not pass by sleeping.
+  /// How long the caller may sleep before ``advanceDue()`` has work; nil for no limit. Always nil
+  /// with a virtual clock, which sleeping does not advance.
   public var millisecondsToDeadline: Int? {
     guard !clock.isVirtual, let deadline = nextDeadlineMilliseconds else { return nil }
     return Int(max(deadline, clock.nowMilliseconds) - clock.nowMilliseconds)
   }
 
-  /// Lets time act where it is due: time-outs fire, syncs happen.
+  /// Runs the timers that are due, such as timeouts and periodic syncs.
   public func advanceDue() throws(EngineError) {
     let now = clock.nowMilliseconds
     try forEach(liveHosts + servers.map(\.host)) { (host) throws(EngineError) in
@@ -35,7 +35,7 @@ extension Workbench {
     }
   }
 
-  /// One engine's error does not keep the others from their work.
+  /// Runs `work` on every host, even if it fails on some.
   /// - Throws: the first error.
   private func forEach(_ hosts: [EngineHost], _ work: (EngineHost) throws(EngineError) -> Void)
     throws(EngineError)
@@ -50,9 +50,9 @@ extension Workbench {
   /// The approximate journal space for one deadline.
   private static let advanceSizeBytes = 64
 
-  /// Moves the clock forward; what falls due on the way happens in order, at its time.
-  /// - Parameter duration: in milliseconds, `>= 0`.
-  /// - Throws: `usage` beyond ``WorkbenchClock/lastMilliseconds``.
+  /// Moves the clock forward, firing each timer on the way in order and at its deadline.
+  /// - Parameter duration: the nonnegative time to advance, in milliseconds.
+  /// - Throws: `usage` if the clock would pass ``WorkbenchClock/lastMilliseconds``.
   package func moveClock(byMilliseconds duration: Int64) throws(EngineError) {
     try expectOwnEngine(currentFamilyIndex)
     guard duration <= WorkbenchClock.lastMilliseconds - clock.nowMilliseconds else {
@@ -67,7 +67,7 @@ extension Workbench {
       while let unblocked = host.nextUnblocked(where: { _ in true }) {
         host.continueStatement(of: unblocked)
       }
-      // An engine that has done its work at a moment names a later one.
+      // The next deadline should be later; stop if it is not, to avoid looping forever.
       if let next = host.engine.nextDeadlineMilliseconds, next <= deadline { break }
     }
     clock.advance(byMilliseconds: max(0, end - clock.nowMilliseconds))
@@ -87,14 +87,14 @@ extension Workbench {
   /// A step that was undone or redone in one family.
   package struct Undone {
     var familyIndex: Int
-    /// The first thing that it did there.
+    /// The step's first statement or command in that family.
     package var description: String
-    /// How many statements and commands it was.
+    /// The number of statements and commands in the step.
     var count: Int
   }
 
-  /// Takes back the last step that changed something, in each family that it changed.
-  /// - Parameter familyIndex: looks at this family alone.
+  /// Undoes the last step that changed data, in every family that it changed.
+  /// - Parameter familyIndex: restricts the undo to this family.
   package func undo(in familyIndex: Int?) throws(EngineError) -> [Undone] {
     try expectOwnEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
@@ -117,8 +117,8 @@ extension Workbench {
     return undone
   }
 
-  /// Goes back before the last `stepCount` steps of a family, whatever they did.
-  /// - Returns: what was undone, the newest first.
+  /// Undoes a family's last `stepCount` steps, whether or not they changed data.
+  /// - Returns: the undone steps, newest first.
   package func rewind(_ familyIndex: Int, stepCount: Int) throws(EngineError) -> [Undone] {
     travelCount += 1
     return try rewind(try host(familyIndex), familyIndex, stepCount: stepCount, skipsIdle: false)
@@ -142,19 +142,19 @@ extension Workbench {
   }
 
   private func name(of step: UndoHistory.UndoneStep, in journal: UndoHistory) -> String {
-    // What a flow did follows from what somebody typed elsewhere.
+    // A flow's writes are caused by input in another family, so they are labeled `\flow`.
     journal.session(of: step) == Self.flowSession
       ? "\\flow" : steps.name(of: step.step) ?? journal.description(of: step)
   }
 
-  /// A step as a person would name it, with the family where that isn't the current one.
+  /// A step's display name, prefixed with its family if that is not the current one.
   package func name(of undone: Undone) -> String {
     undone.familyIndex == currentFamilyIndex
       ? undone.description : "\(families[undone.familyIndex].name) \(undone.description)"
   }
 
-  /// Takes up again what was left by going back last.
-  /// - Returns: the families.
+  /// Reapplies the most recently undone steps.
+  /// - Returns: the indexes of the affected families.
   package func redo(in familyIndex: Int?) throws(EngineError) -> [Int] {
     try expectOwnEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }

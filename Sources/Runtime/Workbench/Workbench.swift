@@ -22,13 +22,13 @@ public final class Workbench {
   public static let mainSession = HostedSession.mainName
   public static let mainFork = "main"
 
-  /// How a workbench is set up.
+  /// The configuration of a workbench.
   public struct Options {
     public var seed: UInt64
     /// Whether to keep the journal for `\undo`, `\rewind` and `\fork`. It costs bounded memory and,
     /// with a real folder, copies of its files.
     public var keepsJournal: Bool
-    /// See ``Environment/callDepthMax``.
+    /// The call depth limit; see ``Environment/callDepthMax``.
     public var callDepthMax: Int
     /// Whether external clients may connect; see ``ResumingEngine``.
     public var servesClients: Bool
@@ -51,13 +51,13 @@ public final class Workbench {
   let options: Options
   let routing: RoutingTable
   package internal(set) var steps = StepNumbers()
-  /// The number of times that the user has gone back.
+  /// The number of undo and rewind operations so far.
   var travelCount: UInt64 = 0
   var clockMoves = ClockMoves()
   var disks: DiskProvider
-  /// The folder that keeps the data, as it was named; nil for memory.
+  /// The data folder's path as the user specified it; nil if the data is in memory.
   public internal(set) var folderPath: String?
-  /// Called when `\save` or `\open` has changed it.
+  /// Called when `\save` or `\open` has changed the data folder.
   public var didChangeFolder: (() -> Void)?
   /// Called after a command that may have changed a cluster, so that a server can update its ports.
   public var didChangeCluster: (() -> Void)?
@@ -65,14 +65,14 @@ public final class Workbench {
   /// The family for lines without a family prefix.
   package private(set) var currentFamilyIndex: Int
   package private(set) var currentSessionName = Workbench.mainSession
-  /// The current session, found before; nil after going elsewhere.
+  /// A cache of the current session; cleared by a switch of session or fork.
   var currentFound: HostedSession?
-  /// Where the last statement ran, and why it failed if it did.
+  /// The session that ran the last statement, and the statement's failure, if any.
   var lastSession: HostedSession?
   var lastFailure: FailureSnapshot?
   /// The view that `\prove` tests.
   package var lastView: Sight?
-  /// Tables whose changes other families take over.
+  /// The running flows, which propagate table changes to other families.
   package var flows: [LiveFlow] = []
   /// External clients, in the order in which they connected.
   public internal(set) var clients: [Client] = []
@@ -85,19 +85,21 @@ public final class Workbench {
   package var clientFaults: [ClientFault] = []
   /// Pauses long statements; nil unless clients are served.
   public internal(set) var turns: Turns?
-  /// The last ``servedCluster(of:)`` of each family, which stands while its statement is paused.
+  /// The last ``servedCluster(of:)`` of each family, reused while one of its statements is paused.
   var servedClusters: [Int: ServedCluster] = [:]
   /// The copies of a family's data that some clients use.
   var copies: [ClientCopy] = []
   /// The states that `\baseline save` has stored, by name.
   var baselines: [String: Baseline] = [:]
-  /// Real servers that families are connected to.
+  /// The real servers that families are connected to.
   package internal(set) var servers: [ConnectedServer] = []
   /// Returns the family for a server address; nil if there is no network.
   public var findServer: ((_ address: String) throws(EngineError) -> Family)?
-  /// Tells the user that opening repaired stored data: an engine then has a topic `FAMILY.repair`.
+  /// Notifies the user that stored data was repaired on opening. The engine then has a
+  /// `FAMILY.repair` topic.
   public var reportRepair: ((_ notice: String) -> Void)?
-  /// Why the last family could not be opened, which ends a script with a status of its own.
+  /// The error from the last failure to open a family. It ends a script with a distinct exit
+  /// status.
   public private(set) var openingError: EngineError?
 
   public init(
@@ -132,8 +134,9 @@ public final class Workbench {
 
   // Families and their engines.
 
+  /// Looks up a family by name.
   /// - Parameter name: a family's name or alias, in any case.
-  /// - Throws: `reference`, with the nearest name.
+  /// - Throws: a `reference` error that suggests the nearest name.
   public func familyIndex(named name: String) throws(EngineError) -> Int {
     guard let index = families.index(named: name) else {
       throw .unknownFamily(name, among: families)
@@ -147,14 +150,14 @@ public final class Workbench {
 
   package func isOpen(_ familyIndex: Int) -> Bool { !slots[familyIndex].forks.isEmpty }
 
-  /// The engine that a command for a family is about, opened if need be.
-  /// - Throws: `unsupported` while the family speaks to a real server.
+  /// The local engine that a family's commands act on, opened if necessary.
+  /// - Throws: `unsupported` while the family is connected to a real server.
   package func host(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     try expectOwnEngine(familyIndex)
     return try ownHost(familyIndex)
   }
 
-  /// Where a family's statements go: to a real server, or to its engine.
+  /// The host that receives a family's statements: a real server's, or the local engine's.
   package func spokenHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     let host =
       if let server = chosenServer(of: familyIndex) { server.host } else {
@@ -206,10 +209,10 @@ public final class Workbench {
     return recipe
   }
 
-  /// The hosts that are open, in the order of the families, each family's current one only.
+  /// The current host of each open family, in family order.
   package var openHosts: [EngineHost] { slots.compactMap(\.current) }
 
-  /// Those, and the real servers.
+  /// The open local hosts, followed by the hosts of connected servers.
   package var spokenHosts: [EngineHost] {
     servers.isEmpty ? openHosts : openHosts + servers.map(\.host)
   }
@@ -218,21 +221,21 @@ public final class Workbench {
     slots.enumerated().compactMap { index, slot in slot.current.map { (index, $0) } }
   }
 
-  /// The forks of a family, the current one's name first.
+  /// The name of a family's current fork, and the names of all of its forks.
   package func forks(of familyIndex: Int) -> (current: String, names: [String]) {
     (slots[familyIndex].currentName, slots[familyIndex].forks.map(\.name))
   }
 
-  // Sessions.
+  // Session management.
 
-  /// The session of an address, opened if need be.
+  /// Returns a family's session by name, opening it if necessary.
   public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
     try hostedSession(named: session, at: try spokenHost(familyIndex))
   }
 
-  /// The session that a line without a family's name goes to.
+  /// The session that receives lines without a family prefix.
   public func currentSession() throws(EngineError) -> HostedSession {
     if let found = currentFound, found.isOpen, !found.host.isBusy { return found }
     guard !families.isEmpty else { throw .noFamilies() }
@@ -241,7 +244,7 @@ public final class Workbench {
     return found
   }
 
-  /// The current session if it is open: what a prompt shows, without opening anything.
+  /// The current session if it is already open. The prompt uses this to avoid opening one.
   public var currentSessionIfOpen: HostedSession? {
     guard !families.isEmpty else { return nil }
     let host = chosenServer(of: currentFamilyIndex)?.host ?? slots[currentFamilyIndex].current
@@ -249,26 +252,26 @@ public final class Workbench {
     return host.existingSession(named: currentSessionName)
   }
 
-  /// Makes a session of a family the one that lines without a route go to.
+  /// Makes a session the default target for lines without a route prefix.
   public func switchTo(family familyIndex: Int, session: String = Workbench.mainSession) {
     currentFamilyIndex = familyIndex
     currentSessionName = session
     currentFound = nil
   }
 
-  /// Switches back to an earlier session. If that was on a node of a cluster that is gone, the
-  /// family's main session takes its place.
+  /// Switches back to an earlier session. If it was on a node of a cluster that no longer exists,
+  /// the family's main session is used instead.
   package func returnTo(family familyIndex: Int, session: String) {
     let isGone = session.contains("@") && !isReplicated(familyIndex)
     switchTo(family: familyIndex, session: isGone ? Self.mainSession : session)
   }
 
-  /// Lets go of everything that pointed to an engine that is left.
+  /// Clears cached references into an engine that is no longer current.
   func forgetPlaces() {
     (currentFound, lastSession, lastFailure, lastView) = (nil, nil, nil, nil)
   }
 
-  // Statements.
+  // Running statements.
 
   /// Runs one statement as typed.
   public func execute(
@@ -317,13 +320,13 @@ public final class Workbench {
     return session.whyRefused() ?? lastFailure
   }
 
-  /// Where the last statement ran, if its engine is still there.
+  /// The host that ran the last statement, if its session is still open.
   package var lastHost: EngineHost? { lastSession.flatMap { $0.isOpen ? $0.host : nil } }
 
   /// The events of all families, in order within each family.
   public func takeEvents() -> [HostEvent] { spokenHosts.flatMap { $0.takeEvents() } }
 
-  /// Gives up the wait of a session.
+  /// Cancels a session's blocked statement.
   public func cancelWait(of conversation: HostedSession) {
     prepareToCancelWait(of: conversation)
     if conversation.isOpen { conversation.host.cancelWait(of: conversation) }
@@ -337,7 +340,7 @@ public final class Workbench {
     admitUninterrupted(.cancelWait(conversation.session), in: conversation)
   }
 
-  /// Closes a session: it rolls back, unsubscribes, and frees its name.
+  /// Closes a session, which rolls back its transaction, unsubscribes it and frees its name.
   package func closeHostedSession(_ conversation: HostedSession) {
     if conversation.pausedMilliseconds != nil, conversation.listener != nil {
       conversation.isStopRequested = true

@@ -1,12 +1,13 @@
-/// Bytes as text of 64 letters.
+/// Base64 encoding and decoding.
 ///
 /// **Source:** RFC 4648, section 4.
 public enum Base64 {
   private static let alphabet = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
 
-  /// With padding.
-  /// - Parameter lineLength: a line feed comes behind so many letters, if more follow.
+  /// Encodes `bytes` as ASCII characters, with padding.
+  /// - Parameter lineLength: the maximum number of characters per line. Lines are separated by a
+  ///   line feed.
   public static func letters(of bytes: [UInt8], lineLength: Int = .max) -> [UInt8] {
     var result: [UInt8] = []
     result.reserveCapacity((bytes.count + 2) / 3 * 4)
@@ -29,12 +30,12 @@ public enum Base64 {
     return result
   }
 
-  /// On one line.
+  /// Encodes `bytes` as a single-line Base64 string.
   public static func text(of bytes: [UInt8]) -> String {
     String(decoding: letters(of: bytes), as: UTF8.self)
   }
 
-  /// The six bits of a letter; nil for any other byte.
+  /// The 6-bit value of a Base64 character, or nil for any other byte.
   public static func value(of letter: UInt8) -> UInt8? {
     switch letter {
     case UInt8(ascii: "A")...UInt8(ascii: "Z"): letter - UInt8(ascii: "A")
@@ -46,7 +47,7 @@ public enum Base64 {
     }
   }
 
-  /// The bytes of a text; nil if it is no Base64. Padding may be missing.
+  /// Decodes `text`, or returns nil if it is not valid Base64. Padding is optional.
   public static func bytes(of text: String) -> [UInt8]? {
     var result: [UInt8] = []
     result.reserveCapacity(text.utf8.count / 4 * 3)

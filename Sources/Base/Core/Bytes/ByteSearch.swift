@@ -1,4 +1,4 @@
-/// Finding a byte, eight at a time.
+/// Byte string search helpers.
 public enum ByteSearch {
   /// The smallest byte string that sorts after every string with a prefix.
   /// - Returns: nil if there is none, because all bytes of the prefix are 0xFF.
@@ -13,7 +13,8 @@ public enum ByteSearch {
     return nil
   }
 
-  /// The index of the first `byte` at or after `start`; nil if there is none.
+  /// The index of the first `byte` at or after `start`, or nil if there is none. Compares eight
+  /// bytes at a time.
   ///
   /// **Source:** Warren, "Hacker's Delight", 6-1 (find first zero byte).
   public static func firstIndex(

@@ -1,21 +1,21 @@
-/// Writes into memory that is known to be large enough.
+/// Writes into a preallocated buffer that the caller guarantees is large enough.
 ///
-/// Each `append` to an array asks who else holds it and whether it has room. A record of ten small
-/// parts is put together here, and appended once.
+/// Every `Array.append` checks uniqueness and capacity. It is cheaper to assemble a record's small
+/// fields here and append the record once.
 public struct ByteWriter {
   @usableFromInline let room: UnsafeMutableRawBufferPointer
   @usableFromInline var count = 0
 
-  /// Writing beyond the room ends the process.
+  /// Creates a writer over `buffer`. Writing past the end of the buffer traps.
   @inlinable
   public init(_ room: UnsafeMutableRawBufferPointer) { self.room = room }
 
-  /// Lends a writer whose room is on the stack, if that is small.
+  /// Calls `work` with a writer over a temporary buffer. A small buffer is allocated on the stack.
   @inlinable @inline(__always)
   public static func with<Result>(room sizeBytes: Int, _ work: (inout ByteWriter) -> Result)
     -> Result
   {
-    // A size that is known here costs no question to the system about the stack.
+    // A constant size avoids the runtime check for available stack space.
     withUnsafeTemporaryAllocation(byteCount: 512, alignment: 1) { small in
       let isSmall = sizeBytes <= small.count
       var writer = ByteWriter(isSmall ? small : .allocate(byteCount: sizeBytes, alignment: 1))
@@ -24,13 +24,13 @@ public struct ByteWriter {
     }
   }
 
-  /// What has been put so far.
+  /// The bytes written so far.
   @inlinable
   public var written: UnsafeBufferPointer<UInt8> {
     UnsafeBufferPointer(start: room.baseAddress?.assumingMemoryBound(to: UInt8.self), count: count)
   }
 
-  /// Adds a byte.
+  /// Writes one byte.
   @inlinable @inline(__always)
   public mutating func put(_ byte: UInt8) {
     precondition(count < room.count, "a writer was given too little room")
@@ -38,7 +38,7 @@ public struct ByteWriter {
     count &+= 1
   }
 
-  /// Adds bytes as they are.
+  /// Writes raw bytes, with no length prefix.
   @inlinable @inline(__always)
   public mutating func put(_ bytes: UnsafeRawBufferPointer) {
     precondition(bytes.count <= room.count &- count, "a writer was given too little room")
@@ -47,13 +47,13 @@ public struct ByteWriter {
     count &+= bytes.count
   }
 
-  /// Adds all bytes of an integer.
+  /// Writes a fixed-width integer in little-endian order.
   @inlinable @inline(__always)
   public mutating func put(littleEndian value: some FixedWidthInteger) {
     withUnsafeBytes(of: value.littleEndian) { put($0) }
   }
 
-  /// Adds a ``Varint``.
+  /// Writes an unsigned ``Varint``.
   @inlinable @inline(__always)
   public mutating func put(varint value: UInt64) {
     var rest = value
@@ -64,20 +64,20 @@ public struct ByteWriter {
     put(UInt8(truncatingIfNeeded: rest))
   }
 
-  /// Adds a ``Varint`` of either sign.
+  /// Writes a signed, ZigZag-encoded ``Varint``.
   @inlinable @inline(__always)
   public mutating func put(signed value: Int64) {
     put(varint: UInt64(bitPattern: value << 1 ^ value >> 63))
   }
 
-  /// Adds bytes behind their count.
+  /// Writes a length-prefixed byte string.
   @inlinable @inline(__always)
   public mutating func put(sized bytes: UnsafeRawBufferPointer) {
     put(varint: UInt64(bytes.count))
     put(bytes)
   }
 
-  /// Adds a number as people write it: 20 bytes at most.
+  /// Writes an integer as ASCII decimal digits, at most 20 bytes.
   @inlinable
   public mutating func put(decimal value: Int64) {
     if value < 0 { put(UInt8(ascii: "-")) }
@@ -95,7 +95,7 @@ public struct ByteWriter {
 }
 
 extension [UInt8] {
-  /// Appends what a writer is given, at once.
+  /// Appends everything that `write` produces in a single operation.
   @inlinable @inline(__always)
   public mutating func append(atMost sizeBytes: Int, _ write: (inout ByteWriter) -> Void) {
     ByteWriter.with(room: sizeBytes) { writer in

@@ -1,4 +1,4 @@
-/// The checksum of ZIP files, of gzip, and of the frames in which Cassandra's drivers speak.
+/// The CRC-32 checksum used by ZIP, gzip and Cassandra's native protocol frames.
 ///
 /// **Source:** ISO 3309, reflected, polynomial EDB88320.
 public struct CRC32: Sendable {
@@ -12,10 +12,10 @@ public struct CRC32: Sendable {
 
   public init() {}
 
-  /// Of all bytes so far.
+  /// The checksum of all bytes added so far.
   public var value: UInt32 { ~state }
 
-  /// Goes on with more bytes.
+  /// Updates the checksum with more bytes.
   public mutating func add(_ bytes: ArraySlice<UInt8>) {
     var state = state
     for byte in bytes {

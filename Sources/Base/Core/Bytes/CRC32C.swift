@@ -1,14 +1,14 @@
 import CChecksum
 
-/// The Castagnoli checksum: by the processor's own instruction where it has one, else by slicing
-/// eight bytes at a time; long ones in three lanes.
+/// The CRC-32C (Castagnoli) checksum. It uses the CPU's CRC instruction if available, and
+/// slicing-by-8 otherwise. Long inputs are processed in three interleaved lanes.
 ///
 /// Check value: `CRC32C.checksum("123456789") == 0xE3069283`.
 ///
 /// **Source:** Kounavis & Berry, "Novel table lookup-based algorithms for high-performance CRC
 /// generation", 2008; polynomial 0x1EDC6F41 (reflected 0x82F63B78), RFC 3720 appendix B.4.
 public enum CRC32C {
-  /// Eight tables of 256 entries, one after the other.
+  /// The slicing-by-8 lookup tables: eight tables of 256 entries, concatenated.
   private static let tables: [UInt32] = {
     var tables = [UInt32](repeating: 0, count: 8 * 256)
     for index in 0..<256 {
@@ -23,11 +23,11 @@ public enum CRC32C {
     return tables
   }()
 
-  /// What a lane of ``threeLanes`` takes in one go.
+  /// The number of bytes that each lane of ``threeLanes`` processes per round.
   private static let laneSizeBytes = 256
 
-  /// For each byte of a checksum what it becomes when as many zeros follow as a lane is long: four
-  /// tables of 256 entries.
+  /// Lookup tables that advance a CRC over `laneSizeBytes` zero bytes: one table of 256 entries for
+  /// each of the CRC's four bytes.
   private static let laneShifts: [UInt32] = {
     var shifts = [UInt32](repeating: 0, count: 4 * 256)
     for index in shifts.indices {
@@ -38,8 +38,8 @@ public enum CRC32C {
     return shifts
   }()
 
-  /// The checksum of some bytes.
-  /// - Parameter initial: the checksum of the bytes before them, to go on from.
+  /// Computes the CRC-32C of `bytes`.
+  /// - Parameter initial: the checksum of the preceding bytes, for incremental use.
   public static func checksum(_ bytes: UnsafeRawBufferPointer, after initial: UInt32 = 0) -> UInt32
   {
     isInHardware ? inHardware(bytes, after: initial) : inSoftware(bytes, after: initial)
@@ -101,7 +101,7 @@ public enum CRC32C {
     bytes.withUnsafeBytes { checksum($0, after: initial) }
   }
 
-  /// Three stretches side by side, so that none waits for its own last step; then as if in a row.
+  /// Computes the CRCs of three adjacent blocks in parallel to hide latency, then combines them.
   @inline(__always)
   private static func threeLanes(
     _ base: UnsafeRawPointer, _ initial: UInt32, _ tables: UnsafeBufferPointer<UInt32>,

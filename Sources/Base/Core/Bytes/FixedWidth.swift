@@ -1,6 +1,6 @@
-/// Integers in all their bytes, of one end first or the other.
+/// Fixed-width integer encoding in either byte order.
 extension [UInt8] {
-  /// Appends all bytes of an integer.
+  /// Appends a fixed-width integer in little-endian order.
   @inlinable
   public mutating func append(littleEndian value: some FixedWidthInteger) {
     Swift.withUnsafeBytes(of: value.littleEndian) { append(contentsOf: $0) }
@@ -13,14 +13,15 @@ extension [UInt8] {
 }
 
 extension Int {
-  /// 1 or 0. Of `flag ? 1 : 0` the compiler makes a jump, which is often guessed wrong.
+  /// Converts a Boolean to 1 or 0 without branching. `flag ? 1 : 0` compiles to a branch that is
+  /// often mispredicted.
   @inlinable @inline(__always)
   public init(counting flag: Bool) { self = Int(unsafeBitCast(flag, to: UInt8.self) & 1) }
 }
 
-/// Integers and floating-point numbers as big-endian bytes.
+/// Converts integers and floating-point numbers to and from big-endian bytes.
 public enum BigEndian {
-  /// All bytes of a number.
+  /// The big-endian representation of `value`.
   @inlinable
   public static func bytes(_ value: some FixedWidthInteger) -> [UInt8] {
     withUnsafeBytes(of: value.bigEndian) { Array($0) }
@@ -30,7 +31,7 @@ public enum BigEndian {
 
   public static func bytes(_ value: Float) -> [UInt8] { bytes(value.bitPattern) }
 
-  /// The integer of exactly so many bytes as it has; nil for another count.
+  /// Decodes a big-endian integer, or returns nil if the byte count differs from the type's size.
   @inlinable
   public static func integer<Integer: FixedWidthInteger>(
     _ bytes: [UInt8], as type: Integer.Type = Integer.self
@@ -39,12 +40,12 @@ public enum BigEndian {
     return bytes.reduce(0) { $0 << 8 | Integer(truncatingIfNeeded: $1) }
   }
 
-  /// As ``integer(_:as:)``.
+  /// Decodes a big-endian `Double`, or returns nil unless there are exactly 8 bytes.
   public static func double(_ bytes: [UInt8]) -> Double? {
     integer(bytes, as: UInt64.self).map(Double.init(bitPattern:))
   }
 
-  /// As ``integer(_:as:)``.
+  /// Decodes a big-endian `Float`, or returns nil unless there are exactly 4 bytes.
   public static func float(_ bytes: [UInt8]) -> Float? {
     integer(bytes, as: UInt32.self).map(Float.init(bitPattern:))
   }

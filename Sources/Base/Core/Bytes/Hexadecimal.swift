@@ -1,6 +1,6 @@
-/// Bytes as two hexadecimal digits each.
+/// Hexadecimal encoding and decoding, two digits per byte.
 public enum Hexadecimal {
-  /// The value of a digit in either case; nil for any other byte.
+  /// The value of an uppercase or lowercase hex digit, or nil for any other byte.
   public static func value(of digit: UInt8) -> UInt8? {
     if digit &- 0x30 < 10 { return digit & 15 }
     return (digit | 0x20) &- 0x61 < 6 ? (digit & 15) + 9 : nil
@@ -8,18 +8,18 @@ public enum Hexadecimal {
 
   public static func isDigit(_ byte: UInt8) -> Bool { value(of: byte) != nil }
 
-  /// The digit of a value below 16, letters in lower case.
+  /// The lowercase ASCII hex digit for a value below 16.
   @inlinable
   public static func digit(of value: UInt8) -> UInt8 { value &+ (value < 10 ? 0x30 : 0x57) }
 
-  /// Appends the two digits of a byte.
+  /// Appends the two hex digits of `byte`.
   @inlinable
   public static func append(_ byte: UInt8, to output: inout [UInt8]) {
     output.append(digit(of: byte >> 4))
     output.append(digit(of: byte & 15))
   }
 
-  /// Two digits for each byte, as ASCII.
+  /// Encodes `bytes` as ASCII hex digits.
   @inlinable
   public static func digits(of bytes: some Collection<UInt8>) -> [UInt8] {
     var result: [UInt8] = []
@@ -35,12 +35,12 @@ public enum Hexadecimal {
 
   public static func text(of byte: UInt8) -> String { text(of: CollectionOfOne(byte)) }
 
-  /// The digits of a number, with zeros in front: what numbered files are called.
+  /// Formats `number` as zero-padded hex, as used in the names of numbered files.
   public static func text(of number: some FixedWidthInteger) -> String {
     text(of: BigEndian.bytes(number))
   }
 
-  /// The bytes of an even number of digits; nil for anything else.
+  /// Decodes hex digits, or returns nil if their count is odd or a digit is invalid.
   @inlinable
   public static func bytes(of digits: some Collection<UInt8>) -> [UInt8]? {
     var result: [UInt8] = []

@@ -1,25 +1,25 @@
-/// Where bytes come from: standard input, a file, a test's memory.
+/// A readable byte stream, such as standard input, a file or an in-memory buffer.
 public protocol InputSource: AnyObject {
-  /// Reads what is there, waiting for at least one byte.
-  /// - Returns: how many bytes; 0 at the end or after an error.
+  /// Reads the available bytes, blocking until there is at least one.
+  /// - Returns: the number of bytes read; 0 at end of input or after an error.
   func read(into buffer: UnsafeMutableRawBufferPointer) -> Int
-  /// Waits until something can be read.
-  /// - Parameter milliseconds: at most so long; 0 only looks, nil waits for ever.
-  /// - Returns: false if the time passed first.
+  /// Blocks until input is available.
+  /// - Parameter milliseconds: the timeout; 0 polls, and nil waits indefinitely.
+  /// - Returns: false on timeout.
   func waitForInput(milliseconds: Int?) -> Bool
-  /// How much there is in all, nil if that is not known.
+  /// The total size of the input, or nil if unknown.
   var sizeBytes: Int? { get }
-  /// Why the input ended early; nil if it did not.
+  /// The error that ended the input early, if any.
   var failure: EngineError? { get }
 }
 
 extension InputSource {
   public var failure: EngineError? { nil }
 
-  /// Everything up to the end, perhaps behind other bytes.
+  /// Reads to the end of the input and returns the bytes, appended to `beginning`.
   public func readAll(behind beginning: [UInt8] = []) throws(EngineError) -> [UInt8] {
     var bytes = beginning
-    // One byte more, for whoever ends the last line.
+    // Reserve one extra byte so that the caller can append a final newline.
     if let sizeBytes { bytes.reserveCapacity(beginning.count + sizeBytes + 1) }
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while true {
@@ -32,7 +32,7 @@ extension InputSource {
   }
 }
 
-/// Bytes that are all there: `-c` texts, tests.
+/// An in-memory input source, used for `-c` arguments and tests.
 public final class MemoryInput: InputSource {
   private var rest: ArraySlice<UInt8>
   public let sizeBytes: Int?

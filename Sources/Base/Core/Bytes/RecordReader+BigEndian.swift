@@ -1,7 +1,7 @@
-/// Numbers and byte strings as most protocols have them: the highest byte first, and sizes in a
-/// fixed number of bytes.
+/// Big-endian integers and byte strings with fixed-width length prefixes, as used by most wire
+/// protocols.
 extension RecordReader {
-  /// Takes apart bytes that lie in an array.
+  /// Decodes a byte array by passing a reader over it to a closure.
   @inlinable
   public static func read<Value>(
     _ bytes: [UInt8], _ body: (inout RecordReader) throws(RecordFault) -> Value
@@ -13,7 +13,7 @@ extension RecordReader {
     return try result.get()
   }
 
-  /// So many bytes.
+  /// Reads exactly `count` bytes.
   @inlinable
   public mutating func take(_ count: Int) throws(RecordFault) -> UnsafeRawBufferPointer {
     guard count >= 0, count <= bytes.count - place else { throw fault("unexpected end of data") }
@@ -21,7 +21,7 @@ extension RecordReader {
     return UnsafeRawBufferPointer(rebasing: bytes[place..<place + count])
   }
 
-  /// An integer in all its bytes.
+  /// Reads a fixed-width big-endian integer.
   @inlinable
   public mutating func bigEndian<Number: FixedWidthInteger>(_ type: Number.Type = Number.self)
     throws(RecordFault) -> Number
@@ -29,8 +29,8 @@ extension RecordReader {
     Number(bigEndian: try take(Number.bitWidth / 8).loadUnaligned(as: Number.self))
   }
 
-  /// A byte string behind its size.
-  /// - Parameter type: of the size.
+  /// Reads a byte string with a big-endian length prefix.
+  /// - Parameter type: the integer type of the length prefix.
   @inlinable
   public mutating func sized<Size: FixedWidthInteger>(by type: Size.Type) throws(RecordFault)
     -> [UInt8]
@@ -38,7 +38,7 @@ extension RecordReader {
     Array(try take(Int(truncatingIfNeeded: try bigEndian(type))))
   }
 
-  /// A text behind its size.
+  /// Reads a UTF-8 string with a big-endian length prefix.
   @inlinable
   public mutating func text<Size: FixedWidthInteger>(sizedBy type: Size.Type) throws(RecordFault)
     -> String
@@ -48,7 +48,8 @@ extension RecordReader {
 }
 
 extension [UInt8] {
-  /// Appends what ``RecordReader/sized(by:)`` reads.
+  /// Appends a byte string with a big-endian length prefix; the inverse of
+  /// ``RecordReader/sized(by:)``.
   @inlinable
   public mutating func append<Size: FixedWidthInteger>(
     _ bytes: some Collection<UInt8>, sizedBy type: Size.Type

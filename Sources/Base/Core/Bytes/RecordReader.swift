@@ -1,6 +1,6 @@
-/// Bytes that can't be what was written.
+/// A decoding error: the record is truncated or malformed.
 public struct RecordFault: Error, Equatable, Sendable {
-  /// Where reading came to.
+  /// The byte offset at which decoding failed.
   public var offset: Int
   public var reason: String
 
@@ -10,10 +10,10 @@ public struct RecordFault: Error, Equatable, Sendable {
   }
 }
 
-/// Takes numbers, texts and lists off the front of bytes that may be anything.
+/// Decodes numbers, strings and lists sequentially from untrusted bytes.
 ///
-/// Invariant: what is read never makes it ask for more memory than some multiple of the bytes that
-/// are there.
+/// Invariant: memory allocation is bounded by a constant multiple of the input size, whatever the
+/// input contains.
 public struct RecordReader {
   public let bytes: UnsafeRawBufferPointer
   @usableFromInline var place = 0
@@ -21,19 +21,20 @@ public struct RecordReader {
   @inlinable
   public init(_ bytes: UnsafeRawBufferPointer) { self.bytes = bytes }
 
-  /// How much has been read.
+  /// The number of bytes consumed.
   @inlinable public var offset: Int { place }
 
   @inlinable public var isAtEnd: Bool { place == bytes.count }
 
   public func fault(_ reason: String) -> RecordFault { RecordFault(offset: offset, reason: reason) }
 
-  /// - Throws: unless everything has been read.
+  /// Checks that the whole record has been consumed.
+  /// - Throws: if any bytes remain.
   public func finish() throws(RecordFault) {
     guard isAtEnd else { throw fault("unexpected bytes after the record") }
   }
 
-  /// The next byte.
+  /// Reads one byte.
   @inlinable
   public mutating func byte() throws(RecordFault) -> UInt8 {
     guard offset < bytes.count else { throw fault("unexpected end of data") }
@@ -41,14 +42,14 @@ public struct RecordReader {
     return bytes[offset]
   }
 
-  /// A number that is not negative.
+  /// Reads an unsigned varint.
   @inlinable
   public mutating func varint() throws(RecordFault) -> UInt64 {
     guard let value = Varint.read(bytes, at: &place) else { throw fault("expected a number") }
     return value
   }
 
-  /// A number of either sign.
+  /// Reads a signed, ZigZag-encoded varint.
   @inlinable
   public mutating func signed() throws(RecordFault) -> Int64 {
     guard let value = Varint.readSigned(bytes, at: &place) else {
@@ -57,7 +58,7 @@ public struct RecordReader {
     return value
   }
 
-  /// A number that fits a type.
+  /// Reads a varint and checks that it fits in `type`.
   @inlinable
   public mutating func number<Number: FixedWidthInteger>(_ type: Number.Type = Number.self)
     throws(RecordFault) -> Number
@@ -67,7 +68,8 @@ public struct RecordReader {
     return value
   }
 
-  /// A count of things of which each takes at least a byte.
+  /// Reads an element count. Each element takes at least one byte, so the count must not exceed the
+  /// remaining bytes.
   @inlinable
   public mutating func count() throws(RecordFault) -> Int {
     let value = try varint()
@@ -75,7 +77,7 @@ public struct RecordReader {
     return Int(value)
   }
 
-  /// Yes (1) or no (0).
+  /// Reads a Boolean encoded as 1 or 0.
   @inlinable
   public mutating func flag() throws(RecordFault) -> Bool {
     switch try byte() {
@@ -85,7 +87,7 @@ public struct RecordReader {
     }
   }
 
-  /// Eight bytes, the lowest first.
+  /// Reads a little-endian 64-bit integer.
   @inlinable
   public mutating func fixed64() throws(RecordFault) -> UInt64 {
     guard bytes.count - offset >= 8 else { throw fault("unexpected end of data") }
@@ -93,7 +95,7 @@ public struct RecordReader {
     return UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
   }
 
-  /// A byte string with its size in front.
+  /// Reads a length-prefixed byte string.
   @inlinable
   public mutating func sized() throws(RecordFault) -> UnsafeRawBufferPointer {
     let size = try count()
@@ -104,18 +106,18 @@ public struct RecordReader {
   @inlinable
   public mutating func array() throws(RecordFault) -> [UInt8] { Array(try sized()) }
 
-  /// All bytes that are left.
+  /// Reads all remaining bytes.
   public mutating func rest() -> [UInt8] {
     defer { place = bytes.count }
     return Array(bytes[offset...])
   }
 
-  /// A text with its size in front.
+  /// Reads a length-prefixed UTF-8 string.
   public mutating func text() throws(RecordFault) -> String {
     String(decoding: try sized(), as: UTF8.self)
   }
 
-  /// Things with their count in front.
+  /// Reads a count followed by that many items.
   @inlinable
   public mutating func list<Item>(_ item: (inout RecordReader) throws(RecordFault) -> Item)
     throws(RecordFault) -> [Item]
@@ -127,7 +129,7 @@ public struct RecordReader {
     return items
   }
 
-  /// A flag, and the thing if there is one.
+  /// Reads a presence flag, followed by the item if the flag is set.
   @inlinable
   public mutating func optional<Item>(_ item: (inout RecordReader) throws(RecordFault) -> Item)
     throws(RecordFault) -> Item?
@@ -136,9 +138,9 @@ public struct RecordReader {
   }
 }
 
-/// What ``RecordReader`` reads, written.
+/// Encoders for the formats that ``RecordReader`` decodes.
 extension [UInt8] {
-  /// Appends what the reader's function of the same name reads.
+  /// Appends an integer as a varint, ZigZag-encoded if its type is signed.
   @inlinable
   public mutating func append<Number: FixedWidthInteger>(number: Number) {
     if Number.isSigned {

@@ -1,27 +1,27 @@
 /// A hash that is the same in every process and on every machine, unlike `Hasher`.
 ///
-/// Two 64 × 64 → 128 bit multiplications for 16 bytes. For hash tables (seeded), rings, bloom
-/// filters, shards.
+/// It takes two 64 × 64 → 128-bit multiplications per 16 bytes. Used for seeded hash tables, hash
+/// rings, Bloom filters and sharding.
 ///
-/// **Source:** after wyhash (Wang Yi, final version 4). **Differs:** bytes are always read
-/// little-endian and lengths of 4 to 16 use one path, so values are not wyhash's.
+/// **Source:** based on wyhash (Wang Yi, final version 4). **Differs:** bytes are always read
+/// little-endian and lengths of 4 to 16 share one code path, so the values differ from wyhash's.
 public enum StableHash {
   private static let secret0: UInt64 = 0xA076_1D64_78BD_642F
   private static let secret1: UInt64 = 0xE703_7ED1_A0B4_28DB
   private static let secret2: UInt64 = 0x8EBC_6AF0_9C88_C6E3
 
-  /// The hash of some bytes under a seed.
+  /// Hashes a byte array with the given seed.
   @inlinable
   public static func hash(_ bytes: [UInt8], seed: UInt64 = 0) -> UInt64 {
     bytes.withUnsafeBytes { hash($0, seed: seed) }
   }
 
-  /// The hash of a text's UTF-8 bytes under a seed.
+  /// Hashes the UTF-8 bytes of `text` with the given seed.
   public static func hash(_ text: String, seed: UInt64 = 0) -> UInt64 {
     hash(Array(text.utf8), seed: seed)
   }
 
-  /// The hash of some bytes under a seed.
+  /// Hashes a raw buffer with the given seed.
   public static func hash(_ bytes: UnsafeRawBufferPointer, seed: UInt64 = 0) -> UInt64 {
     let count = bytes.count
     var state = seed ^ mix(seed ^ secret0, secret1)
@@ -51,7 +51,7 @@ public enum StableHash {
     return mix(product.low ^ secret0 ^ UInt64(count), product.high ^ secret1)
   }
 
-  /// The hash of a number under a seed.
+  /// Hashes a 64-bit integer with the given seed.
   public static func hash(_ value: UInt64, seed: UInt64 = 0) -> UInt64 {
     mix(value ^ secret0, mix(seed ^ secret1, secret2))
   }

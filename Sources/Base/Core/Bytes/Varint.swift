@@ -1,9 +1,9 @@
-/// Integers in as few bytes as they need: seven bits a byte, lowest first, the top bit set on all
-/// but the last.
+/// Variable-length integers: seven bits per byte, least significant group first, with the
+/// continuation bit set on every byte but the last.
 ///
 /// **Source:** Protocol Buffers encoding, "Base 128 varints" and ZigZag.
 public enum Varint {
-  /// No 64-bit number needs more bytes than this.
+  /// The maximum encoded size of a 64-bit integer.
   @inlinable public static var sizeBytesMax: Int { 10 }
 
   public static func append(_ value: UInt64, to output: inout [UInt8]) {
@@ -11,13 +11,13 @@ public enum Varint {
     output.append(atMost: sizeBytesMax) { $0.put(varint: value) }
   }
 
-  /// Small numbers of either sign in few bytes.
+  /// Appends a signed integer with ZigZag encoding, which keeps small negative numbers short.
   public static func append(signed value: Int64, to output: inout [UInt8]) {
     append(UInt64(bitPattern: value << 1 ^ value >> 63), to: &output)
   }
 
-  /// Reads a number and moves `offset` behind it.
-  /// - Returns: nil if the bytes end first or encode more than 64 bits.
+  /// Decodes a varint and advances `offset` past it.
+  /// - Returns: nil if the input is truncated or the value exceeds 64 bits.
   public static func read(_ bytes: UnsafeRawBufferPointer, at offset: inout Int) -> UInt64? {
     var result: UInt64 = 0
     var shift: UInt64 = 0
@@ -32,12 +32,12 @@ public enum Varint {
     return nil
   }
 
-  /// Reads what ``append(signed:to:)`` wrote; otherwise as ``read(_:at:)``.
+  /// Decodes a ZigZag-encoded varint and advances `offset`. Fails like ``read(_:at:)``.
   public static func readSigned(_ bytes: UnsafeRawBufferPointer, at offset: inout Int) -> Int64? {
     read(bytes, at: &offset).map { Int64(bitPattern: $0 >> 1) ^ -Int64($0 & 1) }
   }
 
-  /// How many bytes a number takes.
+  /// The encoded size of `value`, in bytes.
   public static func sizeBytes(of value: UInt64) -> Int {
     max(1, (70 - value.leadingZeroBitCount) / 7)
   }

@@ -1,5 +1,5 @@
 extension EngineError {
-  /// How many nodes had to answer, and how many did.
+  /// The number of node responses required and received.
   public struct Responses: Equatable, Sendable {
     public var received: Int
     public var required: Int
@@ -8,11 +8,11 @@ extension EngineError {
       (self.received, self.required) = (received, required)
     }
 
-    /// How an error's hint tells it.
+    /// The counts as they appear in an error's hint.
     public var words: String { "only \(received) of \(required) required nodes responded" }
   }
 
-  /// The nodes that have answered where too few did; nil for most. The hint tells it.
+  /// The response counts if too few nodes responded, and nil for other errors. Parsed from `hint`.
   public var responses: Responses? {
     let numbers = (hint ?? "").split(separator: " ").prefix(4).compactMap { Int($0) }
     guard numbers.count == 2 else { return nil }

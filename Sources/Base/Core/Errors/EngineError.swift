@@ -1,13 +1,14 @@
-/// What went wrong, as a value: the family's native code, a sentence, a place, a hint.
+/// An error reported by an engine: the family's native error code, a message, a source position and
+/// a hint.
 public struct EngineError: Error, Equatable, Sendable {
-  /// What callers branch on; users look up ``EngineError/code``.
+  /// A family-independent error class for callers to branch on. Users see ``EngineError/code``.
   public enum Category: String, Sendable {
     case syntax, reference, constraint, conflict, corruption, device, limit, unsupported,
       interrupted, usage
   }
 
-  /// The family's own: an SQLSTATE (`42P01`), a word (`WRONGTYPE`), a class
-  /// (`InvalidRequestException`).
+  /// The family's native error code: an SQLSTATE (`42P01`), an error prefix (`WRONGTYPE`) or an
+  /// exception class (`InvalidRequestException`).
   public var code: String {
     get { box.parts.code }
     set { change { $0.code = newValue } }
@@ -16,32 +17,32 @@ public struct EngineError: Error, Equatable, Sendable {
     get { box.parts.category }
     set { change { $0.category = newValue } }
   }
-  /// In the words of the system that the family speaks for.
+  /// The error message, worded as in the real system that the family emulates.
   public var message: String {
     get { box.parts.message }
     set { change { $0.message = newValue } }
   }
-  /// Where in the statement, in UTF-8 offsets; the renderer draws the caret.
+  /// The error's position in the statement, in UTF-8 offsets. The renderer marks it with a caret.
   public var span: SourceSpan? {
     get { box.parts.span }
     set { change { $0.span = newValue } }
   }
-  /// What to try: ``Did you mean `orders`?``
+  /// A suggested fix, such as ``Did you mean `orders`?``
   public var hint: String? {
     get { box.parts.hint }
     set { change { $0.hint = newValue } }
   }
-  /// More about the cause, where the system tells it (PostgreSQL's DETAIL).
+  /// Further detail about the cause, if the real system reports any (PostgreSQL's DETAIL).
   public var detail: String? {
     get { box.parts.detail }
     set { change { $0.detail = newValue } }
   }
-  /// Through which functions the statement had come, innermost first (PostgreSQL's CONTEXT).
+  /// The function call stack at the error, innermost first (PostgreSQL's CONTEXT).
   public var context: String? {
     get { box.parts.context }
     set { change { $0.context = newValue } }
   }
-  /// What the engine remarked before the statement failed.
+  /// The notices that the engine emitted before the statement failed.
   public var notices: [String] {
     get { box.parts.notices }
     set { change { $0.notices = newValue } }
@@ -65,8 +66,8 @@ public struct EngineError: Error, Equatable, Sendable {
     var driverFields: [String: String] = [:]
   }
 
-  /// Errors are rare, and every frame that might see one pass keeps room for it: so an error is a
-  /// word, and what it says lies elsewhere.
+  /// Stores the fields on the heap so that the error is one word wide. Errors are rare, but every
+  /// stack frame that can propagate one reserves space for it.
   private final class Box: Sendable {
     let parts: Parts
 
@@ -94,7 +95,7 @@ public struct EngineError: Error, Equatable, Sendable {
     box = Box(parts)
   }
 
-  /// The statement was cancelled by the user.
+  /// The error for a statement that the user canceled.
   public static func interrupted() -> EngineError {
     EngineError("interrupted", .interrupted, "the statement was cancelled")
   }

@@ -1,6 +1,6 @@
-/// "Did you mean": the known name that is fewest slips of the fingers away from what was typed.
+/// "Did you mean" suggestions: finds the known name with the smallest edit distance from the input.
 public enum NearestName {
-  /// Names further away than this are no help.
+  /// The maximum edit distance of a suggestion.
   public static let distanceMax = 2
 
   private static let deletingVerbs: Set<String> = [
@@ -11,18 +11,19 @@ public enum NearestName {
     "crash", "discard", "rollback", "abort",
   ]
 
-  /// Whether a command, or a statement, deletes something or gives it up.
+  /// Whether a command or statement deletes or discards something.
   public static func deletes(_ command: String) -> Bool {
     deletingVerbs.contains(command.prefix { $0 != " " }.lowercased())
   }
 
-  /// Commands that may be suggested: a person who is lost types what stands in a hint.
+  /// Filters out destructive commands, because users tend to run whatever a hint suggests.
   public static func harmless(_ commands: [String]) -> [String] {
     commands.filter { !deletes($0) }
   }
 
-  /// The nearest of some names, ignoring case; the first of several that are equally near.
-  /// - Returns: nil if none is near enough: at most two slips, and fewer than half of the letters.
+  /// Finds the closest name, ignoring case. The first one wins a tie.
+  /// - Returns: nil if no name is close enough: at most two edits, and at most half the input's
+  ///   length (one edit is always allowed).
   public static func find(_ typed: String, among names: some Sequence<String>) -> String? {
     guard !typed.isEmpty else { return nil }
     let word = typed.lowercased().utf8.map(UInt32.init)
@@ -38,7 +39,7 @@ public enum NearestName {
     return best?.name
   }
 
-  /// A hint for an error, nil if there is nothing near.
+  /// A "Did you mean" hint for an error, or nil if no name is close enough.
   public static func hint(_ typed: String, among names: some Sequence<String>, prefix: String = "")
     -> String?
   {

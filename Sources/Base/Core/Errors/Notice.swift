@@ -1,5 +1,5 @@
-/// What an engine remarks, in its parts. Remarks are texts. One that is more than a notice says so
-/// in front, and what belongs to it stands on lines of its own:
+/// A parsed engine notice. Notices are passed as strings. Any severity other than NOTICE appears as
+/// a prefix, and the detail and hint have their own lines:
 ///
 ///     WARNING:  there is no transaction in progress
 ///     HINT:  BEGIN starts one.
@@ -7,9 +7,9 @@ public struct Notice: Equatable, Sendable {
   private static let levels = ["DEBUG", "LOG", "INFO", "NOTICE", "WARNING"]
   private static let (detailMark, hintMark) = ("DETAIL:  ", "HINT:  ")
 
-  /// `NOTICE` or `WARNING`, or how loud else it is.
+  /// The severity level, such as `NOTICE` or `WARNING`.
   public var severity = "NOTICE"
-  /// All that stands behind that.
+  /// The text after the severity prefix.
   public var text: String
 
   public init(_ text: String) {
@@ -25,7 +25,7 @@ public struct Notice: Equatable, Sendable {
   public var detail: String? { part(behind: Self.detailMark) }
   public var hint: String? { part(behind: Self.hintMark) }
 
-  /// The lines from a mark up to the next one.
+  /// Extracts the section that starts with the prefix `wanted` and ends at the next prefix.
   private func part(behind wanted: String) -> String? {
     var current = ""
     var found: [Substring] = []

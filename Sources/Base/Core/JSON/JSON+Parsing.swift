@@ -1,15 +1,15 @@
 extension JSON {
-  /// Why a text is no JSON, and where.
+  /// A JSON syntax error and its position.
   public struct SyntaxError: Error, Equatable, Sendable {
     public var message: String
-    /// In bytes from the start of the text.
+    /// The byte offset from the start of the text.
     public var offset: Int
   }
 
-  /// How deep arrays and objects may be nested.
+  /// The maximum nesting depth of arrays and objects.
   public static let depthMax = 512
 
-  /// Reads one JSON value that fills the whole text (RFC 8259).
+  /// Parses `text` as exactly one JSON value (RFC 8259).
   public init(parsing text: [UInt8]) throws(SyntaxError) {
     var parser = JSONParser(text: text)
     self = try parser.parseDocument()
@@ -18,7 +18,7 @@ extension JSON {
   public init(parsing text: String) throws(SyntaxError) { try self.init(parsing: Array(text.utf8)) }
 }
 
-/// Recursive descent over UTF-8 bytes.
+/// A recursive descent JSON parser over UTF-8 bytes.
 private struct JSONParser {
   var scanner: JSONScanner
   var depth = 0

@@ -1,9 +1,10 @@
 extension JSON {
-  /// The stored properties of a value as JSON: how a snapshot becomes machine-readable.
+  /// Converts a value's stored properties to JSON by reflection. This is how views are made
+  /// machine-readable.
   ///
-  /// Structs become objects in declaration order, collections arrays, optionals their value or
-  /// null; an enum case is its name, or an object of its name and payload; bytes become text where
-  /// they are UTF-8.
+  /// Structs become objects in declaration order, collections become arrays, and optionals become
+  /// their value or null. An enum case becomes its name, or an object with its name and payload.
+  /// Byte arrays are decoded as UTF-8 strings.
   public init(reflecting value: Any) {
     // Failed casts are slow, and most values are integers.
     if type(of: value) == Int.self, let number = value as? Int {
@@ -18,7 +19,7 @@ extension JSON {
     case let number as Double:
       self =
         number.isFinite ? .number(String(describing: number)) : .string(String(describing: number))
-    // Any empty array can be cast to any other: the type itself is asked.
+    // An empty array casts successfully to any array type, so check the dynamic type as well.
     case let bytes as [UInt8] where type(of: value) == [UInt8].self:
       self = .string(String(decoding: bytes, as: UTF8.self))
     default: self = JSON.reflectingChildren(of: value)

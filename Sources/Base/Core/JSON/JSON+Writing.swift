@@ -1,12 +1,12 @@
 extension JSON {
-  /// The value on one line, with no blanks but `", "` and `": "` when `spaced`.
+  /// Serializes the value on one line. If `spaced` is true, a space follows each comma and colon.
   public func serialized(spaced: Bool = false) -> String {
     var output: [UInt8] = []
     write(to: &output, spaced: spaced)
     return String(decoding: output, as: UTF8.self)
   }
 
-  /// Appends the value's text to a buffer.
+  /// Appends the serialized value to `output`.
   public func write(to output: inout [UInt8], spaced: Bool = false) {
     switch self {
     case .null: output.append(contentsOf: "null".utf8)
@@ -32,12 +32,12 @@ extension JSON {
     }
   }
 
-  /// Appends a text in quotes, escaping what JSON requires and DEL.
+  /// Appends a quoted string, escaping DEL and the characters that JSON requires.
   public static func write(_ text: String, to output: inout [UInt8]) {
     var text = text
     text.withUTF8 { bytes in
       output.append(UInt8(ascii: "\""))
-      // What needs no escape is copied in one piece.
+      // Copy each run of unescaped bytes in one operation.
       var start = 0
       while true {
         let end = plainEnd(of: bytes, from: start)
@@ -50,9 +50,9 @@ extension JSON {
     }
   }
 
-  /// Where the next byte is that needs an escape, or the end of the text.
+  /// The index of the next byte that needs escaping, or the end of the text.
   ///
-  /// **Source:** Warren, "Hacker's Delight", 6-1: eight bytes are looked at at once.
+  /// **Source:** Warren, "Hacker's Delight", 6-1, which tests eight bytes at a time.
   @inline(__always)
   private static func plainEnd(of bytes: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
     func isEscaped(_ byte: UInt8) -> Bool {

@@ -1,4 +1,4 @@
-/// A JSON value that keeps what was written: member order, and numbers as their digits.
+/// A JSON value that preserves member order and the exact text of numbers.
 public indirect enum JSON: Equatable, Sendable {
   case null
   case bool(Bool)
@@ -8,7 +8,7 @@ public indirect enum JSON: Equatable, Sendable {
   case array([JSON])
   case object([Member])
 
-  /// A name and its value.
+  /// A name/value pair of a JSON object.
   public struct Member: Equatable, Sendable {
     public var name: String
     public var value: JSON
@@ -21,7 +21,7 @@ public indirect enum JSON: Equatable, Sendable {
 
   public static func int(_ value: some BinaryInteger) -> JSON { .number(String(value)) }
 
-  /// The value of a member, nil if this is no object or has no such member.
+  /// The value of the member `name`, or nil if there is none or this is not an object.
   public subscript(name: String) -> JSON? {
     guard case .object(let members) = self else { return nil }
     return members.first { $0.name == name }?.value

@@ -1,17 +1,18 @@
-/// The parts that JSON's text is made of (RFC 8259), for readers that build values of their own.
+/// A JSON tokenizer (RFC 8259) for parsers that build their own value types.
 public struct JSONScanner: Sendable {
-  /// Why a string or a number can't be read.
+  /// An error in a string or number token.
   public enum Fault: Error, Equatable, Sendable {
     case unclosedString
     case unfinishedEscape
-    /// A byte below 0x20, which must be written as an escape.
+    /// An unescaped control character (below 0x20).
     case control(UInt8)
     case unknownEscape
     /// `\u` without four hexadecimal digits.
     case codePoint
-    /// `\u0000`, which ``StringMode/strict`` refuses.
+    /// `\u0000`, which ``StringMode/strict`` rejects.
     case zero
-    /// Half of a pair; `isSecondHigh` if the upper half stands in the place of the lower one.
+    /// An unpaired surrogate. `isSecondHigh` is true if a high surrogate appears where the low one
+    /// is expected.
     case surrogate(isSecondHigh: Bool)
     case noNumber
     case leadingZero
@@ -19,23 +20,23 @@ public struct JSONScanner: Sendable {
     case exponent
   }
 
-  /// What becomes of a string.
+  /// How string tokens are decoded.
   public enum StringMode: Sendable {
-    /// Halves of pairs become U+FFFD.
+    /// Unpaired surrogates are replaced with U+FFFD.
     case lenient
     case strict
-    /// It is passed over, and given back empty.
+    /// The string is only validated and skipped; the result is empty.
     case checked
   }
 
   public let text: [UInt8]
-  /// Of the next byte. After a fault, behind what was wrong.
+  /// The offset of the next byte. After an error, it points just past the invalid input.
   public private(set) var offset = 0
 
   public init(_ text: [UInt8]) { self.text = text }
 
-  /// Steps over blanks.
-  /// - Returns: the byte that the next part begins with; nil at the end.
+  /// Skips whitespace.
+  /// - Returns: the first byte of the next token, or nil at the end of the input.
   public mutating func peek() -> UInt8? {
     while offset < text.count {
       let byte = text[offset]
@@ -45,14 +46,14 @@ public struct JSONScanner: Sendable {
     return nil
   }
 
-  /// Steps over blanks and a sign, if it is the next one.
+  /// Skips whitespace, then consumes the given punctuation byte if it is next.
   public mutating func skip(_ sign: UInt8) -> Bool {
     guard peek() == sign else { return false }
     offset += 1
     return true
   }
 
-  /// Steps over a word, if it stands here.
+  /// Consumes `word` if it appears at the current offset.
   public mutating func skip(word: StaticString) -> Bool {
     let count = word.utf8CodeUnitCount
     guard offset + count <= text.count else { return false }
@@ -63,7 +64,7 @@ public struct JSONScanner: Sendable {
 
   // MARK: - Strings
 
-  /// What the string says whose opening quote is the next byte.
+  /// Consumes and decodes a string. The next byte must be its opening quote.
   public mutating func takeString(_ mode: StringMode) throws(Fault) -> [UInt8] {
     offset += 1
     var result: [UInt8] = []
@@ -86,7 +87,8 @@ public struct JSONScanner: Sendable {
     }
   }
 
-  /// The same for a string of ASCII without an escape, as most are; nil for others, which stay.
+  /// The fast path for ASCII strings without escapes. For any other string, returns nil and
+  /// consumes nothing.
   public mutating func takePlainString() -> String? {
     let (start, end) = (offset + 1, plainEnd(from: offset + 1))
     guard end < text.count, text[end] == UInt8(ascii: "\"") else { return nil }
@@ -98,9 +100,9 @@ public struct JSONScanner: Sendable {
     return string
   }
 
-  /// Where the next quote, backslash or control character is, or the end of the text.
+  /// The index of the next quote, backslash or control character, or the end of the text.
   ///
-  /// **Source:** Warren, "Hacker's Delight", 6-1: eight bytes are looked at at once.
+  /// **Source:** Warren, "Hacker's Delight", 6-1, which tests eight bytes at a time.
   private func plainEnd(from start: Int) -> Int {
     text.withUnsafeBytes { bytes in
       let ones: UInt64 = 0x0101_0101_0101_0101
@@ -120,7 +122,8 @@ public struct JSONScanner: Sendable {
     }
   }
 
-  /// Where the string ends that is being read. An array that grows to its size would be copied.
+  /// Finds the end of the current string, so that its buffer can be allocated once instead of
+  /// growing.
   private func end() -> Int {
     var place = offset
     while place + 1 < text.count, text[place] == UInt8(ascii: "\\") {
@@ -149,7 +152,7 @@ public struct JSONScanner: Sendable {
     }
   }
 
-  /// Four hexadecimal digits.
+  /// Reads the four hex digits of a UTF-16 code unit.
   private mutating func takeUnit() throws(Fault) -> UInt32 {
     var unit: UInt32 = 0
     for place in offset..<offset + 4 {
@@ -162,8 +165,8 @@ public struct JSONScanner: Sendable {
     return unit
   }
 
-  /// A code point whose first half may have been read.
-  /// - Returns: a surrogate if it stands alone and may.
+  /// Completes a code point from its first UTF-16 code unit, reading the low surrogate if needed.
+  /// - Returns: an unpaired surrogate unchanged, if the mode allows it.
   private mutating func takePair(_ first: UInt32, _ mode: StringMode) throws(Fault) -> UInt32 {
     guard (0xD800..<0xE000).contains(first) else { return first }
     let isHigh = first < 0xDC00
@@ -182,7 +185,7 @@ public struct JSONScanner: Sendable {
 
   // MARK: - Numbers
 
-  /// Where the number is that begins here.
+  /// Consumes a number and returns its byte range.
   public mutating func takeNumber() throws(Fault) -> Range<Int> {
     let start = offset
     if at(UInt8(ascii: "-")) { offset += 1 }

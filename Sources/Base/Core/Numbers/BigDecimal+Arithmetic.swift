@@ -1,5 +1,5 @@
 extension BigDecimal {
-  /// The exact sum, with the larger scale.
+  /// The exact sum, with the larger of the operands' scales.
   public static func + (a: BigDecimal, b: BigDecimal) -> BigDecimal {
     let scale = max(a.displayScale, b.displayScale)
     if a.isZero || b.isZero {
@@ -14,7 +14,7 @@ extension BigDecimal {
       ? subtractMagnitudes(a, b, scale: scale) : subtractMagnitudes(b, a, scale: scale)
   }
 
-  /// The exact difference, with the larger scale.
+  /// The exact difference, with the larger of the operands' scales.
   public static func - (a: BigDecimal, b: BigDecimal) -> BigDecimal { a + b.negated }
 
   private static func addMagnitudes(_ a: BigDecimal, _ b: BigDecimal, scale: Int) -> BigDecimal {
@@ -44,7 +44,8 @@ extension BigDecimal {
     return result
   }
 
-  /// - Parameter a: the larger one; it gives the sign.
+  /// Subtracts the magnitude of `b` from that of `a`.
+  /// - Parameter a: the operand with the larger magnitude; the result takes its sign.
   private static func subtractMagnitudes(
     _ a: BigDecimal, _ b: BigDecimal, scale: Int
   ) -> BigDecimal {
@@ -70,7 +71,7 @@ extension BigDecimal {
     return result
   }
 
-  /// The product, rounded to a scale.
+  /// The product, rounded to `scale` fractional digits.
   public static func multiply(_ a: BigDecimal, _ b: BigDecimal, scale: Int) -> BigDecimal {
     let product = a * b
     return product.displayScale == scale ? product : product.rounded(toScale: scale)
@@ -90,7 +91,7 @@ extension BigDecimal {
     return result
   }
 
-  /// Digit by digit of the result, so that nothing but the result needs memory.
+  /// Multiplies one result digit at a time, so only the result needs to be allocated.
   private static func shortProduct(_ a: [Int32], _ b: [Int32]) -> [Int32] {
     let count = a.count + b.count
     return a.withUnsafeBufferPointer { a in
@@ -111,7 +112,7 @@ extension BigDecimal {
     }
   }
 
-  /// The quotient at a scale; `b` is not zero.
+  /// The quotient, rounded to `scale` fractional digits. `b` must not be zero.
   public static func divide(
     _ a: BigDecimal, _ b: BigDecimal, scale: Int, _ rounding: Rounding = .halfUp
   ) -> BigDecimal {
@@ -123,23 +124,25 @@ extension BigDecimal {
       isNegative: a.isNegative != b.isNegative, weight: weight, displayScale: max(0, scale) + 4,
       digits: quotient(a.digits, b.digits, count: max(1, count) + 1))
     result.strip()
-    // What lies behind the digits decides whether a half is exact.
+    // It is an exact tie only if the division left no remainder.
     let isHalf = rounding == .halfEven && compare(result * b, a) == 0
     return result.cut(toScale: scale, rounding == .halfEven && !isHalf ? .halfUp : rounding)
   }
 
-  /// The scale of a quotient: at least 16 significant digits, and no fewer decimals than an input.
+  /// Chooses the scale of a quotient: at least 16 significant digits, and no less than the scale of
+  /// either input.
   ///
   /// **Source:** PostgreSQL 15, numeric.c: select_div_scale.
   public static func quotientScale(_ a: BigDecimal, _ b: BigDecimal) -> Int {
     var weight = a.weight - b.weight
-    // The quotient's first digit is one place further right if it does not fit at the first.
+    // If the dividend's first digit is not greater than the divisor's, assume that the quotient
+    // starts one digit further right.
     if a.digits.first ?? 0 <= b.digits.first ?? 0 { weight -= 1 }
     let scale = max(16 - weight * 4, a.displayScale, b.displayScale, 0)
     return min(scale, 1000)
   }
 
-  /// The remainder of a division cut off at the integer, with the dividend's sign.
+  /// The remainder of truncating integer division. It has the dividend's sign.
   public static func remainder(_ a: BigDecimal, _ b: BigDecimal) -> BigDecimal {
     let quotient = divide(a, b, scale: 0, .towardsZero)
     return a - multiply(b, quotient, scale: b.displayScale)

@@ -1,6 +1,6 @@
-/// Integers of any size as two's complement, big-endian, in as few bytes as do.
+/// Converts arbitrary-precision integers to and from minimal big-endian two's complement.
 extension BigDecimal {
-  /// The bytes of an integer; decimals are left out.
+  /// The two's complement encoding of the integer part.
   public var twosComplement: [UInt8] {
     var bytes: [UInt8] = [0]
     for limb in limbs.reversed() { bytes.append(bigEndian: limb) }
@@ -11,7 +11,7 @@ extension BigDecimal {
         if carry { (bytes[index], carry) = bytes[index].addingReportingOverflow(1) }
       }
     }
-    // What the byte behind it says already is left out.
+    // Drop redundant sign-extension bytes.
     let filler: UInt8 = isNegative ? 0xFF : 0
     var start = 0
     while start + 1 < bytes.count, bytes[start] == filler, (bytes[start + 1] ^ filler) & 0x80 == 0 {
@@ -26,7 +26,7 @@ extension BigDecimal {
     var limbs: [UInt32] = []
     var position = weight
     while position >= 0 {
-      // Two digits at a time, so that the last one ends the number.
+      // Consume digits in pairs, aligned so that the last pair ends at the units digit.
       let isSingle = position % 2 == 0
       var carry = UInt64(truncatingIfNeeded: digit(at: position))
       if !isSingle { carry = carry * 10_000 + UInt64(truncatingIfNeeded: digit(at: position - 1)) }
@@ -42,7 +42,7 @@ extension BigDecimal {
     return limbs
   }
 
-  /// Reads what ``twosComplement`` gave; any number of bytes but none is a value.
+  /// Decodes a big-endian two's complement integer. Fails only if `bytes` is empty.
   public init?(twosComplement bytes: ArraySlice<UInt8>) {
     guard let first = bytes.first else { return nil }
     let isNegative = first & 0x80 != 0

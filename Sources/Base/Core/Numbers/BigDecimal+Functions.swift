@@ -1,13 +1,13 @@
-/// Roots, exponentials, logarithms and powers, to a scale.
+/// Square roots, exponentials, logarithms and powers, computed to a given scale.
 extension BigDecimal {
-  /// Numbers of more digits before or behind the point are split before their logarithm is taken.
+  /// Above this absolute weight, the logarithm splits a number into mantissa and exponent first.
   private static let plainWeightMax = 64
 
-  /// The square root, rounded to a scale, by Newton's iteration on integers.
+  /// The square root, computed by Newton's method and rounded to `scale`.
   public func squareRoot(scale: Int) -> BigDecimal {
     if isZero { return BigDecimal(zeroWithScale: scale) }
     let working = scale + 8
-    // Start from the double nearest to the leading digits.
+    // Take the initial guess from a `Double` approximation of the leading digits.
     let halfWeight = weight >= 0 ? weight / 2 : -((-weight + 1) / 2)
     var head = self
     head.weight -= halfWeight * 2
@@ -22,7 +22,7 @@ extension BigDecimal {
       if correctDigits > needed { break }
       correctDigits *= 2
     }
-    // The last steps may be off in the last decimals; the exact square decides.
+    // The iteration may be off in the last digit, so verify the rounding by squaring exactly.
     let result = guess.rounded(toScale: scale)
     let half = BigDecimal(5, scale: scale + 1)
     let below = result - half
@@ -34,10 +34,11 @@ extension BigDecimal {
     return result
   }
 
-  /// e to the power of it, rounded to a scale.
+  /// e raised to this value, rounded to `scale`.
   ///
-  /// **Source:** PostgreSQL 15, numeric.c: exp_var: halve until below 0.01, Taylor, square again.
-  /// - Returns: nil for more digits than PostgreSQL stores.
+  /// **Source:** PostgreSQL 15, numeric.c: exp_var. Halve the argument until it is below 0.01, sum
+  /// the Taylor series, then square repeatedly.
+  /// - Returns: nil if the result has more digits than PostgreSQL can store.
   public func exponential(scale: Int) -> BigDecimal? {
     if isZero {
       var one = BigDecimal.one
@@ -77,14 +78,14 @@ extension BigDecimal {
     return result.rounded(toScale: scale)
   }
 
-  /// The natural logarithm of a positive number, rounded to a scale.
+  /// The natural logarithm of a positive number, rounded to `scale`.
   ///
-  /// **Source:** PostgreSQL 15, numeric.c: ln_var: roots until within 0.9…1.1, then
-  /// `ln x = 2 (z + z³/3 + z⁵/5 …)`, `z = (x − 1) / (x + 1)`.
+  /// **Source:** PostgreSQL 15, numeric.c: ln_var. Take square roots until x is within 0.9…1.1,
+  /// then use `ln x = 2 (z + z³/3 + z⁵/5 …)` with `z = (x − 1) / (x + 1)`.
   public func naturalLogarithm(scale: Int) -> BigDecimal {
     let working = scale + 16
     if Swift.abs(weight) > Self.plainWeightMax {
-      // ln (m · 10000ʷ) = ln m + w · ln 10000, and of m no more digits matter than are wanted.
+      // ln (m · 10000ʷ) = ln m + w · ln 10000, where m is needed only to the requested precision.
       var head = self
       head.weight = 0
       let rest = BigDecimal(10_000).naturalLogarithm(scale: working) * BigDecimal(Int64(weight))
@@ -95,7 +96,8 @@ extension BigDecimal {
     var factor = BigDecimal.two
     let low = BigDecimal(9, scale: 1)
     let high = BigDecimal(11, scale: 1)
-    // Roots lose nothing in scale; a small number needs more decimals before its first root.
+    // A small number needs extra fractional digits for its first square root; later roots lose no
+    // precision.
     var rootScale = working + max(0, -leadingDecimalPosition)
     while BigDecimal.compare(x, low) <= 0 || BigDecimal.compare(x, high) >= 0 {
       x = x.squareRoot(scale: rootScale)
@@ -116,7 +118,7 @@ extension BigDecimal {
     return BigDecimal.multiply(sum, factor, scale: scale)
   }
 
-  /// The decimal weight of the logarithm of it.
+  /// Estimates the decimal weight of this value's natural logarithm.
   ///
   /// **Source:** PostgreSQL 15, numeric.c: estimate_ln_dweight.
   public var logarithmWeightEstimate: Int {
@@ -138,18 +140,18 @@ extension BigDecimal {
     return Int(log10(Swift.abs(logarithm)))
   }
 
-  /// An integer power, rounded to a scale, with enough digits in between.
+  /// Raises the value to an integer power, rounded to `scale`, with enough intermediate precision.
   ///
-  /// Zero has no power below 0.
-  /// - Parameter poll: called before each product, to end what takes too long.
-  /// - Returns: nil for more digits than PostgreSQL stores.
+  /// Negative powers of zero are undefined.
+  /// - Parameter poll: called before each multiplication; it can throw to cancel the computation.
+  /// - Returns: nil if the result has more digits than PostgreSQL can store.
   public func power<Stop: Error>(
     integer exponent: Int, scale: Int, poll: () throws(Stop) -> Void
   ) throws(Stop) -> BigDecimal? {
     var magnitude = exponent.magnitude
     if exponent == 0 { return BigDecimal.one.rounded(toScale: scale) }
     if isZero { return BigDecimal(zeroWithScale: scale) }
-    // Relative precision: digits before the point of the result, its decimals and a margin.
+    // The working precision is the result's integer digits, plus its scale, plus guard digits.
     let logarithm =
       (Double(digits[0]) + (digits.count > 1 ? Double(digits[1]) / 10_000 : 0))
     let decimalWeight = Double(exponent) * (log10(logarithm) + Double(weight) * 4)
@@ -178,5 +180,5 @@ extension BigDecimal {
   }
 }
 
-/// The decimal logarithm.
+/// The base-10 logarithm.
 private func log10(_ x: Double) -> Double { Math.log(x) / 2.302585092994046 }

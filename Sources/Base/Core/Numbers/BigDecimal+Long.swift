@@ -1,11 +1,11 @@
-/// Long numbers: two digits of base 10000 are taken as one of 10⁸, which saves three quarters of
-/// the products.
+/// Arithmetic on long operands. Pairs of base-10000 digits are combined into base-10⁸ digits, which
+/// saves three quarters of the multiplications.
 extension BigDecimal {
   private static let longBase: UInt64 = 100_000_000
-  /// With fewer digits than these the rearrangement costs more than it saves.
+  /// Below this digit count, converting to base 10⁸ costs more than it saves.
   static let longCountMin = 8
 
-  /// The digits of a product, as many as both have.
+  /// Multiplies two digit arrays. The result has `a.count + b.count` digits.
   static func longProduct(_ a: [Int32], _ b: [Int32]) -> [Int32] {
     let (x, y) = (paired(a), paired(b))
     var sums = [UInt64](repeating: 0, count: x.count + y.count)
@@ -16,14 +16,14 @@ extension BigDecimal {
           for index in y.indices { sums[start &+ index] &+= factor &* UInt64(y[index]) }
         }
       }
-      // 2^64 / 10^16 products fit in a sum.
+      // A 64-bit sum holds only 2^64 / 10^16 products, so propagate carries periodically.
       if start % 1024 == 1023 { carry(&sums) }
     }
     carry(&sums)
     return unpaired(sums, count: a.count + b.count)
   }
 
-  /// Least significant first.
+  /// Combines digit pairs into base-10⁸ digits, least significant first.
   private static func paired(_ digits: [Int32]) -> [UInt32] {
     let count = (digits.count + 1) / 2
     return [UInt32](unsafeUninitializedCapacity: count) { buffer, size in
@@ -36,7 +36,7 @@ extension BigDecimal {
     }
   }
 
-  /// The way back of ``paired(_:)``, with `count` digits.
+  /// The inverse of ``paired(_:)``, producing `count` digits.
   private static func unpaired(_ numbers: [UInt64], count: Int) -> [Int32] {
     [Int32](unsafeUninitializedCapacity: count) { buffer, size in
       for (index, number) in numbers.enumerated() {
@@ -57,15 +57,15 @@ extension BigDecimal {
     }
   }
 
-  /// 1 · 2 · … · n.
-  /// - Parameter poll: called now and then, to end what takes too long.
+  /// Computes n!, the product 1 · 2 · … · n.
+  /// - Parameter poll: called periodically; it can throw to cancel the computation.
   public static func factorial<Stop: Error>(
     _ n: Int64, poll: () throws(Stop) -> Void
   ) throws(Stop) -> BigDecimal {
     var numbers: [UInt64] = [1]
     var next: UInt64 = 2
     while next <= n.magnitude {
-      // Two factors at a time still fit in a word with a number of the base.
+      // Multiply by two factors at once; their product times a base-10⁸ digit still fits in a word.
       let factor = next < n.magnitude ? next * (next + 1) : next
       next += 2
       var carry: UInt64 = 0
@@ -83,7 +83,8 @@ extension BigDecimal {
     return BigDecimal(paired: numbers, isNegative: false)
   }
 
-  /// - Parameter numbers: base 10⁸, least significant first.
+  /// Creates an integer from paired digits.
+  /// - Parameter numbers: the base-10⁸ digits, least significant first.
   init(paired numbers: [UInt64], isNegative: Bool) {
     let count = numbers.count * 2
     self.init(

@@ -2,13 +2,14 @@
 extension BigDecimal {
   private static let pairBase: Int64 = 100_000_000
 
-  /// The first `count` digits of `a / b`, both taken as fractions whose first digit has one weight.
+  /// The first `count` digits of `a / b`, treating the leading digits of both as having the same
+  /// weight.
   ///
-  /// **Source:** Knuth 1997, volume 2, 4.3.1, algorithm D; two digits are taken as one of 10⁸.
+  /// **Source:** Knuth 1997, volume 2, 4.3.1, algorithm D, on pairs of digits (base 10⁸).
   static func quotient(_ a: [Int32], _ b: [Int32], count: Int) -> [Int32] {
     if b.count <= 3 { return shortQuotient(a, b, count: count) }
     let pairCount = count / 2 + 1
-    // Divisor and rest have one digit more in front.
+    // The divisor and the remainder each have one extra leading digit.
     let divisorSize = (b.count + 1) / 2 + 1
     return withUnsafeTemporaryAllocation(
       of: Int64.self, capacity: pairCount + 2 * divisorSize
@@ -21,7 +22,7 @@ extension BigDecimal {
       return [Int32](unsafeUninitializedCapacity: count) { buffer, size in
         for place in 0..<pairCount {
           let digit = nextDigit(of: rest, at: place, by: divisor)
-          // The first pair is below 10000, and its lower half the first digit.
+          // The first pair is below 10000, so only its low half produces a digit.
           if place > 0 { buffer[2 * place - 1] = Int32(truncatingIfNeeded: digit / 10_000) }
           if 2 * place < count { buffer[2 * place] = Int32(truncatingIfNeeded: digit % 10_000) }
         }
@@ -30,7 +31,7 @@ extension BigDecimal {
     }
   }
 
-  /// By a divisor that is a word: the rest and one more digit are a word too.
+  /// Short division, for a divisor so small that the remainder with one more digit fits in a word.
   private static func shortQuotient(_ a: [Int32], _ b: [Int32], count: Int) -> [Int32] {
     let divisor = b.reduce(UInt64(0)) { $0 * 10_000 + UInt64(truncatingIfNeeded: $1) }
     return [Int32](unsafeUninitializedCapacity: count) { buffer, size in
@@ -52,7 +53,7 @@ extension BigDecimal {
     return Int64(digits[2 * index] * 10_000 + low)
   }
 
-  /// Writes as many pairs of a product as there is room for, behind its carry.
+  /// Multiplies `digits` by `factor` into `output`: the carry first, then as many pairs as fit.
   private static func scale(
     _ digits: [Int32], by factor: Int64, into output: UnsafeMutableBufferPointer<Int64>
   ) {
@@ -66,7 +67,8 @@ extension BigDecimal {
     output[0] = carry
   }
 
-  /// Takes the divisor off the rest as often as it goes into it.
+  /// Computes the next quotient digit and subtracts that multiple of the divisor from the
+  /// remainder.
   @inline(__always)
   private static func nextDigit(
     of rest: UnsafeMutableBufferPointer<Int64>, at place: Int,
@@ -83,7 +85,7 @@ extension BigDecimal {
     var carry: Int64 = 0
     for index in stride(from: divisor.count - 1, to: 0, by: -1) {
       carry &+= divisor[index] &* guess
-      // A digit below 0 borrows one, which the carry takes along.
+      // A negative difference borrows one, which is folded into the carry.
       let quotient = carry / pairBase
       let difference = rest[place &+ index] &- (carry &- quotient &* pairBase)
       let borrow = difference >> 63

@@ -1,31 +1,33 @@
 extension BigDecimal {
-  /// What becomes of decimals that are cut off.
+  /// The rounding mode for discarded digits.
   public enum Rounding: Sendable {
-    /// Half away from zero.
+    /// Rounds to nearest, with ties away from zero.
     case halfUp
-    /// Half to the even neighbour.
+    /// Rounds to nearest, with ties to even.
     case halfEven
     case towardsZero
   }
 
-  /// Rounded half away from zero; a negative scale rounds before the point.
+  /// Rounds to nearest, with ties away from zero. A negative scale rounds to the left of the
+  /// decimal point.
   public func rounded(toScale scale: Int) -> BigDecimal { cut(toScale: scale, .halfUp) }
 
   public func truncated(toScale scale: Int) -> BigDecimal { cut(toScale: scale, .towardsZero) }
 
-  /// - Parameter scale: how many decimals stay; below 0 zeros take the place of digits before the
-  ///   point.
+  /// Rounds with the given rounding mode.
+  /// - Parameter scale: the number of fractional digits to keep. A negative scale zeroes that many
+  ///   digits before the decimal point.
   public func cut(toScale scale: Int, _ rounding: Rounding) -> BigDecimal {
     var result = self
     result.displayScale = max(0, scale)
-    // Decimal digits kept, counted from the front of the first digit.
+    // The number of decimal digits to keep, counted from the start of the first base-10000 digit.
     let kept = (weight + 1) * 4 + scale
     if kept < 0 || (kept == 0 && rounding == .towardsZero) {
       return BigDecimal(zeroWithScale: result.displayScale)
     }
     let whole = kept / 4
     if whole >= digits.count { return result }
-    // The unit of the last decimal that stays, in its digit.
+    // The value of one unit in the last retained decimal position, within its base-10000 digit.
     let unit = Int32(truncatingIfNeeded: Self.units[4 - kept % 4])
     let extra = digits[whole] % unit
     let isAdding = addsUnit(rounding, extra: extra, unit: unit, at: whole)
@@ -36,10 +38,10 @@ extension BigDecimal {
     return result
   }
 
-  /// Whether what is cut off makes the last decimal one more.
+  /// Whether rounding increments the last retained decimal digit.
   /// - Parameters:
-  ///   - extra: the part of the digit at `index` that goes, with all digits behind it.
-  ///   - unit: of the last decimal that stays.
+  ///   - extra: the discarded part of the digit at `index`. All later digits are discarded too.
+  ///   - unit: the value of one unit in the last retained decimal position.
   private func addsUnit(_ rounding: Rounding, extra: Int32, unit: Int32, at index: Int) -> Bool {
     if rounding == .towardsZero || extra * 2 < unit { return false }
     if rounding == .halfUp || extra * 2 > unit || index + 1 < digits.count { return true }
@@ -62,7 +64,7 @@ extension BigDecimal {
     }
   }
 
-  /// The number times a power of ten, with as many decimals less.
+  /// Multiplies by `10^exponent` and reduces the display scale by `exponent`.
   public func shifted(by exponent: Int) -> BigDecimal {
     var result = self
     result.displayScale -= exponent

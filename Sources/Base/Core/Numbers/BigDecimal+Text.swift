@@ -1,11 +1,11 @@
 extension BigDecimal {
-  /// A text with more digits than this is no number.
+  /// The maximum number of digits accepted by the parser.
   private static let digitCountMax = 150_000
 
-  /// `± digits / 10^scale`.
+  /// Creates the number `± decimals / 10^scale`.
   /// - Parameters:
-  ///   - decimals: at least one digit, as ASCII or as numbers from 0 to 9.
-  ///   - scale: below 0 for numbers that end with zeros.
+  ///   - decimals: at least one decimal digit, either in ASCII or as values from 0 to 9.
+  ///   - scale: negative to append trailing zeros.
   public init(isNegative: Bool, decimals: [UInt8], scale: Int) {
     let leading = decimals.count - scale
     let weight = (leading - 1) >> 2
@@ -30,8 +30,8 @@ extension BigDecimal {
     strip()
   }
 
-  /// `1`, `-1.50`, `1e10`; nil for anything else and for exponents beyond 32 bits. The scale is as
-  /// Java reads it: -10 for `1e10`.
+  /// Parses text such as `1`, `-1.50` or `1e10`. Returns nil for invalid syntax or an exponent that
+  /// overflows 32 bits. The scale follows Java's rules: -10 for `1e10`.
   public init?(_ text: some Sequence<UInt8>) {
     var scanner = ByteScanner(Array(text))
     let sign = scanner.peek()
@@ -59,7 +59,7 @@ extension BigDecimal {
     self.init(isNegative: sign == UInt8(ascii: "-"), decimals: decimals, scale: scale)
   }
 
-  /// The decimals from the first that is not 0 to the last that is not, as ASCII.
+  /// The decimal digits in ASCII, without leading or trailing zeros.
   public var significantDecimals: [UInt8] {
     guard let last = digits.last else { return [] }
     var result: [UInt8] = []
@@ -84,13 +84,13 @@ extension BigDecimal {
     output.append(UInt8(truncatingIfNeeded: 48 + low % 10))
   }
 
-  /// The nearest double.
+  /// The nearest `Double` to this value.
   public var double: Double { Double(shortText) ?? .nan }
 
-  /// The nearest float.
+  /// The nearest `Float` to this value.
   public var float: Float { Float(shortText) ?? .nan }
 
-  /// With an exponent, so that no zeros have to be written out.
+  /// The value in exponent notation, which avoids writing out long runs of zeros.
   private var shortText: String {
     if isZero { return "0" }
     let decimals = significantDecimals
@@ -98,7 +98,7 @@ extension BigDecimal {
       + String(leadingDecimalPosition - decimals.count)
   }
 
-  /// All digits, without an exponent: PostgreSQL's text form.
+  /// The value in PostgreSQL's text format: all digits, with no exponent.
   public var text: [UInt8] {
     var result: [UInt8] = []
     result.reserveCapacity(max(0, weight + 1) * 4 + max(0, displayScale) + 6)

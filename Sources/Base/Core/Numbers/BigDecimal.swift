@@ -1,24 +1,24 @@
-/// A decimal number of any size, exact.
+/// An exact, arbitrary-precision decimal number.
 ///
 ///     value = ± Σ digits[i] · 10000^(weight − i)
 ///
-/// Integers of any size are numbers without decimals.
+/// Arbitrary-precision integers are represented with no fractional digits.
 ///
 /// Invariants:
-/// 1. Every digit is within 0…9999; the first and the last are not zero; zero has no digits, the
-///    weight 0, and is not negative.
-/// 2. `displayScale` is how many decimals are written; what lies beyond is zero. Below 0 it says
-///    how many digits before the point are zero, as Java's scales do.
+/// 1. Every digit is within 0…9999, and the first and last digits are nonzero. Zero has no digits,
+///    has weight 0, and is not negative.
+/// 2. `displayScale` is the number of fractional digits displayed; any further digits are zero. As
+///    in Java, a negative scale counts the trailing zeros before the decimal point.
 ///
-/// So two numbers are the same (`==`) if they are equal and are written with the same decimals.
+/// Two numbers are therefore `==` only if both their values and their display scales are equal.
 ///
 /// **Source:** PostgreSQL 15, numeric.c.
 public struct BigDecimal: Hashable, Sendable {
   public var isNegative: Bool
-  /// The power of 10000 of the first digit.
+  /// The base-10000 exponent of the first digit.
   public var weight: Int
   public var displayScale: Int
-  /// Base 10000, most significant first.
+  /// The base-10000 digits, most significant first.
   public var digits: [Int32]
 
   public init(isNegative: Bool, weight: Int, displayScale: Int, digits: [Int32]) {
@@ -30,14 +30,13 @@ public struct BigDecimal: Hashable, Sendable {
 }
 
 extension BigDecimal {
-  /// The base of the digits.
   static let base: Int32 = 10_000
 
   public static let zero = BigDecimal(zeroWithScale: 0)
   public static let one = BigDecimal(1)
   public static let two = BigDecimal(2)
 
-  /// `value / 10^scale`.
+  /// Creates the number `value / 10^scale`.
   public init(_ value: Int64, scale: Int = 0) {
     self.init(magnitude: value.magnitude, isNegative: value < 0, scale: scale)
   }
@@ -46,10 +45,10 @@ extension BigDecimal {
     self.init(isNegative: false, weight: 0, displayScale: scale, digits: [])
   }
 
-  /// `± magnitude / 10^scale`.
-  /// - Parameter scale: not negative.
+  /// Creates the number `± magnitude / 10^scale`.
+  /// - Parameter scale: must not be negative.
   public init(magnitude: UInt64, isNegative: Bool, scale: Int) {
-    // The decimals are filled up to whole digits.
+    // Pad the fraction to a whole number of base-10000 digits.
     let fraction = (scale + 3) / 4
     let unit = Self.units[4 - (fraction * 4 - scale)]
     let (whole, part) = magnitude.quotientAndRemainder(dividingBy: unit)
@@ -86,7 +85,7 @@ extension BigDecimal {
     strip()
   }
 
-  /// How many digits of base 10000 a number has; 0 for zero.
+  /// The number of base-10000 digits in `value`; 0 for zero.
   private static func digitCount(of value: UInt64) -> Int {
     var count = 0
     var rest = value
@@ -97,12 +96,12 @@ extension BigDecimal {
     return count
   }
 
-  /// What a digit's last decimals are counted in, by how many there are.
+  /// The powers of ten from 10⁰ to 10⁴, indexed by exponent.
   static let units: [UInt64] = [1, 10, 100, 1000, 10_000]
 
   public var isZero: Bool { digits.isEmpty }
 
-  /// Removes zeros at both ends.
+  /// Removes leading and trailing zero digits.
   public mutating func strip() {
     var end = digits.count
     while end > 0, digits[end - 1] == 0 { end -= 1 }
@@ -117,7 +116,7 @@ extension BigDecimal {
     }
   }
 
-  /// The digit for `10000^position`.
+  /// The digit that multiplies `10000^position`.
   public func digit(at position: Int) -> Int32 {
     let index = weight - position
     return index >= 0 && index < digits.count ? digits[index] : 0
@@ -129,11 +128,11 @@ extension BigDecimal {
     for index in 0..<min(a.digits.count, b.digits.count) where a.digits[index] != b.digits[index] {
       return a.digits[index] < b.digits[index] ? -1 : 1
     }
-    // The last digit is not zero.
+    // The last digit is never zero, so the number with more digits is larger.
     return (a.digits.count - b.digits.count).signum()
   }
 
-  /// By value, whatever the scales: -1, 0, 1.
+  /// Compares by numeric value, ignoring the display scales. Returns -1, 0 or 1.
   public static func compare(_ a: BigDecimal, _ b: BigDecimal) -> Int {
     if a.isNegative != b.isNegative { return a.isNegative ? -1 : 1 }
     let order = compareMagnitudes(a, b)
@@ -152,7 +151,8 @@ extension BigDecimal {
     return result
   }
 
-  /// The least scale that holds all its decimals: below 0 if it ends with zeros before the point.
+  /// The smallest scale that represents the value exactly. Negative for an integer with trailing
+  /// zeros.
   public var exactScale: Int {
     guard let last = digits.last else { return 0 }
     var scale = (digits.count - 1 - weight) * 4
@@ -164,18 +164,18 @@ extension BigDecimal {
     return scale
   }
 
-  /// The decimals that are needed to print it without trailing zeros.
+  /// The number of fractional digits needed to print the value without trailing zeros.
   public var minimalScale: Int { max(0, exactScale) }
 
   public var isInteger: Bool { digits.count <= weight + 1 }
 
-  /// How many decimal digits stand before the point; 0 or less for fractions.
+  /// The number of decimal digits before the decimal point; 0 or less if the magnitude is below 1.
   public var leadingDecimalPosition: Int {
     guard let first = digits.first else { return 0 }
     return weight * 4 + (first >= 1000 ? 4 : first >= 100 ? 3 : first >= 10 ? 2 : 1)
   }
 
-  /// The value as an integer, if it is in range; decimals are rounded.
+  /// The value rounded to an integer, or nil if it overflows `Int64`.
   public var int64: Int64? {
     let whole = rounded(toScale: 0)
     if whole.isZero { return 0 }

@@ -4,7 +4,7 @@
   import Darwin
 #endif
 
-/// The one door to the C library's mathematics. Everything else of the system stays outside.
+/// The single entry point to the C math library, so that callers need not import the rest of libc.
 public enum Math {
   public static func log(_ x: Double) -> Double { _log(x) }
   public static func exp(_ x: Double) -> Double { _exp(x) }
@@ -16,12 +16,12 @@ public enum Math {
   public static func tan(_ x: Double) -> Double { _tan(x) }
   public static func cubeRoot(_ x: Double) -> Double { _cbrt(x) }
 
-  /// `%.17g` and its kin: what C prints for a number with so many significant digits.
+  /// Formats `x` with the given number of significant digits, like C's `%.17g`.
   public static func format(_ x: Double, significantDigits: Int) -> String {
     formatted("%.*g", significantDigits, x)
   }
 
-  /// `%.Nf`: what C prints for a number with so many decimals.
+  /// Formats `x` with the given number of decimals, like C's `%.Nf`.
   public static func format(_ x: Double, decimals: Int) -> String {
     formatted("%.*f", decimals, x)
   }

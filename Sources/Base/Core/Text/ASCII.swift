@@ -1,13 +1,13 @@
-/// Classes of bytes, as the grammars of query languages draw them. Only ASCII has classes.
+/// ASCII character classes for lexers. Non-ASCII bytes belong to no class.
 public enum ASCII {
   public static func isDigit(_ byte: UInt8) -> Bool { byte &- 0x30 < 10 }
 
   public static func isLetter(_ byte: UInt8) -> Bool { (byte | 0x20) &- 0x61 < 26 }
 
-  /// Blank, tab, line feed, vertical tab, form feed, carriage return.
+  /// Whether `byte` is a space, tab, line feed, vertical tab, form feed or carriage return.
   public static func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || byte &- 9 < 5 }
 
-  /// A letter, a digit or `_`.
+  /// Whether `byte` is a letter, a digit or `_`.
   public static func isWord(_ byte: UInt8) -> Bool {
     isLetter(byte) || isDigit(byte) || byte == 0x5F
   }
@@ -16,7 +16,7 @@ public enum ASCII {
 
   public static func uppercased(_ byte: UInt8) -> UInt8 { byte &- 0x61 < 26 ? byte & 0xDF : byte }
 
-  /// A number that is not negative, with zeros in front so that it has some digits at least.
+  /// Appends a nonnegative number in decimal, zero-padded to at least `count` digits.
   public static func append(_ number: Int, digits count: Int, to output: inout [UInt8]) {
     var unit = 10
     for _ in 1..<count { unit *= 10 }

@@ -1,9 +1,10 @@
-/// A place in a text, and the steps over it that lexers are made of.
+/// A cursor over text, with the scanning primitives that lexers need.
 ///
-/// Reading past the end gives 0, which is in no class, so loops over a class stop by themselves.
+/// Reading past the end returns 0, which is in no character class, so scanning loops need no bounds
+/// check.
 public struct ByteScanner: Sendable {
   public let bytes: [UInt8]
-  /// Of the next byte; at most the count of bytes.
+  /// The offset of the next byte; at most `bytes.count`.
   public var offset: Int
 
   public init(_ bytes: [UInt8], at offset: Int = 0) {
@@ -13,17 +14,17 @@ public struct ByteScanner: Sendable {
 
   public var isAtEnd: Bool { offset >= bytes.count }
 
-  /// The byte `distance` after the next one, 0 past the end.
+  /// The byte at `offset + distance`, or 0 past the end.
   public func peek(_ distance: Int = 0) -> UInt8 {
     let index = offset + distance
     return index < bytes.count ? bytes[index] : 0
   }
 
-  /// Steps forward, not past the end.
+  /// Advances by `count` bytes, stopping at the end.
   public mutating func advance(by count: Int = 1) { offset = min(offset + count, bytes.count) }
 
-  /// Steps over the bytes of a class.
-  /// - Returns: how many there were.
+  /// Skips bytes while they satisfy `isMember`.
+  /// - Returns: the number of bytes skipped.
   @discardableResult
   public mutating func skip(while isMember: (UInt8) -> Bool) -> Int {
     let start = offset
@@ -31,7 +32,7 @@ public struct ByteScanner: Sendable {
     return offset - start
   }
 
-  /// Steps behind the next line feed, or to the end.
+  /// Skips past the next line feed, or to the end.
   public mutating func skipLine() {
     while offset < bytes.count {
       offset += 1
@@ -39,7 +40,7 @@ public struct ByteScanner: Sendable {
     }
   }
 
-  /// Steps behind the next occurrence of two bytes.
+  /// Skips past the next occurrence of a two-byte sequence.
   /// - Returns: false if there is none; the scanner is then at the end.
   public mutating func skip(past first: UInt8, _ second: UInt8) -> Bool {
     while offset < bytes.count {
@@ -52,9 +53,9 @@ public struct ByteScanner: Sendable {
     return false
   }
 
-  /// Steps over a text in quotes in which a doubled quote stands for one. The scanner is at the
+  /// Skips a quoted string in which a quote is escaped by doubling it. The scanner must be at the
   /// opening quote.
-  /// - Returns: false if it is not closed; the scanner is then at the end.
+  /// - Returns: false if the string is unterminated; the scanner is then at the end.
   public mutating func skipQuoted() -> Bool {
     let quote = peek()
     advance()
@@ -69,7 +70,8 @@ public struct ByteScanner: Sendable {
     return false
   }
 
-  /// Whether a word stands here, in any case. A word is a run of letters, digits and `_`.
+  /// Whether the next word equals `word`, ignoring case. A word consists of letters, digits and
+  /// `_`.
   public func isAt(word: StaticString) -> Bool {
     let count = word.utf8CodeUnitCount
     guard offset + count <= bytes.count, !ASCII.isWord(peek(count)) else { return false }

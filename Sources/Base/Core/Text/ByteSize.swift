@@ -1,9 +1,9 @@
-/// Sizes as people type them: `64mb`, `4GB`, `1048576`.
+/// Parses human-readable sizes such as `64mb`, `4GB` and `1048576`.
 public enum ByteSize {
-  /// The bytes of a size, in any case; nil if it is none, or too large.
+  /// Parses a size in bytes, ignoring case. Returns nil if it is invalid or overflows.
   /// - Parameters:
-  ///   - letters: of the units, each 1,024 times the one before.
-  ///   - shortBase: what a unit without its `b` counts in: Redis has 1,000 bytes in `1k`.
+  ///   - letters: the unit prefixes, each 1,024 times the previous one.
+  ///   - shortBase: the base of a unit written without `b`. In Redis, `1k` is 1,000 bytes.
   public static func bytes(
     of text: String, letters: String = "kmgt", shortBase: Int = 1024
   ) -> Int? {

@@ -1,4 +1,5 @@
-/// The cheapest way to turn one text into another by inserting, deleting and replacing characters.
+/// The minimum cost of turning one string into another by inserting, deleting and replacing
+/// characters.
 ///
 /// **Source:** Levenshtein 1966. With swaps it is the restricted form of Damerau 1964 (optimal
 /// string alignment).
@@ -11,7 +12,9 @@ public struct EditDistance: Sendable {
 
   public init(countsSwaps: Bool = false) { self.countsSwaps = countsSwaps }
 
-  /// - Parameter afterRow: called once for each character of `a`, to let a caller stop long work.
+  /// Computes the edit distance between `a` and `b`.
+  /// - Parameter afterRow: called once for each character of `a`, so that the caller can cancel a
+  ///   long computation.
   public func between<Failure>(
     _ a: [UInt32], _ b: [UInt32], afterRow: () throws(Failure) -> Void
   ) throws(Failure) -> Int {

@@ -1,8 +1,10 @@
-/// The `%20` escapes of URLs.
+/// URL percent-encoding, such as `%20`.
 ///
-/// **Source:** RFC 3986, section 2.1. A `%` without two hexadecimal digits stands for itself.
+/// **Source:** RFC 3986, section 2.1. A `%` that is not followed by two hex digits is kept
+/// literally.
 public enum PercentEncoding {
-  /// - Parameter isForm: whether `+` stands for a space, as in a query string.
+  /// Decodes the percent escapes in `text`.
+  /// - Parameter isForm: whether to decode `+` as a space, as in a query string.
   public static func decoded(_ text: ArraySlice<UInt8>, isForm: Bool = false) -> [UInt8] {
     var (bytes, rest) = ([UInt8](), text)
     bytes.reserveCapacity(text.count)

@@ -1,15 +1,15 @@
-/// Byte strings in quotes, every byte that is not printable ASCII escaped.
+/// Formats byte strings in double quotes, escaping every byte that is not printable ASCII.
 ///
 /// **Source:** Redis, `sdscatrepr`.
 public enum QuotedBytes {
-  /// The bytes in quotes.
+  /// Returns `bytes` as a quoted, escaped string.
   public static func text(of bytes: [UInt8]) -> String {
     var output: [UInt8] = []
     append(bytes, to: &output)
     return String(decoding: output, as: UTF8.self)
   }
 
-  /// Appends the bytes in quotes.
+  /// Appends `bytes` as a quoted, escaped string.
   public static func append(_ bytes: [UInt8], to output: inout [UInt8]) {
     output.append(UInt8(ascii: "\""))
     for byte in bytes {
@@ -26,7 +26,7 @@ public enum QuotedBytes {
     output.append(UInt8(ascii: "\""))
   }
 
-  /// The letter that stands for a byte behind a backslash.
+  /// The character that follows the backslash in the escape for `byte`, if it has a short escape.
   private static func letter(of byte: UInt8) -> UInt8? {
     switch byte {
     case UInt8(ascii: "\\"), UInt8(ascii: "\""): byte

@@ -1,7 +1,7 @@
-/// Texts in quotes.
+/// Quotes and unquotes strings in which a quote is escaped by doubling it.
 public enum QuotedText {
-  /// What a quoted text says: its quotes off, doubled ones single.
-  /// - Parameter text: with its quotes.
+  /// Removes the enclosing quotes and unescapes doubled quotes.
+  /// - Parameter text: the string, including its enclosing quotes.
   public static func content(of text: ArraySlice<UInt8>) -> String {
     guard let quote = text.first, text.count >= 2 else { return "" }
     var result: [UInt8] = []
@@ -17,7 +17,7 @@ public enum QuotedText {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// A text in quotes, with those in it doubled.
+  /// Encloses `text` in quotes, doubling any quotes inside it.
   public static func quoted(_ text: String, with quote: UInt8) -> String {
     var result: [UInt8] = [quote]
     for byte in text.utf8 {

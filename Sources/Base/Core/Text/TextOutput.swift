@@ -1,14 +1,14 @@
-/// Where rendered text goes: standard output, standard error, a file, or a test's memory.
+/// A destination for rendered text: standard output, standard error, a file or an in-memory buffer.
 public protocol TextOutput: AnyObject {
   func write(_ bytes: [UInt8])
   func write(_ text: String)
-  /// Hands everything written so far to the reader.
+  /// Flushes buffered output.
   func flush()
-  /// The reader has gone (a closed pipe): whatever is still written is dropped, and a producer
-  /// should stop.
+  /// Whether the reader has closed the pipe. Further writes are discarded, so the producer should
+  /// stop.
   var isClosed: Bool { get }
-  /// Hands over what is left, and lets go of a file: nothing is written after it.
-  /// - Throws: why not everything has arrived. A reader that has gone is no failure.
+  /// Flushes the remaining output and closes the file, if any. No writes may follow.
+  /// - Throws: if some output could not be written. A closed pipe is not an error.
   func finish() throws(EngineError)
 }
 
@@ -16,7 +16,7 @@ extension TextOutput {
   public func finish() throws(EngineError) { flush() }
 }
 
-/// Text kept in memory.
+/// A text output that collects everything in memory.
 public final class TextBuffer: TextOutput {
   public private(set) var bytes: [UInt8] = []
 
@@ -32,7 +32,7 @@ public final class TextBuffer: TextOutput {
 
   public var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// Returns what was written and forgets it.
+  /// Returns the buffered text and clears the buffer.
   public func take() -> String {
     defer { bytes.removeAll(keepingCapacity: true) }
     return text

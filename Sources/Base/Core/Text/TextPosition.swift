@@ -1,11 +1,11 @@
-/// A place in a text as people count it.
+/// A line and column position in a text.
 public struct TextPosition: Equatable, Sendable {
-  /// From 1.
+  /// The one-based line number.
   public var line: Int
-  /// In characters (Unicode scalars) from 0.
+  /// The zero-based column, in Unicode scalars.
   public var column: Int
 
-  /// The place of a byte offset.
+  /// Converts a byte offset to a line and column.
   /// - Complexity: linear in the offset.
   public init(of offset: Int, in text: [UInt8]) {
     line = 1

@@ -1,4 +1,4 @@
-/// A byte string in blocks of 64 KiB. A copy shares all blocks until one side writes.
+/// A byte string stored in 64 KiB copy-on-write blocks.
 public struct BlockedBytes: Sendable, Equatable {
   public static let blockSizeBytes = 64 << 10
 
@@ -11,7 +11,7 @@ public struct BlockedBytes: Sendable, Equatable {
     bytes.withUnsafeBytes { write($0, at: 0) }
   }
 
-  /// The bytes of `offset ..< min(offset + length, count)`.
+  /// Returns the bytes in `offset ..< min(offset + length, count)`.
   public func read(at offset: Int, count length: Int) -> [UInt8] {
     let end = min(offset + length, count)
     guard offset >= 0, offset < end else { return [] }
@@ -27,7 +27,7 @@ public struct BlockedBytes: Sendable, Equatable {
     return result
   }
 
-  /// Overwrites from `offset`, growing as needed; a gap beyond the old end reads as zero.
+  /// Writes at `offset`, growing as needed. Any gap after the old end is filled with zeros.
   public mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) {
     if offset > count { resize(to: offset) }
     var position = offset
@@ -57,7 +57,7 @@ public struct BlockedBytes: Sendable, Equatable {
     count = max(count, position)
   }
 
-  /// Cuts the end off, or fills up with zeros.
+  /// Truncates to `size` bytes, or pads with zeros.
   public mutating func resize(to size: Int) {
     while count > size {
       let last = blocks.count - 1

@@ -4,25 +4,25 @@
 /// ``syncNames()``, and a write only after ``DiskFile/sync()``. The implementations are the real
 /// disk, ``MemoryDisk``, which can simulate a crash, and a disk for tests that injects failures.
 public protocol Disk: AnyObject {
-  /// The names of all files, sorted by their bytes.
+  /// The names of all files, in bytewise order.
   func names() throws(DiskError) -> [String]
   /// Opens a file for reading and writing.
-  /// - Parameter create: makes it, empty, if it is missing; otherwise a missing file is an error.
+  /// - Parameter create: whether to create an empty file if it is missing, rather than throwing.
   func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile
-  /// Gives a file another name, replacing what had that name, in one step.
+  /// Renames a file atomically, replacing any existing file called `newName`.
   func rename(_ name: String, to newName: String) throws(DiskError)
   func remove(_ name: String) throws(DiskError)
-  /// Makes all changes of names so far durable.
+  /// Makes all file creations, renames and removals durable, like fsync on the directory.
   func syncNames() throws(DiskError)
-  /// The contents of every file as they are now, synced or not.
-  /// - Throws: code `.tooLarge` where the disk can't afford a copy.
+  /// Captures the current contents of every file, including unsynced writes.
+  /// - Throws: code `.tooLarge` if the files are too large to copy.
   func image() throws(DiskError) -> DiskImage
-  /// Makes the folder hold exactly what an image holds, durably.
+  /// Durably replaces the folder's contents with `image`.
   func restore(_ image: DiskImage) throws(DiskError)
-  /// Loses power: what was not synced is gone, as far as this disk can tell. Open files are
-  /// invalid.
+  /// Simulates a power failure: discards the unsynced changes that this disk tracks and invalidates
+  /// all open files.
   func crash() throws(DiskError)
-  /// What ``crash()`` would leave, while all goes on.
+  /// The image that ``crash()`` would leave behind, without actually crashing.
   func imageAfterCrash() throws(DiskError) -> DiskImage
 }
 
@@ -33,16 +33,16 @@ extension Disk {
   }
 }
 
-/// One open file.
+/// An open file on a ``Disk``.
 public protocol DiskFile: AnyObject {
   var sizeBytes: Int { get throws(DiskError) }
   /// Reads up to `count` bytes; fewer only at the end of the file.
   func read(at offset: Int, count: Int) throws(DiskError) -> [UInt8]
-  /// Writes all bytes at `offset`, growing the file as needed; on error any part may have been
-  /// written.
+  /// Writes all bytes at `offset`, growing the file as needed. After an error, any part of them may
+  /// have been written.
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(DiskError)
   func truncate(toSizeBytes size: Int) throws(DiskError)
-  /// Makes content and size durable.
+  /// Makes the file's contents and size durable, like fsync.
   func sync() throws(DiskError)
 }
 
@@ -57,13 +57,13 @@ extension DiskFile {
   }
 }
 
-/// Why a disk operation did not happen.
+/// An error from a failed disk operation.
 public struct DiskError: Error, Equatable, Sendable, CustomStringConvertible {
-  /// What callers branch on.
+  /// The kind of failure, for callers to branch on.
   public enum Code: String, Sendable {
     case missing, exists, full, refused, damaged, locked, tooLarge
   }
-  /// What was asked of the disk.
+  /// The disk operation that failed.
   public enum Operation: String, Sendable {
     case list, open, rename, remove, syncNames, size, read, write, truncate, sync, image, restore,
       crash
@@ -72,7 +72,7 @@ public struct DiskError: Error, Equatable, Sendable, CustomStringConvertible {
   public var code: Code
   public var operation: Operation
   public var file: String
-  /// What the system said.
+  /// The error message from the operating system.
   public var reason: String
 
   public init(_ code: Code, _ operation: Operation, file: String, reason: String) {
@@ -85,10 +85,9 @@ public struct DiskError: Error, Equatable, Sendable, CustomStringConvertible {
   public var description: String { "\(operation.rawValue) of '\(file)': \(reason)" }
 }
 
-/// The contents of a folder at one moment, sharing unchanged blocks with the disk that it came
-/// from.
+/// A point-in-time snapshot of a folder, which shares unchanged blocks with its source disk.
 public struct DiskImage: Sendable, Equatable {
-  /// Contents by name.
+  /// The file contents, keyed by file name.
   public var files: [String: BlockedBytes]
 
   public init(files: [String: BlockedBytes] = [:]) { self.files = files }
@@ -97,7 +96,7 @@ public struct DiskImage: Sendable, Equatable {
 }
 
 extension EngineError {
-  /// The disk refused, and the statement did not take effect.
+  /// The error for a statement that did not take effect because a disk operation failed.
   public static func device(_ error: DiskError) -> EngineError {
     let category: Category = error.code == .damaged ? .corruption : .device
     return EngineError("device", category, error.description)

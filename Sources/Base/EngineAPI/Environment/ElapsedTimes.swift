@@ -5,7 +5,7 @@ public struct ElapsedTimes: Sendable {
   private var changes: [(reading: Int, milliseconds: Int64)] = []
   private var readingCount = 0
   private var nextChange = 0
-  /// See ``TimeSource/queuedMilliseconds``.
+  /// How long the statement was queued; see ``TimeSource/queuedMilliseconds``.
   var queuedMilliseconds: Int64 = 0
 
   public init() {}
@@ -13,6 +13,7 @@ public struct ElapsedTimes: Sendable {
   public var isEmpty: Bool { changes.isEmpty && queuedMilliseconds == 0 }
   public var sizeBytes: Int { 64 + changes.count * 16 }
 
+  /// Records a clock reading.
   /// - Returns: the reading, or the previous one if the clock was set back.
   mutating func record(_ milliseconds: Int64) -> Int64 {
     if milliseconds > changes.last?.milliseconds ?? .min {

@@ -3,23 +3,24 @@
 /// Replaying the same statements over the same disk image, with the same clock readings and seed,
 /// therefore produces the same state, byte for byte.
 public struct Environment {
-  /// Reads the time; virtual in tests and under `--clock virtual`.
+  /// The clock, which is virtual in tests and with `--clock virtual`.
   public let time: any TimeSource
-  /// The engine's own folder: flat, holding only its files.
+  /// The engine's private, flat data directory.
   public let disk: any Disk
-  /// Polled by statements once a batch: set by Ctrl-C, and when time or memory come to an end.
+  /// Statements poll this once per batch to detect Ctrl-C, timeouts and memory exhaustion.
   public let budget: StatementBudget
-  /// What every generator of the engine is derived from.
+  /// The seed from which all of the engine's random number generators are derived.
   public let seed: UInt64
-  /// How many calls of what users wrote may stand in each other, as far as the stack reaches.
+  /// The maximum nesting depth of calls to user-defined code, as limited by the stack size.
   public let callDepthMax: Int
 
-  /// What a statement may use of the stack: three quarters, as not all who go down ask.
+  /// The stack space that a statement may use. A quarter is held back because not all recursive
+  /// code checks its depth.
   public var stackSizeBytes: Int { callDepthMax * Self.callSizeBytes / 4 * 3 }
 
-  /// What one such call takes of the stack at most, in a debug build.
+  /// The maximum stack usage of one call to user-defined code, in a debug build.
   public static let callSizeBytes = 64 << 10
-  /// What fits on the stack of any thread.
+  /// A call depth that fits on any thread's stack.
   public static let smallCallDepthMax = 120
 
   public init(
@@ -44,9 +45,9 @@ public struct Environment {
 
   public var interrupt: InterruptFlag { budget.interrupt }
 
-  /// A generator for one concern, independent of those of all other concerns.
+  /// Returns an independent random number generator for one named purpose.
   ///
-  /// Drawing from one never shifts another, so adding a draw somewhere changes nothing elsewhere.
+  /// Drawing from one generator never affects another, so adding a draw changes no other sequence.
   public func random(for concern: String) -> SeededRandom {
     SeededRandom(seed: StableHash.hash(concern, seed: seed))
   }

@@ -1,27 +1,27 @@
 import Synchronization
 
-/// Whether the running statement has been asked to stop, and by what. Set from a signal handler.
+/// Records whether the running statement should stop, and why. It can be set from a signal handler.
 ///
-/// A statement that may take long polls it by way of its ``StatementBudget`` (a relaxed load:
-/// 0.3 ns). Its effects up to then are undone or whole, as its family defines.
+/// Long-running statements poll it through their ``StatementBudget`` (a relaxed load: 0.3 ns). Each
+/// family defines whether an interrupted statement's effects are rolled back or complete.
 public final class InterruptFlag: Sendable {
-  /// What a statement is stopped by; several may come together.
+  /// The reason for an interrupt. Several causes can be set at once.
   public enum Cause: UInt8, Sendable, CaseIterable {
-    /// Ctrl-C.
+    /// A cancel request, such as Ctrl-C.
     case request = 1
-    /// The time that the session gives a statement is over.
+    /// The session's statement timeout has expired.
     case statementTimeout = 2
-    /// The time of the whole run is over.
+    /// The time limit for the whole run has expired.
     case timeLimit = 4
-    /// The process has been asked to end.
+    /// The process has been asked to terminate.
     case end = 8
   }
 
-  /// Causes after which no further statement is to begin.
+  /// The causes after which no new statement may start.
   private static let final = UInt64(Cause.timeLimit.rawValue | Cause.end.rawValue)
   private static let every: UInt64 = 0xFF
 
-  /// The causes in the lowest byte; above them the number of the ``Holder`` that runs.
+  /// The low byte holds the cause bits; the upper bits hold the number of the running ``Holder``.
   private let state = Atomic<UInt64>(0)
   private let holderCount = Atomic<UInt64>(0)
   private let isDeferred = Atomic<Bool>(false)
@@ -46,30 +46,30 @@ public final class InterruptFlag: Sendable {
     self.isDeferred.exchange(isDeferred, ordering: .relaxed)
   }
 
-  /// Whether no further statement is to begin.
+  /// Whether a final cause is set, so that no new statement may start.
   public var isFinal: Bool { state.load(ordering: .relaxed) & Self.final != 0 }
 
-  /// The cause that counts, in the order of their declaration; nil while the flag is not set.
+  /// The first cause that is set, in declaration order; nil if the flag is clear.
   public var cause: Cause? {
     let set = UInt8(truncatingIfNeeded: state.load(ordering: .relaxed))
     return Cause.allCases.first { set & $0.rawValue != 0 }
   }
 
-  /// Asks for a stop; what has asked before still does.
+  /// Requests an interrupt. Causes that are already set remain set.
   public func set(_ cause: Cause = .request) {
     state.bitwiseOr(UInt64(cause.rawValue), ordering: .relaxed)
   }
 
-  /// Forgets all causes but the final ones.
+  /// Clears all causes except the final ones.
   public func clear() { state.bitwiseAnd(~Self.every | Self.final, ordering: .relaxed) }
 
-  /// Forgets one cause; what else has asked for a stop still does.
+  /// Clears one cause and leaves the others set.
   public func clear(_ cause: Cause) {
     state.bitwiseAnd(~UInt64(cause.rawValue), ordering: .relaxed)
   }
 
-  /// One of several sessions that run in turn under the same flag. It can be stopped from any
-  /// thread, and then only its own statement is.
+  /// A session's handle to a flag shared by sessions that run one at a time. Any thread can use it
+  /// to interrupt that session's statement without affecting the others.
   public struct Holder: Sendable {
     private let flag: InterruptFlag
     private let number: UInt64
@@ -79,7 +79,7 @@ public final class InterruptFlag: Sendable {
       number = flag.holderCount.add(1, ordering: .relaxed).newValue
     }
 
-    /// What runs from here on is this session's.
+    /// Marks this session as the one that is running.
     public func begin() {
       var state = flag.state.load(ordering: .relaxed)
       var isDone = false
@@ -89,7 +89,8 @@ public final class InterruptFlag: Sendable {
       }
     }
 
-    /// The session's statement is over: whatever asked it to stop has no more to ask.
+    /// Marks the session's statement as finished and clears its pending interrupts, except final
+    /// ones.
     public func end() {
       var state = flag.state.load(ordering: .relaxed)
       var isDone = false
@@ -108,9 +109,9 @@ public final class InterruptFlag: Sendable {
           .exchanged
     }
 
-    /// Asks the session's statement to stop.
-    /// - Returns: false if another session runs, or has run last, or after ``end()``. Then nothing
-    ///   happens.
+    /// Interrupts this session's running statement.
+    /// - Returns: false, with no effect, if another session is running or ran last, or after
+    ///   ``end()``.
     @discardableResult public func set(_ cause: Cause = .request) -> Bool {
       var state = flag.state.load(ordering: .relaxed)
       while state >> 8 == number {

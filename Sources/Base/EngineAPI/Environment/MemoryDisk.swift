@@ -1,19 +1,19 @@
-/// A disk in memory that can lose power.
+/// An in-memory disk that can simulate a power failure.
 ///
 ///     write ─► current content ──sync──► durable content
 ///                    │                        │
-///                    └── image() copies it    └── all that is left after crash()
+///                    └── image() copies it    └── all that survives crash()
 ///
-/// What was written but not synced is remembered as a list of undo records, so syncing costs O(1)
-/// and a crash costs as much as was lost.
+/// Unsynced writes are tracked as undo records, so a sync costs O(1) and the cost of a crash is
+/// proportional to the data lost.
 ///
 /// Invariants:
-/// 1. After ``crash()`` a file holds what it held at its last sync, under the names of the last
+/// 1. After ``crash()``, each file has its contents from its last sync and its name from the last
 ///    ``syncNames()``.
-/// 2. After ``crash(tearing:)`` every byte is either that of the last sync or one written after it
-///    (or zero, in a gap before a write that survived while the one before it did not), and of one
-///    write a prefix survives.
-/// 3. Files opened before a crash refuse every operation afterwards.
+/// 2. After ``crash(tearing:)``, each byte comes from the last sync or from a later write, or is
+///    zero in the gap left by a lost write before a surviving one. The surviving part of each write
+///    is a prefix.
+/// 3. Files opened before a crash reject all operations after it.
 public final class MemoryDisk: Disk {
   private var current: [String: MemoryFileContent] = [:]
   private var durable: [String: MemoryFileContent] = [:]
@@ -62,19 +62,20 @@ public final class MemoryDisk: Disk {
     DiskImage(files: durable.mapValues(\.syncedBytes))
   }
 
-  /// Loses power in the middle: of the unsynced writes of each file a random part reached the disk.
+  /// Simulates a power failure with torn writes: a random part of each file's unsynced writes
+  /// survives.
   ///
-  /// Half the time a file keeps an unbroken prefix of its writes, the last of them torn; otherwise
-  /// each write decides for itself, as disks that reorder do.
+  /// Half the time, a file keeps a prefix of its writes, with the last one torn. Otherwise each
+  /// write survives independently, as on a disk that reorders writes.
   public func crash(tearing random: inout SeededRandom) {
     generation += 1
-    // Names that were not synced may or may not have reached the disk.
+    // Unsynced directory changes may or may not have reached the disk.
     if random.chance(1, in: 2) { current = durable }
     for name in current.keys.sorted() { current[name]?.tearUnsynced(&random) }
     durable = current
   }
 
-  /// Bytes written to all files and not yet synced.
+  /// The total number of unsynced bytes in all files.
   public var unsyncedSizeBytes: Int { current.values.reduce(0) { $0 + $1.unsyncedSizeBytes } }
 
   fileprivate func isCurrent(_ openGeneration: Int) -> Bool { openGeneration == generation }
@@ -90,9 +91,9 @@ public final class MemoryDisk: Disk {
   }
 }
 
-/// What a file holds, apart from its name: names can change while it is open.
+/// A file's contents, kept separate from its name like an inode, since an open file can be renamed.
 private final class MemoryFileContent {
-  /// How to take one write back.
+  /// The undo record for one write.
   private struct Undo {
     var offset: Int
     var before: [UInt8]
@@ -103,7 +104,7 @@ private final class MemoryFileContent {
   var bytes: BlockedBytes
   private var unsynced: [Undo] = []
   private(set) var unsyncedSizeBytes = 0
-  /// Content up to here was there at the last sync and has not been changed since.
+  /// The file size at the last sync.
   private var syncedSizeBytes: Int
 
   init(_ bytes: BlockedBytes = BlockedBytes()) {
@@ -112,10 +113,10 @@ private final class MemoryFileContent {
   }
 
   func write(_ buffer: UnsafeRawBufferPointer, at offset: Int) {
-    // Writing nothing changes nothing, not even the size.
+    // An empty write must not extend the file.
     if buffer.isEmpty { return }
     unsyncedSizeBytes += buffer.count
-    // A plain append needs no record: cutting at `syncedSizeBytes` takes it back.
+    // A plain append needs no undo record, because truncating to `syncedSizeBytes` undoes it.
     if offset < bytes.count || !unsynced.isEmpty {
       unsynced.append(
         Undo(
@@ -137,7 +138,7 @@ private final class MemoryFileContent {
     syncedSizeBytes = bytes.count
   }
 
-  /// What was there at the last sync.
+  /// The file's contents as of the last sync.
   var syncedBytes: BlockedBytes {
     var synced = bytes
     for undo in unsynced.reversed() { Self.take(back: undo, in: &synced) }

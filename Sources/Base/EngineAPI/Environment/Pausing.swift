@@ -12,15 +12,16 @@ public protocol StatementScheduler: AnyObject {
 /// protocol is asked about each piece of work instead. Its wire module keeps running, and may read
 /// the properties of sessions that are not paused.
 ///
-/// Whatever the engine admits must leave the same state as if it had run before the paused
+/// Any work that the engine admits must leave the same state as if it had run before the paused
 /// statements, because the undo journal replays it in that order. Otherwise the engine must set
 /// ``StatementQueue/breaksReplay``. `advance()` is not called first.
 public protocol InterleavingEngine: Engine {
-  /// Asked again every few milliseconds for as long as the result is ``Admission/wait``.
+  /// Decides whether `work` may run now. Called again every few milliseconds while the result is
+  /// ``Admission/wait``.
   /// - Parameter paused: the engine's other paused statements, oldest first; never empty.
   func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission
-  /// Moves aside whatever the engine keeps about the session's running statement.
-  /// - Returns: a function that puts it back, which is called before the statement continues.
+  /// Saves and clears the engine's state for the session's running statement.
+  /// - Returns: a function that restores the state, which is called before the statement continues.
   func setAsideStatement(of session: any Session) -> () -> Void
   /// Gives the engine its host's queue. The engines inside a cluster get none.
   func attach(_ queue: StatementQueue)
@@ -54,7 +55,7 @@ extension InterleavingEngine {
 ///
 /// If ``StatementQueue/resumesWaits`` is set, the engine does not run such a statement as part of
 /// the commit that unblocks it. The host runs it separately, so that it has its own cancel
-/// requests, timeout and place in the queue.
+/// requests, timeout and queue position.
 public protocol ResumingEngine: InterleavingEngine {
   /// The blocked sessions that can continue, oldest first.
   var unblockedSessions: [any Session] { get }
@@ -66,11 +67,11 @@ public protocol ResumingEngine: InterleavingEngine {
 /// A statement that is paused in a poll.
 public struct PausedStatement {
   public let session: any Session
-  /// See ``QueuedWork/number``.
+  /// The statement's sequence number; see ``QueuedWork/number``.
   public let number: Int
-  /// The real time since it was first paused.
+  /// The wall-clock time since the statement was first paused.
   public let elapsedMilliseconds: Int
-  /// Makes its poll report an interrupt when it continues.
+  /// Interrupts the statement: its poll reports the interrupt when it resumes.
   public let interrupt: () -> Void
 
   public init(
@@ -82,27 +83,28 @@ public struct PausedStatement {
   }
 }
 
-/// A call that an engine is to receive while one of its statements is paused.
+/// A pending call to an engine that has a paused statement.
 public enum PendingWork {
-  /// ``Engine/openSession(named:)``.
+  /// A call to ``Engine/openSession(named:)``.
   case open
-  /// ``Session/close()``.
+  /// A call to ``Session/close()``.
   case close(any Session)
-  /// ``Engine/settle()``. Until it is admitted, responses that acknowledge changes are held back.
+  /// A call to ``Engine/flushBuffers()``. Until it is admitted, responses that acknowledge changes
+  /// are held back.
   case settle
   case text([UInt8], any Session)
   case words([[UInt8]], any Session)
   case request(any Request, any Session)
-  /// A call to ``Preparing``, or the next batch of a result that is computed on demand.
+  /// A call to ``StatementPreparer``, or the next batch of a result that is computed on demand.
   case read(any Session)
-  /// The session's paused statement, while others are paused too. An interrupted statement
-  /// continues without asking.
+  /// Resumes the session's paused statement while others are paused too. An interrupted statement
+  /// resumes without an admission check.
   case resume(any Session)
-  /// ``ResumingEngine/continueStatement(of:)``.
+  /// A call to ``ResumingEngine/continueStatement(of:)``.
   case unblock(any Session)
-  /// ``Session/cancelWait()``.
+  /// A call to ``Session/cancelWait()``.
   case cancelWait(any Session)
-  /// A command that needs the whole engine, such as `\view`. The engine is not asked about it.
+  /// A command that needs the whole engine, such as `\view`. It waits without an admission check.
   case exclusive
 
   /// The session of a new statement; nil for all other work.

@@ -3,8 +3,8 @@
 /// It runs only pure functions of values, so results do not depend on which core did the work or
 /// when, and they are the same without a second core.
 public protocol SecondCore: AnyObject {
-  /// Offers work whose result will be wanted soon.
-  /// - Returns: a function that gives the result, and does the work itself if that has not begun.
-  ///   Letting go of the function withdraws the offer.
+  /// Submits work whose result will be needed soon.
+  /// - Returns: a function that returns the result, running the work itself if it has not started.
+  ///   Releasing the function withdraws the work.
   func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result
 }

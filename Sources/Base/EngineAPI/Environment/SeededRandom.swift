@@ -1,8 +1,8 @@
-/// A fast deterministic generator: xoshiro256**, its state filled by SplitMix64.
+/// A fast, deterministic random number generator: xoshiro256**, seeded by SplitMix64.
 ///
 /// **Source:** Blackman & Vigna, "Scrambled linear pseudorandom number generators", 2021;
-/// SplitMix64 from Steele, Lea & Flood, OOPSLA 2014. Integers only: no floating point, so every
-/// machine draws the same.
+/// SplitMix64 from Steele, Lea & Flood, OOPSLA 2014. It uses only integer arithmetic, so every
+/// machine produces the same sequence.
 public struct SeededRandom: RandomNumberGenerator, Sendable, Equatable {
   private var s0: UInt64
   private var s1: UInt64
@@ -37,16 +37,16 @@ public struct SeededRandom: RandomNumberGenerator, Sendable, Equatable {
     return result
   }
 
-  /// A number in `0 ..< bound`, each as likely as any other. `bound >= 1`.
+  /// A uniformly distributed integer in `0 ..< bound`. Requires `bound >= 1`.
   public mutating func below(_ bound: Int) -> Int {
     Int(next(upperBound: UInt64(bound)))
   }
 
-  /// `true` with probability `numerator / denominator`.
+  /// Returns `true` with probability `numerator / denominator`.
   public mutating func chance(_ numerator: Int, in denominator: Int) -> Bool {
     below(denominator) < numerator
   }
 
-  /// A generator of its own for a part of the work, independent of what is drawn here later.
+  /// Derives a new generator that is independent of later draws from this one.
   public mutating func split() -> SeededRandom { SeededRandom(seed: next()) }
 }

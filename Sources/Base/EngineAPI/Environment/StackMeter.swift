@@ -7,15 +7,16 @@ public struct StackMeter: Sendable {
   private let base: UInt
   private let sizeBytes: UInt
 
-  /// Counts from the caller on.
-  /// - Parameter sizeBytes: what may be used below it.
+  /// Starts measuring at the caller's stack frame.
+  /// - Parameter sizeBytes: the stack space available below that frame.
   public init(sizeBytes: Int) {
     base = Self.place()
     self.sizeBytes = UInt(sizeBytes)
   }
 
-  /// Stacks grow downwards; a caller above the base has all of it left. The server's stacks start
-  /// at multiples of 256 MiB from each other, so a meter that a cursor keeps is valid on all.
+  /// Whether the stack allowance is used up. Stacks grow downward, so a caller above the base has
+  /// its full allowance. The server's stacks start multiples of 256 MiB apart, so a meter kept by a
+  /// cursor is valid on all of them.
   public var isExhausted: Bool {
     let depth = (base &- Self.place()) % (256 << 20)
     return depth > sizeBytes && depth < 128 << 20

@@ -1,27 +1,27 @@
-/// What a running statement may use up: time, memory, and a second core.
+/// The resources available to a running statement: time, memory and a second core.
 ///
-/// One place answers whether a statement may go on. It is polled once a batch and before anything
-/// that takes much memory at once:
+/// This is the single check for whether a statement may continue. It is polled once per batch and
+/// before every large allocation:
 ///
 ///     Ctrl-C, --timeout, the statement's timer ──► InterruptFlag ─┐
-///     machine, container, process ──────────────► MemoryGauge ───┴─► poll ─► nil, or why not
+///     machine, container, process ──────────────► MemoryGauge ───┴─► poll ─► nil, or a Stop
 ///
-/// The gauge is read once for every ``readingIntervalBytes`` that statements say they take, so a
-/// poll costs three comparisons. A poll without a size stands for ``batchSizeBytes``.
+/// The gauge is read once per ``readingIntervalBytes`` of reported allocations, so a poll costs
+/// three comparisons. A poll without a size counts as ``batchSizeBytes``.
 public final class StatementBudget {
-  /// Why a statement may not go on.
+  /// The reason that a statement must stop.
   public enum Stop: Equatable, Sendable {
     case interrupted(InterruptFlag.Cause)
-    /// So much was wanted at once, and there is less.
+    /// An allocation of `wantedBytes` would exceed the free memory.
     case memory(wantedBytes: Int, freeBytes: Int)
   }
 
-  /// What a poll without a size counts for.
+  /// The allocation size assumed for a poll that specifies none.
   public static let batchSizeBytes = 1 << 20
   public static let readingIntervalBytes = 16 << 20
 
   public let interrupt: InterruptFlag
-  /// The statement that it was last used for.
+  /// A copy of the most recently started statement.
   public let statement = StatementCopy()
   /// How often a poll has found too little memory. That depends on the machine, so a statement
   /// during which this grows cannot be replayed.
@@ -32,10 +32,12 @@ public final class StatementBudget {
   private let timer: (any StatementTimer)?
   private let secondCore: (any SecondCore)?
   private let intervalBytes: Int
-  /// Said to be taken since the gauge was read last.
+  /// The bytes reported as allocated since the gauge was last read.
   private var takenBytes = 0
 
-  /// - Parameter intervalBytes: 0 reads the gauge at every poll, for tests.
+  /// Creates a budget.
+  /// - Parameter intervalBytes: the bytes allocated between gauge readings. Tests pass 0 to read
+  ///   the gauge at every poll.
   public init(
     interrupt: InterruptFlag, memory: (any MemoryGauge)? = nil, timer: (any StatementTimer)? = nil,
     secondCore: (any SecondCore)? = nil, intervalBytes: Int = readingIntervalBytes
@@ -47,8 +49,8 @@ public final class StatementBudget {
     self.intervalBytes = intervalBytes
   }
 
-  /// Whether the statement may go on, and take so much memory in one piece.
-  /// - Returns: nil if it may.
+  /// Checks whether the statement may continue and allocate `sizeBytes` at once.
+  /// - Returns: nil if it may, or else the reason to stop.
   public func poll(taking sizeBytes: Int = batchSizeBytes) -> Stop? {
     if interrupt.isPauseRequested { scheduler?.pause() }
     takenBytes &+= sizeBytes
@@ -65,16 +67,16 @@ public final class StatementBudget {
     return .memory(wantedBytes: wantedBytes, freeBytes: max(0, free))
   }
 
-  /// Has work done ahead of its use, where there is a second core; see ``SecondCore/offer(_:)``.
+  /// Starts `work` early on the second core, if there is one; see ``SecondCore/offer(_:)``.
   public func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {
     secondCore?.offer(work) ?? work
   }
 
-  /// Interrupts whatever runs in so many milliseconds, with
+  /// Starts a timer that interrupts the running statement with
   /// ``InterruptFlag/Cause/statementTimeout``.
   public func startTimer(milliseconds: Int64) { timer?.start(milliseconds: max(1, milliseconds)) }
 
-  /// The statement is over: neither the timer nor what it has done concerns the next one.
+  /// Stops the timer and clears any timeout it raised, so that the next statement is unaffected.
   public func stopTimer() {
     timer?.stop()
     interrupt.clear(.statementTimeout)
@@ -82,7 +84,8 @@ public final class StatementBudget {
 }
 
 extension StatementBudget {
-  /// - Throws: `interrupted`, or `limit` if there is no memory.
+  /// Polls the budget and throws if the statement must stop.
+  /// - Throws: an `interrupted` error, or a `limit` error if memory is exhausted.
   public func checkLimits(taking sizeBytes: Int = 0) throws(EngineError) {
     switch poll(taking: sizeBytes) {
     case nil: return
@@ -94,16 +97,16 @@ extension StatementBudget {
   }
 }
 
-/// How much memory the process may still take: told by whoever knows the machine.
+/// Reports how much more memory the process may allocate. The platform layer implements it.
 public protocol MemoryGauge: AnyObject {
-  /// Bytes that can be allocated now without danger for the process; 0 or less if there are none.
-  /// - Parameter wanted: below this it is worth looking for what can be given back.
+  /// The number of bytes that the process can safely allocate now; 0 or less if none.
+  /// - Parameter wanted: if less than this is free, the gauge should try to release memory first.
   func freeBytes(wanted: Int) -> Int
 }
 
-/// Sets the interrupt flag when a statement's time is over. There is one statement at a time.
+/// Sets the interrupt flag when a statement times out. It times one statement at a time.
 public protocol StatementTimer: AnyObject {
-  /// Begins anew, whatever was counted before.
+  /// Starts the timer, replacing any earlier deadline.
   func start(milliseconds: Int64)
   func stop()
 }

@@ -1,7 +1,7 @@
 /// The beginning of the statement that was started last, in memory that a signal handler can read
 /// without allocating. If the process dies, the program prints it.
 public final class StatementCopy {
-  /// Longer statements are cut here.
+  /// Longer statements are truncated to this size.
   public static let sizeBytesMax = 400
 
   private let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: sizeBytesMax, alignment: 1)

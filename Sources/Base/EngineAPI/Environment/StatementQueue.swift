@@ -1,14 +1,14 @@
 /// The work that waits for a busy engine. The host maintains it, and the engine reads it to list
 /// and cancel statements, as in `pg_stat_activity` and `killOp`.
 public final class StatementQueue {
-  /// In the order of arrival.
+  /// The queued work, in arrival order.
   public var entries: [QueuedWork] = []
   /// The engine's paused statements, oldest first.
   public var pausedStatements: () -> [PausedStatement] = { [] }
-  /// See ``ResumingEngine``.
+  /// Whether the host resumes unblocked statements; see ``ResumingEngine``.
   public let resumesWaits: Bool
-  /// Set by the engine when it does something beside a paused statement that may have another
-  /// result in a replay. The host then restarts the undo history.
+  /// Set by the engine when work that ran during a paused statement might give a different result
+  /// on replay. The host then restarts the undo history.
   public var breaksReplay = false
 
   public init(resumesWaits: Bool = false) { self.resumesWaits = resumesWaits }
@@ -35,13 +35,13 @@ public final class QueuedWork {
   /// Numbers an engine's queued and paused statements in the order of their arrival. A statement
   /// keeps its number when it starts.
   public let number: Int
-  /// The real time that it has waited.
+  /// The wall-clock time that the work has been queued.
   public var elapsedMilliseconds = 0
-  /// Set to cancel it. Its client gets this error, and the work is not executed.
+  /// Set this to cancel the work: its client gets the error, and the work is not executed.
   public var failure: EngineError?
-  /// Whether it has been refused since a paused statement last ended.
+  /// Whether the work has been denied admission since a paused statement last ended.
   package var wasRefused = false
-  /// Whether later work must wait behind it even while nothing has overtaken it.
+  /// Whether later work must queue after this entry, even if nothing has overtaken it yet.
   package var closesQueue = false
 
   public init(_ work: PendingWork, number: Int) { (self.work, self.number) = (work, number) }

@@ -1,8 +1,8 @@
-/// Where an engine reads the time.
+/// The clock from which an engine reads the time.
 public protocol TimeSource: AnyObject {
   /// Milliseconds since 1970-01-01T00:00:00Z. May jump when the wall clock is set.
   var nowMilliseconds: Int64 { get }
-  /// Nanoseconds since some fixed point; never goes back. For measuring, not for dating.
+  /// Monotonic nanoseconds since an arbitrary origin. Use it for durations, not for timestamps.
   var monotonicNanoseconds: UInt64 { get }
   /// The time that has passed within the running statement; nil if it is not measured. Unlike
   /// ``monotonicNanoseconds`` it may affect results, because a replay gets the same readings.
@@ -16,7 +16,7 @@ extension TimeSource {
 
   public var queuedMilliseconds: Int64 { 0 }
 
-  /// Microseconds since 1970, as fine as the clock is.
+  /// Microseconds since the Unix epoch, at the clock's resolution.
   public var nowMicroseconds: Int64 { nowMilliseconds * 1000 }
 }
 
@@ -25,9 +25,9 @@ public protocol WaitingClock: TimeSource {
   func wait(milliseconds: Int64)
 }
 
-/// A clock that stands still until it is told to move: `--clock virtual`, tests, lessons.
+/// A clock that advances only on request. Used by `--clock virtual`, tests and lessons.
 public final class VirtualClock: TimeSource {
-  /// Where a virtual clock starts if nothing else is said: 2024-01-01T00:00:00Z.
+  /// The default start time of a virtual clock: 2024-01-01T00:00:00Z.
   public static let defaultStartMilliseconds: Int64 = 1_704_067_200_000
 
   private var nanoseconds: UInt64 = 0
@@ -44,21 +44,22 @@ public final class VirtualClock: TimeSource {
   /// Moves the clock forward.
   public func advance(byNanoseconds duration: UInt64) { nanoseconds += duration }
 
-  /// Moves the clock forward by whole milliseconds, `>= 0`.
+  /// Moves the clock forward by a nonnegative number of milliseconds.
   public func advance(byMilliseconds duration: Int64) {
     precondition(duration >= 0, "a clock never goes back")
     nanoseconds += UInt64(duration) * 1_000_000
   }
 }
 
-/// A clock set by its owner at each statement: what replays and shifted clocks read.
+/// A clock that its owner sets before each statement, which supports replay and clock offsets.
 ///
-/// The shell hands every engine one of these. It copies the real (or virtual) time into it before a
-/// statement and holds it still while the statement runs, so a replay can set the very same
-/// readings. Durations are still measured by the stopwatch: they are shown, and decide nothing.
+/// The shell gives one to every engine. It copies the real (or virtual) time into it before each
+/// statement and freezes it while the statement runs, so a replay can reproduce the readings.
+/// Durations still come from the stopwatch, because they are only displayed and never affect
+/// results.
 public final class StatementClock: TimeSource {
   public var nowMilliseconds: Int64
-  /// What measures durations; without one, everything takes no time.
+  /// The clock that measures durations. If nil, all durations are zero.
   public let stopwatch: (any TimeSource)?
 
   public init(nowMilliseconds: Int64 = 0, stopwatch: (any TimeSource)? = nil) {
@@ -78,7 +79,7 @@ public final class StatementClock: TimeSource {
     return elapsed.record(max(0, passed))
   }
 
-  /// It is reset by ``endStatement()``.
+  /// How long the statement was queued. Reset by ``endStatement()``.
   public var queuedMilliseconds: Int64 {
     get { elapsed.queuedMilliseconds }
     set { elapsed.queuedMilliseconds = newValue }
@@ -98,12 +99,13 @@ public final class StatementClock: TimeSource {
     return { [self] in (nowMilliseconds, offsetMilliseconds, elapsed) = saved }
   }
 
-  /// Repeats recorded readings until ``endStatement()``.
+  /// Replays recorded readings until ``endStatement()``.
   public func beginReplaying(_ recorded: ElapsedTimes) {
     elapsed = recorded
     elapsed.rewind()
   }
 
+  /// Stops measuring or replaying.
   /// - Returns: the statement's readings of elapsed time; nil if it made none.
   @discardableResult
   public func endStatement() -> ElapsedTimes? {

@@ -1,15 +1,16 @@
-/// A statement with the files that it reads behind it: so the journal has all that a replay needs.
+/// Encodes a statement together with the files that it reads, so that the journal has everything
+/// needed for replay.
 ///
 /// | part | size |
 /// | --- | --- |
-/// | statement, a zero | any |
-/// | for each file: its name, a zero, its size as digits, a zero | any |
-/// | its content | as said |
+/// | statement, NUL | variable |
+/// | for each file: name, NUL, size in decimal digits, NUL | variable |
+/// | the file's content | the stated size |
 public enum AttachedFiles {
-  /// As the statement names it, with what is in it.
+  /// A file's name, as written in the statement, and its content.
   public typealias File = (name: String, content: [UInt8])
 
-  /// The statement alone if there are no files.
+  /// Appends the files to the statement. With no files, returns the statement unchanged.
   public static func joined(_ statement: [UInt8], _ files: [File]) -> [UInt8] {
     var result = statement
     for (index, file) in files.enumerated() {
@@ -20,7 +21,8 @@ public enum AttachedFiles {
     return result
   }
 
-  /// What ``joined(_:_:)`` was given; what is not of its form is a statement.
+  /// The inverse of ``joined(_:_:)``. Input that is not in this format is treated as a plain
+  /// statement.
   public static func split(_ bytes: [UInt8]) -> (statement: [UInt8], files: [File]) {
     guard let end = bytes.withUnsafeBytes({ ByteSearch.firstIndex(of: 0, in: $0) }) else {
       return (bytes, [])

@@ -1,21 +1,21 @@
-/// What the cells of a column are, in words that each family has a type for.
+/// A family-independent column type, which each family maps to one of its own.
 public enum ValueType: String, CaseIterable, Sendable {
   case boolean
-  /// Whole, and within 64 bits.
+  /// A 64-bit integer.
   case integer
-  /// Exact, with any number of digits.
+  /// An exact, arbitrary-precision decimal.
   case decimal
-  /// With an exponent, so of binary precision.
+  /// A binary floating-point number, used for values written with an exponent.
   case real
   case date, time, timestamp
-  /// A timestamp that says how far from UTC it is.
+  /// A timestamp with a UTC offset.
   case instant
   case json, text
 }
 
-/// A table as a file shows it, or as it is to be.
+/// The schema of a table, either inferred from a file or requested for the target.
 public struct TableShape: Equatable, Sendable {
-  /// A name and what is under it.
+  /// A column's name and type.
   public struct Column: Equatable, Sendable {
     public var name: String
     public var type: ValueType
@@ -28,7 +28,7 @@ public struct TableShape: Equatable, Sendable {
 
   public var name: String
   public var columns: [Column]
-  /// The column whose values tell the rows apart; nil if there is none.
+  /// The index of the unique key column; nil if there is none.
   public var keyIndex: Int?
 
   public init(name: String, columns: [Column], keyIndex: Int? = nil) {
@@ -38,10 +38,10 @@ public struct TableShape: Equatable, Sendable {
   }
 }
 
-/// Something that was taken for granted, and what to type where it is wrong.
+/// A setting that the import inferred, and how to override it.
 public struct Assumption: Equatable, Sendable {
   public var text: String
-  /// Options of the command; empty if there is no other way.
+  /// The command options that override the setting; empty if it cannot be overridden.
   public var otherwise: String
 
   public init(_ text: String, otherwise: String = "") {
@@ -50,29 +50,31 @@ public struct Assumption: Equatable, Sendable {
   }
 }
 
-/// How a family takes the rows of a file: as statements of its own.
+/// Converts the rows of a file into a family's own statements.
 ///
-///     opening ─► adding a batch ─► adding a batch ─► … ─► closing
-///          └──────────┴──── an error, Ctrl-C ────┴──────► abandoning
+///     setup ─► add a batch ─► add a batch ─► … ─► finish
+///       └───────────┴─── an error, Ctrl-C ───┴──────► rollback
 ///
-/// The shell runs them like all others, so the log, the journal and `\undo` know of them.
+/// The shell runs them like any other statements, so they are logged, journaled and covered by
+/// `\undo`.
 public protocol BulkLoader: AnyObject {
-  /// What the rows become: `table stock`.
+  /// A description of the import's destination, such as `table stock`.
   var target: String { get }
-  /// The columns of the file, in its order, by the names and types that the target has for them.
-  /// Cells come in the text form of that type.
+  /// The file's columns in file order, with the target's names and types. Cells are passed in the
+  /// text format of that type.
   var columns: [TableShape.Column] { get }
-  /// What the family chose by itself.
+  /// The settings that the family inferred.
   var assumptions: [Assumption] { get }
   var opening: [RawStatement] { get }
-  /// - Throws: `conflict` where a row would take the place of something else.
+  /// Returns the statements that insert a batch of rows.
+  /// - Throws: `conflict` if a row would overwrite existing data.
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement]
   var closing: [RawStatement] { get }
-  /// Statements after which all is as it was before the first.
+  /// The statements that undo the import after an error or Ctrl-C.
   var abandoning: [RawStatement] { get }
 }
 
-/// A statement as text, or as words that are split already.
+/// A statement, either as text or already split into words.
 public enum RawStatement: Equatable, Sendable {
   case text([UInt8])
   case words([[UInt8]])
@@ -80,9 +82,9 @@ public enum RawStatement: Equatable, Sendable {
   public static func text(_ text: String) -> RawStatement { .text(Array(text.utf8)) }
 }
 
-/// What `\export` writes.
+/// The source of the rows that `\export` writes.
 public enum ExportedRows {
-  /// The rows that a statement gives.
+  /// Exports the result of this statement.
   case statement(String)
   case rows(any RowSource)
 }

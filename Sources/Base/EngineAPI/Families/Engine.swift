@@ -1,46 +1,46 @@
 /// One running database: the state that its sessions share. It is synchronous and has one owner.
 public protocol Engine: AnyObject {
-  /// Opens a conversation. A name is used by one open session at a time.
-  /// - Throws: if there can be no more of them, or this one is not let in.
+  /// Opens a session. Names must be unique among open sessions.
+  /// - Throws: if the session limit is reached or the session is denied access.
   func openSession(named name: String) throws(EngineError) -> any Session
-  /// Lets time act: time-outs of waits, periodic syncs, expiry. Called before each statement, and
-  /// when ``nextDeadlineMilliseconds`` has come.
+  /// Runs time-driven work: wait timeouts, periodic syncs and expiry. Called before each statement,
+  /// and when ``nextDeadlineMilliseconds`` is reached.
   func advance() throws(EngineError)
-  /// When ``advance()`` next has something to do, by the environment's clock; nil if never.
+  /// The next time at which ``advance()`` has work, on the environment's clock; nil if none is
+  /// scheduled.
   var nextDeadlineMilliseconds: Int64? { get }
-  /// Hands what is buffered to the disk, without making it durable. Called when no further
-  /// statement is at hand: before the shell waits for input, and before it takes an image of the
-  /// disk.
-  /// - Throws: if a change that a statement has reported as done is not on the disk. Results that
-  ///   report such changes must not leave the process.
+  /// Writes buffered data to the disk without syncing it. Called when no statement is pending:
+  /// before the shell waits for input, and before it takes a disk image.
+  /// - Throws: if a change that a statement reported as successful could not be written. Results
+  ///   that acknowledge such changes must not be sent to clients.
   func settle() throws(EngineError)
-  /// What happened and nobody has taken notice of yet. The engine adds to it, its host takes.
+  /// Undelivered events. The engine appends to the queue, and its host drains it.
   var events: EventQueue { get set }
-  /// What `\view` can show.
+  /// The topics that `\view` can show.
   var topics: [Topic] { get }
-  /// The state of a topic now.
+  /// Returns a view of a topic's current state.
   /// - Throws: `reference` for a topic or an argument that does not exist.
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot
-  /// What may stand behind a topic's name, for completion; bounded.
-  /// - Parameter words: arguments that are there already.
+  /// A bounded list of completions for a topic's next argument.
+  /// - Parameter words: the arguments typed so far.
   func arguments(of topic: String, after words: [String]) -> [String]
-  /// Does one piece of housekeeping when asked to: `\checkpoint`, `\flush`, `\compact`.
+  /// Runs a maintenance task on request: `\checkpoint`, `\flush` or `\compact`.
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome
-  /// What a power cut at this instant would lose.
+  /// The writes that a power failure would lose right now.
   var exposure: Exposure { get }
-  /// What opening found on the disk, record by record (bounded): shown by `\crash`.
+  /// A bounded, per-record report of the recovery at startup, shown by `\crash`.
   var recovery: any Snapshot { get }
-  /// Makes everything durable and lets go of the disk.
+  /// Makes all data durable and releases the disk.
   func close() throws(EngineError)
-  /// Starts generators anew, as opening with this seed would, and lets go of what only memory holds
-  /// and later statements would notice (plans, samples). Called when an image of the disk has been
-  /// taken, so that an engine opened over the image, whose sessions take up what was saved before
-  /// the call, goes on exactly as this one does.
+  /// Resets the random number generators as if the engine had been opened with `seed`, and drops
+  /// in-memory state that could affect later statements (plans, samples). Called after a disk image
+  /// is taken, so that an engine opened from the image, with sessions restored from state saved
+  /// before this call, behaves exactly like this one.
   func reseed(_ seed: UInt64)
-  /// Statements that bring a freshly opened engine to this one's settings, as far as the disk does
-  /// not hold them; nil while there is state that neither can bring back.
+  /// Statements that recreate this engine's non-persistent settings in a newly opened engine; nil
+  /// while it has state that neither they nor the disk can restore.
   var preamble: [String]? { get }
-  /// Changes made to the data so far; nil if the engine does not count them. `\undo` steps over
+  /// The number of data changes so far; nil if the engine does not count them. `\undo` skips
   /// statements that changed nothing.
   var changeCount: Int? { get }
 }
@@ -76,17 +76,17 @@ extension Engine {
   public var changeCount: Int? { nil }
 }
 
-/// A piece of housekeeping that an engine does when asked to.
+/// A maintenance task that an engine runs on request.
 public enum MaintenanceTask: Equatable, Sendable {
-  /// Write a snapshot and shorten the log.
+  /// Writes a snapshot and truncates the log.
   case checkpoint
-  /// Write what is buffered in memory to where it belongs on disk.
+  /// Flushes in-memory buffers to their files on disk.
   case flush
-  /// Merge files; one slice of the work only, if asked for.
+  /// Merges files. If `oneStep` is true, does only one increment of the work.
   case compact(oneStep: Bool)
 }
 
-/// How much acknowledged work is not on stable storage yet.
+/// The amount of acknowledged data that is not yet on stable storage.
 public struct Exposure: Equatable, Sendable {
   public var recordCount: Int
   public var sizeBytes: Int

@@ -1,13 +1,13 @@
 /// An event that is not the immediate result of a statement, such as the end of a lock wait.
 public enum EngineEvent {
-  /// A statement that had to wait has its answer.
+  /// A blocked statement has finished.
   case finished(FinishedWait)
-  /// A session was sent something.
+  /// A message was pushed to a session.
   case pushed(Push, to: String)
-  /// So many messages to a session were given up, as nobody took them.
+  /// This many messages to a session were dropped because they were not consumed.
   case dropped(Int, to: String)
 
-  /// The name of the session that it concerns.
+  /// The name of the session that the event is for.
   public var session: String {
     switch self {
     case .finished(let wait): wait.session
@@ -16,15 +16,15 @@ public enum EngineEvent {
   }
 }
 
-/// What a session is sent without asking.
+/// An unsolicited message to a session.
 public enum Push: Equatable, Sendable {
   case reply(Reply)
   case record(Record)
 }
 
-/// A statement that had to wait and now has its answer.
+/// The result of a statement that was blocked and has now finished.
 public struct FinishedWait {
-  /// The session that waited.
+  /// The name of the session that was blocked.
   public var session: String
   public var result: Result<Outcome, EngineError>
 
@@ -34,11 +34,10 @@ public struct FinishedWait {
   }
 }
 
-/// Events of an engine, in the order in which they happened.
+/// An engine's undelivered events, in order of occurrence.
 ///
-/// Answers are kept until they are taken: there are no more of them than sessions. Messages are
-/// not: of more than ``pushCountMax`` the oldest go, and ``EngineEvent/dropped(_:to:)`` stands in
-/// their place.
+/// Statement results are never dropped, since there is at most one per session. Beyond
+/// ``pushCountMax`` pushed messages, the oldest are replaced by ``EngineEvent/dropped(_:to:)``.
 public struct EventQueue {
   public static let pushCountMax = 100_000
 
@@ -51,24 +50,24 @@ public struct EventQueue {
 
   public var count: Int { events.count }
 
-  /// Adds an answer.
+  /// Enqueues the result of a blocked statement.
   public mutating func append(_ wait: FinishedWait) { events.append(.finished(wait)) }
 
-  /// Adds a message to a session.
+  /// Enqueues a message for a session.
   public mutating func append(_ push: Push, to session: String) {
     if pushCount >= Self.pushCountMax { dropOldest() }
     events.append(.pushed(push, to: session))
     pushCount += 1
   }
 
-  /// All events.
+  /// Removes and returns all events.
   public mutating func take() -> [EngineEvent] {
     if events.isEmpty { return [] }
     defer { (events, pushCount) = ([], 0) }
     return events
   }
 
-  /// The events that a condition picks; the others stay.
+  /// Removes and returns the events that match a predicate.
   public mutating func take(where isWanted: (EngineEvent) -> Bool) -> [EngineEvent] {
     if events.isEmpty { return [] }
     let taken = events.filter(isWanted)
@@ -78,7 +77,7 @@ public struct EventQueue {
     return taken
   }
 
-  /// Gives up half of the messages, so that the work for each stays the same.
+  /// Drops the older half of the messages, which keeps the amortized cost per message constant.
   private mutating func dropOldest() {
     var left = pushCount / 2
     var dropped: [(session: String, count: Int)] = []

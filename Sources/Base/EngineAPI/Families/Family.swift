@@ -7,11 +7,11 @@ public struct Family: Sendable {
   public var names: FamilyNames
   /// The real system and version that it follows: `Redis 7.0`.
   public var system: String
-  /// One line for `\help`.
+  /// A one-line description for `\help`.
   public var summary: String
-  /// A page for each command or statement; made when first asked for.
+  /// Builds the manual on demand, with one page per command or statement.
   public var manual: @Sendable () -> Manual
-  /// Opens the engine over what its disk holds, recovering it first.
+  /// Opens an engine on the environment's disk, running recovery first.
   public var open: @Sendable (Environment) throws(EngineError) -> any Engine
   private var supports: [(type: ObjectIdentifier, make: @Sendable () -> Any)] = []
 
@@ -38,7 +38,7 @@ public struct Family: Sendable {
     return family
   }
 
-  /// The support of this type; nil if the family has none.
+  /// The support object registered for `type`; nil if the family has none.
   public func support<Support>(_ type: Support.Type) -> Support? {
     supports.last { $0.type == ObjectIdentifier(type) }?.make() as? Support
   }
@@ -58,7 +58,7 @@ extension [Family] {
     return firstIndex { $0.name == folded || $0.names.aliases.contains(folded) }
   }
 
-  /// The family's own name for a name or alias.
+  /// The canonical family name for a name or alias.
   public func canonicalName(of name: String) -> String? { index(named: name).map { self[$0].name } }
 
   /// The family that a script's file extension selects.

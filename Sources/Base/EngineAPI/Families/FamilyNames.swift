@@ -4,9 +4,9 @@
 /// build that omits the family compiles that one file, so that it can say that the family is
 /// missing instead of taking its name for a data folder, or running its scripts in another family.
 public struct FamilyNames: Equatable, Sendable {
-  /// The name at the prompt.
+  /// The family name shown at the prompt.
   public var name: String
-  /// Product and client names that work in place of ``name``, in lower case.
+  /// Lowercase product and client names that are accepted as synonyms of ``name``.
   public var aliases: [String]
   /// The aliases that are command-line clients, such as `psql`.
   public var clientNames: [String]
@@ -17,7 +17,7 @@ public struct FamilyNames: Equatable, Sendable {
   public var sharedFileExtensions: [String]
   /// The URL schemes of its servers' addresses. Hints show the first one.
   public var schemes: [String]
-  /// Sessions start in this family.
+  /// Whether sessions start in this family by default.
   public var isDefault: Bool
 
   public init(

@@ -1,28 +1,28 @@
 /// A session's support for importing and exporting rows. The engine opens no files itself. Every
 /// member has a default implementation.
 public protocol ImportExportSupport: AnyObject {
-  /// What `\copy TEXT` means: which statement moves data, and between it and which file. nil if the
-  /// family has no such statement.
+  /// Parses `\copy TEXT` into a statement, a file and a direction; nil if the family has no such
+  /// statement.
   func fileTransfer(_ text: String) throws(EngineError) -> FileTransfer?
-  /// A place for the rows of a file: a new one, or one that is there and has such columns. nil if
-  /// the family has none for rows.
-  /// - Throws: if something else has the name, with a way out.
+  /// Creates a loader for a new table, or for an existing one with matching columns; nil if the
+  /// family cannot import rows.
+  /// - Throws: if the name belongs to an incompatible object. The error suggests a fix.
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)?
-  /// The family needs a key in each row: see ``TableShape/keyIndex``.
+  /// Whether the family requires a key for each row; see ``TableShape/keyIndex``.
   var wantsKeys: Bool { get }
-  /// What a name or a query stands for in `\export`; nil if the family has no rows.
+  /// Resolves the name or query given to `\export`; nil if the family cannot export rows.
   func exported(_ text: String) throws(EngineError) -> ExportedRows?
-  /// The files that a statement reads, by the names that it gives them. They are handed in behind
-  /// it (``AttachedFiles``), as no engine opens any.
+  /// The files that a statement reads, named as in the statement. Engines do not open files, so the
+  /// contents are appended to the statement (``AttachedFiles``).
   func filesRead(by statement: Span<UInt8>) -> [String]
-  /// A statement that reads a file whose form the family knows itself; nil where its rows are to be
-  /// taken one by one.
+  /// A statement that imports a file in one of the family's native formats; nil if the file must be
+  /// loaded row by row.
   func importStatement(file: String, into name: String?) throws(EngineError) -> String?
-  /// A statement that answers with what a file is to hold, as bytes, where the family knows the
-  /// form that the file's name asks for.
+  /// A statement that returns the bytes of the exported file, if the file name selects one of the
+  /// family's native formats.
   func exportStatement(_ text: String, file: String) throws(EngineError) -> String?
-  /// The line of the workbench that a statement stands for, where it is a command of the family's
-  /// usual shell: `\run 'FILE'` for cqlsh's SOURCE. nil for all that the engine answers itself.
+  /// Translates a command of the family's native shell into a workbench command, such as `\run
+  /// 'FILE'` for cqlsh's SOURCE; nil for statements that the engine executes itself.
   func workbenchLine(for statement: Span<UInt8>) -> String?
 }
 
@@ -46,13 +46,14 @@ extension ImportExportSupport {
   public func workbenchLine(for statement: Span<UInt8>) -> String? { nil }
 }
 
-/// Data that the shell moves between a file, which no engine opens, and a statement.
+/// A transfer between a file and a statement. The shell performs it, because engines do not open
+/// files.
 public struct FileTransfer: Equatable, Sendable {
-  /// Which way the data goes.
+  /// Whether the file is read or written.
   public enum Direction: Sendable {
-    /// The file's bytes stand behind the statement's end.
+    /// The file's contents are appended to the statement.
     case intoSession
-    /// The statement gives rows of one column: the file's lines.
+    /// The statement returns single-column rows, which become the file's lines.
     case intoFile
   }
 

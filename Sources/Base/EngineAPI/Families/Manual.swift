@@ -1,29 +1,29 @@
-/// The help of a family: one page a command or statement.
+/// A family's built-in manual, with one page per command or statement.
 public struct Manual: Sendable {
   public var pages: [ManualPage]
 
   public init(pages: [ManualPage]) { self.pages = pages }
 }
 
-/// Help on one command or statement.
+/// The help page for one command or statement.
 public struct ManualPage: Equatable, Sendable {
-  /// As typed: `SET`, `XGROUP CREATE`.
+  /// The command name as typed, such as `SET` or `XGROUP CREATE`.
   public var name: String
-  /// `string`, `sorted set`: how the pages are grouped.
+  /// The section that lists the page, such as `string` or `sorted set`.
   public var group: String
-  /// What may follow the name: `key value [NX | XX] [GET]`.
+  /// The argument syntax, such as `key value [NX | XX] [GET]`.
   public var syntax: String
-  /// One sentence.
+  /// A one-sentence description of the command.
   public var summary: String
-  /// The cost, as the field writes it: `O(log N)`. Empty where it means nothing.
+  /// The time complexity, such as `O(log N)`; empty if not applicable.
   public var complexity: String
-  /// Sessions that CI runs: each statement with what it answers, as a terminal shows it.
+  /// Example statements with their terminal output. CI runs them.
   public var examples: [Example]
 
-  /// A statement and its answer.
+  /// An example statement and its expected output.
   public struct Example: Equatable, Sendable {
     public var statement: String
-    /// The rendered answer, lines joined by a line feed.
+    /// The rendered output, with lines separated by line feeds.
     public var answer: String
 
     public init(_ statement: String, _ answer: String) {

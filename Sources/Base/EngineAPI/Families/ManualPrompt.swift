@@ -1,6 +1,6 @@
 /// Completion, syntax hints and highlighting that are derived from a family's manual.
 ///
-///     var prompting: (any Prompting)? { ManualPrompt(manual) }
+///     var promptSupport: (any PromptSupport)? { ManualPrompt(manual) }
 public final class ManualPrompt: Prompting {
   private let pages: [ManualPage]
 
@@ -25,7 +25,7 @@ public final class ManualPrompt: Prompting {
     page(for: text).map { [Token(0..<$0.name.utf8.count, .keyword)] } ?? []
   }
 
-  /// The longest name that a text begins with.
+  /// The page with the longest command name that is a prefix of `text`.
   private func page(for text: String) -> ManualPage? {
     pages.filter { page in
       let rest = text.dropFirst(page.name.count)

@@ -12,7 +12,7 @@ public struct PipelineResults {
   }
 
   public var statements: [Statement] = []
-  /// One for each statement that succeeded.
+  /// One reply for each statement that succeeded.
   public var replies: [Reply] = []
   /// The error of the last statement, if it failed.
   public var error: EngineError?

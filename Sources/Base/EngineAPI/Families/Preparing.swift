@@ -1,54 +1,57 @@
 /// A session's support for a protocol with prepared statements and binary values (sql). No member
 /// changes data, so calls are not journaled.
 public protocol Preparing: AnyObject {
-  /// Where the statements of a text stand, without what ends them.
-  /// - Throws: if one of several is wrong by its form: then none is to be run.
+  /// Splits a text into statements and returns their ranges, excluding terminators.
+  /// - Throws: if there are several statements and one has a syntax error. None may then run.
   func statements(in text: Span<UInt8>) throws(EngineError) -> [Range<Int>]
-  /// What a statement takes and gives, as far as that is known before it runs.
-  /// - Parameter types: of its parameters, by number; 0 for one that the statement tells itself.
+  /// Describes a statement's parameters and result columns without running it.
+  /// - Parameter types: the parameters' type OIDs; 0 means that the type is inferred from the
+  ///   statement.
   func outline(of statement: Span<UInt8>, parameterTypes types: [UInt32]) throws(EngineError)
     -> StatementOutline
-  /// The columns of an open cursor; nil if there is none of the name.
+  /// The columns of an open cursor; nil if no cursor has that name.
   func columns(ofCursor name: String) -> [Column]?
-  /// A statement that has been prepared under a name; nil if there is none.
+  /// The prepared statement with this name; nil if there is none.
   func preparedStatement(named name: String) -> PreparedText?
-  /// A parameter as the family's statements take it.
-  /// - Parameter isBinary: it came in the protocol's binary form, and not as text.
+  /// Converts a bound parameter value to the text form that the family's statements accept.
+  /// - Parameter isBinary: whether the value is in the protocol's binary format rather than text.
   func text(of value: Span<UInt8>, type: UInt32, isBinary: Bool) throws(EngineError) -> String
-  /// How a driver wants the values of the next results; nil for how people read them.
+  /// The formats that the driver requested for upcoming results; nil for human-readable output.
   var resultForms: ResultForms? { get set }
   var transactionState: TransactionState { get }
   /// Whether canceling the running or blocked statement would discard no change. Unlike the other
   /// members, this may be read while that statement is paused.
   var isOnlyReading: Bool { get }
-  /// What the system calls the session's process.
+  /// The session's backend process ID, as reported to clients.
   var processNumber: Int { get }
   func setting(_ name: String) -> String?
-  /// The settings that the session has been given: while these stay the same, all do.
+  /// The settings that were explicitly set for the session. If these are unchanged, so are all
+  /// others.
   var givenSettings: [String: String] { get }
 }
 
 /// Whether a transaction block is open.
 public enum TransactionState: Sendable {
   case none, open
-  /// A statement of it has failed: only its end is heard.
+  /// A statement has failed, and only the end of the transaction block is accepted.
   case failed
 }
 
-/// Which columns of a result are wanted in the protocol's binary form.
+/// Specifies which result columns use the protocol's binary format.
 public struct ResultForms: Equatable, Sendable {
-  /// None for text alone, one for all columns, or one a column.
+  /// The format flags: empty if all columns are text, one flag for all columns, or one flag per
+  /// column.
   public var areBinary: [Bool]
 
   public init(areBinary: [Bool] = []) { self.areBinary = areBinary }
 
-  /// Whether the values of a column are wanted so.
+  /// Whether a column's values are sent in binary format.
   public func isBinary(at column: Int) -> Bool {
     areBinary.count == 1 ? areBinary[0] : column < areBinary.count && areBinary[column]
   }
 }
 
-/// A statement as it was prepared.
+/// The text and parameter types of a prepared statement.
 public struct PreparedText: Equatable, Sendable {
   public var text: [UInt8]
   public var parameterTypes: [UInt32]
@@ -58,13 +61,13 @@ public struct PreparedText: Equatable, Sendable {
   }
 }
 
-/// What is known of a statement before it runs.
+/// A statement's parameter types and result columns, determined without running it.
 public struct StatementOutline: Equatable, Sendable {
-  /// By number, none of them 0.
+  /// The resolved type OID of each parameter; never 0.
   public var parameterTypes: [UInt32]
-  /// Nil if it gives no rows.
+  /// The result columns; nil if the statement returns no rows.
   public var columns: [Column]?
-  /// How it moves data between the client and the server; nil for most.
+  /// The COPY data transfer that the statement performs, if any.
   public var transfer: DataTransfer?
 
   public init(
@@ -73,18 +76,18 @@ public struct StatementOutline: Equatable, Sendable {
     (self.parameterTypes, self.columns, self.transfer) = (parameterTypes, columns, transfer)
   }
 
-  /// Of a text without a statement.
+  /// The outline of an empty statement.
   public static let nothing = StatementOutline()
 }
 
-/// A statement whose data comes from the client or goes there beside the results (COPY).
+/// A bulk data transfer to or from the client, separate from query results (COPY).
 public struct DataTransfer: Equatable, Sendable {
   public var isIntoServer: Bool
   public var isBinary: Bool
-  /// Of the columns that are moved, by number.
+  /// The type OIDs of the transferred columns.
   public var types: [UInt32]
-  /// What is to be run. Where data comes in, its lines follow the statement. Where it goes out in
-  /// binary, this gives the rows, and whoever asks puts them together.
+  /// The statement to run. For input, the data lines are appended to it. For binary output, it
+  /// returns the rows, and the caller encodes them.
   public var statement: [UInt8]
 
   public init(isIntoServer: Bool, isBinary: Bool, types: [UInt32], statement: [UInt8]) {
@@ -95,13 +98,14 @@ public struct DataTransfer: Equatable, Sendable {
   }
 }
 
-/// A column as the system's own protocol describes it, by numbers of the system's catalog.
+/// A column's wire protocol description, in terms of the real system's catalog IDs.
 public struct ColumnNumbers: Equatable, Sendable {
   public var type: UInt32
-  /// Bytes of a value; negative where they differ.
+  /// The size of the type in bytes; negative for variable-length types.
   public var sizeBytes: Int
   public var modifier: Int32
-  /// The table that it is a column of, and its place there from 1; 0 where it is computed.
+  /// The OID of the column's source table; 0 for a computed column. `attributeNumber` is its
+  /// one-based position in that table, or 0.
   public var table: UInt32
   public var place: Int
 

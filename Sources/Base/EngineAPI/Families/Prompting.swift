@@ -1,20 +1,21 @@
 /// Completion, hints and highlighting at the prompt. Every member has a default implementation.
 public protocol Prompting: AnyObject {
-  /// What the prompt shows of the conversation's state behind the family's name: `[3]`, `(TX)`, or
-  /// nothing.
+  /// The session state shown after the family name in the prompt, such as `[3]` or `(TX)`; may be
+  /// empty.
   var promptMark: String { get }
-  /// What could stand at a place: commands, options, keys. Looks at a bounded number of keys.
-  /// - Parameter offset: of the cursor, in UTF-8 bytes of `text`.
+  /// Completions at the cursor: commands, options and keys. Only a bounded number of keys is
+  /// scanned.
+  /// - Parameter offset: the cursor position, as a UTF-8 offset into `text`.
   func completions(in text: String, at offset: Int) -> CompletionList
-  /// What is still to be typed after `text`: the rest of the syntax of a command. Shown in grey.
+  /// The remaining syntax of the command being typed, shown in gray after `text`.
   func hint(after text: String) -> String?
-  /// The parts of a text that have a colour, in order and without overlap.
+  /// The tokens to highlight, in order and without overlap.
   func tokens(in text: String) -> [Token]
-  /// Whether a statement holds a secret in a form that only this family has, such as AUTH. The
-  /// shell itself recognizes `PASSWORD 'x'` and its like, and writes neither kind to a file.
+  /// Whether a statement contains a secret in a family-specific form, such as AUTH. The shell
+  /// itself recognizes `PASSWORD 'x'` and similar forms, and writes neither kind to a file.
   func isSensitive(_ statement: String) -> Bool
-  /// What the catalog holds, as the family's own shell lists it: `d`, `dt`, `df`, … with a pattern.
-  /// nil if the family has no such listing.
+  /// Lists catalog objects that match a pattern, like the family's native shell does for `d`, `dt`,
+  /// `df` and so on; nil if the family has no such listing.
   func listing(_ name: String, pattern: String?, isLong: Bool) throws(EngineError) -> Outcome?
 }
 
@@ -36,18 +37,18 @@ extension Prompting {
   { nil }
 }
 
-/// What could be typed at a place.
+/// The completion candidates at a cursor position.
 public struct CompletionList: Equatable, Sendable {
-  /// What a candidate replaces, in UTF-8 offsets.
+  /// The UTF-8 range of the input that a candidate replaces.
   public var replaced: Range<Int>
   public var candidates: [Candidate]
-  /// There were more than were looked at.
+  /// Whether the search stopped before it had found all candidates.
   public var isCut: Bool
 
-  /// One thing that could be typed.
+  /// A single completion candidate.
   public struct Candidate: Equatable, Sendable {
     public var text: String
-    /// A few words, or empty.
+    /// A short description of the candidate; may be empty.
     public var summary: String
 
     public init(_ text: String, summary: String = "") {
@@ -63,14 +64,14 @@ public struct CompletionList: Equatable, Sendable {
   }
 }
 
-/// A coloured part of a statement.
+/// A syntax-highlighted span of a statement.
 public struct Token: Equatable, Sendable {
-  /// What the part is, as highlighters name it.
+  /// The token's syntax highlighting class.
   public enum Kind: Sendable {
     case keyword, function, identifier, string, number, comment, punctuation, parameter, error
   }
 
-  /// In UTF-8 offsets.
+  /// The token's range, in UTF-8 offsets.
   public var range: Range<Int>
   public var kind: Kind
 

@@ -1,25 +1,25 @@
-/// A real server, behind a driver for its protocol.
+/// A connection to a real server, through a driver for its protocol.
 ///
 /// A request is a list of words, which each family documents at its ``RemoteExecution``
 /// conformance. Engines use no sockets: like the disk, the server is passed in.
 public protocol RemoteServer: AnyObject {
-  /// Sends a request and waits for its answer.
-  /// - Returns: ``Outcome/blocked(waitsFor:)`` if the answer will come later, as an event.
-  /// - Throws: what the server refuses; `device` if it is gone.
+  /// Sends a request and waits for the response.
+  /// - Returns: ``Outcome/blocked(waitsFor:)`` if the response will arrive later as an event.
+  /// - Throws: the server's error, or a `device` error if the connection is lost.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome
 }
 
-/// A session that can do a client's part: it reads what is typed, has a real server do the work,
-/// and shows the answer as it shows its own. Its engine stays empty.
+/// A session that can act as a client of a real server. It parses the input, sends it to the server
+/// and formats the response like a local result. Its own engine stays empty.
 public protocol RemoteExecution: AnyObject {
-  /// Has a server run one statement as typed.
+  /// Runs one statement, as typed, on `server`.
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome
-  /// Has a server run a command whose words are already split.
+  /// Runs a command that is already split into words on `server`.
   func relay(words: [[UInt8]], to server: any RemoteServer) throws(EngineError) -> Outcome
   /// The statement that lists a part of a server's catalog, as `\dt` does; nil if there is none.
   func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String?
-  /// What a server has sent unasked, as the family shows such things.
+  /// Converts a message pushed by the server to the family's display format.
   func shown(_ push: Push) -> Push
 }
 
@@ -34,7 +34,7 @@ extension RemoteExecution {
 }
 
 extension RemoteServer {
-  /// Sends a request whose answer is bytes of the protocol.
+  /// Sends a request and returns the response as raw protocol bytes.
   public func askForBytes(_ words: [[UInt8]]) throws(EngineError) -> [UInt8] {
     guard case .reply(.bulk(let bytes)) = try ask(words) else { throw .unreadableAnswer() }
     return bytes
@@ -42,15 +42,15 @@ extension RemoteServer {
 }
 
 extension EngineError {
-  /// Something that needs the engines of this process was asked of a real server.
-  /// - Parameter hint: nil for the way back to them.
+  /// The error for using a feature of the built-in engines while connected to a real server.
+  /// - Parameter hint: if nil, the hint explains how to switch back to the built-in engines.
   public static func onlyHere(_ what: String, hint: String? = nil) -> EngineError {
     EngineError(
       "unsupported", .unsupported, "\(what) works only with Loupe's built-in engines",
       hint: hint ?? "`\\connect here` switches to them, and `\\connect there` switches back.")
   }
 
-  /// What a server has sent is not what its protocol allows.
+  /// The error for a server response that violates the protocol.
   public static func unreadableAnswer(_ reason: String? = nil) -> EngineError {
     EngineError(
       "connection", .device,

@@ -3,58 +3,58 @@
 ///
 /// The engine only reports the requirement, and the cluster that runs the engine enforces it.
 public protocol Replicable: AnyObject {
-  /// What the last statement asked for; nil where it leaves that to the cluster.
+  /// The last statement's replication requirement; nil to use the cluster's default.
   var replicationDemand: ReplicationDemand? { get }
-  /// Who has the data; set by a cluster before each statement.
+  /// The nodes that hold replicas. The cluster sets this before each statement.
   var replicaPlaces: ReplicaPlaces { get set }
 }
 
-/// The nodes that have the data, counted from 1.
+/// The nodes that hold replicas of the data, numbered from 1.
 public struct ReplicaPlaces: Equatable, Sendable {
-  /// The one that runs the statement.
+  /// The node that runs the statement.
   public var leader: Int
   public var all: [Int]
-  /// Those that keep up with it, itself included.
+  /// The in-sync replicas, including the leader.
   public var inSync: [Int]
-  /// Followers that can be asked for what they have.
+  /// The followers that can serve reads.
   public var readable: [Int] = []
-  /// The statement runs at a follower.
+  /// Whether the statement is running on a follower.
   public var isFollower = false
 
   public init(leader: Int, all: [Int], inSync: [Int]) {
     (self.leader, self.all, self.inSync) = (leader, all, inSync)
   }
 
-  /// An engine on its own.
+  /// The value for a standalone engine.
   public static let single = ReplicaPlaces(leader: 1, all: [1], inSync: [1])
 }
 
-/// What a statement asks of a cluster.
+/// A statement's write acknowledgment and read consistency requirements.
 public struct ReplicationDemand: Equatable, Sendable {
-  /// Who has to have a write before it is answered.
+  /// The replicas that must have a write before it is acknowledged.
   public enum Copies: Equatable, Sendable {
-    /// So many nodes, with the one that took it; 0 waits for none.
+    /// This many nodes, including the one that accepted the write; 0 does not wait.
     case nodes(Int)
     case majority
-    /// All that keep up with the leader, and with it at least so many.
+    /// All in-sync replicas, which must number at least `atLeast`, including the leader.
     case inSync(atLeast: Int)
   }
 
-  /// What a read may show.
+  /// The consistency level of a read.
   public enum Reading: Equatable, Sendable {
-    /// Whatever the node has.
+    /// Reads the node's local data, even if it is not yet replicated.
     case local
-    /// Only what no failover can lose.
+    /// Reads only majority-committed data, which survives any failover.
     case majority
-    /// The same, and nothing older than the newest of it.
+    /// Reads the most recent majority-committed data, never a stale version.
     case linearizable
   }
 
   public var copies: Copies?
   public var reading: Reading?
-  /// How long to wait for the copies; nil as long as the cluster does.
+  /// How long to wait for the replicas; nil to use the cluster's default timeout.
   public var timeoutMilliseconds: Int?
-  /// The statement has done nothing, as a follower is to answer it.
+  /// Whether the statement was not executed because it should be routed to a follower.
   public var wantsFollower = false
 
   public init(copies: Copies? = nil, reading: Reading? = nil, timeoutMilliseconds: Int? = nil) {

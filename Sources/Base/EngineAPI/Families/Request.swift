@@ -11,7 +11,7 @@ public protocol Request: Sendable {
   var storedWords: [[UInt8]] { get }
 }
 
-/// What shared code knows about a request.
+/// A family-independent description of a request.
 public struct RequestSummary: Equatable, Sendable {
   /// The real system's name for the operation: `insert`, `basic.publish`, `Produce`.
   public var operation: String

@@ -2,15 +2,16 @@
 /// A session has one owner, and is therefore not `Sendable`.
 ///
 /// This protocol has what every client needs. A session can add optional features by conforming to
-/// ``Prompting`` (completion and hints), ``ImportExportSupport`` (files) and ``Preparing``
-/// (prepared statements for drivers).
+/// ``PromptSupport`` (completion and hints), ``ImportExportSupport`` (files) and
+/// ``StatementPreparer`` (prepared statements for drivers).
 public protocol Session: AnyObject {
   var name: String { get }
 
   // MARK: - Running statements
 
   /// Finds the first statement in a text.
-  /// - Parameter isAtEnd: no more text will follow, so what is there must do.
+  /// - Parameter isAtEnd: whether the input has ended, so that no more text can complete the
+  ///   statement.
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent
   /// Runs one statement as typed.
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome
@@ -20,53 +21,54 @@ public protocol Session: AnyObject {
   func execute(request: any Request) throws(EngineError) -> Outcome
   /// Like ``peek(words:)``, for a decoded request.
   func peek(request: any Request) throws(EngineError) -> Outcome?
-  /// Answers a command of words that changes nothing, so that no journal need have it: consumers of
-  /// stream ask for records all the time.
-  /// - Returns: nil for all others; they are to be executed.
+  /// Runs a read-only command without journaling it. Stream consumers, for example, poll for
+  /// records constantly.
+  /// - Returns: nil for any other command, which the caller must execute normally.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome?
   /// Runs complete statements from the start of a client's input, after one ``Engine/advance()``.
   /// It stops after an error, and before a statement that could wait or pause, so it may run none.
   /// - Throws: only if advancing the engine fails.
   func execute(pipeline input: Span<UInt8>, into results: inout PipelineResults)
     throws(EngineError)
-  /// Hears of statements that are to be run next, and may fetch what they need into the processor's
-  /// caches. Nothing changes.
-  /// - Returns: how many bytes it has looked at, or need not hear of again.
+  /// Lets the session prefetch the data for upcoming statements into the CPU cache. It has no other
+  /// effect.
+  /// - Returns: the number of bytes examined or skipped, which need not be passed again.
   func prefetch(_ text: Span<UInt8>) -> Int
 
-  // MARK: - Ending
+  // MARK: - Canceling and closing
 
-  /// Gives up the wait that the last statement is in (Ctrl-C, a closed connection).
+  /// Cancels the session's blocked statement, after Ctrl-C or a closed connection.
   func cancelWait()
   /// Ends the session: rolls back, unsubscribes, unblocks.
   func close()
 
   // MARK: - Restoring a session after `\undo`
 
-  /// Statements that bring a new session to this one's state (database, protocol, subscriptions);
-  /// nil while there is state that neither they nor ``savedState`` can bring back (an open
-  /// transaction).
+  /// Statements that recreate this session's state (database, protocol, subscriptions) in a new
+  /// session; nil while it has state that neither they nor ``savedState`` can restore, such as an
+  /// open transaction.
   var preamble: [String]? { get }
-  /// What no statement brings back (`currval`, cursors that outlive their transaction), in a form
-  /// that the family alone reads; empty if there is nothing of the kind.
+  /// Session state that no statement can recreate (`currval`, holdable cursors), in a
+  /// family-specific encoding; empty if there is none.
   var savedState: [UInt8] { get }
-  /// Takes up what ``savedState`` gave; called on a new session, behind its preamble.
+  /// Restores ``savedState``. Called on a new session after its ``restoreStatements`` have run.
   func restore(_ savedState: [UInt8]) throws(EngineError)
 
   // MARK: - Explaining statements
 
-  /// The path that the last statement took; nil before the first, and in a family that has none.
+  /// The last statement's execution path, for `\why`; nil before the first statement, or if the
+  /// family does not record it.
   func why() -> (any Snapshot)?
-  /// Why the last statement was refused; nil where the family has no more to say than the error.
+  /// Explains why the last statement failed; nil if the family has nothing to add to the error.
   func whyRefused() -> (any Snapshot)?
 
   // MARK: - Optional features
 
-  /// What serves the prompt; nil if nothing does.
+  /// Completion, hints and highlighting; nil if the session does not support them.
   var prompting: (any Prompting)? { get }
-  /// What moves data in and out; nil if nothing does.
+  /// Import and export support; nil if the session has none.
   var importExport: (any ImportExportSupport)? { get }
-  /// What serves drivers that prepare statements; nil if nothing does.
+  /// Prepared statement support for drivers; nil if the session has none.
   var preparing: (any Preparing)? { get }
 }
 
@@ -83,7 +85,7 @@ extension Session {
 
   public func prefetch(_ text: Span<UInt8>) -> Int { text.count }
 
-  /// Waits are given up where there are any.
+  /// Does nothing by default, for families whose statements never block.
   public func cancelWait() {}
 
   public func close() {}
@@ -126,7 +128,7 @@ extension Session where Self: Preparing {
   public var preparing: (any Preparing)? { self }
 }
 
-/// Bound parameters, as JSON.
+/// A statement's bound parameter values, as JSON.
 public enum Parameters: Equatable, Sendable {
   case none
   case positional([JSON])
@@ -135,19 +137,19 @@ public enum Parameters: Equatable, Sendable {
 
 /// Where the first statement of a text ends.
 public enum StatementExtent: Equatable, Sendable {
-  /// A statement of so many bytes, with its terminator and the blanks before it.
+  /// A complete statement of `byteCount` bytes, including leading whitespace and the terminator.
   case statement(byteCount: Int)
-  /// The same, unless the next line goes on with it, as a line that begins with `.` does. Asked for
-  /// where more text may follow; a person who presses Enter has ended it.
+  /// A complete statement, unless the next line continues it, such as by starting with `.`.
+  /// Returned only if more text may follow. At an interactive prompt, Enter ends the statement.
   case statementUnlessContinued(byteCount: Int)
-  /// Nothing but blanks and comments.
+  /// The text contains only whitespace and comments.
   case blank
-  /// The statement goes on: show the continuation prompt, read on.
+  /// The statement is incomplete: show the continuation prompt and read more input.
   case incomplete
 }
 
 extension StatementExtent {
-  /// Of a family whose statements end with their line.
+  /// Finds the first statement for a family with one statement per line.
   public static func line(of text: Span<UInt8>, _ isAtEnd: Bool) -> StatementExtent {
     var index = 0
     while index < text.count, ASCII.isSpace(text[index]) { index += 1 }

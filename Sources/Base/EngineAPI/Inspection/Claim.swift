@@ -1,23 +1,22 @@
-/// What follows from a state, with what would show it.
+/// A conclusion drawn from an engine's state, with a way to verify it.
 ///
 ///     so: if the power fails now, the newest 2 records are lost      words
 ///     power cut ─► kv.wal, endLSN: 35                                experiment, run by `\prove`
 ///
-/// An engine makes it from the figures of a snapshot and from nothing beside them. Where several
-/// hold, the one that matters most is said: a wait before a rule, a loss before a size.
+/// An engine derives it solely from the values in a view. If several claims hold, it reports the
+/// most important one: a wait takes priority over a rule, and data loss over a size.
 public struct Claim: Equatable, Sendable {
-  /// Without the leading `so: `.
+  /// The text of the claim, without the leading `so: `.
   public var words: String
   public var basis: Basis
 
-  /// Why it can be believed.
+  /// The evidence that supports a claim.
   public enum Basis: Equatable, Sendable {
     case experiment(Experiment)
-    /// It says how the system works, whatever the state, so there is nothing to try. The source
-    /// tells where that is written.
+    /// A general rule of the system that holds in any state, so there is no experiment. `source`
+    /// cites its documentation.
     case rule(source: String)
-    /// It tells what has been seen once and can't be brought about again: what opening found on a
-    /// disk, how long something took.
+    /// A one-time observation that cannot be reproduced, such as a recovery result or a duration.
     case observation
   }
 
@@ -26,26 +25,27 @@ public struct Claim: Equatable, Sendable {
     self.basis = basis
   }
 
-  /// A claim that its experiment shows in a copy of the family.
+  /// Creates a claim that is verified by running `steps` on a copy of the engine.
   public init(_ words: String, shownBy steps: [Experiment.Step]) {
     self.init(words, .experiment(Experiment(start: .copy, steps: steps)))
   }
 
-  /// A claim about what a power cut leaves.
+  /// Creates a claim that is verified by running `steps` after a simulated power failure.
   public init(_ words: String, afterPowerCut steps: [Experiment.Step]) {
     self.init(words, .experiment(Experiment(start: .powerCut, steps: steps)))
   }
 }
 
-/// Steps that would come out otherwise if a claim were false.
+/// A sequence of steps whose results would differ if the claim were false.
 public struct Experiment: Equatable, Sendable {
-  /// Where the steps begin.
+  /// The state in which an experiment starts.
   public enum Start: Sendable {
-    /// A copy of all that is there, open sessions with their transactions too.
+    /// A copy of the current state, including open sessions and their transactions.
     case copy
-    /// The same as it was before the last statement, so that this can be done again, or otherwise.
+    /// A copy of the state before the last statement, so that the statement can be repeated or
+    /// varied.
     case beforeLast
-    /// What is left when the power fails now, opened again.
+    /// The state recovered after a power failure at this point.
     case powerCut
   }
 
@@ -57,16 +57,16 @@ public struct Experiment: Equatable, Sendable {
     self.steps = steps
   }
 
-  /// Something done, and what must come out.
+  /// An action and its expected result.
   public struct Step: Equatable, Sendable {
-    /// What is done: by a session, or to the family.
+    /// An action performed in a session or on the whole engine.
     public enum Action: Equatable, Sendable {
-      /// A statement as typed. The session is opened if there is none of the name.
+      /// Runs a statement in the named session, opening the session if needed.
       case run(String, session: String)
-      /// A value of a view's snapshot, by its path: `table.keyCount`, `rows.0.name`; `rows.count`
-      /// is how many there are.
+      /// Reads a value from a view by its path, such as `table.keyCount` or `rows.0.name`.
+      /// `rows.count` gives the number of elements.
       case look(topic: String, arguments: [String], value: String)
-      /// The same of what `\why` says of a session's last statement.
+      /// Reads a value by path from the `\why` view of a session's last statement.
       case why(session: String, value: String)
       case pass(milliseconds: Int64)
       case housekeeping(MaintenanceTask)
@@ -74,9 +74,9 @@ public struct Experiment: Equatable, Sendable {
     }
 
     public var action: Action
-    /// The answer on one line: cells apart by ` | `, rows by `; `. A refusal is `error` with its
-    /// code, a statement that has to wait `waits`. What else happened stands behind it:
-    /// `COMMIT; B goes on`. Nil where anything will do.
+    /// The expected result on one line, with cells separated by ` | ` and rows by `; `. A failure
+    /// is `error` followed by its code, and a blocked statement is `waits`. Side effects are
+    /// appended, as in `COMMIT; B goes on`. Nil accepts any result.
     public var due: String?
 
     public init(_ action: Action, due: String? = nil) {
@@ -84,14 +84,14 @@ public struct Experiment: Equatable, Sendable {
       self.due = due
     }
 
-    /// A statement, in a session of its own unless another is named.
+    /// A step that runs a statement, by default in a dedicated session.
     public static func run(_ statement: String, in session: String = "proof", due: String? = nil)
       -> Step
     {
       Step(.run(statement, session: session), due: due)
     }
 
-    /// Looks at one value of a view.
+    /// A step that checks one value of a view.
     public static func look(
       _ value: String, of topic: String, _ arguments: [String] = [],
       due: some CustomStringConvertible

@@ -1,9 +1,9 @@
-/// The newest events of an engine, oldest first, in a ring that never grows past its bound.
+/// A fixed-capacity ring buffer of an engine's most recent events.
 public struct EventLog<Event: Equatable & Sendable>: Equatable, Sendable {
   public let countMax: Int
   private var ring: [Event] = []
   private var first = 0
-  /// How many events there have been in all.
+  /// The total number of events ever appended.
   public private(set) var totalCount = 0
 
   public init(countMax: Int) {
@@ -11,7 +11,7 @@ public struct EventLog<Event: Equatable & Sendable>: Equatable, Sendable {
     self.countMax = countMax
   }
 
-  /// Adds an event; a full log forgets its oldest.
+  /// Appends an event, evicting the oldest one if the log is full.
   public mutating func append(_ event: Event) {
     totalCount += 1
     if ring.count < countMax {
@@ -22,10 +22,10 @@ public struct EventLog<Event: Equatable & Sendable>: Equatable, Sendable {
     }
   }
 
-  /// Oldest first.
+  /// The retained events, oldest first.
   public var events: [Event] { Array(ring[first...] + ring[..<first]) }
 
-  /// Forgets the events, but not how many there have been.
+  /// Removes all events but keeps `totalCount`.
   public mutating func removeAll() {
     ring.removeAll()
     first = 0

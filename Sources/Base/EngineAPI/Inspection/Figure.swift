@@ -1,6 +1,7 @@
-/// A drawing that an engine asks for: shapes, never characters. Closed: renderers switch over it.
+/// An engine's description of a drawing, as shapes rather than characters. Renderers switch over
+/// all cases.
 public indirect enum Figure: Equatable, Sendable {
-  /// The frame of a view: a title line, a body, the consequence in words.
+  /// A view's frame: a title line, a body and a conclusion.
   case panel(Panel)
   case table(FigureTable)
   case tree(FigureTree)
@@ -8,9 +9,9 @@ public indirect enum Figure: Equatable, Sendable {
   case lanes([Lane])
   case page(BytePage)
   case bars([Bar])
-  /// One under the other.
+  /// Figures stacked vertically.
   case stack([Figure])
-  /// A line of words.
+  /// A line of plain text.
   case text(String)
   /// Labeled lines. The labels form a column, and the texts wrap beside them.
   case notes([FigureNote])
@@ -23,22 +24,23 @@ public indirect enum Figure: Equatable, Sendable {
 
   /// A titled view.
   public struct Panel: Equatable, Sendable {
-    /// What is shown, after the family: `wal`.
+    /// The view's name without the family prefix, such as `wal`.
     public var title: String
-    /// Where: `kv:db0`.
+    /// The object being shown, such as `kv:db0`.
     public var subject: String
-    /// Numbers and state for the right end of the title line.
+    /// Statistics and status, shown at the right end of the title line.
     public var facts: [String]
     public var body: Figure
-    /// What follows from the state, without the leading `so: `:
-    /// `if the power fails now, T8 is lost`.
+    /// The conclusion drawn from the state, without the leading `so: `, such as `if the power fails
+    /// now, T8 is lost`.
     public var consequence: String
     /// The keys that work while the view's pane has the focus.
     public var keys: [Key]
     /// Names of nodes, sessions or consumers. Each gets its color wherever it appears as a word.
     public var participants: [String]
 
-    /// - Parameter claim: what the snapshot says; nil if the view only lists.
+    /// Creates a panel.
+    /// - Parameter claim: the view's conclusion; nil if the view only lists data.
     public init(
       title: String, subject: String, facts: [String] = [], body: Figure, claim: Claim?,
       keys: [Key] = [], participants: [String] = []
@@ -55,7 +57,7 @@ public indirect enum Figure: Equatable, Sendable {
 
   /// A key of a pane. Pressing it types a command or statement at the prompt.
   public struct Key: Equatable, Sendable {
-    /// In a command, this stands for the selected row's ``FigureTable/Row/item``.
+    /// The placeholder in a command for the selected row's ``FigureTable/Row/item``.
     public static let selection = "{}"
 
     public var character: Character
@@ -73,7 +75,8 @@ public indirect enum Figure: Equatable, Sendable {
     }
   }
 
-  /// What a piece of text means. Color only repeats what a symbol or a word already says.
+  /// The semantic style of a piece of text. Color only reinforces a symbol or a word, and never
+  /// carries meaning alone.
   public enum Role: String, Sendable, CaseIterable {
     case plain, good, warning, bad, dim, accent
     case participant1, participant2, participant3, participant4, participant5, participant6
@@ -93,7 +96,7 @@ public indirect enum Figure: Equatable, Sendable {
   }
 }
 
-/// A labelled tree.
+/// A tree with labeled nodes.
 public struct FigureTree: Equatable, Sendable {
   public var label: String
   public var role: Figure.Role
@@ -106,7 +109,7 @@ public struct FigureTree: Equatable, Sendable {
   }
 }
 
-/// A stretch of a ring, by fractions of a full turn.
+/// A section of a ring, with its ends given as fractions of a full turn.
 public struct Arc: Equatable, Sendable {
   public var start: Double
   public var end: Double
@@ -121,13 +124,13 @@ public struct Arc: Equatable, Sendable {
   }
 }
 
-/// A stretch of bytes, cut into fields.
+/// A byte range divided into labeled fields.
 public struct BytePage: Equatable, Sendable {
-  /// Some bytes that belong together.
+  /// A run of bytes that encodes one value.
   public struct Field: Equatable, Sendable {
     public var offset: Int
     public var bytes: [UInt8]
-    /// What the bytes are, with their decoded value: `crc32c 9A3F01C2`.
+    /// The field's name and decoded value, such as `crc32c 9A3F01C2`.
     public var meaning: String
     public var role: Figure.Role
 
@@ -144,13 +147,13 @@ public struct BytePage: Equatable, Sendable {
   public init(_ fields: [Field]) { self.fields = fields }
 }
 
-/// A labelled bar, filled to a fraction, with a text behind it.
+/// A labeled horizontal bar, filled to a fraction and followed by text.
 public struct Bar: Equatable, Sendable {
   public var label: String
-  /// `0 ... 1`.
+  /// The filled fraction of the bar, in `0 ... 1`.
   public var fraction: Double
-  /// The part of the filled length that is of the second kind (not yet durable, in progress):
-  /// `0 ... 1`.
+  /// The fraction of the filled part that is drawn in a second style (not yet durable, in
+  /// progress), in `0 ... 1`.
   public var secondFraction: Double
   public var text: String
   public var role: Figure.Role

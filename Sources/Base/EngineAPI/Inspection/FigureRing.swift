@@ -3,7 +3,7 @@ public struct FigureRing: Equatable, Sendable {
   /// A symbol on the circle with a label outside it: a node, or a key's token.
   public struct Point: Equatable, Sendable {
     public var position: Double
-    /// One column wide: `●`, `○`, `◆`.
+    /// A symbol that is one column wide, such as `●`, `○` or `◆`.
     public var symbol: Character
     public var label: String
     public var role: Figure.Role
@@ -16,7 +16,7 @@ public struct FigureRing: Equatable, Sendable {
     }
   }
 
-  /// The circle takes their roles. Their labels are not drawn.
+  /// Sections of the circle, each colored by its role. Their labels are not drawn.
   public var arcs: [Arc]
   /// If two labels would overlap, the earlier one is kept.
   public var points: [Point]

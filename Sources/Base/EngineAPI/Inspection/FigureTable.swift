@@ -1,8 +1,9 @@
-/// Rows and columns. The first column names the row, so that a change can be told from a new row.
+/// A table in a figure. The first column identifies the row, so that a changed row can be
+/// distinguished from a new one.
 ///
 /// A table that is too wide first drops its optional columns, and then wraps its widest cells.
 public struct FigureTable: Equatable, Sendable {
-  /// The head of a column.
+  /// A column header.
   public struct Heading: Equatable, Sendable {
     public var title: String
     public var alignsRight: Bool
@@ -21,14 +22,15 @@ public struct FigureTable: Equatable, Sendable {
     }
   }
 
-  /// One line, with a cell for each heading.
+  /// A table row, with one cell per heading.
   public struct Row: Equatable, Sendable {
-    /// The parts that have no role of their own get the row's.
+    /// The row's cells. Text without a role of its own inherits the row's role.
     public var texts: [FigureText]
     public var role: Figure.Role
-    /// What a key acts on when the row is selected, quoted as its command needs it: `n3`.
+    /// The argument that a key binding receives when this row is selected, quoted as its command
+    /// requires: `n3`.
     public var item: String?
-    /// What Enter shows for the row, in a sentence or two.
+    /// A sentence or two shown when the user presses Enter on the row.
     public var explanation: String?
     public private(set) var isDivider = false
 
@@ -63,7 +65,8 @@ public struct FigureTable: Equatable, Sendable {
 
   public var headings: [Heading]
   public var rows: [Row]
-  /// How many rows were left out, and which: `older records`. A renderer says so under the table.
+  /// The number of omitted rows. The renderer notes it under the table with `omittedWhat`, such as
+  /// `older records`.
   public var omittedCount: Int
   public var omittedWhat: String
 

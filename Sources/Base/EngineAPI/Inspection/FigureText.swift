@@ -66,7 +66,7 @@ public struct FigureText: Equatable, Sendable, ExpressibleByStringInterpolation 
 
 /// A labeled line of a figure: `replicas  n4 ●  n5 ○`.
 public struct FigureNote: Equatable, Sendable {
-  /// May be empty.
+  /// The text in the label column; may be empty.
   public var label: String
   public var text: FigureText
 

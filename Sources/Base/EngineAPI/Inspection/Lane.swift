@@ -20,20 +20,20 @@ public struct Lane: Equatable, Sendable {
     case label
   }
 
-  /// What is drawn where a lane has no mark.
+  /// The fill for the parts of a lane that have no mark.
   public enum Background: Sendable {
-    /// `├·····┤`
+    /// A dotted line: `├·····┤`.
     case dots
-    /// `├─────┤`
+    /// A solid line: `├─────┤`.
     case line
     case blank
   }
 
   /// A point or an interval of a lane.
   public struct Mark: Equatable, Sendable {
-    /// From the left end (0) to the right end (1).
+    /// The mark's position, from 0 at the lane's left end to 1 at its right end.
     public var start: Double
-    /// Equal to `start` for a point.
+    /// The end position of an interval; equal to `start` for a point.
     public var end: Double
     public var label: String
     public var role: Figure.Role

@@ -1,5 +1,5 @@
-/// A tree drawn level by level, parents over the middle of their children: index pages, and what
-/// else has a fixed depth.
+/// A tree drawn level by level, with each parent centered over its children. Used for index pages
+/// and other fixed-depth trees.
 ///
 ///      root              p1[30│70]
 ///                  ┌─────────┼─────────┐
@@ -7,14 +7,14 @@
 ///                  p2       p3        p4
 ///                            ▲
 public struct LayeredTree: Equatable, Sendable {
-  /// One box of a level.
+  /// A node of the tree, drawn as one box.
   public struct Node: Equatable, Sendable {
     public var label: String
-    /// Under the label of a node without children: `p5 3/4`.
+    /// Text shown under a leaf's label, such as `p5 3/4`.
     public var caption: String
-    /// Stands beside the node's siblings: nodes that were left out.
+    /// Whether this node is a placeholder for omitted siblings.
     public var isOmission: Bool
-    /// The path to something, or what was changed.
+    /// Whether the node is highlighted, because it is on a search path or has changed.
     public var isMarked: Bool
     public var children: [Node]
 
@@ -30,7 +30,7 @@ public struct LayeredTree: Equatable, Sendable {
     }
   }
 
-  /// What each level is called, from the root's down.
+  /// The name of each level, starting at the root.
   public var levels: [String]
   public var root: Node
 

@@ -1,11 +1,11 @@
-/// The state of one structure at one instant, as plain values.
+/// A view: the state of one structure at one point in time, as plain values.
 ///
 ///     engine state ──snapshot──► Snapshot ──figure──► Figure ──render──► text
 ///                                    └──JSON(reflecting:)──────────────► JSON
 public protocol Snapshot: Equatable, Sendable {
-  /// The snapshot as a drawing in shapes.
+  /// Returns the figure that draws this view.
   func figure() -> Figure
-  /// What follows from it; nil if it only lists.
+  /// The conclusion drawn from the view; nil if it only lists data.
   var claim: Claim? { get }
   /// The steps of the process that it shows; nil if it shows only a state.
   var playback: Playback? { get }
@@ -16,18 +16,18 @@ extension Snapshot {
   public var playback: Playback? { nil }
 }
 
-/// Something `\view` can show.
+/// A subject that `\view` can show.
 public struct Topic: Equatable, Sendable {
-  /// With the family in front: `kv.keyspace`.
+  /// The topic's name, including the family prefix: `kv.keyspace`.
   public var name: String
-  /// One line.
+  /// A one-line description of the topic.
   public var summary: String
-  /// What may follow the name, as in help: `KEY`. Empty if nothing may.
+  /// The argument syntax shown in help, such as `KEY`; empty if there are no arguments.
   public var syntax: String
   /// The view's position among its family's default panes, from 1; nil if it is not one of them.
   /// A default pane must work without arguments, and its cost must not grow with the data.
   public var pane: Int?
-  /// The same for the panes beside session columns.
+  /// Like `pane`, but for the layout in which panes appear beside session columns.
   public var sessionPane: Int?
 
   public init(

@@ -1,22 +1,22 @@
-/// How a value that a cell holds as JSON is written in its family's own language: `{'a', 'b'}`
-/// where JSON has `["a", "b"]`.
+/// Describes how to print a JSON cell value as a literal in the family's query language, such as
+/// `{'a', 'b'}` for `["a", "b"]`.
 ///
-/// Programs get the JSON, people get what they could type.
+/// Machine-readable output uses the JSON, and human-readable output uses the literal.
 public indirect enum LiteralShape: Equatable, Sendable {
-  /// As JSON has it, a string without its quotes: `1`, `0xff`.
+  /// Printed as in JSON, but with strings unquoted: `1`, `0xff`.
   case plain
-  /// `'ann'`
+  /// A string in single quotes: `'ann'`.
   case quoted
-  /// An array between two signs: `[1, 2]`, `{1, 2}`.
+  /// A homogeneous array between two delimiters: `[1, 2]`, `{1, 2}`.
   case elements(opening: String, LiteralShape, closing: String)
-  /// An array whose elements differ: `(1, 'a')`.
+  /// A tuple, with one shape per element: `(1, 'a')`.
   case fields([LiteralShape])
-  /// An object: `{'a': 1}`.
+  /// A map with uniform keys and values: `{'a': 1}`.
   case entries(key: LiteralShape, value: LiteralShape)
-  /// An object whose members differ: `{x: 1, y: 'a'}`.
+  /// A record, with one shape per member: `{x: 1, y: 'a'}`.
   case members([Member])
 
-  /// A member by its name, as the language writes it.
+  /// A record member's shape and its name as written in the query language.
   public struct Member: Equatable, Sendable {
     public var name: String
     public var shape: LiteralShape
@@ -27,7 +27,7 @@ public indirect enum LiteralShape: Equatable, Sendable {
     }
   }
 
-  /// The value as a literal; JSON where it has another form than the shape says.
+  /// Formats `json` as a literal, falling back to JSON if it does not match the shape.
   public func text(of json: JSON) -> String {
     switch (self, json) {
     case (_, .null): return "null"
@@ -47,7 +47,8 @@ public indirect enum LiteralShape: Equatable, Sendable {
     }
   }
 
-  /// Names of members are texts: a key of another kind is JSON within one.
+  /// Formats a map key. JSON member names are strings, so a collection key is stored as serialized
+  /// JSON.
   private func text(ofName name: String) -> String {
     switch self {
     case .plain, .quoted: text(of: .string(name))

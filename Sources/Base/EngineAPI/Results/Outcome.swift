@@ -2,35 +2,35 @@
 ///
 /// Large cases are stored indirectly, because an outcome is passed through many calls.
 public enum Outcome {
-  /// A command tag (`CREATE TABLE`) and what the engine remarked on the way.
+  /// A command tag, such as `CREATE TABLE`, with any notices that the statement emitted.
   case tag(String, notices: [String])
-  /// A table, pulled batch by batch.
+  /// A result set, pulled one batch at a time.
   case rows(any RowSource)
   /// Documents, pulled one batch at a time.
   case documents(any DocumentSource)
-  /// One value: what a document database's shell prints for everything that is not a cursor.
+  /// A single value: any result in a document database's shell that is not a cursor.
   indirect case value(Value)
-  /// What a script wrote while it ran, whole lines, and what it answered besides.
+  /// The complete lines that a script printed while running, followed by its result, if any.
   indirect case written(String, then: Outcome?)
-  /// What a program asked for as JSON: the state behind a view.
+  /// A view's underlying state, requested as JSON.
   indirect case json(JSON)
   /// A RESP reply.
   case reply(Reply)
-  /// An HTTP-like answer.
+  /// An HTTP-style response.
   indirect case response(Response)
-  /// Messages and records handed over.
+  /// Messages or records delivered to a consumer.
   case records([Record])
   /// A query plan.
   indirect case plan(Figure)
-  /// The statement waits, for a session if that is known. It is finished by
-  /// ``EngineEvent/finished(_:)``.
+  /// The statement is blocked; `waitsFor` names the blocking session, if known. The result arrives
+  /// as ``EngineEvent/finished(_:)``.
   case blocked(waitsFor: String?)
-  /// A drawing of state.
+  /// A view of the engine's internal state.
   indirect case view(name: String, any Snapshot)
 }
 
 extension Outcome {
-  /// What the engine remarked on the way.
+  /// The notices that the statement emitted.
   public var notices: [String] {
     switch self {
     case .tag(_, let notices): notices

@@ -1,35 +1,35 @@
-/// A reply of the Redis protocol, version 2 or 3.
+/// A reply in the Redis protocol, RESP2 or RESP3.
 ///
 /// **Source:** Redis documentation, "Redis serialization protocol specification".
 public enum Reply: Equatable, Sendable {
   case status(String)
-  /// The whole text, its first word the code: `ERR syntax error`.
+  /// An error message whose first word is the error code: `ERR syntax error`.
   case error(String)
   case integer(Int64)
   case bulk([UInt8])
-  /// RESP2's nil bulk.
+  /// The RESP2 null bulk string.
   case null
-  /// RESP2's nil array.
+  /// The RESP2 null array.
   case nullArray
   case array([Reply])
-  /// Keys and values in turn: an even number. RESP3 only.
+  /// A RESP3 map, as alternating keys and values.
   case map([Reply])
-  /// RESP3 only.
+  /// A RESP3 set.
   case set([Reply])
-  /// RESP3 only, in Redis's text form.
+  /// A RESP3 double, in Redis's text format.
   case double(String)
-  /// RESP3 only.
+  /// A RESP3 Boolean.
   case boolean(Bool)
-  /// RESP3 only: decimal digits.
+  /// A RESP3 big number, as decimal digits.
   case big(String)
-  /// RESP3 only: three letters (`txt`, `mkd`) and the text.
+  /// A RESP3 verbatim string, with a three-letter format such as `txt` or `mkd`.
   indirect case verbatim(format: String, [UInt8])
-  /// RESP3 only: its one null.
+  /// The RESP3 null.
   case nothing
-  /// RESP3 only: out of band.
+  /// A RESP3 out-of-band push message.
   case push([Reply])
 
-  /// A bulk string of a text.
+  /// A bulk string containing `text` in UTF-8.
   public static func text(_ text: String) -> Reply { .bulk(Array(text.utf8)) }
 
   public static let ok = Reply.status("OK")

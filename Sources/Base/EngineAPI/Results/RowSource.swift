@@ -1,22 +1,24 @@
-/// A column of a result.
+/// The description of a result column.
 public struct Column: Equatable, Sendable {
-  /// How cells are aligned and written in formats that know more than text.
+  /// The kind of value in a column, which determines alignment and how typed output formats encode
+  /// it.
   public enum Kind: Sendable {
     case text, number, boolean, json, bytes, other
-    /// A JSON string where the value is one: read as JSON, shown without its quotes.
+    /// A cell whose string values are JSON-quoted. It is parsed as JSON and displayed without the
+    /// quotes.
     case quoted
-    /// Lines for another program (COPY … TO STDOUT): written as they are and without a heading,
-    /// whatever the format.
+    /// Raw lines for another program (COPY … TO STDOUT), written verbatim and without a header in
+    /// every format.
     case line
   }
 
   public var name: String
-  /// The family's own name of the type.
+  /// The family's native type name.
   public var type: String
   public var kind: Kind
-  /// How people read cells of the kind `json`; nil if it is JSON that they read.
+  /// How to display `json` cells as literals; nil to display them as JSON.
   public var shape: LiteralShape?
-  /// What drivers are told of it; nil in a family whose protocol has no such numbers.
+  /// The type IDs reported to drivers; nil if the family's protocol has none.
   public var numbers: ColumnNumbers?
 
   public init(
@@ -31,19 +33,18 @@ public struct Column: Equatable, Sendable {
   }
 }
 
-/// Rows that are produced when they are asked for.
+/// A result set whose rows are produced on demand.
 public protocol RowSource: AnyObject {
   var columns: [Column] { get }
-  /// What the system says after the last row (`SELECT 3`); known once all rows have been taken.
+  /// The command tag, such as `SELECT 3`. Available once all rows have been read.
   var tag: String? { get }
-  /// What the engine remarked on the way to the first batch.
+  /// The notices emitted while producing the first batch.
   var notices: [String] { get }
-  /// Rows are still being made when they are asked for, so the statement may yet fail.
+  /// Whether rows are still being computed on demand, so that the statement can still fail.
   var isStreaming: Bool { get }
-  /// What the rows look like where they are no mere table, as a part of a graph is none; nil for
-  /// the others.
+  /// A figure for results that are more than a table, such as a subgraph; nil otherwise.
   var drawing: Figure? { get }
-  /// The next rows, about a thousand at a time; nil after the last.
+  /// Returns the next batch of about a thousand rows, or nil at the end.
   func nextBatch() throws(EngineError) -> RowBatch?
 }
 
@@ -69,17 +70,17 @@ extension RowSource {
   }
 }
 
-/// Some rows as text cells, laid out flat: one buffer, one end offset a cell.
+/// A batch of rows as text cells, stored in one buffer with an end offset per cell.
 public struct RowBatch: Equatable, Sendable {
   public let columnCount: Int
   public private(set) var rowCount = 0
   private var bytes: [UInt8] = []
-  /// The end of each cell in `bytes`; negative (bitwise not) for NULL.
+  /// The end offset of each cell in `bytes`, bitwise inverted (negative) for NULL.
   private var ends: [Int] = []
 
   public init(columnCount: Int) { self.columnCount = columnCount }
 
-  /// Adds a cell in reading order; a row is complete with its last column.
+  /// Appends a cell in row-major order. The last column completes the row.
   public mutating func append(_ cell: [UInt8]?) {
     if let cell {
       bytes.append(contentsOf: cell)
@@ -92,7 +93,7 @@ public struct RowBatch: Equatable, Sendable {
 
   public mutating func append(_ cell: String?) { append(cell.map { Array($0.utf8) }) }
 
-  /// Adds a row without columns.
+  /// Appends a row to a batch that has no columns.
   public mutating func appendEmptyRow() { rowCount += 1 }
 
   /// The UTF-8 text of a cell, nil for NULL.
@@ -104,7 +105,7 @@ public struct RowBatch: Equatable, Sendable {
   }
 }
 
-/// Rows that are all there already.
+/// A fully materialized result set.
 public final class RowList: RowSource {
   public let columns: [Column]
   public let tag: String?
@@ -126,16 +127,17 @@ public final class RowList: RowSource {
   }
 }
 
-/// Documents that are produced when they are asked for.
+/// A cursor whose documents are produced on demand.
 public protocol DocumentSource: AnyObject {
-  /// The next documents; nil after the last.
+  /// Returns the next batch of documents, or nil at the end.
   func nextBatch() throws(EngineError) -> [Value]?
-  /// Appends the next documents as relaxed Extended JSON, one a line, for a source that writes them
-  /// without making values of them.
-  /// - Returns: how many; 0 after the last. nil if they are to be taken from ``nextBatch()``.
+  /// Appends the next batch as relaxed Extended JSON, one document per line, without building
+  /// `Value`s.
+  /// - Returns: the number of documents, or 0 at the end; nil if the caller must use
+  ///   ``nextBatch()`` instead.
   func writeLines(to output: inout [UInt8]) throws(EngineError) -> Int?
-  /// What a person types to see what follows the last batch; nil if all is shown at once, or
-  /// nothing follows.
+  /// The command that the user types to see more results; nil if there are no more, or all are
+  /// shown at once.
   var continuation: String? { get }
 }
 

@@ -1,29 +1,30 @@
-/// A value with its type, as a family has it: of a document, of a record, of a cell.
+/// A typed value in a document, record or cell.
 ///
-/// Nothing is text here that is none: bytes stay bytes, and a double may be no number. A renderer
-/// makes the text.
+/// Values keep their native representation: bytes stay bytes, and a double can be NaN. Renderers
+/// convert them to text.
 public indirect enum Value: Equatable, Sendable {
   case null
   case boolean(Bool)
   case int32(Int32)
   case int64(Int64)
   case double(Double)
-  /// Exact, as its digits: `1.50`, `NaN`, `1E+6`.
+  /// An exact decimal, as text: `1.50`, `NaN`, `1E+6`.
   case decimal(String)
   case text(String)
-  /// - Parameter subtype: BSON's; 0 says nothing about the bytes, 4 that they are a UUID.
+  /// Binary data.
+  /// - Parameter subtype: the BSON subtype, such as 0 for generic data or 4 for a UUID.
   case bytes([UInt8], subtype: UInt8 = 0)
-  /// Milliseconds since 1970 in UTC.
+  /// Milliseconds since the Unix epoch, in UTC.
   case date(Int64)
-  /// Twelve bytes.
+  /// A 12-byte BSON ObjectId.
   case objectID([UInt8])
   case array([Value])
   case document([Field])
   case special(Special)
-  /// A document that is taken apart only for those that look into it.
+  /// A document that is decoded only when its fields are accessed.
   case encoded(Encoded)
 
-  /// A name and its value.
+  /// A name/value pair of a document.
   public struct Field: Equatable, Sendable {
     public var name: String
     public var value: Value
@@ -34,7 +35,7 @@ public indirect enum Value: Equatable, Sendable {
     }
   }
 
-  /// A document in the form in which its family keeps it.
+  /// A document in its family's storage encoding.
   public struct Encoded: Equatable, Sendable {
     public let document: any EncodedDocument
 
@@ -45,17 +46,17 @@ public indirect enum Value: Equatable, Sendable {
     }
   }
 
-  /// Types that one family has, and that others have no use for.
+  /// Types that are specific to a single family.
   public enum Special: Equatable, Sendable {
     case regularExpression(pattern: String, options: String)
-    /// Of a replicated operation.
+    /// A BSON timestamp, which orders replicated operations.
     case timestamp(seconds: UInt32, increment: UInt32)
     case code(String)
     case symbol(String)
     case minKey, maxKey, undefined
   }
 
-  /// The value of a field, nil if this is no document or has no such field.
+  /// The value of the field `name`, or nil if there is none or this is not a document.
   public subscript(name: String) -> Value? {
     if case .encoded(let encoded) = self { return encoded.document.decoded[name] }
     guard case .document(let fields) = self else { return nil }
@@ -63,11 +64,11 @@ public indirect enum Value: Equatable, Sendable {
   }
 }
 
-/// What a family keeps of a document: enough to write it, without a value for each of its parts.
+/// A stored document that can be serialized without building a `Value` for each field.
 public protocol EncodedDocument: Sendable {
-  /// The document with its fields.
+  /// The fully decoded document.
   var decoded: Value { get }
-  /// Appends the document as relaxed Extended JSON, with blanks behind `,` and `:`.
+  /// Appends the document as relaxed Extended JSON, with a space after each `,` and `:`.
   func write(to output: inout [UInt8])
 }
 
@@ -92,11 +93,11 @@ extension Value: ExpressibleByDictionaryLiteral, ExpressibleByArrayLiteral,
   public init(booleanLiteral value: Bool) { self = .boolean(value) }
 }
 
-/// A message or record that was handed over: what is known of it, and what it carries.
+/// A delivered message or record: its metadata and payload.
 public struct Record: Equatable, Sendable {
-  /// Topic, offset, key, headers: in the family's own names.
+  /// The metadata, such as topic, offset, key and headers, under the family's native names.
   public var fields: [Value.Field]
-  /// What it carries, which nobody but its reader understands; nil if there is nothing.
+  /// The opaque message body; nil if there is none.
   public var payload: [UInt8]?
 
   public init(_ fields: [Value.Field], payload: [UInt8]? = nil) {
@@ -120,7 +121,7 @@ extension Record: ExpressibleByDictionaryLiteral {
   }
 }
 
-/// An HTTP-like answer.
+/// An HTTP-style response.
 public struct Response: Equatable, Sendable {
   public static let json = "application/json"
 

@@ -1,5 +1,6 @@
-/// The order of keys: byte by byte, a prefix before what it begins.
-/// - Returns: less than, equal to or greater than 0, as `a` is before, equal to or after `b`.
+/// Compares keys lexicographically by byte, with a prefix sorting first.
+/// - Returns: a negative number, 0 or a positive number if `a` is less than, equal to or greater
+///   than `b`.
 @inline(__always)
 func compareBytes(
   _ a: UnsafeRawPointer, _ aCount: Int, _ b: UnsafeRawPointer, _ bCount: Int
@@ -45,7 +46,7 @@ func loadLittleEndian32(_ base: UnsafeRawPointer, _ offset: Int) -> Int {
   Int(UInt32(littleEndian: base.loadUnaligned(fromByteOffset: offset, as: UInt32.self)))
 }
 
-/// The first eight bytes of a key as a number, filled up with zeros: most comparisons end with it.
+/// The first eight bytes of a key as a zero-padded integer, which decides most comparisons.
 @inline(__always)
 func keyPrefix(_ base: UnsafeRawPointer, _ count: Int) -> UInt64 {
   if count >= 8 { return loadBigEndian(base, 0) }

@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// Takes numbers and byte strings off the front of bytes that may be damaged: nil where they end
-/// too soon.
+/// Reads integers and byte strings from possibly corrupt input, returning nil if it is truncated.
 struct ByteReader {
   let bytes: UnsafeRawBufferPointer
   private(set) var offset = 0
@@ -18,7 +17,7 @@ struct ByteReader {
 
   mutating func varint() -> UInt64? { Varint.read(bytes, at: &offset) }
 
-  /// A size or count: a number that is not above a bound.
+  /// Reads a varint size or count; nil if it exceeds `bound`.
   mutating func size(atMost bound: Int) -> Int? {
     guard let value = varint(), value <= UInt64(bound) else { return nil }
     return Int(value)
@@ -42,7 +41,7 @@ struct ByteReader {
     return UnsafeRawBufferPointer(rebasing: bytes[offset..<offset + count])
   }
 
-  /// A byte string with its size in front.
+  /// Reads a length-prefixed byte string.
   mutating func sized() -> UnsafeRawBufferPointer? {
     guard let count = size(atMost: bytes.count - offset) else { return nil }
     return raw(count)

@@ -1,5 +1,4 @@
-/// Bytes in raw memory that grow at the end. A plain value without an owner: whoever made it frees
-/// it.
+/// A growable buffer in raw memory. It is not reference counted, so its creator must free it.
 struct RawBuffer {
   private(set) var base: UnsafeMutableRawPointer
   private(set) var count = 0
@@ -85,6 +84,6 @@ struct RawBuffer {
 
   mutating func removeAll() { count = 0 }
 
-  /// Keeps the first bytes only.
+  /// Truncates the buffer to `size` bytes.
   mutating func cut(to size: Int) { count = size }
 }

@@ -8,32 +8,35 @@ public struct Checkpoint: Sendable {
   public let sizeBytes: Int
 }
 
-/// How a family's checkpoints are called and marked. Each holds everything at one LSN of the log,
-/// in one file `<name>-<LSN, 16 hexadecimal digits>`.
+/// The file naming and magic number of a family's checkpoints. Each checkpoint holds the complete
+/// state at one LSN, in a file named `<name>-<LSN, 16 hexadecimal digits>`.
 ///
-/// A file is written under another name, synced, and renamed: the rename is the step from one
-/// checkpoint to the next. So one that is there is whole, and one that does not read is damaged.
+/// A checkpoint is written under a temporary name, synced and then renamed, which is its commit
+/// point. A checkpoint file that exists is therefore complete, and one that cannot be read is
+/// corrupt.
 ///
 /// | field | |
 /// | --- | --- |
-/// | magic | 8 bytes, the last of them the format's number: `LOUPESQ1` |
-/// | LSN | 8 bytes, little-endian: the log goes on from here |
-/// | chunks | each: size of its body (4 bytes), CRC32C of the body (4 bytes), body; the last has size 0 |
+/// | magic | 8 bytes; the last is the format version: `LOUPESQ1` |
+/// | LSN | 8 bytes, little-endian; replay starts here |
+/// | chunks | each: body size (4 bytes), body CRC32C (4 bytes), body; the last has size 0 |
 ///
-/// **Source:** the idea of Redis's RDB; the chunks' checksums name the place of damage.
+/// **Source:** modeled on Redis's RDB. The per-chunk checksums locate any corruption.
 public struct CheckpointFormat: Sendable {
-  /// A body is written when it is as large as this.
+  /// A chunk is written once its body reaches this size.
   public static let chunkSizeBytes = 256 << 10
 
-  /// What a checkpoint is called, in messages too: `snapshot`.
+  /// The family's term for a checkpoint, such as `snapshot`, used in file names and messages.
   public let name: String
   let magic: [UInt8]
-  /// The magics that are read: an earlier one differs in its last character.
+  /// The readable format versions, as values of the magic's last character.
   private let readableNumbers: ClosedRange<UInt8>
 
+  /// Creates a checkpoint format.
   /// - Parameters:
-  ///   - magic: of what is written, 8 ASCII characters.
-  ///   - earliest: the number of the first format that is read, too; nil for no other.
+  ///   - magic: the 8 ASCII characters that new files start with.
+  ///   - earliest: the oldest format version that can still be read; nil to read only the current
+  ///     one.
   public init(name: String, magic: String, readingFrom earliest: Int? = nil) {
     precondition(magic.utf8.count == 8, "a magic has 8 bytes")
     self.name = name
@@ -44,10 +47,10 @@ public struct CheckpointFormat: Sendable {
 
   var temporaryName: String { "temporary-" + name }
 
-  /// The name of the file that holds everything at an LSN.
+  /// The file name of the checkpoint at `lsn`.
   public func fileName(lsn: UInt64) -> String { name + "-" + Hexadecimal.text(of: lsn) }
 
-  /// The LSN in a file's name; nil if it is no checkpoint of this format.
+  /// Parses the LSN from a file name; nil if the file is not a checkpoint of this format.
   func lsn(ofFile file: String) -> UInt64? {
     let prefix = name + "-"
     guard file.hasPrefix(prefix), file.utf8.count == prefix.utf8.count + 16 else { return nil }
@@ -60,7 +63,7 @@ public struct CheckpointFormat: Sendable {
     return header
   }
 
-  /// Whether a file that begins so is a checkpoint at an LSN, in a format that is read.
+  /// Whether `header` belongs to a checkpoint at `lsn` in a readable format version.
   func reads(_ header: [UInt8], lsn: UInt64) -> Bool {
     var expected = self.header(lsn: lsn)
     guard header.count == expected.count, readableNumbers.contains(header[7]) else { return false }
@@ -68,7 +71,7 @@ public struct CheckpointFormat: Sendable {
     return header == expected
   }
 
-  /// The version of a later release: the magic's last character is the format's number.
+  /// The format version in the header's magic if it is newer than this release's; otherwise nil.
   func laterVersion(in header: [UInt8]) -> Int? {
     guard header.count > 8, header.prefix(7) == magic.prefix(7), let own = magic.last,
       header[7] > own, header[7] <= UInt8(ascii: "9")
@@ -85,7 +88,7 @@ public struct CheckpointFormat: Sendable {
     try lsns(on: disk).max()
   }
 
-  /// Gives the file that was written last its name. From here on it counts.
+  /// Renames the temporary file to its final name, which commits the checkpoint.
   public func publish(lsn: UInt64, on disk: any Disk) throws(StorageError) {
     try onDisk { () throws(DiskError) in
       try disk.rename(temporaryName, to: fileName(lsn: lsn))
@@ -116,7 +119,7 @@ public struct CheckpointFormat: Sendable {
   /// Reads the newest checkpoint; nil if there is none.
   /// - Parameters:
   ///   - begin: runs before the first chunk.
-  ///   - apply: receives each chunk. A `RecordFault` is reported as corruption of the file.
+  ///   - apply: receives each chunk. A `RecordError` is reported as corruption of the file.
   public func loadNewest(
     on disk: any Disk, begin: (Checkpoint) -> Void = { _ in }, apply: ([UInt8]) throws -> Void
   ) throws(StorageError) -> Checkpoint? {
@@ -131,7 +134,7 @@ public struct CheckpointFormat: Sendable {
     return checkpoint
   }
 
-  /// Removes the checkpoints that a newer one has made needless.
+  /// Removes the checkpoints older than `lsn`.
   public func remove(before lsn: UInt64, on disk: any Disk) throws(StorageError) {
     for old in try lsns(on: disk) where old < lsn {
       try onDisk { () throws(DiskError) in try disk.remove(fileName(lsn: old)) }

@@ -4,9 +4,9 @@ import EngineAPI
 struct CheckpointReader {
   private let name: String
   private let file: any DiskFile
-  /// How much has been read.
+  /// The number of bytes read so far.
   private var offset: Int
-  /// Where the newest body begins.
+  /// The file offset of the most recently read chunk body.
   private var bodyOffset = 0
 
   init(_ format: CheckpointFormat, lsn: UInt64, on disk: any Disk) throws(StorageError) {
@@ -28,7 +28,6 @@ struct CheckpointReader {
     offset = header.count
   }
 
-  /// The size of the whole file.
   var fileSizeBytes: Int {
     get throws(StorageError) { try onDisk { () throws(DiskError) in try file.sizeBytes } }
   }
@@ -57,8 +56,8 @@ struct CheckpointReader {
     .damaged(file: name, offset: offset, reason: reason)
   }
 
-  /// What is wrong in the body that was read last.
-  /// - Parameter offset: in that body.
+  /// A corruption error in the most recently read chunk body.
+  /// - Parameter offset: the offset within that body.
   func damage(inBodyAt offset: Int, reason: String) -> StorageError {
     damage(reason, at: bodyOffset + offset)
   }

@@ -19,7 +19,7 @@ public struct CheckpointRecordWriter {
     sizeBytes = header.count
   }
 
-  /// Adds a record.
+  /// Adds a record, starting a new chunk if the kind changes or the current chunk is full.
   /// - Parameter kind: nil in formats that have only one kind of chunk.
   public mutating func add(_ kind: UInt8? = nil, _ write: (inout [UInt8]) -> Void)
     throws(StorageError)
@@ -47,8 +47,8 @@ public struct CheckpointRecordWriter {
     kind = nil
   }
 
-  /// Ends the file and makes it durable, still under its temporary name.
-  /// - Returns: its size.
+  /// Writes the end marker and syncs the file, which keeps its temporary name.
+  /// - Returns: the size of the file.
   public mutating func finish() throws(StorageError) -> Int {
     try endChunk()
     try onDisk { () throws(DiskError) in

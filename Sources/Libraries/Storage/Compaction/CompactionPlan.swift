@@ -1,4 +1,4 @@
-/// What is known of a table from outside.
+/// The metadata of an SSTable.
 public struct TableSummary: Equatable, Sendable {
   public var number: UInt64
   public var level: Int
@@ -13,9 +13,9 @@ public struct TableSummary: Equatable, Sendable {
   }
 }
 
-/// A compaction that is due: which tables become which.
+/// A planned compaction: its input tables and its output level.
 public struct CompactionPlan: Equatable, Sendable {
-  /// Why it is due.
+  /// The condition that triggered the compaction.
   public enum Reason: Equatable, Sendable {
     case level0Count(Int)
     case levelSize(level: Int, sizeBytes: Int, sizeBytesMax: Int)
@@ -26,20 +26,22 @@ public struct CompactionPlan: Equatable, Sendable {
 
   public var inputs: [TableSummary]
   public var outputLevel: Int
-  /// A new table is begun when one has this size.
+  /// The size at which an output table is closed and a new one is started.
   public var tableSizeBytesMax: Int
-  /// Whether the tables can go down as they are.
+  /// Whether this is a trivial move, in which the tables change level without being rewritten.
   public var isMove: Bool
   public var reason: Reason
 
-  /// The highest level that inputs come from.
+  /// The lowest-numbered level among the inputs.
   public var inputLevel: Int { inputs.map(\.level).min() ?? 0 }
 }
 
-/// Decides what to merge next: pure functions of the tables that there are.
+/// Picks the next compaction, as a pure function of the current tables.
 public enum CompactionPicker {
-  /// - Parameter levels: level 0 newest first, levels below in key order.
-  /// - Returns: nil if nothing is due.
+  /// Picks a compaction according to the strategy.
+  /// - Parameter levels: the tables by level: level 0 newest first, and the other levels in key
+  ///   order.
+  /// - Returns: nil if no compaction is needed.
   public static func pick(
     _ levels: [[TableSummary]], _ strategy: CompactionStrategy, _ rule: MergeRule
   ) -> CompactionPlan? {
@@ -51,8 +53,8 @@ public enum CompactionPicker {
     }
   }
 
-  /// Everything into the lowest level: for ``CompactionStrategy/leveled(_:)`` at least level 1,
-  /// else level 0.
+  /// Plans a full compaction into the bottommost level: at least level 1 for
+  /// ``CompactionStrategy/leveled(_:)``, and level 0 otherwise.
   public static func full(
     _ levels: [[TableSummary]], _ strategy: CompactionStrategy
   ) -> CompactionPlan? {

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A compaction under way.
+/// A compaction in progress.
 struct CompactionWork {
   var plan: CompactionPlan
   var job: MergeJob
-  /// The lowest timestamp in tables that were flushed since it began.
+  /// The lowest timestamp in the tables flushed since the compaction began.
   private(set) var newTimestampMin = Int64.max
 
   init(plan: CompactionPlan, job: MergeJob) {
@@ -18,8 +18,8 @@ struct CompactionWork {
 }
 
 extension LSMTree {
-  /// Does what is due of flushes and compactions, up to so many entries: the flush first.
-  /// - Returns: whether there is more to do.
+  /// Runs pending flush and compaction work for up to `maxEntries` entries, flushing first.
+  /// - Returns: whether more work remains.
   @discardableResult
   public func step(maxEntries: Int) throws(StorageError) -> Bool {
     compactionFailure = nil
@@ -31,21 +31,21 @@ extension LSMTree {
     return hasDueWork
   }
 
-  /// Does all that is due of flushes and compactions.
+  /// Runs all pending flushes and compactions to completion.
   public func runDueWork() throws(StorageError) {
     while try step(maxEntries: .max) {}
   }
 
-  /// Whether ``step(maxEntries:)`` has something to do.
+  /// Whether ``step(maxEntries:)`` has pending work.
   public var hasDueWork: Bool {
     flushing != nil || compactionJob != nil || dueCompaction != nil
   }
 
-  /// Between two looks at ``interrupt``.
+  /// The number of entries processed between checks of ``interrupt``.
   static let sliceEntryCount = 4096
 
-  /// Flushes and merges everything into the lowest level, to the end. If that is interrupted, steps
-  /// may go on with it.
+  /// Flushes, then runs a full compaction to completion. After an interrupt, later steps can
+  /// continue it.
   public func compact() throws(StorageError) {
     try flush()
     try startFullCompaction()
@@ -55,8 +55,8 @@ extension LSMTree {
     }
   }
 
-  /// Begins to merge everything that is in tables into the lowest level; ``step(maxEntries:)`` does
-  /// it. A compaction under way is given up. Nothing if there are no tables.
+  /// Starts a full compaction, which ``step(maxEntries:)`` carries out. Any running compaction is
+  /// abandoned. Does nothing if there are no tables.
   public func startFullCompaction() throws(StorageError) {
     try abandonCompaction()
     guard let plan = CompactionPicker.full(version.summaries, compaction) else { return }
@@ -64,7 +64,7 @@ extension LSMTree {
     start(plan)
   }
 
-  /// Gives up the compaction under way and removes what it has made.
+  /// Abandons the running compaction and deletes its output files.
   func abandonCompaction() throws(StorageError) {
     plannedCompaction = nil
     guard let work = compactionJob else { return }
@@ -72,7 +72,7 @@ extension LSMTree {
     giveUp(work.job, nil)
   }
 
-  /// The compaction to begin next; nil if none is due.
+  /// The next compaction to start; nil if none is needed.
   var dueCompaction: CompactionPlan? {
     if let plannedCompaction { return plannedCompaction.plan }
     let plan = CompactionPicker.pick(version.summaries, compaction, options.mergeRule)
@@ -101,8 +101,8 @@ extension LSMTree {
     didCompact(work)
   }
 
-  /// As ``advanceCompaction(maxEntries:)``, but an error only stops compactions, not the write that
-  /// paid for it.
+  /// Like ``advanceCompaction(maxEntries:)``, but an error only stops compaction and does not fail
+  /// the write that triggered it.
   func advanceCompactionQuietly(maxEntries: Int) {
     guard compactionFailure == nil else { return }
     do throws(StorageError) { try advanceCompaction(maxEntries: maxEntries) } catch {
@@ -154,7 +154,7 @@ extension LSMTree {
     for number in work.job.inputs { remove(table: number) }
   }
 
-  /// Lets tables go down as they are.
+  /// Performs a trivial move: the tables change level without being rewritten.
   private func move(_ plan: CompactionPlan) throws(StorageError) {
     let numbers = Set(plan.inputs.map(\.number))
     let tables = version.tables.filter { numbers.contains($0.number) }
@@ -175,13 +175,13 @@ extension LSMTree {
   }
 }
 
-/// What the picker said of the present version, so that it need not be asked again; nil is nothing.
+/// The picker's cached decision for the current version. A nil plan means that nothing is due.
 struct PlannedCompaction {
   var plan: CompactionPlan?
 }
 
 extension Version {
-  /// The tables as pickers see them.
+  /// The table metadata by level, as input for the compaction picker.
   var summaries: [[TableSummary]] {
     levels.enumerated().map { number, level in
       level.map {

@@ -1,5 +1,6 @@
 extension CompactionPicker {
-  /// What a level may hold before a table of it goes down; level 0 is bounded by count.
+  /// The target size of a level, above which it is compacted. Level 0 is limited by table count
+  /// instead.
   public static func sizeBytesMax(ofLevel level: Int, _ options: LeveledOptions) -> Int {
     var size = options.level1SizeBytesMax
     for _ in 1..<max(1, level) {
@@ -10,8 +11,8 @@ extension CompactionPicker {
     return size
   }
 
-  /// The level that is fullest for its bound gives; of a lower level, the table whose overlap is
-  /// least for its size.
+  /// Compacts the level with the highest score. From level 1 down, it picks the table with the
+  /// least overlap relative to its size.
   static func leveled(_ levels: [[TableSummary]], _ options: LeveledOptions) -> CompactionPlan? {
     guard let level = fullest(levels, options) else { return nil }
     return level == 0 ? intoLevel1(levels, options) : intoNext(levels, level, options)
@@ -25,7 +26,7 @@ extension CompactionPicker {
         level == 0
         ? Double(tables.count) / Double(options.level0CountMax)
         : Double(size(tables)) / Double(sizeBytesMax(ofLevel: level, options))
-      // A level is due when it is over its bound, level 0 already when it is at it.
+      // Level 0 is due on reaching its limit, and the other levels only on exceeding theirs.
       guard level == 0 ? score >= 1 : score > 1 else { continue }
       if score > best?.score ?? 0 { best = (level, score) }
     }
@@ -63,7 +64,7 @@ extension CompactionPicker {
     }
   }
 
-  /// The tables of a level that may hold a key between the first and the last key of others.
+  /// The tables in `level` that overlap the combined key range of `tables`.
   private static func overlapping(
     _ tables: [TableSummary], in level: [TableSummary]
   ) -> [TableSummary] {
@@ -80,7 +81,7 @@ extension CompactionPicker {
     return level.filter { $0.properties.overlaps(hull) }
   }
 
-  /// Whether no two tables may hold the same key.
+  /// Whether the tables' key ranges are pairwise disjoint.
   private static func areApart(_ tables: [TableSummary]) -> Bool {
     let ordered = tables.sorted { compareBytes($0.properties.smallest, $1.properties.smallest) < 0 }
     return !zip(ordered, ordered.dropFirst()).contains { $0.properties.overlaps($1.properties) }

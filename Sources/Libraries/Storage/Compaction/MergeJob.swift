@@ -1,13 +1,14 @@
 import EngineAPI
 
-/// A flush or compaction under way: reads sources in order, drops what nobody needs, writes tables.
-/// Advances in slices; nothing of it counts before its tables are in the manifest.
+/// A running flush or compaction. It merges its sources in key order, drops obsolete versions and
+/// writes SSTables. It runs incrementally, and its output takes effect only once it is in the
+/// manifest.
 ///
 ///     memtable or tables ─► MergingCursor ─► versions of a key ─► RetentionRule ─► builder
 final class MergeJob {
-  /// What it has done so far.
+  /// The job's progress counters.
   struct Progress: Equatable, Sendable {
-    /// Entries of the inputs, for telling how far it is.
+    /// The total number of input entries, for reporting progress.
     var entryCount = 0
     var readEntryCount = 0
     var writtenEntryCount = 0
@@ -33,9 +34,9 @@ final class MergeJob {
   let outputLevel: Int
   private(set) var progress = Progress()
   private(set) var outputs: [Output] = []
-  /// Files made so far, to be removed if the job is given up.
+  /// The numbers of the files created so far, which are deleted if the job is abandoned.
   private(set) var numbers: [UInt64] = []
-  /// What happened to the first keys.
+  /// The outcomes for the first few keys, for views.
   private(set) var samples: [MergeRecord.Sample] = []
   /// While a key is sampled: the sources of its versions, by their trailers.
   private var sampledSources: [UInt64: EntrySource] = [:]
@@ -44,21 +45,23 @@ final class MergeJob {
   private let retention: RetentionRule
   var older: OlderData
   private let settings: Settings
-  /// Of all inputs, for hiding entries; what of it is written is ``keptTombstones``.
+  /// The range tombstones of all inputs, used to drop covered entries. Only ``keptTombstones`` are
+  /// written out.
   private let tombstones: RangeTombstones
   private var keptTombstones: RangeTombstones
   private var builder: SortedTableBuilder?
-  /// Where the output under way begins; nil at the start of all keys.
+  /// The lower key bound of the current output table; nil for the first one.
   private var outputStart: [UInt8]?
   private var isStarted = false
   private var keyBuffer = RawBuffer(capacity: 256)
   private var valueBuffer = RawBuffer(capacity: 1 << 10)
   private var candidates: [RetentionRule.Candidate] = []
 
+  /// Creates a job without starting it.
   /// - Parameters:
-  ///   - sources: what is merged.
-  ///   - tombstones: the range deletes of the sources.
-  ///   - inputs: the tables among them.
+  ///   - sources: the cursors to merge.
+  ///   - tombstones: the range tombstones of the sources.
+  ///   - inputs: the numbers of the input tables.
   init(
     _ sources: [SourceCursor], meter: ReadMeter, entryCount: Int, tombstones: RangeTombstones,
     inputs: Set<UInt64>, outputLevel: Int, retention: RetentionRule, older: OlderData,
@@ -98,9 +101,9 @@ final class MergeJob {
     return !older.mayHold(from: piece.start, to: piece.end, mark)
   }
 
-  /// Merges up to so many entries.
-  /// - Parameter makeFile: makes the file of the next table.
-  /// - Returns: whether all is merged and ``outputs`` are complete.
+  /// Merges up to `maxEntries` entries.
+  /// - Parameter makeFile: creates the file for the next output table.
+  /// - Returns: whether the merge is finished and ``outputs`` is complete.
   func step(
     maxEntries: Int, makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) -> Bool {
@@ -118,7 +121,7 @@ final class MergeJob {
   }
 
   /// Merges all versions of one key.
-  /// - Returns: how many there were.
+  /// - Returns: the number of versions read.
   private func mergeKey(
     _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) -> Int {
@@ -144,7 +147,7 @@ final class MergeJob {
 
   private var isSampling: Bool { samples.count < MergeRecord.sampleCountMax }
 
-  /// Places the versions of the current key, and records what happened to them.
+  /// Emits the versions of the current key and records the outcome for each.
   private func placeAndSample(
     _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) {
@@ -188,7 +191,7 @@ final class MergeJob {
     }
   }
 
-  /// Writes one version, unless it is hidden or a tombstone that hides nothing.
+  /// Writes one version, unless a range tombstone covers it or it is a purgeable tombstone.
   private func place(
     _ candidate: RetentionRule.Candidate, _ value: UnsafeRawPointer,
     _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
@@ -209,7 +212,7 @@ final class MergeJob {
     if retention.rule == .cell {
       if let tombstone = tombstone(ofExpired: bytes, candidate) {
         progress.expiredCount += 1
-        // The buffer may move, but nothing points into it any more.
+        // Appending may reallocate the buffer, but no pointer into it is used afterward.
         let start = valueBuffer.count
         valueBuffer.append(tombstone)
         return try add(trailer, valueBuffer.base + start, tombstone.count, makeFile)
@@ -222,9 +225,9 @@ final class MergeJob {
     try add(trailer, value, candidate.count, makeFile)
   }
 
-  /// What is left of a cell that has expired; nil for a tombstone. It is also nil while a version
-  /// outside the merge may have the same timestamp, because a tombstone would win a tie that the
-  /// expired cell loses.
+  /// The tombstone that replaces an expired cell; nil if the cell is already a tombstone. It is
+  /// also nil while a version outside the merge may have the same timestamp, because a tombstone
+  /// would win a tie that the expired cell loses.
   private func tombstone(
     ofExpired cell: UnsafeRawBufferPointer, _ candidate: RetentionRule.Candidate
   ) -> [UInt8]? {
@@ -285,7 +288,7 @@ final class MergeJob {
     return new
   }
 
-  /// Closes the output before the key at hand if it is large enough.
+  /// Finishes the current output table before the current key if it has reached its size limit.
   private func splitIfFull(
     _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) {
@@ -295,7 +298,7 @@ final class MergeJob {
     outputStart = boundary
   }
 
-  /// Completes the output under way with the range deletes of its part of the keys.
+  /// Finishes the current output table, adding the range tombstones within its key range.
   private func finishOutput(
     before end: [UInt8]?, _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) {

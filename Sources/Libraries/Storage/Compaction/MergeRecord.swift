@@ -6,7 +6,8 @@ struct MergeRecord: Equatable, Sendable {
   enum Fate: Equatable, Sendable {
     case written, overwritten, deleted, purged, expired
 
-    /// The fate of a version that was not overwritten, from the counters that placing it changed.
+    /// Derives the outcome for a version that was not overwritten from the counters that emitting
+    /// it changed.
     init(from before: MergeJob.Progress, to after: MergeJob.Progress) {
       if after.expiredCount > before.expiredCount {
         self = .expired
@@ -19,7 +20,7 @@ struct MergeRecord: Equatable, Sendable {
   }
 
   struct SampledVersion: Equatable, Sendable {
-    /// Nil if it is too large to keep.
+    /// The stored value; nil if it is too large to keep.
     var value: [UInt8]?
     var source: EntrySource
     var fate: Fate
@@ -32,7 +33,7 @@ struct MergeRecord: Equatable, Sendable {
 
     var key: [UInt8]
     var versionCount: Int
-    /// The first few.
+    /// The key's first few versions.
     var versions: [SampledVersion] = []
     var writtenCount = 0
 

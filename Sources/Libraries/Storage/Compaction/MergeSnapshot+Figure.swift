@@ -1,12 +1,12 @@
 import EngineAPI
 
 extension MergeSnapshot {
-  /// SSTables on each side that get a lane.
+  /// The maximum number of input or output SSTables that get their own lane.
   private static let laneCountMax = 6
 
-  /// How far a frame has got.
+  /// The stage of the merge that a frame shows.
   private enum Stage: Equatable {
-    /// So many of the sampled keys have been merged.
+    /// The first `keyCount` sampled keys have been merged.
     case merging(keyCount: Int)
     case merged, synced, installed
   }

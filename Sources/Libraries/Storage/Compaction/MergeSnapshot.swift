@@ -2,12 +2,12 @@ import EngineAPI
 
 /// The last flush or compaction of a tree: `\view flush` and `\view compaction`.
 public struct MergeSnapshot: Snapshot {
-  /// Which of the two it is.
+  /// Whether the merge is a flush or a compaction.
   public enum Kind: String, Sendable {
     case flush, compaction
   }
 
-  /// One version of one of the first keys.
+  /// One version of a sampled key.
   struct Version: Equatable, Sendable {
     var value: String
     var source: String
@@ -24,7 +24,7 @@ public struct MergeSnapshot: Snapshot {
   var kind: Kind
   var subject: String
   var place: ViewPlace?
-  /// Nil if there has been none since the tree was opened.
+  /// The merge's counters; nil if no such merge has run since the tree was opened.
   var progress: MergeJob.Progress?
   var memtable: LSMTreeSnapshot.MemtableState?
   var reason: String?

@@ -1,15 +1,15 @@
-/// Answers whether anything outside a merge may be hidden by a tombstone that the merge would like
-/// to drop.
+/// Checks whether a tombstone may still shadow data outside a merge, in which case it cannot be
+/// dropped.
 ///
-/// Keys are asked for in ascending order, so that each level is walked through once.
+/// Keys must be queried in ascending order, so that each level is scanned only once.
 struct OlderData {
   private let rule: MergeRule
-  /// Tables that may overlap each other.
+  /// The tables whose key ranges may overlap each other.
   private let loose: [SortedTable]
-  /// Tables of levels, in key order.
+  /// The non-overlapping tables of each level, in key order.
   private let levels: [[SortedTable]]
   private var places: [Int]
-  /// The lowest timestamp of cells in memtables and in tables made since the merge began.
+  /// The lowest cell timestamp in the memtables and in tables created since the merge began.
   var newTimestampMin = Int64.max
 
   init(_ version: Version, without inputs: Set<UInt64>, rule: MergeRule) {
@@ -20,7 +20,7 @@ struct OlderData {
     places = levels.map { _ in 0 }
   }
 
-  /// Whether there may be an entry of a key that a tombstone hides.
+  /// Whether an older entry for `key` may exist that the tombstone shadows.
   mutating func mayHold(_ key: UnsafeRawBufferPointer, sequence: UInt64, timestamp: Int64) -> Bool {
     if rule == .cell, newTimestampMin <= timestamp { return true }
     for table in loose
@@ -38,7 +38,7 @@ struct OlderData {
     return false
   }
 
-  /// Whether there may be an entry in a range that a mark hides.
+  /// Whether an older entry may exist in a key range that the range tombstone shadows.
   func mayHold(from start: [UInt8], to end: [UInt8], _ mark: RangeMark) -> Bool {
     if rule == .cell, newTimestampMin <= mark.timestamp { return true }
     return (loose + levels.joined()).contains {

@@ -1,22 +1,23 @@
 /// Decides which versions of a key a merge keeps.
 ///
-/// Views cut history into stripes; within a stripe only the version that its view sees is needed:
+/// Read views divide the sequence numbers into stripes. Each stripe needs only the version that is
+/// visible to its read view:
 ///
 ///     views            20          40         (now)
 ///     stripe      0    │     1     │     2
 ///     versions   3  17 │  21  39   │  52
 ///     kept          17 │      39   │  52
 ///
-/// A tombstone in stripe 0 is dropped too, where nothing older can be left that it must hide.
+/// A tombstone in stripe 0 is also dropped if no older data can remain for it to shadow.
 ///
 /// **Source:** LevelDB's `DoCompactionWork`; Cassandra's `PurgeFunction` for cells.
 struct RetentionRule {
   let rule: MergeRule
-  /// Sequence numbers of the living views, ascending.
+  /// The sequence numbers of the open read views, in ascending order.
   let views: [UInt64]
-  /// Entries that end at or before it have expired.
+  /// The current time. Entries whose expiry time is at or before it have expired.
   let nowMilliseconds: Int64
-  /// Tombstone cells written before it may be dropped.
+  /// Tombstone cells written before this time may be purged.
   let purgeBeforeMilliseconds: Int64
 
   /// One version of a key.
@@ -29,7 +30,7 @@ struct RetentionRule {
     var sequence: UInt64 { trailer >> 8 }
   }
 
-  /// How many views can't see an entry.
+  /// The stripe of a sequence number: the number of read views that cannot see it.
   @inline(__always)
   func stripe(of sequence: UInt64) -> Int {
     if views.isEmpty { return 0 }
@@ -42,8 +43,9 @@ struct RetentionRule {
     return low
   }
 
-  /// Unmarks the versions that no view sees.
-  /// - Parameter candidates: of one key, newest first; their values lie in `values`.
+  /// Clears `isKept` on the versions that no reader can see.
+  /// - Parameter candidates: the versions of one key, newest first; their values are stored in
+  ///   `values`.
   func retain(_ candidates: inout [Candidate], values: UnsafeRawPointer) {
     guard candidates.count > 1 else { return }
     if rule == .newest {
@@ -56,10 +58,10 @@ struct RetentionRule {
     retainCells(&candidates, values)
   }
 
-  /// Each view keeps the winner among what it sees; the newest readers see all.
+  /// Keeps the winning cell for each read view, and for current readers, which see all versions.
   private func retainCells(_ candidates: inout [Candidate], _ values: UnsafeRawPointer) {
     for index in candidates.indices { candidates[index].isKept = false }
-    // Going back in time, the winner among ever fewer versions.
+    // Scan from oldest to newest, keeping the running winner at each view boundary.
     var oldestFirst = candidates.indices.reversed().makeIterator()
     var winner: Int?
     var next = oldestFirst.next()
@@ -74,28 +76,28 @@ struct RetentionRule {
     }
   }
 
-  /// Of two alike the newer write wins, which is asked about later.
+  /// Whether cell `a` beats `b`. `a` is the newer write, so it also wins a tie.
   private func isWinning(
     _ a: Candidate, over b: Candidate, _ values: UnsafeRawPointer
   ) -> Bool {
     compareBytes(values + a.offset, a.count, values + b.offset, b.count) >= 0
   }
 
-  /// Whether a mark hides an entry from every view that could see the entry.
+  /// Whether a range tombstone covers an entry in every read view that could see the entry.
   func isHidden(rank: UInt64, sequence: UInt64, by mark: RangeMark) -> Bool {
     EntryFate.isCovered(rank, by: mark.rank(rule), rule)
       && stripe(of: mark.sequence) <= stripe(of: sequence)
   }
 
-  /// The marks of a piece of range deletes that some view needs: of those that a stripe sees, the
-  /// one that hides most, and only if it hides more than the one that older stripes keep.
+  /// The marks of a range tombstone fragment that some read view needs: the highest-ranked mark of
+  /// each stripe, if it outranks those kept for older stripes.
   func retained(_ marks: [RangeMark]) -> [RangeMark] {
     guard marks.count > 1 else { return marks }
     var kept: [RangeMark] = []
     var highest: UInt64?
     for (index, mark) in marks.enumerated().reversed() {
       if let highest, mark.rank(rule) <= highest { continue }
-      // A newer mark of the same stripe that hides as much or more makes this one needless.
+      // A newer mark in the same stripe with an equal or higher rank makes this one redundant.
       let isOutdone = marks[..<index].contains {
         stripe(of: $0.sequence) == stripe(of: mark.sequence) && $0.rank(rule) >= mark.rank(rule)
       }

@@ -1,13 +1,14 @@
 extension CompactionPicker {
-  /// The runs of like size to merge.
+  /// Picks sorted runs of similar size to merge.
   ///
-  /// Under ``MergeRule/newest`` only neighbours in time are merged, so that level 0 stays ordered
-  /// by age; cells carry their own time and are merged as sizes go.
+  /// Under ``MergeRule/newest``, only chronologically adjacent runs are merged, so that level 0
+  /// stays ordered by age. Cells have their own timestamps, so their runs are grouped by size
+  /// alone.
   static func sizeTiered(
     _ runs: [TableSummary], _ options: SizeTieredOptions, _ rule: MergeRule
   ) -> CompactionPlan? {
     let groups = rule == .newest ? neighbours(runs, options) : buckets(runs, options)
-    // Of the groups that are due, that of the smallest runs costs least.
+    // Among the eligible groups, the one with the smallest runs is the cheapest to merge.
     let due = groups.filter { $0.count >= max(2, options.runCountMin) }
       .min { average($0) < average($1) }
     return due.map { tables in
@@ -17,7 +18,7 @@ extension CompactionPicker {
     }
   }
 
-  /// Stretches of neighbours of like size.
+  /// Groups adjacent runs of similar size.
   private static func neighbours(
     _ runs: [TableSummary], _ options: SizeTieredOptions
   ) -> [[TableSummary]] {
@@ -62,7 +63,7 @@ extension CompactionPicker {
     size(tables) / max(1, tables.count)
   }
 
-  /// Merges all of a window that is over; in the newest one merges by size.
+  /// Fully merges each closed time window, and applies size-tiered compaction to the newest one.
   static func timeWindow(
     _ runs: [TableSummary], _ options: TimeWindowOptions, _ rule: MergeRule
   ) -> CompactionPlan? {
@@ -80,7 +81,7 @@ extension CompactionPicker {
     return nil
   }
 
-  /// Tables by the window of their newest entry.
+  /// Groups tables by the time window of their newest entry.
   private static func windows(
     _ runs: [TableSummary], _ options: TimeWindowOptions, _ rule: MergeRule
   ) -> [(window: Int64, tables: [TableSummary])] {
@@ -108,7 +109,8 @@ extension CompactionPicker {
       ? run.properties.createdAtMilliseconds
       : run.properties.timestampMax / max(1, options.timestampsPerMillisecond)
     let width = max(1, options.windowMilliseconds)
-    // A table may have the lowest timestamp, whose window would start below it.
+    // Clamp the timestamp first, because the window of the minimum timestamp would start below
+    // `Int64.min`.
     return time >= 0 ? time / width : (max(time, .min + width) - width + 1) / width
   }
 }

@@ -1,16 +1,18 @@
 import EngineAPI
 
-/// The files of a disk whose names begin alike, as a disk of their own.
+/// Presents the files that share a name prefix as a separate disk.
 ///
-/// Listing them costs what there is of them, not what there is in the folder: so thousands of trees
-/// may share one. Invariant: nobody else makes, renames or removes files of the prefix.
+/// Listing costs time proportional to the number of these files, not of all files, so thousands of
+/// trees can share one folder. Invariant: nothing else creates, renames or removes files with this
+/// prefix.
 public final class PrefixDisk: Disk {
   private let disk: any Disk
   private let prefix: String
-  /// The names under the prefix; nil after a failure that leaves them uncertain.
+  /// The cached file names under the prefix; nil after a failure that leaves them uncertain.
   private var known: Set<String>?
 
-  /// - Parameter names: those under the prefix that there are; nil to ask the disk.
+  /// Creates a disk for the files under `prefix`.
+  /// - Parameter names: the existing names under the prefix; nil to list them from the disk.
   public init(_ disk: any Disk, prefix: String, names: [String]?) {
     self.disk = disk
     self.prefix = prefix

@@ -13,7 +13,7 @@ struct BatchReader {
     _ = reader.raw(WriteBatch.headerSizeBytes)
   }
 
-  /// The next entry; nil at the end, or where none is readable.
+  /// Returns the next entry; nil at the end or if the entry is malformed.
   @inline(__always)
   mutating func next() -> Entry? {
     guard let kind = reader.byte().flatMap(EntryKind.init), let key = reader.sized(),
@@ -22,7 +22,8 @@ struct BatchReader {
     return Entry(kind: kind, key: key, value: value)
   }
 
-  /// - Returns: what is wrong with a batch; nil if nothing is.
+  /// Validates an encoded batch.
+  /// - Returns: a description of the problem, or nil if the batch is valid.
   static func check(
     _ payload: UnsafeRawBufferPointer, count: Int, _ rule: MergeRule
   ) -> String? {

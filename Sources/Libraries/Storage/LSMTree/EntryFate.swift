@@ -1,6 +1,7 @@
-/// What becomes of an entry that wins over all other versions of its key.
+/// Decides whether the winning version of a key is live, deleted or covered by a range tombstone.
 enum EntryFate {
-  /// What is compared with the marks of range deletes: the sequence number, or a cell's timestamp.
+  /// The value compared against range tombstones: the entry's sequence number, or a cell's
+  /// timestamp.
   @inline(__always)
   static func rank(
     _ trailer: UInt64, _ value: UnsafeRawBufferPointer, _ rule: MergeRule
@@ -11,13 +12,13 @@ enum EntryFate {
     return loadBigEndian(base, 0)
   }
 
-  /// Whether a range delete of a rank hides an entry of a rank.
+  /// Whether a range tombstone of rank `cover` covers an entry of rank `rank`.
   @inline(__always)
   static func isCovered(_ rank: UInt64, by cover: UInt64, _ rule: MergeRule) -> Bool {
     rule == .newest ? rank < cover : rank <= cover
   }
 
-  /// Whether the entry deletes, or has expired.
+  /// Whether the entry is a tombstone or has expired.
   @inline(__always)
   static func isDead(
     _ trailer: UInt64, _ value: UnsafeRawBufferPointer, _ rule: MergeRule, _ now: Int64

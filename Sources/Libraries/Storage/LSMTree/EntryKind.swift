@@ -1,22 +1,22 @@
-/// What an entry does to its key.
+/// The type of operation that an entry represents.
 public enum EntryKind: UInt8, Sendable {
   case delete = 0
   case put = 1
-  /// Deletes all keys from its own up to one in its value.
+  /// Deletes the keys from the entry's key up to the end key stored in its value.
   case rangeDelete = 2
-  /// A put whose value begins with the time at which it ends.
+  /// A put whose value is prefixed with its expiry time.
   case expiringPut = 3
 }
 
-/// Bounds of what one entry may hold.
+/// The size limits of an entry.
 enum EntryLimits {
   static let keySizeBytesMax = 64 << 20
-  /// Sequence numbers have 56 bits; the kind takes the other eight of a trailer.
+  /// Sequence numbers have 56 bits; the entry kind takes the other eight bits of a trailer.
   static let sequenceMax: UInt64 = 1 << 56 - 1
 }
 
-/// The sequence number and kind of an entry in one number: entries of one key are ordered by it,
-/// greatest first.
+/// Packs a sequence number and kind into a trailer. Entries with the same key are sorted by
+/// descending trailer.
 ///
 ///     63 ───────────────────────── 8 7 ──── 0
 ///      sequence number               kind

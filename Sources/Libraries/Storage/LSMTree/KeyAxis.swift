@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Places the key ranges of SSTables on lanes. Bounds are spaced by rank, so two ranges overlap in
-/// the drawing exactly if their keys do. Bounds with the same label, such as two cells of one row,
-/// share a rank.
+/// Lays out the key ranges of SSTables on lanes. Bounds are spaced by rank, so two ranges overlap
+/// in the drawing exactly if their keys do. Bounds with the same label, such as two cells of one
+/// row, share a rank.
 struct KeyAxis {
   private var ranks: [[UInt8]: Int] = [:]
   private var rankCount = 0

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// How keys are written in views: what an engine passes if it knows better than bytes.
+/// Formats a key for display in views. An engine supplies one to decode its own key format.
 public typealias KeyText = ([UInt8]) -> String
 
-/// Keys and byte strings for people.
+/// Formats keys and byte strings for display.
 enum ByteText {
   static let countMax = 24
 
-  /// Printable ASCII as it is, else hexadecimal digits; long ones cut.
+  /// Formats a key as text if it is printable ASCII, and in hex otherwise. Long keys are truncated.
   static func key(_ bytes: [UInt8]) -> String {
     if bytes.isEmpty { return "\"\"" }
     let shown = bytes.prefix(countMax)
@@ -27,7 +27,7 @@ enum ByteText {
     }
   }
 
-  /// One digit behind the point.
+  /// Formats a number with one decimal digit.
   static func decimal(_ value: Double) -> String {
     guard value.isFinite, abs(value) < 1e15 else { return "∞" }
     let tenths = Int((value * 10 + (value < 0 ? -0.5 : 0.5)))

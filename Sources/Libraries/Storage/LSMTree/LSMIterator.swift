@@ -1,17 +1,17 @@
-/// Moves over the keys of a tree in order, both ways, showing the winning version of each.
+/// A bidirectional iterator over a tree's keys in order, yielding the winning version of each.
 ///
 ///     let iterator = try tree.iterator(ReadOptions(from: lower, to: upper))
 ///     try iterator.seekToFirst()
 ///     while iterator.isValid { use(iterator.keyBytes, iterator.valueBytes); try iterator.next() }
 ///
-/// It sees the tree as it was when it was made (or its view), whatever is written, flushed or
-/// compacted while it lives. After an error it is not valid; a seek may be tried again.
+/// It sees the tree as of its creation (or of its read view), regardless of later writes, flushes
+/// and compactions. An error invalidates it, but a seek may be retried.
 public final class LSMIterator {
   private let state: UnsafeMutablePointer<ResolvingCursor>
   private let meter: ReadMeter
-  /// The tree's own: what this one counted is added there in the end.
+  /// The tree's read meter, to which this iterator's counters are added when it is released.
   private let total: ReadMeter
-  /// Keeps the tables' files and what compactions must not drop.
+  /// Pins the table files, while `view` keeps compactions from dropping visible entries.
   private let version: Version
   private let view: ReadView
 
@@ -33,53 +33,54 @@ public final class LSMIterator {
     state.deallocate()
   }
 
-  /// What its moves cost so far.
+  /// The read statistics of this iterator so far.
   public var counters: ReadCounters { meter.counters.pointee }
 
   /// The numbers of the tables that it may read from.
   public var tableNumbers: [UInt64] { state.pointee.tableNumbers }
 
-  /// Whether it stands on an entry.
+  /// Whether the iterator is positioned on an entry.
   public var isValid: Bool { state.pointee.isValid }
 
-  /// The key it stands on: valid until the next move, and only if ``isValid``.
+  /// The current key. Requires ``isValid``, and is valid only until the iterator moves.
   public var keyBytes: UnsafeRawBufferPointer { state.pointee.key }
 
-  /// The value it stands on (a whole cell under ``MergeRule/cell``): valid until the next move, and
-  /// only if ``isValid``.
+  /// The current value (a whole cell under ``MergeRule/cell``). Requires ``isValid``, and is valid
+  /// only until the iterator moves.
   public var valueBytes: UnsafeRawBufferPointer { state.pointee.value }
 
   public var key: [UInt8] { Array(keyBytes) }
   public var value: [UInt8] { Array(valueBytes) }
 
-  /// The sequence number of the version that it shows.
+  /// The sequence number of the current version.
   public var sequence: UInt64 { state.pointee.trailer >> 8 }
 
-  /// Whether it stands on a deleted or expired key; only with ``ReadOptions/includesTombstones``.
+  /// Whether the current key is deleted or expired; possible only with
+  /// ``ReadOptions/includesTombstones``.
   public var isTombstone: Bool { state.pointee.isTombstone }
 
-  /// Where the version that it shows was found.
+  /// The memtable or SSTable that holds the current version.
   public var source: EntrySource { state.pointee.source }
 
   public func seekToFirst() throws(StorageError) { try state.pointee.seekToFirst() }
 
   public func seekToLast() throws(StorageError) { try state.pointee.seekToLast() }
 
-  /// Goes to the first key `>= key`.
+  /// Seeks to the first key `>= key`.
   public func seek(to key: [UInt8]) throws(StorageError) { try state.pointee.seek(to: key) }
 
-  /// Goes to the last key `<= key`.
+  /// Seeks to the last key `<= key`.
   public func seek(toLastAtOrBefore key: [UInt8]) throws(StorageError) {
     try state.pointee.seek(toLastAtOrBefore: key)
   }
 
-  /// Goes to the key after this one; ``isValid`` must hold.
+  /// Moves to the next key. Requires ``isValid``.
   public func next() throws(StorageError) {
     precondition(isValid, "an iterator moves on from an entry only")
     try state.pointee.next()
   }
 
-  /// Goes to the key before this one; ``isValid`` must hold.
+  /// Moves to the previous key. Requires ``isValid``.
   public func previous() throws(StorageError) {
     precondition(isValid, "an iterator moves on from an entry only")
     try state.pointee.previous()

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension LSMTree {
-  /// Writes the memtable to a table, to the end. Nothing if it is empty.
+  /// Flushes the memtable to an SSTable and waits for completion. Does nothing if it is empty.
   public func flush() throws(StorageError) {
     if logHealth == .flushDue { return try flushWithNewLog() }
     try finishFlush()
@@ -9,8 +9,8 @@ extension LSMTree {
     try finishFlush()
   }
 
-  /// Makes the memtable the one to be flushed; ``step(maxEntries:)`` does it. Nothing if it is
-  /// empty, or if one is being flushed already.
+  /// Makes the memtable immutable so that ``step(maxEntries:)`` can flush it. Does nothing if it is
+  /// empty or a flush is already running.
   public func startFlush() throws(StorageError) {
     guard flushing == nil, !memtable.isEmpty else { return }
     try heal()
@@ -33,8 +33,8 @@ extension LSMTree {
     memtable = Memtable(sizeBytesMax: options.memtableSizeBytesMax)
   }
 
-  /// After a sync failed it is not known what the log holds. Its entries become tables, and a new
-  /// log begins.
+  /// After a failed sync, the log's contents are unknown, so this flushes the memtables and starts
+  /// a new log.
   private func flushWithNewLog() throws(StorageError) {
     try finishFlush()
     guard let log else { return }
@@ -54,19 +54,19 @@ extension LSMTree {
     try log.removeSegments(before: start)
   }
 
-  /// Runs the flush under way, if any, to its end.
+  /// Runs the current flush, if any, to completion.
   func finishFlush() throws(StorageError) {
     while flushing != nil { try advanceFlush(maxEntries: .max) }
   }
 
-  /// Advances the flush under way by up to so many entries.
+  /// Advances the current flush by up to `maxEntries` entries.
   func advanceFlush(maxEntries: Int) throws(StorageError) {
     guard let flushing else { return }
     let job: MergeJob
     if let flushJob {
       job = flushJob
     } else {
-      // A table must not hold what a power cut could still take from the log.
+      // A table must not contain writes that a power failure could still remove from the log.
       try syncOwnerLog?(flushingPosition)
       job = makeFlushJob(flushing)
       flushJob = job
@@ -126,22 +126,22 @@ extension LSMTree {
       purgeBeforeMilliseconds: time == nil ? .max : isBeforeAll ? .min : purge)
   }
 
-  /// Makes the file of a new table.
+  /// Creates the file for a new table.
   func makeTableFile() throws(StorageError) -> (UInt64, any DiskFile) {
     try manifest.establish()
     let number = takeNumber()
     let name = TableFormat.fileName(options.name, number: number)
     let file = try onDisk { () throws(DiskError) in
       let file = try disk.open(name, create: true)
-      // A job that was given up may have left something under this name.
+      // An abandoned job may have left a file with this name.
       try file.truncate(toSizeBytes: 0)
       return file
     }
     return (number, file)
   }
 
-  /// Puts the outputs of a job into the tree in one step.
-  /// - Parameter removing: the tables that they replace.
+  /// Atomically installs a job's output tables in the tree.
+  /// - Parameter removing: the numbers of the tables that they replace.
   func install(
     _ job: MergeJob, removing: Set<UInt64>, _ change: (inout VersionEdit) -> Void
   ) throws(StorageError) {
@@ -165,14 +165,14 @@ extension LSMTree {
     plannedCompaction = nil
   }
 
-  /// Removes what a failed job has made, if it is certain that no edit names it.
+  /// Deletes a failed job's output files, unless a manifest edit might refer to them.
   func giveUp(_ job: MergeJob, _ error: StorageError?) {
     if let error { events.append(.failed(reason: error.description)) }
     guard !manifest.isUncertain else { return }
     for number in job.numbers { remove(table: number) }
   }
 
-  /// Removes a table's file; what can't be removed goes when the tree is opened next.
+  /// Deletes a table's file. If that fails, the file is removed the next time the tree is opened.
   func remove(table number: UInt64) {
     do throws(DiskError) {
       try disk.remove(TableFormat.fileName(options.name, number: number))

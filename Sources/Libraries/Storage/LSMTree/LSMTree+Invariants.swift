@@ -1,6 +1,6 @@
 extension LSMTree {
-  /// Checks all that can be checked without reading tables.
-  /// - Returns: the first broken invariant in words; nil if all hold.
+  /// Checks all invariants that do not require reading tables.
+  /// - Returns: a description of the first violated invariant; nil if all hold.
   public func checkInvariants() -> String? {
     if let fault = version.checkInvariants(options.mergeRule) { return fault }
     if let fault = cache.checkInvariants() { return fault }
@@ -27,9 +27,9 @@ extension LSMTree {
     return named == present ? nil : "the manifest names other tables than there are"
   }
 
-  /// Reads every table whole, and checks what it says of itself.
-  /// - Returns: the first broken invariant in words; nil if all hold.
-  /// - Throws: `.damaged` at the first block that is not what was written.
+  /// Reads every table in full and verifies its metadata against its contents.
+  /// - Returns: a description of the first violated invariant; nil if all hold.
+  /// - Throws: `.damaged` at the first corrupt block.
   public func checkTables() throws(StorageError) -> String? {
     for table in version.tables {
       if let fault = try table.checkInvariants() { return "'\(table.fileName)': \(fault)" }

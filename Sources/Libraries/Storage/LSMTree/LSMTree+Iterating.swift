@@ -1,5 +1,5 @@
 extension LSMTree {
-  /// An iterator over the tree as it is now, or was at a view.
+  /// Creates an iterator over the tree's current state, or over the read view in `options`.
   public func iterator(
     _ options: ReadOptions = ReadOptions()
   ) throws(StorageError) -> LSMIterator {
@@ -30,7 +30,7 @@ extension LSMTree {
       total: self.meter, version: version, view: view)
   }
 
-  /// Whether a table's filter lets a scan's prefix pass.
+  /// Whether a table's Bloom filter may contain the scan's prefix.
   private func mayHold(_ table: SortedTable, _ options: ReadOptions, _ meter: ReadMeter) -> Bool {
     guard let prefix = options.filterPrefix, let filter = table.filter,
       prefix.count == table.properties.filterPrefixSizeBytes, !prefix.isEmpty
@@ -43,8 +43,8 @@ extension LSMTree {
     return false
   }
 
-  /// The range deletes over `lower ..< upper`, cut to it, as they lie in memtables and tables.
-  /// Neighbours that were one are one.
+  /// The range deletes in each memtable and table, clipped to `lower ..< upper`. Adjacent fragments
+  /// of the same delete are rejoined.
   public func rangeDeletes(from lower: [UInt8], to upper: [UInt8]) -> [RangeDelete] {
     var sources: [(EntrySource, RangeTombstones)] = [(.memtable, memtable.rangeTombstones)]
     if let flushing { sources.append((.flushing, flushing.rangeTombstones)) }
@@ -74,7 +74,7 @@ extension LSMTree {
     return found
   }
 
-  /// The range deletes of all sources that have any.
+  /// The range tombstones of each source that has any.
   private func rangeTombstones(from lower: [UInt8]?, to upper: [UInt8]?) -> [RangeTombstones] {
     var all: [RangeTombstones] = []
     for memtable in [memtable, flushing].compactMap({ $0 })

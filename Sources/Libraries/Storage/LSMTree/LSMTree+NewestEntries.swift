@@ -1,6 +1,6 @@
 /// An entry of the memtable.
 public struct MemtableEntryState: Equatable, Sendable {
-  /// What was written.
+  /// The written value or range delete.
   public enum Content: Equatable, Sendable {
     case value([UInt8])
     case rangeDelete(RangeDelete)
@@ -29,7 +29,7 @@ extension LSMTree {
     }
     var seen: Set<UInt64> = []
     for piece in memtable.rangeTombstones.pieces {
-      // A later range delete can cut an earlier one into pieces; the first one stands for it.
+      // A later range delete can split an earlier one into fragments; report only the first.
       for mark in piece.marks where mark.sequence > oldest && seen.insert(mark.sequence).inserted {
         let delete = RangeDelete(
           start: piece.start, end: piece.end, sequence: mark.sequence, timestamp: mark.timestamp,

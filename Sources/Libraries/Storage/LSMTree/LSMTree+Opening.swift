@@ -1,10 +1,9 @@
 import EngineAPI
 
 extension LSMTree {
-  /// Opens a tree, empty if there is none, and brings back what its log holds.
-  /// - Parameter time: asked for the end of expiring entries and the age of tombstones; without one
-  ///   nothing expires.
-  /// - Throws: `.damaged` if a file is not what was written.
+  /// Opens a tree and replays its log, or creates an empty tree if there is none.
+  /// - Parameter time: the clock for entry expiry and tombstone age. Without one, nothing expires.
+  /// - Throws: `.damaged` if a file is corrupt.
   public static func open(
     on disk: any Disk, options: LSMTreeOptions, time: (any TimeSource)? = nil
   ) throws(StorageError) -> LSMTree {
@@ -23,10 +22,10 @@ extension LSMTree {
     return tree
   }
 
-  /// Removes all files of a tree, durably.
+  /// Durably deletes all files of a tree.
   public static func destroy(name: String, on disk: any Disk) throws(StorageError) {
     try onDisk { () throws(DiskError) in
-      // First what makes it a tree: an interrupted removal leaves orphans, not half a tree.
+      // Delete the tables first, then the logs and the manifest, and `current` last.
       let current = Manifest.currentName(name)
       let names = try disk.names().filter { isFile($0, ofTree: name) }
       guard !names.isEmpty else { return }
@@ -41,7 +40,7 @@ extension LSMTree {
     }
   }
 
-  /// Whether a file belongs to a tree of a name.
+  /// Whether a file belongs to the tree with this name.
   static func isFile(_ file: String, ofTree name: String) -> Bool {
     let current = Manifest.currentName(name)
     return file == current || file == current + ".new"
@@ -88,7 +87,7 @@ extension LSMTree {
     return version
   }
 
-  /// Fills the memtable from the log.
+  /// Rebuilds the memtable by replaying the log.
   private func recover() throws(StorageError) {
     guard options.log == .own else { return }
     let start = manifest.state.logStart
@@ -110,7 +109,8 @@ extension LSMTree {
     }
   }
 
-  /// - Returns: what is wrong with a record; nil if it was applied.
+  /// Applies one log record to the memtable.
+  /// - Returns: a description of the problem, or nil if the record was applied.
   private func replay(_ payload: [UInt8]) -> String? {
     guard payload.count >= WriteBatch.headerSizeBytes else { return "a batch is too short" }
     let (sequence, count) = payload.withUnsafeBytes { bytes in
@@ -124,7 +124,7 @@ extension LSMTree {
     return nil
   }
 
-  /// Removes files that nothing refers to: what a crash left between two edits.
+  /// Deletes unreferenced files, such as those left by a crash between two manifest edits.
   private func removeOrphans() throws(StorageError) {
     try onDisk { () throws(DiskError) in
       var isAnyRemoved = false

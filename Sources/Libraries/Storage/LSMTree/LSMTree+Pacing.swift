@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension LSMTree {
-  /// Lets a write pay for flushes and compactions, and makes room in the memtable.
-  /// - Returns: what the write had to wait for; nil if for nothing.
+  /// Does a write's share of flush and compaction work, and makes room in the memtable.
+  /// - Returns: the write stall that occurred, if any.
   func makeRoom(for entryCount: Int) throws(StorageError) -> WriteStall? {
     if case .paced(let entriesPerWrite) = options.backgroundWork {
       pay(maxEntries: entriesPerWrite * entryCount)
@@ -33,8 +33,8 @@ extension LSMTree {
     return stall
   }
 
-  /// A slice of the work that is due. A failed flush is tried again, by the next write or when
-  /// there is no room.
+  /// Runs one increment of pending background work. A failed flush is retried by the next write, or
+  /// when the memtable is full.
   private func pay(maxEntries: Int) {
     if flushing != nil {
       do throws(StorageError) { try advanceFlush(maxEntries: maxEntries) } catch { return }
@@ -43,7 +43,7 @@ extension LSMTree {
     }
   }
 
-  /// Compacts until level 0 is short enough for the strategy.
+  /// Compacts until level 0 is below the strategy's stall threshold.
   private func waitForLevel0() -> WriteStall? {
     let bound =
       switch compaction {

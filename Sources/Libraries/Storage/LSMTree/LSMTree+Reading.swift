@@ -1,5 +1,5 @@
 extension LSMTree {
-  /// The value of a key; nil if it is not there, or deleted, or expired.
+  /// The value for `key`; nil if it is absent, deleted or expired.
   public func get(
     _ key: [UInt8], _ options: ReadOptions = ReadOptions()
   ) throws(StorageError) -> [UInt8]? {
@@ -10,7 +10,7 @@ extension LSMTree {
       ResolvingCursor.payload(found.value, found.trailer, self.options.mergeRule))
   }
 
-  /// A lookup of one key: what has been found so far.
+  /// The state of a point lookup.
   struct PointSearch {
     struct Found {
       var trailer: UInt64
@@ -22,11 +22,11 @@ extension LSMTree {
     let sequence: UInt64
     let target: MemtableTarget
     let key: UnsafeRawBufferPointer
-    /// What ``target`` points into.
+    /// The storage for the key that ``target`` points to.
     var keyCopy: RawBuffer
     let fillsCache: Bool
     var found: Found?
-    /// The highest rank of a range delete over the key.
+    /// The highest rank of any range tombstone that covers the key.
     var cover: UInt64?
     var hashes: (prefixSize: Int, hash: UInt64)?
 
@@ -39,7 +39,7 @@ extension LSMTree {
       target = MemtableTarget(keyCopy.base, key.count, trailer: sequence << 8 | 0xFF)
     }
 
-    /// The key's hash for filters over so many of its first bytes, 0 for all.
+    /// The Bloom filter hash of the key's first `prefixSize` bytes, or of the whole key for 0.
     mutating func hash(prefixSize: Int) -> UInt64 {
       if let hashes, hashes.prefixSize == prefixSize { return hashes.hash }
       let size = prefixSize > 0 ? min(prefixSize, key.count) : key.count
@@ -77,7 +77,8 @@ extension LSMTree {
     }
   }
 
-  /// - Returns: whether the search is over.
+  /// Searches one memtable for the key.
+  /// - Returns: whether the lookup is finished.
   private func search(
     _ memtable: Memtable, _ source: EntrySource, _ search: inout PointSearch
   ) -> Bool {
@@ -122,7 +123,7 @@ extension LSMTree {
     return try read(table, level: level, &search)
   }
 
-  /// Whether nothing in a table can win any more.
+  /// Whether a table can be skipped because none of its entries can win.
   private func isOutdone(_ table: SortedTable, _ search: PointSearch) -> Bool {
     if options.mergeRule == .newest {
       return search.cover.map { table.properties.sequenceMax < $0 } ?? false
@@ -177,8 +178,8 @@ extension LSMTree {
     search.cover = max(search.cover ?? 0, rank)
   }
 
-  /// Takes a version if it wins.
-  /// - Returns: whether older versions in the same source can't win.
+  /// Makes a version the current winner if it beats the previous one.
+  /// - Returns: whether older versions in the same source can be skipped.
   @inline(__always)
   private func consider(
     _ search: inout PointSearch, _ trailer: UInt64, _ value: UnsafeRawBufferPointer,
@@ -196,7 +197,7 @@ extension LSMTree {
     return false
   }
 
-  /// Decides on the winner.
+  /// Applies range tombstones, deletion and expiry to the winning version.
   private func settle(_ search: inout PointSearch) {
     guard let found = search.found else { return }
     let rule = options.mergeRule

@@ -1,10 +1,10 @@
 extension LSMTree {
-  /// Applies a batch: all of it, or after an error nothing.
+  /// Applies a batch atomically: after an error, none of it is applied.
   ///
-  /// After an error of the disk a crash may still bring a batch back that was refused; the next
-  /// successful write rules that out.
-  /// - Parameter position: with ``LogUse/owner``, where the batch's record ends in the owner's log;
-  ///   never goes back.
+  /// After a disk error, a crash may still recover the rejected batch. The next successful write
+  /// rules that out.
+  /// - Parameter position: with ``WALOwner/caller``, the end of the batch's record in the owner's
+  ///   log. It must never decrease.
   @discardableResult
   public func write(
     _ batch: WriteBatch, position: UInt64 = 0
@@ -13,19 +13,19 @@ extension LSMTree {
     return try commit(&copy, position: position)
   }
 
-  /// Gives a key a value; see ``write(_:position:)``.
+  /// Sets the value of a key; see ``write(_:position:)``.
   @discardableResult
   public func put(_ key: [UInt8], _ value: [UInt8]) throws(StorageError) -> WriteReceipt {
     try commitOne { $0.put(key, value) }
   }
 
-  /// Deletes a key, there or not; see ``write(_:position:)``.
+  /// Deletes a key, whether or not it exists; see ``write(_:position:)``.
   @discardableResult
   public func delete(_ key: [UInt8]) throws(StorageError) -> WriteReceipt {
     try commitOne { $0.delete(key) }
   }
 
-  /// Deletes the keys of `lower ..< upper`.
+  /// Deletes the keys in `lower ..< upper`.
   @discardableResult
   public func deleteRange(
     from lower: [UInt8], to upper: [UInt8]
@@ -43,15 +43,15 @@ extension LSMTree {
     }
   }
 
-  /// Syncs the logs and notes their ends, so that it is told if one goes missing. The tree may be
-  /// used on.
+  /// Syncs the logs and records their lengths, so that a later truncation is detected. The tree
+  /// remains usable.
   public func close() throws(StorageError) {
     try sync()
     try log?.close()
     try manifest.close()
   }
 
-  /// A batch of one write, in memory that is used again.
+  /// Commits a single-entry batch, reusing a scratch buffer.
   private func commitOne(_ fill: (inout WriteBatch) -> Void) throws(StorageError) -> WriteReceipt {
     var batch = WriteBatch(empty: ())
     swap(&batch, &scratch)
@@ -108,7 +108,7 @@ extension LSMTree {
     writeCounters.logSizeBytes += LogFormat.recordHeaderSize + batch.bytes.count
   }
 
-  /// After a failed write or sync of a record: it must not come back.
+  /// Ensures that a record whose write or sync failed is not recovered later.
   private func takeBack(from lsn: UInt64, _ log: WriteAheadLog) {
     if lsn >= log.writtenLSN {
       log.removeBuffered(from: lsn)
@@ -117,12 +117,12 @@ extension LSMTree {
     }
   }
 
-  /// Makes the log sound again after a failure.
+  /// Repairs the log after a failed write or sync.
   func heal() throws(StorageError) {
     switch logHealth {
     case .sound: return
     case .rollBackDue:
-      // Only where each batch is synced; then the memtable holds nothing that is not durable.
+      // This happens only if every batch is synced, so everything in the memtable is durable.
       try log?.rollBackToDurable()
       logHealth = .sound
     case .flushDue:
@@ -130,8 +130,9 @@ extension LSMTree {
     }
   }
 
-  /// Puts the entries of a batch into the memtable.
-  /// - Returns: what is wrong with the batch; nil if nothing is. Then the memtable is as it was.
+  /// Inserts a batch's entries into the memtable.
+  /// - Returns: nil on success, or a description of the problem, in which case the memtable is
+  ///   unchanged.
   func apply(_ payload: [UInt8], from first: UInt64, count: Int) -> String? {
     payload.withUnsafeBytes { bytes in
       if let fault = BatchReader.check(bytes, count: count, options.mergeRule) { return fault }

@@ -1,56 +1,56 @@
 import EngineAPI
 
-/// A log-structured merge tree: an ordered map from byte strings to byte strings, larger than
+/// A log-structured merge tree: an ordered map from byte strings to byte strings that can exceed
 /// memory.
 ///
 ///     write ─► log ─► memtable ──flush──► level 0   tables that may overlap, newest first
 ///                                         level 1   tables that do not overlap
-///     read  ◄─ merge of all ◄──────────── level 2   … ten times as much, older
+///     read  ◄─ merge of all ◄──────────── level 2   … ten times larger, older
 ///
-/// It has one owner and does nothing on its own: flushes and compactions advance in writes or in
-/// ``step(maxEntries:)``, as ``LSMTreeOptions/backgroundWork`` says. A batch is in the log before
-/// it is in the memtable; a table is durable before the manifest names it; a file is removed after
-/// the manifest has forgotten it. So each moment's disk holds a tree: that of all durable batches.
+/// It has a single owner and no background threads: flushes and compactions advance during writes
+/// or in ``step(maxEntries:)``, according to ``LSMTreeOptions/backgroundWork``. A batch is logged
+/// before it enters the memtable, a table is durable before the manifest lists it, and a file is
+/// deleted only after the manifest drops it. The disk therefore always holds a consistent tree with
+/// all durable batches.
 ///
-/// Files, all beginning with the tree's name: `-log-<LSN>` (``LogFormat``), `-<number>.table`
+/// Its files are all prefixed with the tree's name: `-log-<LSN>` (``LogFormat``), `-<number>.table`
 /// (``TableFormat``), `-manifest-<LSN>` and `-current` (``Manifest``).
 ///
 /// Invariants:
-/// 1. Log from the manifest's `logStart` on, and tables, together hold every acknowledged durable
-///    write.
-/// 2. All sequence numbers in tables are below those of the flushing memtable, and those below the
-///    memtable's.
-/// 3. Those of ``Version``, ``SortedTable``, ``Memtable``, ``BlockCache``.
+/// 1. The tables and the log from the manifest's `logStart` together hold every acknowledged
+///    durable write.
+/// 2. Sequence numbers in tables are lower than those in the flushing memtable, which are lower
+///    than those in the active memtable.
+/// 3. The invariants of ``Version``, ``SortedTable``, ``Memtable`` and ``BlockCache`` hold.
 ///
 /// **Source:** O'Neil et al., "The Log-Structured Merge-Tree", 1996; LevelDB and RocksDB.
-/// **Differs:** no threads: work that would be done in the background is cut into slices; cells
-/// resolve by timestamp where asked to.
+/// **Differs:** background work runs in increments instead of on threads, and cells can be resolved
+/// by timestamp.
 public final class LSMTree {
   public let options: LSMTreeOptions
-  /// What happened lately.
+  /// Recent storage events, such as flushes and compactions.
   public internal(set) var events: EventLog<StorageEvent>
-  /// What recovery found in the tree's own log.
+  /// The result of replaying the tree's own log when it was opened.
   public internal(set) var recovery = LogRecovery()
-  /// What the last ``get(_:_:)`` touched.
+  /// The sources that the last ``get(_:_:)`` searched.
   public internal(set) var lastReadPath = ReadPath()
-  /// Counts and bytes of all writes since the tree was opened.
+  /// Write statistics since the tree was opened.
   public internal(set) var writeCounters = WriteCounters()
-  /// Why compactions have stopped; nil while they have not. The next ``step(maxEntries:)`` tries
-  /// again.
+  /// The error that stopped compaction, if any. The next ``step(maxEntries:)`` retries.
   public internal(set) var compactionFailure: StorageError?
   /// The sequence number of the newest entry.
   public internal(set) var lastSequence: UInt64
 
-  /// With ``LogUse/owner``: makes the owner's log durable up to a position. Called before a
-  /// memtable becomes a table: else the log, cut short by a power cut, would give out positions
-  /// again that ``flushedPosition`` says are in tables, and records of several trees would come
-  /// back in part.
+  /// With ``WALOwner/caller``: syncs the owner's log up to a position. Called before a memtable is
+  /// flushed. Otherwise a power failure could truncate the log, which would then reuse positions
+  /// that ``flushedPosition`` reports as flushed, and records that span several trees could be
+  /// recovered partially.
   public var syncOwnerLog: ((UInt64) throws(StorageError) -> Void)?
-  /// So long tombstone cells and their like are kept at least.
+  /// The minimum time for which tombstones and expired cells are kept.
   public var tombstoneGraceMilliseconds: Int64
-  /// Of the tables that are written from now on; 0 for none.
+  /// The Bloom filter size for newly written tables; 0 for no filter.
   public var bloomBitsPerKey: Int
-  /// Polled by what may take long: stepping over dead entries, compacting to the end.
+  /// Polled by long operations, such as skipping dead entries or running a full compaction.
   public var interrupt: InterruptFlag?
 
   let disk: any Disk
@@ -65,11 +65,11 @@ public final class LSMTree {
   var compaction: CompactionStrategy
   var version: Version
   var memtable: Memtable
-  /// Full, not written to any more, not yet in a table.
+  /// The immutable memtable that is being flushed, if any.
   var flushing: Memtable?
-  /// Where the log begins that is needed once the flushing memtable is a table.
+  /// The LSN from which the log is still needed once the flushing memtable is in a table.
   var flushingLogEnd: UInt64 = 0
-  /// Highest positions of the owner's log in the memtable and the flushing one.
+  /// The highest position of the owner's log in the active and in the flushing memtable.
   var memtablePosition: UInt64 = 0
   var flushingPosition: UInt64 = 0
   var flushJob: MergeJob?
@@ -79,15 +79,15 @@ public final class LSMTree {
   var plannedCompaction: PlannedCompaction?
   var nextNumber: UInt64
   var scratch = WriteBatch()
-  /// Holds the winner among cells while other sources are asked.
+  /// Holds the winning cell while the remaining sources are searched.
   var winnerBuffer = RawBuffer(capacity: 256)
 
   /// Whether the log can be written to.
   enum LogHealth: Equatable {
     case sound
-    /// A failed write or sync must first be taken back.
+    /// A failed write or sync must be rolled back first.
     case rollBackDue
-    /// What the log holds is uncertain: the memtable must become a table, and the log begin anew.
+    /// The log's contents are uncertain, so the memtable must be flushed and a new log started.
     case flushDue
   }
 
@@ -119,13 +119,14 @@ public final class LSMTree {
     pointReader.deallocate()
   }
 
-  /// With ``LogUse/owner``: everything written with a position up to this one is in tables.
+  /// With ``WALOwner/caller``: the position in the owner's log up to which all writes are in
+  /// tables.
   public var flushedPosition: UInt64 { manifest.state.flushedPosition }
 
-  /// Whether a full memtable is not a table yet.
+  /// Whether an immutable memtable is still waiting to be flushed.
   public var isFlushing: Bool { flushing != nil }
 
-  /// What the memtable that is written to holds.
+  /// The size of the active memtable.
   public var memtableSizeBytes: Int { memtable.sizeBytes }
 
   /// The size of the memtables and of all SSTables.
@@ -135,17 +136,17 @@ public final class LSMTree {
     }
   }
 
-  /// Into how many pieces the range deletes of the memtable are cut: what a write or a read of one
-  /// looks through.
+  /// The number of range tombstone fragments in the memtable, which determines the cost of adding
+  /// or checking one.
   public var rangeDeletePieceCount: Int { memtable.rangeTombstones.pieces.count }
 
-  /// What reads cost since the tree was opened, without iterators that are still alive.
+  /// Read statistics since the tree was opened, excluding iterators that are still open.
   public var readCounters: ReadCounters { meter.counters.pointee }
 
-  /// A view of the tree as it is now.
+  /// Opens a read view of the tree's current state.
   public func readView() -> ReadView { ReadView(sequence: lastSequence, registry: views) }
 
-  /// Which tables are merged from now on. A compaction under way is given up.
+  /// Changes the compaction strategy, abandoning any running compaction.
   public func setCompaction(_ strategy: CompactionStrategy) throws(StorageError) {
     try abandonCompaction()
     compaction = strategy
@@ -159,11 +160,11 @@ public final class LSMTree {
   }
 }
 
-/// What writing cost, since a tree was opened.
+/// Write statistics since a tree was opened.
 public struct WriteCounters: Equatable, Sendable {
   public var batchCount = 0
   public var entryCount = 0
-  /// Keys and values as they were given.
+  /// The total size of the keys and values written by the caller.
   public var userSizeBytes = 0
   public var logSizeBytes = 0
   public var flushCount = 0
@@ -179,7 +180,7 @@ public struct WriteCounters: Equatable, Sendable {
 
   public init() {}
 
-  /// Bytes of tables written for a byte that was given; the log is left out, as is usual.
+  /// Table bytes written per user byte. By convention, the log is excluded.
   public var writeAmplification: Double {
     userSizeBytes == 0
       ? 0 : Double(flushedSizeBytes + compactionWrittenSizeBytes) / Double(userSizeBytes)

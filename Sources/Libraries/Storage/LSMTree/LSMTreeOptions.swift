@@ -1,75 +1,78 @@
-/// What decides among several versions of one key. Given when a tree is first opened, and kept.
+/// The rule that picks the winner among versions of a key. It is fixed when the tree is created.
 public enum MergeRule: UInt8, Sendable {
-  /// The version with the highest sequence number wins: the last write.
+  /// The last write wins: the version with the highest sequence number.
   case newest = 0
-  /// Values are cells (``StoredCell``) and the one with the highest timestamp wins, whenever it was
-  /// written. Deletes are tombstone cells and timestamped range deletes; ``WriteBatch/delete(_:)``
-  /// is not allowed.
+  /// Values are cells (``StoredCell``), and the highest timestamp wins regardless of write order.
+  /// Deletes are tombstone cells or timestamped range deletes; ``WriteBatch/delete(_:)`` is not
+  /// allowed.
   case cell = 1
 }
 
-/// When a write is on stable storage.
+/// When a write reaches stable storage.
 public enum WriteDurability: Equatable, Sendable {
-  /// Before ``LSMTree/write(_:position:)`` returns.
+  /// Each batch is synced before ``LSMTree/write(_:position:)`` returns.
   case everyBatch
-  /// Handed to the system with each batch (survives the process); durable after ``LSMTree/sync()``.
+  /// Each batch is written to the operating system, so it survives a process crash. It is durable
+  /// after ``LSMTree/sync()``.
   case group
-  /// Collected in memory; handed over when 64 KiB are together; durable after ``LSMTree/sync()``.
+  /// Batches are buffered in memory and written once they total 64 KiB. They are durable after
+  /// ``LSMTree/sync()``.
   case none
 }
 
-/// Who logs the writes of a tree.
+/// Whether the tree or its caller keeps the write-ahead log.
 public enum LogUse: Equatable, Sendable {
-  /// The tree keeps a write-ahead log of its own.
+  /// The tree keeps its own write-ahead log.
   case own
-  /// The owner logs first, one log for several trees, and says with each write where its record
-  /// ends; after opening it writes again what its log holds from ``LSMTree/flushedPosition`` on.
+  /// The caller keeps one log for several trees. It logs each write first and passes the record's
+  /// end position. After opening, it replays its log from ``LSMTree/flushedPosition``.
   case owner
 }
 
-/// When flushes and compactions happen.
+/// When flushes and compactions run.
 public enum BackgroundWork: Equatable, Sendable {
-  /// All at once, in the write that makes them due.
+  /// They run to completion within the write that triggers them.
   case immediate
-  /// A slice in every write batch: so many entries are merged for each entry that is written.
+  /// They run incrementally in each write batch, merging `entriesPerWrite` entries per entry
+  /// written.
   case paced(entriesPerWrite: Int)
-  /// Only when the owner calls ``LSMTree/step(maxEntries:)``, unless a write would otherwise have
-  /// to be refused.
+  /// They run only when the owner calls ``LSMTree/step(maxEntries:)``, unless a write could not
+  /// proceed otherwise.
   case manual
 }
 
-/// Which bytes of a key its bloom filters are built over.
+/// The part of a key that Bloom filters are built on.
 public enum FilterKey: Equatable, Sendable {
   case wholeKey
-  /// The first bytes, such as a token: then a scan of one prefix asks the filters too
-  /// (``ReadOptions/filterPrefix``). Shorter keys count whole.
+  /// A fixed-size prefix, such as a token, so that prefix scans can use the filters too
+  /// (``ReadOptions/filterPrefix``). Shorter keys are used whole.
   case prefix(sizeBytes: Int)
 }
 
-/// How a tree is laid out and how it behaves.
+/// The configuration of an LSM tree.
 public struct LSMTreeOptions: Equatable, Sendable {
-  /// What all its files begin with; several trees share a disk under names none of which begins
-  /// another.
+  /// The prefix of the tree's file names. Trees can share a disk if no name is a prefix of another.
   public var name: String
   public var mergeRule: MergeRule = .newest
   public var durability: WriteDurability = .everyBatch
   public var log: LogUse = .own
   public var compaction: CompactionStrategy = .leveled(LeveledOptions())
   public var backgroundWork: BackgroundWork = .immediate
-  /// A memtable is flushed when it holds this much.
+  /// The size at which a memtable is flushed.
   public var memtableSizeBytesMax = 4 << 20
-  /// A block is closed when its entries take this much.
+  /// The target size of a data block.
   public var blockSizeBytes = 4 << 10
-  /// Keys between two that are stored whole.
+  /// The number of keys between restart points, at which a key is stored without prefix
+  /// compression.
   public var restartInterval = 16
   public var blockCacheSizeBytesMax = 8 << 20
-  /// 0 for no bloom filters.
+  /// The Bloom filter size per key; 0 disables filters.
   public var bloomBitsPerKey = 10
   public var filterKey: FilterKey = .wholeKey
-  /// Tables are compressed with LZ4 where that saves an eighth or more of a block.
+  /// Whether to compress blocks with LZ4 if that saves at least an eighth of their size.
   public var compressesBlocks = false
-  /// Only for ``MergeRule/cell``: tombstones and expired cells are kept at least this long after
-  /// their time, so that a replica that was away can still learn of them.
+  /// For ``MergeRule/cell`` only: the minimum time for which tombstones and expired cells are kept,
+  /// so that a replica that was down can still receive them.
   public var tombstoneGraceMilliseconds: Int64 = 0
   public var eventCountMax = 256
 

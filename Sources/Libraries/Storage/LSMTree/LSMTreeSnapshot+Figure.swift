@@ -3,7 +3,7 @@ import EngineAPI
 extension LSMTreeSnapshot {
   /// A deeper level with more SSTables than this is drawn as one range.
   private static let tableCountMax = 8
-  /// SSTables of level 0 that get a lane of their own.
+  /// The maximum number of level 0 SSTables that get their own lane.
   private static let laneCountMax = 6
 
   public func figure() -> Figure {
@@ -102,7 +102,7 @@ extension LSMTreeSnapshot {
     return notes
   }
 
-  /// What reads cost comes before what is still to come.
+  /// A claim about read amplification takes priority over one about the next flush.
   public var claim: Claim? {
     guard let place else { return nil }
     if !isMerged {
@@ -128,7 +128,7 @@ extension LSMTreeSnapshot {
 }
 
 extension LSMTreeSnapshot.MemtableState {
-  /// How full the memtable is.
+  /// A bar that shows how full the memtable is.
   /// - Parameter unit: the owner's word for an entry.
   public func bar(_ label: String, unit: String) -> Bar {
     let fraction = min(1, Double(sizeBytes) / Double(max(1, sizeBytesMax)))
@@ -140,7 +140,7 @@ extension LSMTreeSnapshot.MemtableState {
 }
 
 extension CompactionPlan.Reason {
-  /// Why, in words.
+  /// A human-readable description of the reason.
   public var words: String {
     switch self {
     case .level0Count(let count): "level 0 has \(counted(count, "SSTable"))"

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// An LSM tree at one moment: what `\view lsm` draws.
+/// The state of an LSM tree, as drawn by `\view lsm`.
 public struct LSMTreeSnapshot: Snapshot {
-  /// What a memtable holds.
+  /// The size and key range of a memtable.
   public struct MemtableState: Equatable, Sendable {
     public var sizeBytes: Int
     public var sizeBytesMax: Int
-    /// The next write begins another.
+    /// Whether the next write will start a new memtable.
     public var isFull: Bool
     public var entryCount: Int
     public var tombstoneCount: Int
@@ -14,9 +14,9 @@ public struct LSMTreeSnapshot: Snapshot {
     public var largest: [UInt8]?
   }
 
-  /// A flush or compaction under way.
+  /// The progress of a running flush or compaction.
   public struct JobState: Equatable, Sendable {
-    /// Tables by level; empty for a flush.
+    /// The input tables, ordered by level; empty for a flush.
     public var inputs: [TableSummary]
     public var outputLevel: Int
     public var entryCount: Int
@@ -24,7 +24,7 @@ public struct LSMTreeSnapshot: Snapshot {
     public var droppedVersionCount: Int
     public var droppedTombstoneCount: Int
 
-    /// `0 ... 1`.
+    /// The fraction of the input read so far, in `0 ... 1`.
     public var fraction: Double {
       entryCount == 0 ? 1 : min(1, Double(readEntryCount) / Double(entryCount))
     }
@@ -34,9 +34,9 @@ public struct LSMTreeSnapshot: Snapshot {
   public struct LevelState: Equatable, Sendable {
     public var number: Int
     public var tables: [TableSummary]
-    /// Bytes after which a table goes down; nil where the level has no such bound.
+    /// The size above which the level is compacted; nil if it has no size limit.
     public var sizeBytesMax: Int?
-    /// How many tables of it a lookup may have to ask at most.
+    /// The maximum number of this level's tables that a lookup may have to search.
     public var overlap: Int
 
     public var sizeBytes: Int { tables.reduce(0) { $0 + $1.sizeBytes } }
@@ -44,14 +44,14 @@ public struct LSMTreeSnapshot: Snapshot {
 
   /// A memtable or SSTable that a read searched or ruled out.
   public struct ReadSource: Equatable, Sendable {
-    /// With the outcome: `#3 bloom ✗`.
+    /// The source's name and the outcome, such as `#3 bloom ✗`.
     public var text: String
     public var isRead: Bool
 
     public init(_ text: String, isRead: Bool) { (self.text, self.isRead) = (text, isRead) }
   }
 
-  /// What the block cache holds.
+  /// The block cache's size and statistics.
   public struct CacheState: Equatable, Sendable {
     public var sizeBytes: Int
     public var sizeBytesMax: Int
@@ -59,14 +59,14 @@ public struct LSMTreeSnapshot: Snapshot {
     public var evictionCount: Int
   }
 
-  /// What the tree is called, such as `cql:sensors`.
+  /// The tree's display name, such as `cql:sensors`.
   public var subject: String
   public var memtable: MemtableState
   public var flushing: MemtableState?
   public var flush: JobState?
   public var levels: [LevelState]
   public var compaction: JobState?
-  /// What will be merged next; nil if nothing is due.
+  /// The next compaction; nil if none is due.
   public var due: CompactionPlan?
   public var writes: WriteCounters
   public var reads: ReadCounters
@@ -74,13 +74,13 @@ public struct LSMTreeSnapshot: Snapshot {
   public var lastRead: ReadPath
   public var lastSequence: UInt64
   public var viewCount: Int
-  /// Tables that a lookup of a key may have to ask at most.
+  /// The maximum number of tables that a point lookup may have to search.
   public var readAmplification: Int
-  /// No key can be in more than one table.
+  /// Whether each key can be in at most one table.
   public var isMerged: Bool
-  /// Nil if there is no family that shows it.
+  /// The family view that shows this tree; nil if there is none.
   public var place: ViewPlace?
-  /// The bounds of all tables as an engine writes them, so that the drawing needs no engine.
+  /// The tables' key bounds as formatted by the engine, so that drawing needs no engine.
   public var keyTexts: [[UInt8]: String]
   /// Shorter texts for the same bounds, if the owner has them.
   public var boundLabels: [[UInt8]: String] = [:]
@@ -91,11 +91,11 @@ public struct LSMTreeSnapshot: Snapshot {
 }
 
 extension LSMTree {
-  /// The tree as it is now.
+  /// Returns a view of the tree's current state.
   /// - Parameters:
-  ///   - memtableSizeBytesMax: after which the owner begins another memtable; nil if that is the
-  ///     tree's own doing.
-  ///   - keyText: how the engine writes a key.
+  ///   - memtableSizeBytesMax: the size at which the owner starts a new memtable; nil if the tree
+  ///     decides that itself.
+  ///   - keyText: formats a key for display.
   public func snapshot(
     subject: String, place: ViewPlace? = nil, memtableSizeBytesMax: Int? = nil,
     keyText: KeyText? = nil
@@ -151,7 +151,7 @@ extension LSMTree {
     return CompactionPicker.sizeBytesMax(ofLevel: level, options)
   }
 
-  /// The most tables that share a key.
+  /// The maximum number of tables that overlap at any one key.
   static func deepest(_ tables: [TableSummary]) -> Int {
     tables.map { table in
       tables.count { other in

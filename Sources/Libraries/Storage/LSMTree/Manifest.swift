@@ -1,40 +1,41 @@
 import EngineAPI
 
-/// Which tables a tree consists of, and from where its log is needed: a log of edits, and a file
-/// that names the edit to begin with.
+/// Records which tables make up a tree and where log replay starts. It is a log of version edits,
+/// plus a `current` file that points to the first edit to read.
 ///
 ///     <name>-current              │ LSN 0000…2A0 │──┐
-///     <name>-manifest-0000…2A0    │ whole │ +7 │ −3 −4 +8 │ …
+///     <name>-manifest-0000…2A0    │ full  │ +7 │ −3 −4 +8 │ …
 ///                                   ▲───────────┘
 ///
-/// An edit counts once it is synced; its record is then followed by a mark
-/// (``WriteAheadLog/mark()``). When the log has grown, the next edit begins a new segment as a
-/// whole one, `current` is replaced by renaming, and the old segment is removed: at each moment one
-/// of the two is complete. A tree that never had a table has no manifest on the disk.
+/// An edit takes effect once it is synced; its record is then followed by a mark
+/// (``WriteAheadLog/mark()``). When the log grows too large, a new segment starts with a full edit,
+/// `current` is replaced by a rename, and the old segment is deleted, so one of the two is always
+/// complete. A tree that never had a table has no manifest on disk.
 ///
 /// `current`, 24 bytes, little-endian:
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
 /// | 0 | 8 | `LOUPECUR` |
-/// | 8 | 8 | LSN of the segment to begin with |
+/// | 8 | 8 | LSN of the first segment |
 /// | 16 | 4 | version, 1 |
 /// | 20 | 4 | CRC32C of bytes 0 ..< 20 |
 ///
 /// **Source:** LevelDB's `CURRENT` and `MANIFEST`. **Differs:** edits are records of
 /// ``WriteAheadLog``.
 final class Manifest {
-  /// What all edits together say.
+  /// The result of applying all edits.
   struct State: Equatable {
     var mergeRule = MergeRule.newest
     var logStart: UInt64 = 0
     var lastSequence: UInt64 = 0
     var nextNumber: UInt64 = 1
     var flushedPosition: UInt64 = 0
-    /// By number.
+    /// The live tables, keyed by table number.
     var tables: [UInt64: VersionEdit.Added] = [:]
 
-    /// - Returns: what is wrong with an edit; nil if it was applied.
+    /// Applies an edit to the state.
+    /// - Returns: a description of the problem, or nil if the edit was applied.
     mutating func apply(_ edit: VersionEdit) -> String? {
       if edit.isWhole { tables = [:] }
       for number in edit.removed where tables.removeValue(forKey: number) == nil {
@@ -54,7 +55,7 @@ final class Manifest {
       return nil
     }
 
-    /// An edit that begins from nothing and says all this.
+    /// A full edit that recreates this state from scratch.
     var whole: VersionEdit {
       var edit = VersionEdit()
       edit.isWhole = true
@@ -68,17 +69,17 @@ final class Manifest {
     }
   }
 
-  /// A log larger than this is begun anew.
+  /// The size above which the manifest is rewritten in a new segment.
   static let logSizeBytesMax = 64 << 10
   private static let magic = Array("LOUPECUR".utf8)
 
   private let disk: any Disk
   private let name: String
-  /// Nil while there is nothing on the disk.
+  /// The log of edits; nil until the manifest is first written to disk.
   private var log: WriteAheadLog?
   private(set) var state: State
-  /// Whether an edit failed that may be on the disk all the same. Until it is taken back no file
-  /// may be removed.
+  /// Whether a failed edit may nevertheless be on disk. No file may be deleted until it is rolled
+  /// back.
   private(set) var isUncertain = false
   private(set) var editCount = 0
 
@@ -119,7 +120,7 @@ final class Manifest {
     return Manifest(disk: disk, name: name, log: log, state: state)
   }
 
-  /// The manifest of a tree without tables.
+  /// Creates an empty manifest, without writing it to disk.
   init(on disk: any Disk, name: String, rule: MergeRule) {
     self.disk = disk
     self.name = name
@@ -127,10 +128,11 @@ final class Manifest {
     state.mergeRule = rule
   }
 
-  /// Makes sure that the manifest is on the disk: tables are only ever made after it.
+  /// Writes the manifest to disk if it is not there yet. It must exist before any table is created.
   func establish() throws(StorageError) {
     guard log == nil else { return }
-    // What a failed attempt left behind; `current` first, since it makes the rest count.
+    // Clean up after a failed attempt. Delete `current` first, since it makes the other files
+    // valid.
     try onDisk { () throws(DiskError) in
       guard try disk.names().contains(Self.currentName(name)) else { return }
       try disk.remove(Self.currentName(name))
@@ -149,7 +151,7 @@ final class Manifest {
     self.log = log
   }
 
-  /// Makes a change durable, then true. After an error nothing has changed.
+  /// Makes an edit durable, then applies it in memory. After an error, nothing has changed.
   func commit(_ change: (inout VersionEdit) -> Void) throws(StorageError) {
     try establish()
     try settle()
@@ -173,22 +175,22 @@ final class Manifest {
     }
     state = next
     editCount += 1
-    // Only a help for telling damage; the edit stands without it.
+    // The mark only helps to detect corruption; the edit is committed without it.
     do throws(StorageError) { try log.mark() } catch { isUncertain = true }
   }
 
-  /// Notes how far the log of edits reaches, if that has changed: an end that goes missing would
-  /// take tables with it.
+  /// Records the edit log's length if it has changed, since an undetected truncation would lose
+  /// tables.
   func close() throws(StorageError) { if editCount > 0 { try log?.close() } }
 
-  /// Takes back what a failed edit may have left on the disk.
+  /// Rolls back anything that a failed edit may have left on disk.
   private func settle() throws(StorageError) {
     guard isUncertain else { return }
     try log?.rollBackToDurable()
     isUncertain = false
   }
 
-  /// Begins a new segment with a whole edit.
+  /// Starts a new segment with a full edit.
   private func startAnew(_ log: WriteAheadLog) throws(StorageError) {
     isUncertain = true
     try log.startSegment()

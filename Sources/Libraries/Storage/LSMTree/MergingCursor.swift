@@ -1,12 +1,12 @@
 import Containers
 
-/// Shows the entries of several sources as one ordered sequence: a heap of cursors.
+/// Merges several sources into one ordered sequence, using a heap of cursors.
 ///
-/// A plain value without an owner: whoever made it frees it. ``next()`` follows a seek forwards,
-/// ``previous()`` one backwards; to turn, seek.
+/// It is not reference counted, so its creator must free it. Call ``next()`` after a forward seek
+/// and ``previous()`` after a backward seek. Changing direction requires a seek.
 struct MergingCursor: HeapOrder {
   let sources: [SourceCursor]
-  /// Indices of the valid sources, the one whose turn it is first.
+  /// A heap of the indexes of the valid sources, with the current one at the top.
   private let heap: UnsafeMutablePointer<Int>
   private let entries: UnsafeMutablePointer<UnsafeMutablePointer<SourceCursor.Entry>>
   private var count = 0
@@ -28,7 +28,7 @@ struct MergingCursor: HeapOrder {
 
   var isValid: Bool { @inline(__always) get { count > 0 } }
 
-  /// Only if ``isValid``.
+  /// The current entry. Requires ``isValid``.
   var entry: UnsafeMutablePointer<SourceCursor.Entry> {
     @inline(__always) get { entries[heap[0]] }
   }
@@ -53,7 +53,7 @@ struct MergingCursor: HeapOrder {
     rebuild(isForward: false)
   }
 
-  /// Goes to the last entry before a key and trailer.
+  /// Seeks to the last entry before the target's key and trailer.
   mutating func seek(before target: MemtableTarget) throws(StorageError) {
     count = 0
     for source in sources { try source.seek(before: target) }

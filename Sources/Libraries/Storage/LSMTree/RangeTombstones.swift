@@ -1,14 +1,14 @@
 import Core
 
-/// One range delete: all keys of `start ..< end` that are older than it.
+/// A range tombstone, which deletes all older entries in `start ..< end`.
 ///
-/// In a write batch, and in a table's block of range deletes, its value is:
+/// In a write batch and in a table's range deletion block, its value is encoded as:
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
 /// | 0 | 8 | timestamp, little-endian; 0 under ``MergeRule/newest`` |
-/// | 8 | 8 | when it was written, ms since 1970, little-endian |
-/// | 16 | … | end |
+/// | 8 | 8 | deletion time, ms since 1970, little-endian |
+/// | 16 | … | end key |
 struct RangeTombstone: Equatable, Sendable {
   static let fixedSizeBytes = 16
 
@@ -18,7 +18,7 @@ struct RangeTombstone: Equatable, Sendable {
 
   var sequence: UInt64 { mark.sequence }
 
-  /// Reads the value of an entry; nil if it is none or the range would be empty.
+  /// Decodes a range delete entry; fails if the value is malformed or the range is empty.
   init?(start: UnsafeRawBufferPointer, value: UnsafeRawBufferPointer, sequence: UInt64) {
     guard let base = value.baseAddress, value.count >= Self.fixedSizeBytes else { return nil }
     self.start = Array(start)
@@ -36,27 +36,27 @@ struct RangeTombstone: Equatable, Sendable {
   }
 }
 
-/// What a range delete hides, apart from where.
+/// A range tombstone's sequence number and timestamps, without its key range.
 struct RangeMark: Equatable, Sendable {
   var sequence: UInt64
   var timestamp: Int64
   var deletedAtMilliseconds: Int64
 
-  /// What the ranks of hidden entries are compared with.
+  /// The value that an entry's rank is compared with to decide whether it is covered.
   func rank(_ rule: MergeRule) -> UInt64 {
     rule == .newest ? sequence : UInt64(bitPattern: timestamp) ^ 1 << 63
   }
 }
 
-/// Range deletes cut at each other's ends into pieces that do not overlap.
+/// Range tombstones, split at each other's bounds into non-overlapping fragments (pieces).
 ///
 ///     T1 seq 5   [a───────────m)
 ///     T2 seq 9         [f───────────t)
 ///     pieces     [a─5──f)[f─9,5─m)[m─9──t)
 ///
 /// Invariants:
-/// 1. Pieces ascend, are not empty and do not overlap.
-/// 2. A piece has at least one mark; its marks descend by sequence number.
+/// 1. Pieces are sorted, nonempty and non-overlapping.
+/// 2. Each piece has at least one mark, and its marks are in descending sequence number order.
 ///
 /// **Source:** RocksDB's fragmented range tombstones.
 struct RangeTombstones: Equatable, Sendable {
@@ -67,15 +67,15 @@ struct RangeTombstones: Equatable, Sendable {
   }
 
   private(set) var pieces: [Piece] = []
-  /// How many were inserted.
+  /// The number of range tombstones inserted.
   private(set) var count = 0
 
   var isEmpty: Bool { pieces.isEmpty }
 
-  /// Adds a range delete.
-  /// - Parameter retention: if given, marks that no reader needs any more are left out, so that a
-  ///   range that is deleted again and again stays one piece.
-  /// - Complexity: O(pieces that it overlaps), besides moving those behind them.
+  /// Adds a range tombstone.
+  /// - Parameter retention: if given, marks that no reader needs are dropped, so that a repeatedly
+  ///   deleted range stays one piece.
+  /// - Complexity: O(overlapped pieces), plus the cost of shifting the later ones.
   mutating func insert(_ tombstone: RangeTombstone, keeping retention: RetentionRule? = nil) {
     count += 1
     let first = firstIndex(endingAfter: tombstone.start)
@@ -110,14 +110,14 @@ struct RangeTombstones: Equatable, Sendable {
     for tombstone in others.all { insert(tombstone) }
   }
 
-  /// Every piece with every mark, as range deletes.
+  /// One range tombstone for each mark of each piece.
   var all: [RangeTombstone] {
     pieces.flatMap { piece in
       piece.marks.map { RangeTombstone(start: piece.start, end: piece.end, mark: $0) }
     }
   }
 
-  /// The marks over a key; empty if there are none.
+  /// The marks that cover `key`; empty if there are none.
   func marks(over key: UnsafeRawBufferPointer) -> [RangeMark] {
     var low = 0
     var high = pieces.count
@@ -131,7 +131,8 @@ struct RangeTombstones: Equatable, Sendable {
     return isInside ? pieces[low].marks : []
   }
 
-  /// The highest rank of the marks over a key that a view sees; nil if there are none.
+  /// The highest rank among the marks that cover `key` and are visible at `sequence`; nil if there
+  /// are none.
   func rank(
     over key: UnsafeRawBufferPointer, seenFrom sequence: UInt64, _ rule: MergeRule
   ) -> UInt64? {
@@ -143,7 +144,7 @@ struct RangeTombstones: Equatable, Sendable {
     return highest
   }
 
-  /// The parts within `lower ..< upper`; nil is no bound.
+  /// The tombstones clipped to `lower ..< upper`, where nil means unbounded.
   func clipped(from lower: [UInt8]?, to upper: [UInt8]?) -> RangeTombstones {
     var result = RangeTombstones()
     for var piece in pieces {
@@ -156,7 +157,8 @@ struct RangeTombstones: Equatable, Sendable {
     return result
   }
 
-  /// Leaves to each piece the marks that a closure keeps, and joins neighbours that became alike.
+  /// Keeps only the marks that `keep` returns for each piece, and merges adjacent pieces with equal
+  /// marks.
   mutating func reduce(_ keep: (Piece) -> [RangeMark]) {
     var kept: [Piece] = []
     for var piece in pieces {

@@ -1,34 +1,34 @@
-/// What a read sees, and what it leaves out.
+/// The options for a lookup or an iterator.
 public struct ReadOptions {
-  /// Sees writes up to this view; nil for all.
+  /// The read view to read from; nil to see all writes.
   public var view: ReadView?
-  /// Keys of an iterator are `>= lowerBound` …
+  /// The inclusive lower bound of an iterator's keys.
   public var lowerBound: [UInt8]?
-  /// … and `< upperBound`.
+  /// The exclusive upper bound of an iterator's keys.
   public var upperBound: [UInt8]?
-  /// With ``FilterKey/prefix(sizeBytes:)``: all keys of interest begin so; tables whose filter
-  /// denies it are left out.
+  /// With ``FilterKey/prefix(sizeBytes:)``: the prefix shared by all wanted keys. Tables whose
+  /// Bloom filter rules it out are skipped.
   public var filterPrefix: [UInt8]?
-  /// Whether the winners that are deleted or expired are shown too, instead of stepped over and
-  /// counted.
+  /// Whether to return deleted and expired keys instead of skipping and counting them.
   public var includesTombstones = false
-  /// Whether blocks that are read stay in the cache.
+  /// Whether blocks read from disk are added to the block cache.
   public var fillsCache = true
 
   public init() {}
 
-  /// A scan of `lowerBound ..< upperBound`.
+  /// Creates options for a scan of `lowerBound ..< upperBound`.
   public init(from lowerBound: [UInt8]?, to upperBound: [UInt8]?) {
     self.lowerBound = lowerBound
     self.upperBound = upperBound
   }
 }
 
-/// The state of a tree after a certain write, kept readable as long as the view lives.
+/// A consistent snapshot of a tree as of one write, readable for as long as it is referenced.
 ///
-/// While there are views, compactions keep what they see. Drop the last reference to end it.
+/// Compactions keep every version that an open read view can see. Release the last reference to
+/// close it.
 public final class ReadView {
-  /// Sees entries up to this sequence number.
+  /// The highest sequence number that is visible in this view.
   public let sequence: UInt64
   private let registry: ReadViewRegistry
 
@@ -41,7 +41,7 @@ public final class ReadView {
   deinit { registry.remove(sequence) }
 }
 
-/// The sequence numbers of all living views of one tree.
+/// Tracks the sequence numbers of a tree's open read views.
 final class ReadViewRegistry {
   private var counts: [UInt64: Int] = [:]
 
@@ -52,6 +52,6 @@ final class ReadViewRegistry {
     counts[sequence] = count > 0 ? count : nil
   }
 
-  /// Ascending, each once.
+  /// The distinct sequence numbers, in ascending order.
   var sequences: [UInt64] { counts.keys.sorted() }
 }

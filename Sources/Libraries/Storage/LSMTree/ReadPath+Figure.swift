@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension ReadPath: Snapshot {
-  /// The path in one line: `mem ✗ → #18 bloom ✗ → #17 bloom ✓ 1 block … not there (false
+  /// The read path on one line: `mem ✗ → #18 bloom ✗ → #17 bloom ✓ 1 block … not there (false
   /// positive)`.
   public var words: String {
     "\(ByteText.key(key))  " + steps.map(Self.words).joined(separator: " → ") + "  \(verdict)"
@@ -65,7 +65,7 @@ extension ReadPath: Snapshot {
     if case .read(true, _, _) = outcome { true } else { false }
   }
 
-  /// Seen once: the next time blocks may be in the cache.
+  /// Only an observation, because a repeated lookup may find the blocks in the cache.
   public var claim: Claim? {
     let blocks = diskBlockCount + cachedBlockCount
     let cost = "this lookup read \(counted(blocks, "block"))"

@@ -1,29 +1,29 @@
-/// What the lookup of one key touched, in order.
+/// The sources that a point lookup searched, in order.
 public struct ReadPath: Equatable, Sendable {
-  /// One place that was asked.
+  /// One memtable or SSTable that was searched.
   public enum Step: Equatable, Sendable {
     case memtable(isFound: Bool)
     case flushing(isFound: Bool)
     case table(number: UInt64, level: Int, Outcome)
   }
 
-  /// What asking a table came to.
+  /// The outcome of searching one SSTable.
   public enum Outcome: Equatable, Sendable {
-    /// The filter denied the key.
+    /// The Bloom filter ruled out the key.
     case bloomNegative
-    /// All in it is older than what was found already.
+    /// The table was skipped because all of its entries are older than the version already found.
     case skippedByTime
-    /// The filter let the key pass (falsely if it was not found), and blocks were read.
+    /// The Bloom filter matched (a false positive if the key was not found), and blocks were read.
     case read(isFound: Bool, fromCache: Int, fromDisk: Int)
   }
 
-  /// What the lookup came to.
+  /// The overall result of the lookup.
   public enum Result: Equatable, Sendable {
     case notThere
     case found
-    /// A tombstone won, or the entry has expired.
+    /// The winning version is a tombstone or has expired.
     case deleted
-    /// A range delete hides it.
+    /// A range tombstone covers the key.
     case covered
   }
 
@@ -31,7 +31,7 @@ public struct ReadPath: Equatable, Sendable {
   public private(set) var steps: [Step] = []
   public private(set) var result = Result.notThere
 
-  /// Blocks read from disk.
+  /// The number of blocks read from disk.
   public var diskBlockCount: Int { sum { $0.fromDisk } }
   public var cachedBlockCount: Int { sum { $0.fromCache } }
 

@@ -6,8 +6,8 @@ extension ResolvingCursor {
     winner = (entry.trailer, merge.source)
   }
 
-  /// Under ``MergeRule/cell``: of two cells the greater bytes win; of two alike the newer write,
-  /// which comes first.
+  /// Under ``MergeRule/cell``, the cell with the greater bytes wins. On a tie, the newer write
+  /// wins.
   func isGreaterThanWinner(_ entry: UnsafeMutablePointer<SourceCursor.Entry>) -> Bool {
     compareBytes(
       entry.pointee.value, entry.pointee.valueCount, UnsafeRawPointer(valueBuffer.base),
@@ -30,7 +30,7 @@ extension ResolvingCursor {
     return isShown
   }
 
-  /// Decides on the winner of a key: whether it is shown, and as what.
+  /// Decides whether a key's winning version is visible, and whether it is a tombstone.
   @inline(__always)
   mutating func settle(
     _ trailer: UInt64, _ key: UnsafeRawPointer, _ keyCount: Int, _ value: UnsafeRawPointer,

@@ -1,31 +1,31 @@
 import EngineAPI
 
-/// Turns the merged versions of keys into the keys that a reader sees: what an ``LSMIterator``
-/// moves.
+/// Resolves the merged versions of each key to the one that a reader sees. It implements
+/// ``LSMIterator``.
 ///
 ///     merge      a·9 put  a·4 put  b·7 delete  b·2 put  c·5 put
-///     reader     a·9 ───────────── (b stepped over) ──── c·5
+///     reader     a·9 ───────────── (b skipped) ───────── c·5
 ///
-/// A plain value without an owner: whoever made it frees it. Forwards and under
-/// ``MergeRule/newest`` it shows the entry where it lies; else it collects the winner in buffers,
-/// standing behind the key in its direction.
+/// It is not reference counted, so its creator must free it. When moving forward under
+/// ``MergeRule/newest``, it returns entries without copying. Otherwise it copies the winner into
+/// buffers and leaves the merge past the key, in the direction of travel.
 struct ResolvingCursor {
-  /// What a reader sees and where it ends.
+  /// The visibility rules and key bounds of a read.
   struct Scope {
     var rule: MergeRule
     var sequence: UInt64
-    /// See ``Memtable/ascendingSequence``.
+    /// The memtable's ``Memtable/ascendingSequence``.
     var ascendingSequence: UInt64
     var nowMilliseconds: Int64
     var lowerBound: [UInt8]?
     var upperBound: [UInt8]?
     var includesTombstones: Bool
-    /// Those of each source that has any.
+    /// The range tombstones of each source that has any.
     var rangeTombstones: [RangeTombstones]
     var interrupt: InterruptFlag?
   }
 
-  /// Entries that are stepped over between two looks at the interrupt.
+  /// The number of entries skipped between checks for an interrupt.
   static let pollEntryCount: UInt32 = 1024
 
   /// After this many versions of one key, a seek past the others is cheaper than reading them.
@@ -33,9 +33,9 @@ struct ResolvingCursor {
 
   enum Standing {
     case nowhere
-    /// On the merge's current entry.
+    /// The current entry is the merge's current entry.
     case inPlace
-    /// On the buffers; the merge stands on the next key in its direction.
+    /// The current entry is in the buffers, and the merge is at the next key in its direction.
     case buffered
   }
 
@@ -87,7 +87,7 @@ struct ResolvingCursor {
     merge.sources.flatMap { $0.tableNumbers }
   }
 
-  /// An expiring put's value begins behind its expiry.
+  /// The user's value, without the expiry prefix of an expiring put.
   static func payload(
     _ value: UnsafeRawBufferPointer, _ trailer: UInt64, _ rule: MergeRule
   ) -> UnsafeRawBufferPointer {
@@ -135,7 +135,8 @@ struct ResolvingCursor {
     try withTarget(key, trailer: .max) { (merge, target) throws(StorageError) in
       try merge.seek(target)
     }
-    // A byte more than the bound tells static cells from rows, and the first of them is looked for.
+    // Allow one byte beyond the lower bound: it separates static cells from rows, and a seek to the
+    // first of them still starts at the beginning.
     let isFromStart = key.count <= (scope.lowerBound?.count ?? 0) + 1
     for source in merge.sources { source.proveFilter(isFromStart: isFromStart, meter) }
     try findForward(skippingKey: false)
@@ -145,7 +146,7 @@ struct ResolvingCursor {
     before key: [UInt8], inclusive: Bool
   ) throws(StorageError) {
     begin(isForward: false)
-    // Trailers of one key descend: 0 is behind all its versions.
+    // Trailers sort in descending order, so 0 comes after all versions of the key.
     try withTarget(key, trailer: inclusive ? 0 : .max) { (merge, target) throws(StorageError) in
       try merge.seek(before: target)
     }
@@ -156,7 +157,7 @@ struct ResolvingCursor {
     _ key: [UInt8], trailer: UInt64,
     _ body: (inout MergingCursor, MemtableTarget) throws(StorageError) -> Void
   ) throws(StorageError) {
-    // A buffer of its own gives an address to the empty key too.
+    // Copy the key so that even an empty one has an address.
     var copy = RawBuffer(capacity: key.count)
     defer { copy.free() }
     copy.append(key)
@@ -195,12 +196,12 @@ struct ResolvingCursor {
     try findBackward()
   }
 
-  /// From standing before the current key to standing behind it.
+  /// Reverses direction by moving the merge from before the current key to after it.
   private mutating func turn() throws(StorageError) {
     try merge.seek(MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: 0))
   }
 
-  /// Counts an entry that is not shown.
+  /// Counts a skipped entry.
   @inline(__always)
   private mutating func stepOver() throws(StorageError) {
     steppedOverCount &+= 1
@@ -249,8 +250,8 @@ struct ResolvingCursor {
     }
   }
 
-  /// Takes the winner among the versions of the key that the merge stands on, moving behind them.
-  /// - Returns: whether it is to be shown.
+  /// Finds the winner among the versions of the merge's current key, and advances past them.
+  /// - Returns: whether the key is visible to the reader.
   private mutating func collectForward() throws(StorageError) -> Bool {
     keyBuffer.removeAll()
     keyBuffer.append(merge.entry.pointee.key, merge.entry.pointee.keyCount)
@@ -258,7 +259,7 @@ struct ResolvingCursor {
     return showBuffered()
   }
 
-  /// Reads the versions of the buffered key, from a visible one that the merge stands on.
+  /// Reads the versions of the buffered key, starting from the visible one at the merge's position.
   private mutating func collectWinner() throws(StorageError) {
     takeWinner()
     try merge.next()
@@ -283,7 +284,7 @@ struct ResolvingCursor {
   }
 
   /// Finds the winner of the buffered key by reading its versions newest first, which can skip most
-  /// of them. The merge then stands before the key.
+  /// of them. The merge is then positioned before the key.
   private mutating func collectWinnerFromNewest() throws(StorageError) {
     let newest = scope.sequence << 8 | 0xFF
     try merge.seek(MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: newest))
@@ -300,7 +301,7 @@ struct ResolvingCursor {
       keyBuffer.removeAll()
       keyBuffer.append(entry.pointee.key, entry.pointee.keyCount)
       var (hasWinner, count) = (false, 0)
-      // Versions come oldest first.
+      // When moving backward, versions arrive oldest first.
       while merge.isValid, isCurrentKey(merge.entry) {
         if merge.entry.pointee.trailer >> 8 <= scope.sequence {
           if hasWinner { meter.counters.pointee.versionsSteppedOver &+= 1 }

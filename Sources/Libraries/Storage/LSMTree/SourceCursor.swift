@@ -1,6 +1,6 @@
-/// One of the places that a merge reads from: a memtable, or a run of tables.
+/// A cursor over one input of a merge: a memtable or a sorted run of tables.
 final class SourceCursor {
-  /// The entry it stands on; pointers are valid until it moves.
+  /// The current entry. Its pointers are valid until the cursor moves.
   struct Entry {
     var isValid = false
     var key: UnsafeRawPointer
@@ -24,9 +24,9 @@ final class SourceCursor {
 
   let entry: UnsafeMutablePointer<Entry>
   private let kind: Kind
-  /// Where its entries come from; the table of a run is filled in when asked.
+  /// The source of the cursor's entries. For a run, `source` fills in the current table number.
   private let place: EntrySource
-  /// A filter let it pass; whether it was right is not known yet.
+  /// A prefix that passed a Bloom filter and is not yet known to be a true or false positive.
   private var unprovenPrefix: [UInt8]?
 
   init(_ memtable: Memtable, isFlushing: Bool) {
@@ -39,9 +39,10 @@ final class SourceCursor {
     entry.initialize(to: Entry(key: UnsafeRawPointer(entry), value: UnsafeRawPointer(entry)))
   }
 
+  /// Creates a cursor over a sorted run.
   /// - Parameters:
-  ///   - level: that its tables are in.
-  ///   - filterPrefix: what their filters were asked for.
+  ///   - level: the level of the tables.
+  ///   - filterPrefix: the prefix that their Bloom filters were checked for.
   init(
     _ tables: [SortedTable], level: Int, meter: ReadMeter, fillsCache: Bool,
     filterPrefix: [UInt8]? = nil
@@ -71,14 +72,14 @@ final class SourceCursor {
     return .table(number: cursor.pointee.table?.number ?? 0, level: level)
   }
 
-  /// The numbers of its tables.
+  /// The numbers of the run's tables; empty for a memtable.
   var tableNumbers: [UInt64] {
     guard case .run(let cursor) = kind else { return [] }
     return cursor.pointee.tables.map(\.number)
   }
 
-  /// After a seek forwards: counts whether the filter was right.
-  /// - Parameter isFromStart: the seek went to the first key that may begin with the prefix.
+  /// After a forward seek, counts the Bloom filter match as a true or false positive.
+  /// - Parameter isFromStart: whether the seek targeted the first possible key with the prefix.
   func proveFilter(isFromStart: Bool, _ meter: ReadMeter) {
     guard let prefix = unprovenPrefix else { return }
     let found = entry.pointee
@@ -106,7 +107,7 @@ final class SourceCursor {
     }
   }
 
-  /// Goes to the last entry before a key and trailer.
+  /// Seeks to the last entry before the target's key and trailer.
   func seek(before target: MemtableTarget) throws(StorageError) {
     try seek(target)
     if entry.pointee.isValid { try previous() } else { try seekToLast() }
@@ -171,7 +172,7 @@ final class SourceCursor {
       valueCount: entries.valueCount)
   }
 
-  /// Finds the place of the current entry again if the memtable has changed since.
+  /// Finds the current entry's position again if the memtable has changed.
   @inline(__always)
   private func refresh(_ memtable: Memtable, _ place: UnsafeMutablePointer<MemtablePlace>) {
     guard place.pointee.generation != memtable.tree.pointee.generation else { return }
@@ -196,7 +197,7 @@ final class SourceCursor {
     }
   }
 
-  /// Stands on the entry before a place.
+  /// Positions the cursor on the entry before `index` in `leaf`.
   private func standBefore(
     _ memtable: Memtable, _ place: UnsafeMutablePointer<MemtablePlace>, _ leaf: MemtableNode,
     _ index: Int

@@ -1,14 +1,14 @@
-/// What a tree did, for `\why`, views and scripts.
+/// An event in an LSM tree, for `\why`, views and scripts.
 public enum StorageEvent: Equatable, Sendable {
   case recovered(recordCount: Int, sizeBytes: Int)
   case memtableFull(entryCount: Int, sizeBytes: Int)
-  /// A memtable became a table; nil if nothing was left of it.
+  /// A memtable was flushed. `table` is nil if no entries survived.
   case flushed(table: UInt64?, entryCount: Int, sizeBytes: Int)
   case compactionStarted(inputs: [UInt64], fromLevel: Int, toLevel: Int)
   case compacted(inputs: [UInt64], outputs: [UInt64], toLevel: Int, droppedEntryCount: Int)
-  /// A table went down a level without being rewritten.
+  /// A table moved down a level without being rewritten.
   case moved(table: UInt64, fromLevel: Int, toLevel: Int)
   case stalled(WriteStall)
-  /// A job was given up; what it had made is removed.
+  /// A job failed, and its output files were deleted.
   case failed(reason: String)
 }

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// A cell as a tree with ``MergeRule/cell`` stores it: what the value of an entry looks like.
+/// The encoding of a cell, which is the value of an entry in a tree with ``MergeRule/cell``.
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
-/// | 0 | 8 | timestamp, big-endian with the sign bit flipped: greater bytes are later |
+/// | 0 | 8 | timestamp, big-endian with the sign bit flipped, so later sorts higher |
 /// | 8 | 1 | bits 7–6: 10 tombstone, 01 expiring, 00 live; bits 5–0: the engine's own flags |
-/// | 9 | 8 | tombstone: when it was written; expiring: when it ends; ms since 1970, as the timestamp |
+/// | 9 | 8 | deletion time (tombstone) or expiry time (expiring); ms since 1970, encoded like the timestamp |
 /// | 17 | 4 | expiring only: time to live in seconds, big-endian |
-/// | 9, 17 or 21 | … | the engine's bytes (none after a tombstone) |
+/// | 9, 17 or 21 | … | the engine's payload (none for a tombstone) |
 ///
-/// Of two versions of one cell the one with the greater bytes wins. By the layout that is: the
-/// higher timestamp; on a tie a tombstone, then an expiring cell; then the later end or deletion;
-/// then the greater value.
+/// Of two versions of a cell, the one with the greater bytes wins. With this layout, that is the
+/// higher timestamp; on a tie, a tombstone, then an expiring cell; then the later expiry or
+/// deletion time; then the greater value.
 ///
 /// **Source:** Cassandra, `Cells.resolveRegular`. **Differs:** times are in milliseconds, not
 /// seconds.
@@ -24,17 +24,18 @@ public enum StoredCell {
   static let expiringBit: UInt8 = 0x40
   public static let engineFlagsMask: UInt8 = 0x3F
 
-  /// Whether and until when a cell lives.
+  /// Whether a cell is live, expiring or a tombstone.
   public enum Kind: Equatable, Sendable {
     case live
     case expiring(atMilliseconds: Int64, timeToLiveSeconds: UInt32)
     case tombstone(deletedAtMilliseconds: Int64)
   }
 
-  /// The value of an entry.
+  /// Encodes a cell as the value of an entry.
   /// - Parameters:
-  ///   - timestamp: microseconds since 1970 by Cassandra's habit; any order will do.
-  ///   - flags: the engine's own, `0 ... 63`.
+  ///   - timestamp: microseconds since 1970 by Cassandra's convention, though only the order
+  ///     matters.
+  ///   - flags: engine-defined flags, in `0 ... 63`.
   public static func bytes(
     _ kind: Kind, timestamp: Int64, flags: UInt8 = 0, value: [UInt8] = []
   ) -> [UInt8] {
@@ -57,16 +58,16 @@ public enum StoredCell {
     return bytes
   }
 
-  /// What stands in the first bytes of a cell.
+  /// The decoded header of a cell.
   public struct Header: Equatable, Sendable {
     public var timestamp: Int64
     public var kind: Kind
-    /// The engine's own, `0 ... 63`.
+    /// Engine-defined flags, in `0 ... 63`.
     public var flags: UInt8
-    /// Where the engine's bytes begin.
+    /// The offset at which the engine's payload begins.
     public var valueOffset: Int
 
-    /// Reads a cell's header; nil if the bytes are too few or the kind is none.
+    /// Decodes a cell's header; fails if it is truncated or the kind is invalid.
     public init?(_ bytes: UnsafeRawBufferPointer) {
       guard bytes.count >= headerSizeBytes else { return nil }
       timestamp = StoredCell.number(bytes, at: 0)
@@ -96,7 +97,7 @@ public enum StoredCell {
       self = header
     }
 
-    /// Whether the cell counts as deleted at a time: a tombstone, or expired.
+    /// Whether the cell is a tombstone or has expired at the given time.
     public func isDead(atMilliseconds now: Int64) -> Bool {
       switch kind {
       case .live: false

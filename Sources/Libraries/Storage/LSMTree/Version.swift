@@ -1,13 +1,14 @@
-/// The tables of a tree at one moment. Never changes; reads that began keep theirs.
+/// An immutable set of a tree's tables. Running reads keep using the version that they started
+/// with.
 ///
 /// Invariants:
 /// 1. Level 0 is ordered newest first by highest sequence number; its tables may overlap.
-/// 2. Tables of a level below ascend and do not overlap.
-/// 3. Under ``MergeRule/newest``, of one key an upper level holds newer entries than a lower one,
-///    and in level 0 sequence ranges do not overlap.
+/// 2. In every other level, the tables are in key order and do not overlap.
+/// 3. Under ``MergeRule/newest``, a key's entries in an upper level are newer than those in a lower
+///    one, and the sequence number ranges in level 0 do not overlap.
 final class Version {
   let levels: [[SortedTable]]
-  /// All range deletes of all tables are looked at by scans only if there are any.
+  /// Whether any table has range tombstones. If none does, scans skip collecting them.
   let hasRangeTombstones: Bool
 
   init(levels: [[SortedTable]]) {
@@ -17,7 +18,7 @@ final class Version {
 
   var tables: [SortedTable] { levels.flatMap { $0 } }
 
-  /// A version after tables were added and removed.
+  /// Returns a new version with tables added and removed.
   func changing(adding added: [(level: Int, table: SortedTable)], removing: Set<UInt64>) -> Version
   {
     var levels = levels.map { $0.filter { !removing.contains($0.number) } }
@@ -40,7 +41,7 @@ final class Version {
     }
   }
 
-  /// The table of a level below 0 that may hold a key; nil if none may.
+  /// The table in a sorted level (1 or higher) that may contain `key`; nil if there is none.
   @inline(__always)
   static func table(in level: [SortedTable], for key: UnsafeRawBufferPointer) -> SortedTable? {
     var low = 0

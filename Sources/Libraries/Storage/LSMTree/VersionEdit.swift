@@ -1,15 +1,15 @@
-/// One atomic change of what a tree consists of: a record of the manifest.
+/// An atomic change to a tree's set of tables, stored as one manifest record.
 ///
 /// | size | field |
 /// | --- | --- |
-/// | 1 | 1: begins from nothing; 0: changes what was before |
+/// | 1 | 1: full edit; 0: incremental edit |
 /// | 1 | merge rule |
-/// | 8 | where the tree's log begins (LSN) |
+/// | 8 | LSN at which log replay starts |
 /// | 8 | highest sequence number in tables |
 /// | 8 | number of the next table |
-/// | 8 | position in the owner's log up to which tables hold everything |
-/// | varint | how many tables are removed, then their numbers |
-/// | varint | how many tables are added, then level, number and size of each (varints) |
+/// | 8 | position in the owner's log up to which all writes are in tables |
+/// | varint | count of removed tables, then their numbers |
+/// | varint | count of added tables, then level, number and size of each (varints) |
 struct VersionEdit: Equatable {
   struct Added: Equatable {
     var level: Int
@@ -49,7 +49,7 @@ struct VersionEdit: Equatable {
     return Array(buffer.bytes)
   }
 
-  /// Reads a record; nil if it is none.
+  /// Decodes a manifest record; fails if it is malformed.
   init?(_ bytes: [UInt8]) {
     let edit = bytes.withUnsafeBytes { bytes in
       var reader = ByteReader(bytes)

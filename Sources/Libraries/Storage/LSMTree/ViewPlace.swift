@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Where the owner of a tree shows it, and how it is written to: with that the claims of its views
-/// can be tried.
+/// Identifies the family view that shows a tree, and the statements that access the tree, so that
+/// the view's claims can be tested.
 public struct ViewPlace: Equatable, Sendable {
-  /// What the names of its views begin with: `cql`.
+  /// The family prefix of the view names, such as `cql`.
   public var family: String
-  /// What a view is asked for to show the same again.
+  /// The arguments that select this tree in a view.
   public var arguments: [String]
-  /// Reads what the view is about.
+  /// A statement that reads the data shown in the view.
   public var read: String?
-  /// What stands before and behind the letters of a value, in a statement that writes it.
+  /// The text before and after the value in a statement that writes one.
   public var write: [String]?
 
   public init(
@@ -21,7 +21,7 @@ public struct ViewPlace: Equatable, Sendable {
     self.write = write
   }
 
-  /// The keys of the views of a tree.
+  /// The key bindings of the tree's views.
   public var keys: [Figure.Key] {
     func view(_ name: String) -> String {
       (["\\view \(family).\(name)"] + arguments).joined(separator: " ")
@@ -33,7 +33,7 @@ public struct ViewPlace: Equatable, Sendable {
     ]
   }
 
-  /// Looks at a value of one of the views.
+  /// An experiment step that checks a value in one of the tree's views.
   func look(_ value: String, of view: String, due: some CustomStringConvertible) -> Experiment.Step
   {
     .look(value, of: "\(family).\(view)", arguments, due: due)
@@ -41,7 +41,8 @@ public struct ViewPlace: Equatable, Sendable {
 }
 
 extension LSMTreeSnapshot.MemtableState {
-  /// When it becomes a table. Tried by a value that is as long as there is room, and a short one.
+  /// A claim about when the memtable will be flushed. It is tested by writing a value that fills
+  /// the memtable, and then a short one.
   public func claim(at place: ViewPlace, look: (Bool) -> Experiment.Step) -> Claim? {
     guard let write = place.write, write.count == 2 else { return nil }
     let statement = { (size: Int) in

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Writes that happen together or not at all: one record of the log.
+/// A group of writes that are applied atomically, stored as one log record.
 ///
-/// Within a batch later writes are newer. The bytes are the record's payload; integers are
-/// little-endian:
+/// Later writes in a batch are newer. The batch's bytes are the record's payload, with
+/// little-endian integers:
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
 /// | 0 | 8 | sequence number of the first entry |
-/// | 8 | 4 | how many entries |
+/// | 8 | 4 | number of entries |
 /// | 12 | … | entries |
 ///
 /// An entry:
@@ -17,19 +17,19 @@ import EngineAPI
 /// | --- | --- |
 /// | 1 | kind: 0 delete, 1 put, 2 range delete, 3 expiring put (``EntryKind``) |
 /// | varint | size of the key |
-/// | … | key; of a range delete the first key deleted |
+/// | … | key; for a range delete, the start key |
 /// | varint | size of the value |
-/// | … | value; after 8 bytes of expiry in an expiring put; of a range delete see ``RangeTombstone`` |
+/// | … | value; preceded by an 8-byte expiry in an expiring put; for a range delete see ``RangeTombstone`` |
 public struct WriteBatch: Sendable {
   static let headerSizeBytes = 12
 
   private(set) var bytes: [UInt8]
-  /// How many entries.
+  /// The number of entries in the batch.
   public private(set) var count = 0
 
   public init() { bytes = [UInt8](repeating: 0, count: Self.headerSizeBytes) }
 
-  /// Without room for a header: only to take the place of another.
+  /// Creates a placeholder without a header, used only for swapping with another batch.
   init(empty: Void) { bytes = [] }
 
   public var isEmpty: Bool { count == 0 }
@@ -44,7 +44,8 @@ public struct WriteBatch: Sendable {
     bytes.append(contentsOf: value)
   }
 
-  /// A value that is gone at a time. Only for ``MergeRule/newest``; cells carry their own end.
+  /// Puts a value that expires at the given time. Only for ``MergeRule/newest``; cells store their
+  /// own expiry.
   public mutating func put(_ key: [UInt8], _ value: [UInt8], expiringAtMilliseconds end: Int64) {
     key.withUnsafeBytes { begin(.expiringPut, $0) }
     append(size: value.count + 8)
@@ -52,20 +53,19 @@ public struct WriteBatch: Sendable {
     bytes.append(contentsOf: value)
   }
 
-  /// Only for ``MergeRule/newest``; a cell is deleted by putting a tombstone.
+  /// Deletes a key. Only for ``MergeRule/newest``; a cell is deleted by putting a tombstone.
   public mutating func delete(_ key: [UInt8]) {
     key.withUnsafeBytes { begin(.delete, $0) }
     append(size: 0)
   }
 
-  /// Deletes the keys of `lower ..< upper`, for ``MergeRule/newest``. Nothing if the range is
-  /// empty.
+  /// Deletes the keys in `lower ..< upper`, for ``MergeRule/newest``. An empty range is ignored.
   public mutating func deleteRange(from lower: [UInt8], to upper: [UInt8]) {
     deleteRange(from: lower, to: upper, timestamp: 0, deletedAtMilliseconds: 0)
   }
 
-  /// Deletes the cells of `lower ..< upper` whose timestamp is `timestamp` or lower, for
-  /// ``MergeRule/cell``, those written later too.
+  /// For ``MergeRule/cell``: deletes the cells in `lower ..< upper` with a timestamp at or below
+  /// `timestamp`, even if they are written later.
   public mutating func deleteRange(
     from lower: [UInt8], to upper: [UInt8], timestamp: Int64, deletedAtMilliseconds time: Int64
   ) {
@@ -77,13 +77,13 @@ public struct WriteBatch: Sendable {
     bytes.append(contentsOf: upper)
   }
 
-  /// Empties the batch, to be filled again.
+  /// Empties the batch for reuse.
   public mutating func removeAll() {
     bytes.removeSubrange(Self.headerSizeBytes...)
     count = 0
   }
 
-  /// Fills in the header.
+  /// Writes the first sequence number and the entry count to the header.
   mutating func number(from sequence: UInt64) {
     bytes.withUnsafeMutableBytes {
       $0.storeBytes(of: sequence.littleEndian, toByteOffset: 0, as: UInt64.self)

@@ -1,29 +1,29 @@
-/// What a tree says to a write that it took.
+/// The result of a successful write.
 public struct WriteReceipt: Equatable, Sendable {
-  /// Of the last entry of the batch.
+  /// The sequence number of the batch's last entry.
   public var sequence: UInt64
-  /// Whether a power cut can't take it any more.
+  /// Whether the write would survive a power failure.
   public var isDurable: Bool
-  /// What the write had to wait for.
+  /// The stall that delayed the write, if any.
   public var stall: WriteStall?
 }
 
-/// Why a write had to wait, and for how much work.
+/// The cause and length of a write stall.
 public struct WriteStall: Equatable, Sendable {
-  /// What there was too much of.
+  /// The limit that caused the stall.
   public enum Reason: String, Sendable {
-    /// The memtable was full and the one before it not yet flushed.
+    /// The memtable was full while the previous one was still being flushed.
     case memtables
-    /// Too many tables in level 0.
+    /// Level 0 had too many tables.
     case level0
   }
 
   public var reason: Reason
-  /// How many entries were merged before the write could go on.
+  /// The number of entries merged before the write could proceed.
   public var entryCount: Int
 }
 
-/// Where an entry was found.
+/// The memtable or SSTable in which an entry was found.
 public enum EntrySource: Equatable, Sendable {
   case memtable
   /// The memtable that is being flushed.
@@ -31,7 +31,7 @@ public enum EntrySource: Equatable, Sendable {
   case table(number: UInt64, level: Int)
 }
 
-/// A range delete as it lies in a tree: hides the keys `start ..< end` that are older.
+/// A range delete stored in a tree. It hides the older entries in `start ..< end`.
 public struct RangeDelete: Equatable, Sendable {
   public var start: [UInt8]
   public var end: [UInt8]
@@ -41,12 +41,12 @@ public struct RangeDelete: Equatable, Sendable {
   public var source: EntrySource
 }
 
-/// What reads cost, since the tree was opened or since an iterator was made.
+/// Read statistics since the tree was opened or the iterator was created.
 public struct ReadCounters: Equatable, Sendable {
   public var tombstonesSteppedOver = 0
-  /// Versions that a newer one hides.
+  /// The number of versions skipped because another version superseded them.
   public var versionsSteppedOver = 0
-  /// Entries that a range delete covers.
+  /// The number of entries skipped because a range delete covered them.
   public var coveredSteppedOver = 0
   public var blocksFromCache = 0
   public var blocksFromDisk = 0

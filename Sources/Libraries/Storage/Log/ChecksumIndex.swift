@@ -1,27 +1,28 @@
 import EngineAPI
 
-/// The checksum of any stretch of some bytes in constant time, after one pass over all of them.
+/// Computes the checksum of any range of a buffer in constant time, after one pass over the buffer.
 ///
 ///     bytes   0 ········ a ·········· b ······· count
 ///     prefix  C(a) = checksum(0 ..< a),  C(b) = checksum(0 ..< b)
-///     a..<b   C(b) ^ C(a) · x^8(b − a)        as polynomials over GF(2), modulo that of CRC32C
+///     a..<b   C(b) ^ C(a) · x^8(b − a)        over GF(2), modulo the CRC32C polynomial
 ///
-/// Only every 64th prefix is kept; the few bytes behind it are summed up when they are asked for.
+/// Only every 64th prefix checksum is stored; the few bytes after it are checksummed on demand.
 ///
 /// **Source:** `crc32_combine` of zlib (M. Adler).
 struct ChecksumIndex {
   private static let strideSizeBytes = 64
-  /// Shorter stretches are summed up as they are.
+  /// Ranges up to this size are checksummed directly.
   private static let directSizeBytesMax = 128
   private static let lowBitCount = 12
 
   private let bytes: UnsafeRawBufferPointer
-  /// Checksums of the first 0, 64, 128 … bytes.
+  /// The checksums of the first 0, 64, 128, … bytes.
   private var prefixes: [UInt32] = [0]
-  /// x to the power of 8n, for n below 4096 and for its multiples.
+  /// Tables of x^(8n): `lowPowers` for n below 4096, and `highPowers` for multiples of 4096.
   private let lowPowers: [UInt32]
   private let highPowers: [UInt32]
 
+  /// Builds the index.
   /// - Parameter bytes: must outlive the index.
   init(_ bytes: UnsafeRawBufferPointer) {
     self.bytes = bytes
@@ -32,14 +33,15 @@ struct ChecksumIndex {
       prefixes.append(CRC32C.checksum(next, after: prefixes[prefixes.count - 1]))
       offset += Self.strideSizeBytes
     }
-    // The highest bit is x^0, so this is x^8.
+    // In the reflected representation, the highest bit is x^0, so `1 << 23` is x^8.
     let low = Self.powers(of: 1 << 23, count: 1 << Self.lowBitCount)
     lowPowers = low
     highPowers = Self.powers(
       of: Self.product(low[low.count - 1], low[1]), count: bytes.count >> Self.lowBitCount + 1)
   }
 
-  /// - Parameter initial: the checksum of what comes before, to go on from.
+  /// The checksum of `bytes[start..<end]`.
+  /// - Parameter initial: the checksum of the preceding data, for incremental use.
   func checksum(_ start: Int, _ end: Int, after initial: UInt32) -> UInt32 {
     if end - start <= Self.directSizeBytesMax {
       return CRC32C.checksum(UnsafeRawBufferPointer(rebasing: bytes[start..<end]), after: initial)

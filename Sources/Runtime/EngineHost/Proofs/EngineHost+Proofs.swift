@@ -1,11 +1,11 @@
 import EngineAPI
 
 extension EngineHost {
-  /// A host of its own that stands where this one does, open sessions with their transactions too.
-  /// It lives in memory, and nothing that happens to it is felt here.
+  /// Returns an independent in-memory copy of this host, including open sessions and their
+  /// transactions.
   ///
-  /// - Parameter position: where in the journal the copy stands; nil for its end.
-  /// - Throws: `history` if the journal does not tell how things came to be as they are.
+  /// - Parameter position: the journal position to copy; nil for the current state.
+  /// - Throws: a `history` error if the journal cannot reproduce the state.
   public func copied(as recipe: Recipe, at position: UndoHistory.Position? = nil)
     throws(EngineError) -> EngineHost
   {
@@ -27,10 +27,10 @@ extension EngineHost {
   public typealias Isolation =
     (any Engine, Environment) throws(EngineError) -> (engine: any Engine, sessionNames: [String])
 
-  /// Runs an experiment in a copy, under a clock of its own.
+  /// Runs an experiment on a copy of the engine, with its own virtual clock.
   /// - Parameters:
   ///   - isolate: nil to test the whole engine.
-  ///   - brief: an outcome on one line, as ``Experiment/Step/due`` has it.
+  ///   - brief: formats an outcome on one line, in the format of ``Experiment/Step/due``.
   public func run(
     _ experiment: Experiment, for words: String, isolating isolate: Isolation? = nil,
     brief: @escaping (Outcome) throws(EngineError) -> String
@@ -153,7 +153,7 @@ private struct Laboratory {
   private func answer(to statement: String, in session: String) -> String {
     result { () throws(EngineError) in
       let conversation = try host.hostedSession(named: session)
-      // As at the prompt: engines count more where somebody looks on.
+      // Flush as the prompt does, because engines collect more statistics in interactive use.
       try host.settle()
       let bytes = Array(statement.utf8)
       return try text(of: try host.execute(bytes.span, in: conversation))

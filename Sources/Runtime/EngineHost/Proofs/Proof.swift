@@ -2,13 +2,13 @@ import EngineAPI
 
 /// A completed experiment, with the actual and the expected result of each step.
 public struct Proof: Snapshot {
-  /// One step.
+  /// One step of the experiment and its result.
   public struct Line: Equatable, Sendable {
     /// Empty for a step that belongs to no session.
     public var session: String
-    /// As a person would type it.
+    /// The step's command, as a user would type it.
     public var step: String
-    /// Nil where anything would do.
+    /// The expected result; nil if any result is accepted.
     public var due: String?
     public var found: String
 

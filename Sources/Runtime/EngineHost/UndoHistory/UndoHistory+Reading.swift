@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension UndoHistory {
-  /// One event, decoded.
+  /// A decoded journal event.
   public struct Event: Equatable, Sendable {
     /// The data needed to replay the event.
     public enum Payload: Equatable, Sendable {
@@ -11,9 +11,9 @@ extension UndoHistory {
     }
 
     public var kind: Kind
-    /// A statement or a command: something that was typed.
+    /// Whether the event is a statement or command that the user entered.
     public var isStep: Bool
-    /// It changed nothing.
+    /// Whether the event changed no data.
     public var isIdle: Bool
     public var wasInterrupted: Bool
     var skipsTimers: Bool
@@ -22,7 +22,7 @@ extension UndoHistory {
     public var millisecondsPassed: Int64
     public var payload: Payload
 
-    /// The event as a person would name it.
+    /// A short, human-readable description of the event.
     var description: String {
       switch payload {
       case .text(let bytes): Event.shortened(String(decoding: bytes, as: UTF8.self))
@@ -38,7 +38,7 @@ extension UndoHistory {
     }
   }
 
-  /// Reads an event of a segment.
+  /// Decodes the event at a journal position; nil at the end of a segment.
   public func event(at position: Position) -> Event? {
     let segment = segments[position.segment]
     guard position.event < segment.offsets.count else { return nil }
@@ -83,7 +83,7 @@ extension UndoHistory {
     return Array(bytes[offset..<offset + Int(count)])
   }
 
-  /// A position to go back to, and the steps after it, newest first.
+  /// A position to rewind to, and the steps after it, newest first.
   public struct UndoPath: Equatable, Sendable {
     public var position: Position
     public var undone: [UndoneStep]
@@ -92,14 +92,13 @@ extension UndoHistory {
   /// One step's effect on this host.
   public struct UndoneStep: Equatable, Sendable {
     public var step: UInt64
-    /// How many statements and commands it was.
+    /// The number of statements and commands in the step.
     public var count: Int
-    /// Where it begins.
+    /// The journal position at which the step begins.
     var position: Position
   }
 
-  /// The newest step that changed something, or may have done so and is forgotten; nil if there was
-  /// none.
+  /// The newest step that changed data, or that was discarded and may have; nil if there is none.
   public var newestChange: UInt64? {
     var position = end
     while position.segment >= 0 {
@@ -114,7 +113,7 @@ extension UndoHistory {
     return forgottenStep > 0 ? forgottenStep : nil
   }
 
-  /// The first statement or command of a step, as a person would name it.
+  /// A human-readable description of a step's first statement or command.
   public func description(of undone: UndoneStep) -> String {
     if let first = firstEvent(of: undone) { return first.description }
     let next = undone.position.segment + 1
@@ -135,11 +134,11 @@ extension UndoHistory {
     return nil
   }
 
-  /// Steps back from the end. All that a step did goes together.
+  /// Walks back from the end of the journal by whole steps.
   /// - Parameters:
-  ///   - stepCount: how many steps, `>= 1`.
-  ///   - skipsIdle: steps that changed nothing are not counted.
-  /// - Returns: nil if the journal does not reach back so far.
+  ///   - stepCount: the number of steps to undo, at least 1.
+  ///   - skipsIdle: whether steps that changed no data are excluded from the count.
+  /// - Returns: nil if the journal does not go back that far.
   public func undoPath(stepCount: Int, skipsIdle: Bool) -> UndoPath? {
     guard isRecording else { return nil }
     var way = UndoPath(position: end, undone: [])
@@ -169,8 +168,8 @@ extension UndoHistory {
 }
 
 extension UndoHistory.UndoPath {
-  /// Goes back one event. Preceding events of the same step, such as a statement's parameters, are
-  /// included.
+  /// Extends the path back by one event. Preceding events of the same step, such as a statement's
+  /// parameters, are included.
   fileprivate mutating func goBack(
     to position: UndoHistory.Position, _ step: UInt64, isStep: Bool, isCounted: Bool
   ) {

@@ -5,7 +5,7 @@ extension UndoHistory {
   public struct Cause: Equatable, Sendable {
     public var description: String
     public var step: UInt64
-    /// It changed nothing in the end.
+    /// Whether the action ultimately changed no data.
     var isIdle = false
   }
 
@@ -17,18 +17,19 @@ extension UndoHistory {
     var enginePreamble: [String] = []
     var sessions: [SessionRecipe] = []
     var nowMilliseconds: Int64
-    /// nil if it is one more image only.
+    /// The user action that began the segment; nil for a periodic image.
     var cause: Cause?
     /// False if replaying it may not give the next segment's image, which must then be kept.
     var isReplayable = true
-    /// Its sessions were restored after the engine had its seed, not before.
+    /// Whether the segment's sessions were restored after the engine was seeded, rather than
+    /// before.
     var opensSessionsAfterSeed = false
     public var bytes: [UInt8] = []
-    /// Where each event starts in `bytes`.
+    /// The start offset of each event in `bytes`.
     public var offsets: [UInt32] = []
     /// The step that the last event belongs to.
     var newestStep: UInt64?
-    /// By event, for the statements that read the elapsed time.
+    /// The elapsed-time readings of the statements that made any, keyed by event index.
     var elapsedTimes: [Int: ElapsedTimes] = [:]
     var elapsedSizeBytes = 0
     /// The numbers of sessions that have no event after this segment.
@@ -44,8 +45,8 @@ extension UndoHistory {
 extension UndoHistory.Segment {
   private static let headSizeBytesMax = 1 + 4 * Varint.sizeBytesMax
 
-  /// Appends the head of an event, which is all that many have.
-  /// - Parameter count: of the bytes or words that follow.
+  /// Appends an event header. Many events have no payload after it.
+  /// - Parameter count: the number of payload bytes or words that follow.
   mutating func begin(
     _ kind: UndoHistory.Kind, isStep: Bool, by origin: UndoHistory.Origin,
     millisecondsPassed: Int64,

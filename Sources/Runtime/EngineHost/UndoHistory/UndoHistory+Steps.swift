@@ -1,31 +1,31 @@
 import EngineAPI
 
-/// Finds steps by number. Step numbers never fall, so each lookup is a binary search.
+/// Finds steps by number. Step numbers never decrease, so each lookup is a binary search.
 extension UndoHistory {
   /// The first statement or command of a step.
   package struct StepStart {
     package var text: String
-    /// Nil for a command of the workbench, such as `\crash`.
+    /// The session that ran the step; nil for a workbench command, such as `\crash`.
     package var session: String?
     package var isIdle: Bool
   }
 
-  /// The head of an event, or the cause of a segment.
+  /// A summary of an event's header or of a segment's cause.
   private struct Mark {
     var number: UInt64
     var isStep: Bool
     var isIdle: Bool
-    /// Nil for a cause.
+    /// The event's session number; nil for a segment's cause.
     var session: Int?
-    /// The position after it.
+    /// The journal position just after this mark.
     var end: Position
   }
 
   /// The newest step that can no longer be undone; 0 if all can.
   package var lastUnreachableStep: UInt64 { max(forgottenStep, segments.first?.cause?.step ?? 0) }
 
-  /// Where to go back to in order to undo a step. If its session was opened just for it, that is
-  /// undone too, because opening a session on a cluster can wait for an election.
+  /// The position to rewind to in order to undo a step. If its session was opened just for it, that
+  /// is undone too, because opening a session on a cluster can wait for an election.
   func position(undoing step: UInt64) -> Position {
     let position = position(before: step)
     let previous = Position(segment: position.segment, event: position.event - 1)
@@ -56,7 +56,7 @@ extension UndoHistory {
     return end
   }
 
-  /// The highest step number below `step` that an event has.
+  /// The highest recorded step number below `step`.
   package func stepNumber(before step: UInt64) -> UInt64? {
     guard isRecording else { return nil }
     var position = position(before: step)
@@ -69,12 +69,13 @@ extension UndoHistory {
     return mark(ofEvent: position.event - 1, in: position.segment).number
   }
 
-  /// The lowest step number from `step` on that an event has.
+  /// The lowest recorded step number at or above `step`.
   package func stepNumber(from step: UInt64) -> UInt64? { firstMark(from: step)?.number }
 
   func stepNumber(at position: Position) -> UInt64? { mark(at: position)?.number }
 
-  /// How a step starts here; nil if it ran nothing here, or only in the ignored session.
+  /// The step's first statement on this host; nil if it ran nothing here, or only in the ignored
+  /// session.
   package func start(ofStep step: UInt64, ignoring ignored: String) -> StepStart? {
     var next = firstMark(from: step)
     while let mark = next, mark.number == step {
@@ -96,7 +97,7 @@ extension UndoHistory {
   }
 
   /// Whether a statement or command ran in this step or a later one.
-  /// - Parameter skipsIdle: those that changed nothing do not count.
+  /// - Parameter skipsIdle: whether to ignore those that changed no data.
   package func hasStep(from step: UInt64, skipsIdle: Bool) -> Bool {
     var next = firstMark(from: step)
     while let mark = next {

@@ -1,38 +1,38 @@
 import EngineAPI
 
-/// What has been done to one engine: images of its disk and the statements after each.
+/// An engine's undo journal: a series of disk images, each followed by the events since it was
+/// taken.
 ///
 ///     segment 0             segment 1                segment 2
 ///     image ─ e e e e e e ─ image ─ e e e e e e e ─ image ─ e e │ now
 ///                                        ▲
-///                                        └ going back here: restore image 1, replay three events
+///                                        └ to rewind here: restore image 1, replay three events
 ///
-/// Undo, rewind and fork are this and nothing else. An event is a statement, or whatever else acts
-/// on an engine from outside (time, housekeeping, a session opened or closed), with the clock's
-/// reading.
+/// Undo, rewind and fork are all built on this. An event is a statement or any other external input
+/// to the engine (time passing, maintenance, opening or closing a session), with its clock reading.
 ///
-/// An event in a segment's bytes:
+/// The encoding of an event in a segment:
 ///
 ///     kind and flags   1 byte
 ///     session          varint, a key of `sessionNames`
 ///     step             varint, see ``StepNumbers``
-///     milliseconds     signed varint, since the event before
-///     payload          by kind: length and bytes, or a count of words and each
+///     milliseconds     signed varint, delta from the previous event
+///     payload          by kind: length and bytes, or a word count and the words
 ///
 /// Invariants:
 /// 1. Replaying a segment's events over its image gives the state at the next segment's image.
-/// 2. There are at most ``imageCountMax`` images and about ``sizeBytesMax`` bytes of events:
-///    what is older is forgotten, image by image, so memory stays flat however long a script runs.
-/// 3. Step numbers never fall.
-/// 4. The first segment has its image.
+/// 2. There are at most ``imageCountMax`` images and about ``sizeBytesMax`` bytes of events. Older
+///    history is discarded one image at a time, so memory stays bounded however long a script runs.
+/// 3. Step numbers never decrease.
+/// 4. The first segment always has an image.
 /// 5. A closed session's name is kept as long as its events, and its number is not used again.
 public struct UndoHistory {
-  /// A segment takes no more events than this before it asks for the next image.
+  /// The number of events in a segment after which a new image is due.
   public static let eventCountPerImage = 16_384
   static let sizeBytesPerImage = 1 << 20
   public static let imageCountMax = 32
   public static let sizeBytesMax = 16 << 20
-  /// Above this size of an image only ``largeImageCountMax`` of them are kept.
+  /// For images above this size, only ``largeImageCountMax`` are kept.
   static let largeImageSizeBytes = 64 << 20
   static let largeImageCountMax = 6
 
@@ -42,11 +42,11 @@ public struct UndoHistory {
       compactStep, parameters, unblock
   }
 
-  /// How a session is brought back.
+  /// The information needed to restore a session.
   public struct SessionRecipe: Equatable, Sendable {
     public var name: String
     public var preamble: [String]
-    /// See ``Session/savedState``.
+    /// The session's opaque state; see ``Session/savedState``.
     public var savedState: [UInt8] = []
   }
 
@@ -56,11 +56,11 @@ public struct UndoHistory {
     public var event: Int
   }
 
-  /// The event is a step that the user sees and counts.
+  /// Marks an event as a user-visible undo step.
   static let stepFlag: UInt8 = 0x80
-  /// The event changed nothing.
+  /// Marks an event that changed no data.
   static let idleFlag: UInt8 = 0x40
-  /// The statement was cut short by an interrupt, and so it is when it is replayed.
+  /// Marks a statement that was interrupted, so that a replay interrupts it too.
   static let interruptedFlag: UInt8 = 0x20
   /// The engine's timers do not run before the statement, because it overlapped another one or
   /// followed another one in a pipeline. On an `advance` event: only those timers run that are safe
@@ -68,7 +68,7 @@ public struct UndoHistory {
   static let skipsTimersFlag: UInt8 = 0x10
   static let flags = stepFlag | idleFlag | interruptedFlag | skipsTimersFlag
 
-  /// Whose doing an event is, and when.
+  /// The session, step and clock that an event is recorded with.
   struct Origin {
     var session: Int
     var step: UInt64
@@ -77,17 +77,18 @@ public struct UndoHistory {
 
   public private(set) var segments: [Segment] = []
   public private(set) var sessionNames: [Int: String] = [:]
-  /// Of the sessions that have not been closed.
+  /// The numbers of the open sessions, by name.
   private var sessionNumbers: [String: Int] = [:]
   private var nextSessionNumber = 0
-  /// Why nothing is recorded, nil if it is.
+  /// The reason that nothing is being recorded; nil while recording.
   public private(set) var unavailable: String?
-  /// The newest step of which something has been forgotten.
+  /// The newest step whose history has been partly or fully discarded.
   private(set) var forgottenStep: UInt64 = 0
   private var lastMilliseconds: Int64 = 0
   /// Whether recording is suspended, because an image will follow.
   var isPaused = false
-  /// The bytes of the segment that was forgotten last: fresh memory costs a fault for each page.
+  /// The buffer of the last discarded segment, reused to avoid the page faults of a fresh
+  /// allocation.
   private var spareBytes: [UInt8] = []
 
   public init() {}
@@ -103,13 +104,13 @@ public struct UndoHistory {
   /// The step that the last event belongs to.
   private var newestStep: UInt64? { segments.lazy.reversed().compactMap(\.newestStep).first }
 
-  /// How many segments have their image still.
+  /// The number of segments that still have their image.
   public var imageCount: Int { segments.count { $0.image != nil } }
 
-  /// Of the newest image.
+  /// The size of the newest image.
   var imageSizeBytes: Int { segments.isEmpty ? 0 : beginning(before: end).image.sizeBytes }
 
-  /// The image from which a replay reaches a position, and its segment.
+  /// The latest image at or before `position`, from which a replay starts, and its segment index.
   func beginning(before position: Position) -> (segment: Int, image: DiskImage) {
     for index in (0...position.segment).reversed() {
       if let image = segments[index].image { return (index, image) }
@@ -117,13 +118,13 @@ public struct UndoHistory {
     preconditionFailure("the first segment has its image")
   }
 
-  /// Nothing has happened since the last image.
+  /// Whether no event has been recorded since the last image.
   var isAtImage: Bool { segments.last?.offsets.isEmpty ?? false }
 
-  /// A step changed something while nothing was recorded.
+  /// Notes that a step changed data while recording was off.
   mutating func noteUnrecorded(_ step: UInt64) { forgottenStep = step }
 
-  /// It is time for another image.
+  /// Whether the last segment is full, so that a new image is due.
   var wantsImage: Bool {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return false }
@@ -136,7 +137,7 @@ public struct UndoHistory {
     !segments.isEmpty && segments[segments.count - 1].bytes.count > Self.sizeBytesMax
   }
 
-  /// The number of a session in events.
+  /// The number that identifies a session in events, assigned on first use.
   mutating func number(ofSession name: String) -> Int {
     if let known = sessionNumbers[name] { return known }
     defer { nextSessionNumber += 1 }
@@ -154,7 +155,7 @@ public struct UndoHistory {
     }
   }
 
-  // Recording.
+  // Recording events.
 
   mutating func record(_ kind: Kind, isStep: Bool, by origin: Origin) {
     let last = segments.count - 1
@@ -189,7 +190,7 @@ public struct UndoHistory {
     segments[last].append(words: words, by: origin, millisecondsPassed: passed)
   }
 
-  /// Parameters of the statement that the next event records.
+  /// Records the bound parameters for the statement in the next event.
   mutating func record(parameters: JSON, by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
@@ -206,18 +207,18 @@ public struct UndoHistory {
     segments[last].elapsedSizeBytes += elapsed.sizeBytes
   }
 
-  /// Moves to a clock's reading.
-  /// - Returns: the milliseconds since the event before.
+  /// Advances the journal's time to the clock's reading.
+  /// - Returns: the milliseconds elapsed since the previous event.
   private mutating func pass(to clock: StatementClock) -> Int64 {
     let now = clock.nowMilliseconds
     defer { lastMilliseconds = now }
     return now &- lastMilliseconds
   }
 
-  /// Says of the last event that it changed nothing.
+  /// Marks the last event as having changed no data.
   mutating func markLastIdle() { markLast(Self.idleFlag) }
 
-  /// Says of the last event that it was cut short.
+  /// Marks the last event as interrupted.
   mutating func markLastInterrupted() { markLast(Self.interruptedFlag) }
 
   /// Notes that the last event cannot be replayed exactly.
@@ -251,9 +252,9 @@ public struct UndoHistory {
     segments[last].bytes[Int(offset)] |= flag
   }
 
-  // Segments.
+  // Segment management.
 
-  /// Begins a segment with an image taken now.
+  /// Starts a new segment with a freshly taken image.
   mutating func begin(
     image: DiskImage, seed: UInt64, enginePreamble: [String], sessions: [SessionRecipe],
     clock: StatementClock, cause: Cause?
@@ -266,7 +267,7 @@ public struct UndoHistory {
     swap(&segment.bytes, &spareBytes)
     segment.bytes.removeAll(keepingCapacity: segment.bytes.count <= 2 * Self.sizeBytesPerImage)
     if let last = segments.last {
-      // It is likely to become as large, and an array that grows is copied.
+      // Reserve about as much as the previous segment used, to avoid reallocating.
       segment.bytes.reserveCapacity(min(last.bytes.count * 9 / 8, 2 * Self.sizeBytesPerImage))
       segment.offsets.reserveCapacity(min(last.offsets.count, Self.eventCountPerImage))
     }
@@ -281,7 +282,7 @@ public struct UndoHistory {
     segments[segments.count - 1].opensSessionsAfterSeed = true
   }
 
-  /// Forgets everything; nothing is recorded until the next segment begins.
+  /// Discards the whole history. Nothing is recorded until the next segment begins.
   mutating func giveUp(_ reason: String) {
     forgottenStep = newestStep ?? forgottenStep
     for number in segments.flatMap(\.closedSessions) { sessionNames[number] = nil }
@@ -304,7 +305,7 @@ public struct UndoHistory {
     }
   }
 
-  /// The clock's reading at a position, from which the next event is counted.
+  /// Sets the clock reading from which the next event's time delta is computed.
   mutating func continueFrom(milliseconds: Int64) {
     lastMilliseconds = milliseconds
   }
@@ -315,7 +316,7 @@ public struct UndoHistory {
     while imageCount > 1, sizeBytes(of: segments.indices) > Self.sizeBytesMax { dropFirst() }
   }
 
-  /// Forgets the oldest image, and the events up to the next one.
+  /// Discards the oldest image and the events up to the next image.
   private mutating func dropFirst() {
     repeat {
       let first = segments.removeFirst()
@@ -324,7 +325,7 @@ public struct UndoHistory {
     } while segments[0].image == nil
   }
 
-  /// Of the images in the older half that one goes without which a replay is shortest.
+  /// Drops the image in the older half whose loss leaves the shortest replay.
   private mutating func giveUpImage() {
     let held = segments.indices.filter { segments[$0].image != nil }
     let dispensable = (1...held.count / 2).filter {

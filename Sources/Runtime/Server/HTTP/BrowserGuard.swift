@@ -13,10 +13,11 @@ enum BrowserGuard {
     ".localhost", ".localdomain", ".docker.internal", ".containers.internal",
   ]
 
+  /// Checks whether a request may have been sent by a web page.
   /// - Parameters:
   ///   - serverAddress: the address at which the connection arrived.
   ///   - advertisedAddress: a `Host` that the user has allowed.
-  /// - Returns: nil if the request may run.
+  /// - Returns: the reason to reject the request, or nil if it may run.
   static func refusal(
     of request: HTTPRequest, hasBody: Bool, serverAddress: String, advertisedAddress: String
   )
@@ -28,7 +29,8 @@ enum BrowserGuard {
       return HTTPRefusal(403, reason)
     }
     let type = request.headers["content-type"] ?? ""
-    // Programs send any type with an empty body: `curl -d ''` sends that of a form.
+    // Non-browser clients send arbitrary content types with an empty body; `curl -d ''` sends the
+    // form type.
     guard hasBody || !type.isEmpty && isFromBrowser(request), !isJSON(type) else { return nil }
     return HTTPRefusal(406, "Content-Type header [\(type)] is not supported")
   }

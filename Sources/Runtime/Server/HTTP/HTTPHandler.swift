@@ -54,7 +54,7 @@ package final class HTTPHandler: ProtocolHandler {
         return line.sizeBytes
       }
     } catch {
-      // The start of the next request cannot be found.
+      // Close the connection afterward, because the start of the next request cannot be found.
       request?.isKeptAlive = false
       refuse(error)
       return input.count
@@ -80,7 +80,7 @@ package final class HTTPHandler: ProtocolHandler {
       guard input.count <= Self.chunkHeadSizeMax else { throw Self.invalidChunk }
       return 0
     }
-    // The end of the chunk before.
+    // Skip the line break that ends the previous chunk.
     if line.text.isEmpty, !body.isEmpty { return line.sizeBytes }
     let digits = line.text.prefix { $0 != ";" && $0 != " " }
     guard let size = Int(digits, radix: 16), size >= 0 else { throw Self.invalidChunk }

@@ -11,11 +11,11 @@ package struct HTTPRequest: Equatable {
   /// The path and query, still percent-encoded.
   package var target: String
   var isKeptAlive: Bool
-  /// By their names in lower case.
+  /// The headers, keyed by lowercase name.
   package var headers: [String: String] = [:]
 
-  /// Reads a head and the blank line behind it.
-  /// - Returns: nil if it is not whole yet.
+  /// Parses the request line and headers, including the blank line after them.
+  /// - Returns: nil if the head is incomplete.
   static func read(_ input: Span<UInt8>) throws(HTTPRefusal) -> (
     request: HTTPRequest, sizeBytes: Int
   )? {
@@ -70,7 +70,7 @@ package struct HTTPRequest: Equatable {
     )
   }
 
-  /// How long the body is; nil if it comes in chunks.
+  /// The length of the body; nil if it uses chunked transfer encoding.
   func bodySizeBytes() throws(HTTPRefusal) -> Int? {
     if let encoding = headers["transfer-encoding"] {
       guard encoding.lowercased() == "chunked", headers["content-length"] == nil else {

@@ -1,7 +1,7 @@
 /// An HTTP/1.1 response.
 package struct HTTPResponse {
   package var status: Int
-  /// All headers but those for the body's length and compression, and for the connection.
+  /// The headers, except those for the body's length and compression and for the connection.
   package var headers: [(name: String, value: String)]
   package var body: [UInt8]
 
@@ -9,6 +9,7 @@ package struct HTTPResponse {
     (self.status, self.headers, self.body) = (status, headers, body)
   }
 
+  /// Appends the serialized response to `output`.
   /// - Parameter request: nil if it could not be parsed.
   func write(for request: HTTPRequest?, to output: inout [UInt8]) {
     let isHead = request?.method == "HEAD"

@@ -6,7 +6,7 @@ import Topologies
 ///
 /// A client belongs to the thread that owns the engines. It does no network I/O.
 public final class Client {
-  /// Counted from 1 in each run of the program.
+  /// The client's sequence number, starting at 1 in each run of the program.
   public let number: Int
   /// The client's address, such as `127.0.0.1:51734`.
   public let address: String
@@ -17,15 +17,15 @@ public final class Client {
   /// The program name that the client reports.
   public var program = ""
   public private(set) var statementCount = 0
-  /// How its last statement began.
+  /// The first bytes of the client's last statement.
   public private(set) var lastStatement: [UInt8] = []
-  /// The copy of the family's data that it works with; nil for the data itself.
+  /// The name of the data copy that the client uses; nil for the original data.
   public private(set) var copyName: String?
-  /// All copies that it has worked with: they are there as long as it is.
+  /// All copies that the client has used. They are kept until it disconnects.
   private var copyNames: [String] = []
   /// The time at which its protocol rechecks a delayed response; nil if there is none.
   public var wakeMilliseconds: Int64?
-  /// The engine is not the one that it spoke to: a real server would have closed the connection.
+  /// Whether the client's engine has been replaced. A real server would have closed the connection.
   public var isLost = false
   /// Set by a cancel request while the client's statement is paused or waits for a busy engine.
   public var isCancelRequested = false
@@ -55,7 +55,8 @@ public final class Client {
     return Int(name.dropFirst(sessionPrefix.count).prefix { $0 != "." && $0 != "@" })
   }
 
-  /// - Parameter address: as people write it.
+  /// Registers a new client with the workbench.
+  /// - Parameter address: the client's address in display form.
   public init(
     number: Int, address: String, familyIndex: Int, node: Int? = nil, of workbench: Workbench
   ) {
@@ -78,10 +79,11 @@ public final class Client {
     }
   }
 
-  /// By the workbench's clock.
+  /// The current time on the workbench's clock.
   public var nowMilliseconds: Int64 { workbench.clock.nowMilliseconds }
 
-  /// The state of its node. It is `stopped` for good once the node has closed its connections.
+  /// The state of its node. It stays `stopped` permanently once the node has closed its
+  /// connections.
   private var nodeState: ServedCluster.Node.State {
     guard let node else { return .running }
     guard let attachment, let cluster = workbench.servedCluster(of: familyIndex)?.cluster,
@@ -131,8 +133,8 @@ public final class Client {
   /// Whether its responses must wait until a busy engine has written its log.
   package var holdsResponses: Bool { sessions.contains { $0.host.holdsResponses } }
 
-  /// Chooses the copy, or the data itself, that sessions are asked for from here on. A copy is made
-  /// if need be, of the data as it is now, and goes with its last client.
+  /// Selects the data copy for subsequent sessions, or the original data if `name` is nil. A copy
+  /// is created from the current data on first use, and discarded when its last client leaves.
   public func useCopy(named name: String?) throws(EngineError) {
     if let name, !copyNames.contains(name) {
       guard node == nil else {
@@ -149,7 +151,8 @@ public final class Client {
     copyName = name
   }
 
-  /// One of the client's sessions; most protocols have one a connection.
+  /// Returns one of the client's sessions, opening it if necessary. Most protocols use one per
+  /// connection.
   public func session(named suffix: String = "") throws(EngineError) -> ClientSession {
     let name = sessionName(suffix)
     if let open = sessions.first(where: { $0.name == name && $0.copyName == copyName }) {
@@ -178,7 +181,7 @@ public final class Client {
     sessions.removeAll { $0 === session }
   }
 
-  /// The connection is gone.
+  /// Closes the client's sessions and unregisters it after a disconnect.
   public func leave() {
     for session in sessions { session.close() }
     sessions.removeAll()
@@ -187,9 +190,10 @@ public final class Client {
     (copyNames, copyName) = ([], nil)
   }
 
-  /// Going back in time may have put other sessions in the place of its own.
+  /// Rebinds the client's sessions, which an undo may have replaced.
   func keepUp() { for session in sessions { session.keepUp() } }
 
+  /// Records a statement in the client's statistics.
   /// - Parameter count: the number of statements, of which this was the last.
   func note(_ statement: Span<UInt8>, count: Int = 1) {
     statementCount += count
@@ -219,7 +223,7 @@ public final class Client {
     return shown.joined(separator: " ")
   }
 
-  /// The path that the last statement of the first session took.
+  /// The execution path of the first session's last statement, for `\why`.
   package func why() throws(EngineError) -> (any Snapshot)? {
     if let host = sessions.first?.host { try workbench.waitUntilFree(host) }
     return sessions.first?.session.why()

@@ -14,9 +14,10 @@ package struct ClientFault: Equatable {
   private static let wordCountMax = 4
 
   package var familyIndex: Int
-  /// A word of the request (`commit`, `_search`, `basic.publish`), `connection` or `any`.
+  /// The event to match: a word in the request (`commit`, `_search`, `basic.publish`), `connection`
+  /// or `any`.
   package var event: String
-  /// Which of them it is, from 1.
+  /// The one-based occurrence of the event that triggers the fault.
   package var number: Int
   package var action: Action
   package internal(set) var seenCount = 0
@@ -27,8 +28,8 @@ package struct ClientFault: Equatable {
 
   package var hasHappened: Bool { seenCount >= number }
 
-  /// Whether a request is of the kind.
-  /// - Parameter request: its beginning.
+  /// Whether a request matches this fault's event.
+  /// - Parameter request: the first bytes of the request.
   func concerns(_ request: [UInt8]) -> Bool {
     event == Self.any || Self.words(of: request).contains(event)
   }
@@ -45,7 +46,8 @@ package struct ClientFault: Equatable {
 }
 
 extension Workbench {
-  /// The fault that an event brings about, which counts for all that wait for its kind.
+  /// Counts an event toward every pending fault that matches it, and returns the action of the
+  /// first one triggered.
   func fault(of familyIndex: Int, where isConcerned: (ClientFault) -> Bool) -> ClientFault.Action? {
     var found: ClientFault.Action?
     for index in clientFaults.indices {

@@ -2,7 +2,8 @@
 ///
 /// Binary requests (doc, cypher, stream, and cql with bound values) cannot be converted.
 enum ClientRecording {
-  /// - Returns: nil for what has no form as text.
+  /// Converts a statement to a script line.
+  /// - Returns: nil if the statement is binary.
   static func line(of statement: [UInt8]) -> String? {
     if statement.first == UInt8(ascii: "*"), let words = protocolWords(statement) {
       return line(of: words)
@@ -13,7 +14,7 @@ enum ClientRecording {
     return text.split(whereSeparator: \.isNewline).joined(separator: "\n")
   }
 
-  /// Words with quotes around those that need them, as kv and queue read them.
+  /// Joins words into a line, quoting them where the kv and queue parsers require it.
   static func line(of words: [[UInt8]]) -> String? {
     var parts: [String] = []
     for word in words {
@@ -44,7 +45,7 @@ enum ClientRecording {
     return quoted + "\""
   }
 
-  /// The words of `*2\r\n$3\r\nGET\r\n$1\r\nk\r\n`.
+  /// Splits a RESP command such as `*2\r\n$3\r\nGET\r\n$1\r\nk\r\n` into words.
   private static func protocolWords(_ statement: [UInt8]) -> [[UInt8]]? {
     var words: [[UInt8]] = []
     var index = 0

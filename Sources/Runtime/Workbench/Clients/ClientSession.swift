@@ -10,7 +10,7 @@ public final class ClientSession {
   public typealias Answer = Result<Outcome, EngineError>
 
   public let name: String
-  /// The copy that it works with; nil for the data itself.
+  /// The name of the data copy that the session uses; nil for the original data.
   let copyName: String?
   private let client: Client
   let host: EngineHost
@@ -26,14 +26,14 @@ public final class ClientSession {
 
   deinit { conversation.listener = nil }
 
-  /// A statement of it waits.
+  /// Whether one of the session's statements is blocked.
   public var isWaiting: Bool { takeAnswer != nil }
 
   var isRunning: Bool { conversation.pausedMilliseconds != nil }
 
   var isQueued: Bool { host.queue.statement(of: conversation.session) != nil }
 
-  /// Stops the statement that it runs. Any thread may.
+  /// Interrupts the session's running statement. It can be used from any thread.
   public var interrupt: InterruptFlag.Holder { conversation.interrupt }
 
   /// The engine's session, for information that needs no execution.
@@ -49,7 +49,7 @@ public final class ClientSession {
 
   private func waitUntilFree() {
     client.workbench.admitUninterrupted(.exclusive, in: conversation)
-    // That returns early if the session has been closed.
+    // The wait above returns early if the session has been closed.
     client.workbench.turns?.waitUninterrupted { !host.isBusy }
   }
 
@@ -82,12 +82,12 @@ public final class ClientSession {
     client.note(input.extracting(start..<results.statements[count - 1].end), count: count)
   }
 
-  /// How `\record` writes a command down whose words are already split.
+  /// How `\record` records a command that is already split into words.
   public enum RecordedForm {
     case words
-    /// As a person would type it.
+    /// Recorded as this text, which is what a user would type.
     case text([UInt8])
-    /// Not at all: it does nothing by itself.
+    /// Not recorded, because the command has no effect by itself.
     case nothing
   }
 
@@ -137,7 +137,7 @@ public final class ClientSession {
   private var mustQueue: Bool { host.isContended(for: conversation) }
 
   /// Waits until the busy engine admits some work of this session.
-  /// - Returns: the result that the engine gives in place of running it, if any.
+  /// - Returns: the result that the engine supplies instead of running it, if any.
   private func admit(_ work: (any Session) -> PendingWork) throws(EngineError) -> Outcome? {
     let workbench = client.workbench
     // A cancel request is for a statement, not for a request that ends or fails its transaction.
@@ -151,7 +151,7 @@ public final class ClientSession {
       { () throws(EngineError) in work(try present().session) }, to: host, in: conversation)
   }
 
-  /// Writes a request down where `\record` is on.
+  /// Records a request if `\record` is on.
   private func record(_ line: () -> String?) {
     guard let record = client.workbench.recordClient else { return }
     waitForSessions()
@@ -161,7 +161,7 @@ public final class ClientSession {
 
   /// Appends the terminator that a script needs and that drivers omit.
   private func closed(_ text: String) -> String {
-    // The end of a line does, too, unless it ends a comment.
+    // A newline may be enough. After a trailing comment, the semicolon needs its own line.
     let endings = ["", ";", "\n;"]
     let ending = endings.first { ending in
       let line = Array("\(text)\(ending)\n".utf8)
@@ -214,7 +214,8 @@ public final class ClientSession {
     }
   }
 
-  /// Lets the engine itself fail where it can, so that an open transaction has failed, too.
+  /// Raises the injected error inside the engine if possible, so that an open transaction is
+  /// aborted too.
   private func fail(_ conversation: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
@@ -232,7 +233,7 @@ public final class ClientSession {
     throw injected
   }
 
-  /// The session as it is now: going back in time has put another one in its place.
+  /// Returns the current hosted session, which an undo may have replaced.
   private func present() throws(EngineError) -> HostedSession {
     if conversation.isOpen { return conversation }
     guard let other = host.existingSession(named: name) else {
@@ -254,10 +255,10 @@ public final class ClientSession {
   func keepUp() {
     guard !conversation.isOpen else { return }
     guard let take = takeAnswer else {
-      // If there is none, the next statement tells.
+      // If the session no longer exists, the next statement reports that.
       guard let other = host.existingSession(named: name) else { return }
       move(to: other)
-      // The client has long had its answer to a statement that is blocked again.
+      // The undo left a statement blocked again whose result the client already has, so cancel it.
       if other.isWaiting, !host.isBusy { host.cancelWait(of: other) }
       return
     }
@@ -278,7 +279,7 @@ public final class ClientSession {
   }
 
   private func listen() {
-    // A weak reference would make every other one to this session dearer.
+    // A weak reference would slow down every retain and release of this session.
     conversation.listener = { [unowned self] event in receive(event) }
   }
 
@@ -333,7 +334,7 @@ public final class ClientSession {
     if conversation.isOpen { client.workbench.cancelWait(of: conversation) }
   }
 
-  /// Rolls back, unsubscribes, and frees the name.
+  /// Closes the session, which rolls back its transaction, unsubscribes it and frees its name.
   public func close() {
     cancelWait()
     if conversation.isOpen { client.workbench.closeHostedSession(conversation) }

@@ -1,7 +1,7 @@
 import EngineAPI
 import EngineHost
 
-/// A family's data as it was when the first client asked for this copy.
+/// A copy of a family's data, taken when the first client requested it.
 struct ClientCopy {
   var name: String
   var familyIndex: Int
@@ -10,7 +10,7 @@ struct ClientCopy {
 }
 
 extension Workbench {
-  /// Joins the clients of a copy, which is made if there is none yet.
+  /// Adds a client to a copy, creating the copy if necessary.
   func joinCopy(named name: String, of familyIndex: Int) throws(EngineError) {
     if let index = copyIndex(name, familyIndex) {
       copies[index].clientCount += 1
@@ -36,7 +36,7 @@ extension Workbench {
     return replayed
   }
 
-  /// The last one to leave takes the copy away.
+  /// Removes a client from a copy, and discards the copy when its last client leaves.
   func leaveCopy(named name: String, of familyIndex: Int) {
     guard let index = copyIndex(name, familyIndex) else { return }
     copies[index].clientCount -= 1
@@ -47,7 +47,7 @@ extension Workbench {
     copies.firstIndex { $0.name == name && $0.familyIndex == familyIndex }
   }
 
-  /// The engine of a copy, or the family's current one.
+  /// The host of the named copy, or the family's current host if there is none.
   func host(of familyIndex: Int, copy name: String?) throws(EngineError) -> EngineHost {
     if let name, let index = copyIndex(name, familyIndex) { return copies[index].host }
     return try openedHost(familyIndex)
@@ -63,7 +63,7 @@ extension Workbench {
 
   /// Returns the sessions that `\undo` or `\fork` has restored to their clients, and closes those
   /// whose client has disconnected. They would otherwise keep their locks and exclusive queues,
-  /// swallow messages, and continue blocked statements that nobody waits for.
+  /// swallow messages, and continue blocked statements that no client is waiting for.
   public func closeAbandonedSessions() {
     guard lastClientNumber > 0 else { return }
     for client in clients { client.keepUp() }

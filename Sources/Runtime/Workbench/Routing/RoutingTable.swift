@@ -8,7 +8,7 @@ import EngineAPI
 /// Names have at least two letters, and aliases are case-insensitive. For most lines, one table
 /// lookup on the first three bytes shows that the line has no prefix.
 package struct RoutingTable {
-  /// Where a line goes; ranges are offsets into the line's text.
+  /// The destination of a line. Ranges are offsets into the line's text.
   package struct Route: Equatable {
     package var familyIndex: Int
     package var session: Range<Int>?
@@ -25,12 +25,13 @@ package struct RoutingTable {
     var isAlias: Bool
   }
 
-  /// In lower case; names come before aliases.
+  /// The lowercase family names, followed by the aliases.
   private var names: [Name] = []
   /// For each ``prefixKey``, a bit for each third byte that follows it in some name.
   private var prefixes = [UInt32](repeating: 0, count: 32 * 32)
 
-  /// - Parameter aliases: of each family, in the same order.
+  /// Builds the table.
+  /// - Parameter aliases: each family's aliases, in the same order as `familyNames`.
   init(familyNames: [String], aliases: [[String]] = []) {
     for (index, name) in familyNames.enumerated() { add(name, of: index, isAlias: false) }
     for (index, list) in aliases.enumerated() {
@@ -58,8 +59,8 @@ package struct RoutingTable {
     return prefixes[Self.prefixKey(text[start], text[start + 1])] & (1 << third) != 0
   }
 
-  /// Reads the first word of a line.
-  /// - Parameter range: of the line in `text`, without blanks in front.
+  /// Parses the route prefix in the first word of a line.
+  /// - Parameter range: the line's range in `text`, without leading whitespace.
   /// - Returns: nil if the line is for the current family.
   func route(_ text: Span<UInt8>, in range: Range<Int>) -> Route? {
     for name in names where matches(text, range, name) {

@@ -2,11 +2,11 @@ import EngineAPI
 import EngineHost
 
 extension Workbench {
-  /// Where a line goes; nil if it is for the current session.
+  /// The destination of a line; nil if it is for the current session.
   ///
   /// A family's own name always routes. An alias routes unless the line means something else:
   /// `mongo = new Mongo()`, the name of a variable, or a client's command line (`psql -h host`).
-  /// - Parameter range: of the line in `text`, without leading blanks.
+  /// - Parameter range: the line's range in `text`, without leading whitespace.
   package func route(_ text: Span<UInt8>, in range: Range<Int>) -> RoutingTable.Route? {
     guard routing.mayRoute(text, in: range), let route = routing.route(text, in: range) else {
       return nil
@@ -17,7 +17,8 @@ extension Workbench {
     let next = Self.string(text, route.bodyStart..<wordEnd)
     let isOption = next.hasPrefix("-") && next != "--"
     if next.hasPrefix("=") || isOption || AddressSecret.start(in: next[...]) != nil { return nil }
-    // After a client's name, one word that is no statement is a database or host: `psql shop`.
+    // After a client's name, a single word that is not a statement is a database or host: `psql
+    // shop`.
     let (word, family) = (Self.string(text, alias), families[route.familyIndex])
     let isOneName =
       wordEnd == range.upperBound && !next.isEmpty
@@ -30,8 +31,8 @@ extension Workbench {
     return isDefinedInCurrentSession(word) ? nil : route
   }
 
-  /// Whether a statement of the current session can start with a word. Completion knows that,
-  /// for keywords and variables alike.
+  /// Whether a statement of the current session can start with a word. Uses completion, which
+  /// covers both keywords and variables.
   private func isDefinedInCurrentSession(_ word: String) -> Bool {
     guard let prompting = currentSessionIfOpen?.session.prompting else { return false }
     let prefix = String(word.dropLast())

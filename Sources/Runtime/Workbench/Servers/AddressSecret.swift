@@ -5,7 +5,8 @@ package enum AddressSecret {
 
   package static func isIn(_ text: String) -> Bool { removed(from: text) != text }
 
-  /// A text whose addresses have no secrets. They work still where a variable has the password.
+  /// Removes the secrets from all addresses in `text`. They still work if an environment variable
+  /// supplies the password.
   package static func removed(from text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "/")) else { return text }
     return text.split(separator: " ", omittingEmptySubsequences: false).map(removed(fromWord:))
@@ -22,7 +23,7 @@ package enum AddressSecret {
     guard let start = start(in: word) else { return String(word) }
     var rest = String(word[start...])
     let authority = rest.prefix { $0 != "/" && $0 != "?" }
-    // Behind a port, `@` names a copy. Else a slash may be a part of the password.
+    // After a port, `@` introduces a copy name. Otherwise, the slash may be part of the password.
     let hasPort = Int(authority.split(separator: ":").last ?? "") != nil
     let at = authority.lastIndex(of: "@") ?? (hasPort ? nil : rest.lastIndex(of: "@"))
     if let at, let colon = authority.firstIndex(of: ":"), colon < at {

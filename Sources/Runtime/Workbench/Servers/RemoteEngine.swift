@@ -2,9 +2,9 @@ import EngineAPI
 
 /// An engine that forwards statements to a remote server instead of running them in this process.
 public protocol RemoteEngine: Engine {
-  /// How its last connection was made.
+  /// Details of the most recently opened connection.
   var connection: RemoteConnection { get }
-  /// The notices about its connections since the last call.
+  /// Removes and returns the connection notices collected since the last call.
   func takeRemarks() -> [String]
   /// A result line from the built-in engine, without the details that a server does not report.
   func comparable(_ line: String) -> String
@@ -12,9 +12,9 @@ public protocol RemoteEngine: Engine {
 
 /// A description of a server connection. It contains no secrets.
 public struct RemoteConnection: Equatable, Sendable {
-  /// `PostgreSQL 15.4`
+  /// The server's product and version, such as `PostgreSQL 15.4`.
   public var product: String
-  /// `127.0.0.1:5432`
+  /// The server's host and port, such as `127.0.0.1:5432`.
   public var place: String
   public var isEncrypted: Bool
 

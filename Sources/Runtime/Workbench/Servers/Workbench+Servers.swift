@@ -1,7 +1,7 @@
 import EngineAPI
 import EngineHost
 
-/// A real server that a family is connected to. The family's own engine stays beside it.
+/// A real server that a family is connected to. The family's local engine remains available.
 package struct ConnectedServer {
   package var familyIndex: Int
   package var host: EngineHost
@@ -29,7 +29,7 @@ extension Workbench {
     return engine.connection
   }
 
-  /// Ends a family's connections; their transactions are rolled back.
+  /// Closes a family's server connections, which rolls back their transactions.
   package func disconnect(_ familyIndex: Int) {
     guard let place = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
     let host = servers.remove(at: place).host
@@ -50,7 +50,7 @@ extension Workbench {
     servers.first { $0.familyIndex == familyIndex }
   }
 
-  /// The server that a family's statements go to; nil if they go to its own engine.
+  /// The server that receives a family's statements; nil if they go to the local engine.
   package func chosenServer(of familyIndex: Int) -> ConnectedServer? {
     servers.first { $0.familyIndex == familyIndex && $0.isChosen }
   }
@@ -59,7 +59,8 @@ extension Workbench {
     servers.contains { $0.host === conversation.host }
   }
 
-  /// - Throws: `unsupported` if the family's statements go to a server.
+  /// Checks that the family is using its local engine.
+  /// - Throws: `unsupported` if its statements go to a server.
   package func expectOwnEngine(_ familyIndex: Int) throws(EngineError) {
     guard let server = chosenServer(of: familyIndex) else { return }
     var error = EngineError.onlyHere("this")

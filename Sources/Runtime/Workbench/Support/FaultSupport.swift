@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// What `\fault` needs to make an injected error look like the real system's.
+/// The family-specific data that `\fault` uses to make an injected error look like the real
+/// system's.
 package struct FaultSupport: Sendable {
   package typealias Failing =
     @Sendable (_ error: EngineError, _ request: String) -> (failing: String, cleanup: String?)

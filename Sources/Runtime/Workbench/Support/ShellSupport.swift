@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the shell needs to know about a family to greet users and to give them hints.
+/// The family-specific data that the shell uses for its greeting and hints.
 package struct ShellSupport: Sendable {
   /// A first statement for the greeting. It works in an empty database.
   package var example = ""

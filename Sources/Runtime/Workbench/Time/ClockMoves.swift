@@ -2,20 +2,20 @@
 struct ClockMoves {
   private struct Move {
     var step: UInt64
-    /// The sum of all moves after this one.
+    /// The total clock offset once this move is applied.
     var totalMilliseconds: Int64
-    /// The argument of `\clock`; nil where going back or forward set the clock.
+    /// The argument of `\clock`; nil if an undo or redo set the clock.
     var milliseconds: Int64?
   }
 
   private static let countMax = 1 << 16
 
-  /// In the order of their steps.
+  /// The recorded moves, in step order.
   private var moves: [Move] = []
   /// The newest move that was dropped to bound memory.
   private var dropped = Move(step: 0, totalMilliseconds: 0)
 
-  /// The clock before this step is no longer known.
+  /// The newest step before which the clock can no longer be restored.
   var lastUnreachableStep: UInt64 { dropped.step }
 
   /// The newest step in which the clock was moved.

@@ -3,7 +3,7 @@ import EngineHost
 import Topologies
 
 extension Workbench {
-  /// The simulated time of the cluster that commands are for; nil if none is open.
+  /// The simulated time of the cluster that commands act on; nil if none is open.
   package var clusterTime: ClusterTime? {
     let hosts = openHostsByFamily.filter { isReplicated($0.familyIndex) && !$0.host.isBusy }
     let current = hosts.first { $0.familyIndex == currentFamilyIndex }

@@ -1,29 +1,29 @@
 import EngineAPI
 import EngineHost
 
-/// The steps of all families in one order, and moving along them.
+/// The timeline: the steps of all families in a single order, and navigation through them.
 ///
-///     journals of the hosts          │ journals that were left (`EngineHost.undone`)
+///     journals of the hosts          │ undone journals (`EngineHost.redoStack`)
 ///     1 ── 2 ── 3 ── 9 (a read) ─────│ 4 ── 5 ── 6
 ///                                   now
 ///
-/// A statement that changes something ends the future. One that does not (9) is a detour: going
-/// forward drops it, so that step 4 again follows the state that it followed the first time.
+/// A statement that changes data discards the redo history. One that does not (9) is a detour:
+/// going forward drops it, so that step 4 is reapplied to the same state as the first time.
 extension Workbench {
   /// A statement, a command or a script.
   package struct Step {
     package var number: UInt64
-    /// As it would be typed in the current family.
+    /// The step's text, as it would be typed in the current family.
     package var text: String
-    /// Nil for a command of the workbench.
+    /// The session that ran the step; nil for a workbench command.
     package var session: String?
     package var isIdle: Bool
   }
 
-  /// Steps next to the present, the nearest first.
+  /// The steps adjacent to the current position, nearest first.
   package struct StepWindow {
     package var steps: [Step] = []
-    /// How many more there are. It is estimated from step numbers, but 0 is exact.
+    /// The number of steps outside the window. It is estimated from step numbers, but 0 is exact.
     package var omittedCount = 0
   }
 
@@ -37,7 +37,7 @@ extension Workbench {
     var nextStep: UInt64 { parts.map(\.undone.nextStep).min() ?? .max }
   }
 
-  // Listing.
+  // Listing steps.
 
   private var journals: [FamilyJournal] { openHostsByFamily.map { ($0, $1.journal) } }
 
@@ -93,7 +93,7 @@ extension Workbench {
     return window
   }
 
-  /// The futures that no change has ended, the nearest first.
+  /// The undone step sequences that can still be redone, nearest first.
   private var futures: [Future] {
     let hosts = openHostsByFamily
     var earlier = hosts.map(\.host.journal)
@@ -111,7 +111,7 @@ extension Workbench {
     return futures
   }
 
-  /// Nil if the number belongs only to bookkeeping, such as a view or a flow.
+  /// The step with this number; nil if it was only bookkeeping, such as a view or a flow.
   private func step(_ number: UInt64, in journals: [FamilyJournal]) -> Step? {
     let name = steps.name(of: number)
     for (familyIndex, journal) in journals {
@@ -130,7 +130,7 @@ extension Workbench {
     }
   }
 
-  // Moving.
+  // Moving along the timeline.
 
   /// Restores all families and the clock to their state before the last steps.
   /// - Returns: the steps, the newest first; fewer than `count` at the start of the timeline.
@@ -153,7 +153,7 @@ extension Workbench {
     return past
   }
 
-  /// Applies steps again that were undone.
+  /// Reapplies undone steps.
   /// - Returns: the steps, the oldest first; fewer than `count` at the end of the timeline.
   package func goForward(stepCount count: Int) throws(EngineError) -> [Step] {
     try expectOwnEngine(currentFamilyIndex)
@@ -170,7 +170,8 @@ extension Workbench {
     return applied
   }
 
-  /// - Parameter target: nil for the end of the future.
+  /// Reapplies the steps of `future` before `target`.
+  /// - Parameter target: nil to reapply all of them.
   private func goForward(in future: Future, before target: UInt64?) throws(EngineError) {
     let moving = future.parts.filter { part in
       let first = part.undone.journal.stepNumber(from: part.undone.nextStep) ?? 0

@@ -1,9 +1,9 @@
 import EngineAPI
 import EngineHost
 
-/// What a serving process provides so that its one thread can switch between stacks.
+/// The services that a server process provides so that its single thread can switch between fibers.
 public protocol TurnSource: AnyObject {
-  /// Lets the others run once, and returns.
+  /// Lets the other fibers run once, then returns.
   func yield()
   /// Real time, even if the workbench's clock is virtual.
   var nowMilliseconds: Int64 { get }
@@ -18,27 +18,29 @@ public protocol TurnSource: AnyObject {
 ///     work for a busy engine ─► its queue ─► wait(until:) ─► yield … ─► the work runs
 ///
 /// Invariants:
-/// 1. Only one stack runs at a time, and control passes only in ``pause()`` and in a wait.
+/// 1. Only one fiber runs at a time, and control passes only in ``pause()`` and in a wait.
 /// 2. A statement is paused at the second request that it sees, so a short one never is.
 /// 3. A statement is not paused inside a command that is one step of `\undo`, such as `\import`.
 public final class Turns: StatementScheduler {
-  /// What belongs to the stack that is running.
+  /// The state of the running fiber.
   struct Context {
     /// The session whose statement may be paused.
     var running: HostedSession?
     /// When that statement saw its first request to pause.
     var firstRequestMilliseconds: Int64?
-    /// Since when others make that statement stand still; nil if they do not.
+    /// The time since which other statements have kept this one from resuming; nil if they have
+    /// not.
     var refusedMilliseconds: Int64?
-    /// When that statement has made up for the time that others made it stand still.
+    /// The time at which the statement will have made up for being kept from resuming.
     var compensatedMilliseconds: Int64 = 0
-    /// Whose request is being served; nil for a line of the shell or if it cannot be canceled.
+    /// The client whose request is being served; nil for a shell line or a request that cannot be
+    /// canceled.
     var client: Client?
     var loan: Loan?
     var mayWait = true
   }
 
-  /// The shell, while a request of `loupe control` uses it in place of the prompt.
+  /// The shell's saved state while a `loupe control` request uses it instead of the prompt.
   struct Loan {
     var prompt: (family: Int, session: String)
     var isAbandoned: () -> Bool
@@ -59,7 +61,7 @@ public final class Turns: StatementScheduler {
     workbench.budget.scheduler = self
   }
 
-  /// Keeps the caller's context while `work` runs another stack.
+  /// Preserves the caller's context while `work` runs another fiber.
   public func switching(_ work: () -> Void) {
     let saved = context
     context = Context()
@@ -102,8 +104,8 @@ public final class Turns: StatementScheduler {
     context.client?.isCancelRequested = false
   }
 
-  /// A statement that others make stand still closes the queue. The queue stays closed for as long
-  /// again, so that the statement gets at least half of the time.
+  /// A statement that others keep from resuming closes the queue. The queue then stays closed for
+  /// the same length of time again, so that the statement gets at least half of the time.
   private func mayResume(_ conversation: HostedSession) -> Bool {
     let (host, work, now) = (
       conversation.host, PendingWork.resume(conversation.session), nowMilliseconds
@@ -132,13 +134,13 @@ public final class Turns: StatementScheduler {
 
   var nowMilliseconds: Int64 { source.nowMilliseconds }
 
-  /// By Ctrl-C, a cancel request, the end of the process, or a disconnect that ends the request.
+  /// Whether the work was canceled by Ctrl-C, a cancel request, process shutdown or a disconnect.
   private var isCancelled: Bool {
     isEnding || workbench.interrupt.isSet || context.client?.isCancelRequested == true
       || context.client?.hasAbandonedRequest == true || context.loan?.isAbandoned() == true
   }
 
-  /// Lets the others run until a condition holds.
+  /// Yields to other fibers until a condition holds.
   /// - Throws: `interrupted`; `busy` if the caller may not wait.
   func wait(until isReady: () throws(EngineError) -> Bool) throws(EngineError) {
     while try !isReady() {

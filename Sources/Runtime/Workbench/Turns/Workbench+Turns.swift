@@ -1,7 +1,7 @@
 import EngineAPI
 import EngineHost
 
-/// Access to engines while statements may be paused. Without ``Turns`` none ever is.
+/// Access to engines while statements may be paused. Without a ``FiberScheduler``, none ever is.
 extension Workbench {
   public var hasPausedStatements: Bool { turns?.pausedCount ?? 0 > 0 }
 
@@ -27,8 +27,8 @@ extension Workbench {
   }
 
   /// Queues some work, and waits for its turn.
-  /// - Parameter conversation: the session that the work is for, if it is open.
-  /// - Returns: the result that the engine gives in place of running it, if any.
+  /// - Parameter hosted: the session that the work is for, if it is open.
+  /// - Returns: the result that the engine supplies instead of running it, if any.
   @discardableResult
   func admit(
     _ work: () throws(EngineError) -> PendingWork, to host: EngineHost,
@@ -93,7 +93,7 @@ extension Workbench {
     return answer
   }
 
-  /// The session of a name, opened as soon as the engine allows it.
+  /// The session with this name, opened as soon as the engine allows it.
   func hostedSession(named name: String, at host: EngineHost) throws(EngineError) -> HostedSession {
     if host.isBusy, host.existingSession(named: name) == nil {
       try admit({ .open }, to: host, in: nil)

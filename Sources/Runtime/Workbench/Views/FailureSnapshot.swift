@@ -7,7 +7,7 @@ struct FailureSnapshot: Snapshot {
   var statement: String
   var code: String
   var message: String
-  /// The words of the statement that the error points at.
+  /// The part of the statement that the error points to.
   var place: String?
   var detail: String?
   var hint: String?

@@ -10,7 +10,7 @@ package struct NodeSnapshot: Snapshot, CustomReflectable {
   package var claim: Claim? { base.claim }
   package var playback: Playback? { base.playback }
 
-  /// `--json` has the same members as on one node.
+  /// Reflects the base view, so that `--json` output has the same members as on a single node.
   package var customMirror: Mirror { Mirror(reflecting: base) }
 
   package func figure() -> Figure {

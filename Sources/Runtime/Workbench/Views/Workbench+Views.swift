@@ -25,9 +25,8 @@ extension Workbench {
     return topics
   }
 
-  /// Finds a topic by its full name (`kv.keyspace`) or, in the current family, without the
-  /// family's.
-  /// - Throws: `reference`, with the nearest name.
+  /// Finds a topic by its full name (`kv.keyspace`), or by its short name in the current family.
+  /// - Throws: a `reference` error that suggests the nearest name.
   package func findTopic(_ name: String) throws(EngineError) -> FoundTopic {
     guard !families.isEmpty else { throw .noFamilies() }
     let familyPart = name.prefix { $0 != "." }
@@ -54,7 +53,8 @@ extension Workbench {
     throws(EngineError) -> any Snapshot
   {
     let host = try host(familyIndex)
-    // What a view shows is of now, not of the last statement.
+    // Run the timers first, so that the view shows the current time rather than that of the last
+    // statement.
     try host.advance()
     let snapshot = try host.engine.snapshot(of: topic, arguments: arguments)
     guard isNodeView(topic, of: familyIndex), let node = NodeViews.nodeName(in: arguments) else {
@@ -96,6 +96,7 @@ extension Workbench {
     return NodeViews.nodeNames(of: host.engine)
   }
 
+  /// Checks a node name.
   /// - Throws: `usage` unless the family's cluster has the node.
   package func expectNode(_ name: String, of familyIndex: Int) throws(EngineError) {
     let names = nodeNames(of: familyIndex)
