@@ -37,7 +37,7 @@ struct DemonstrationPlayer {
     return Signals.interrupt.isSet ? .interrupted : status
   }
 
-  /// Each name, configured with the parameters that follow it.
+  /// Parses the arguments into demos, each configured with the parameters that follow its name.
   private static func demonstrations(in words: [String]) throws(EngineError) -> [Demonstration] {
     var (rest, found) = (words[...], [Demonstration]())
     while let name = rest.popFirst() {
@@ -88,7 +88,8 @@ struct DemonstrationPlayer {
     }
   }
 
-  /// A build with assertions takes thirty times as long, so it repeats less.
+  /// Whether assertions are enabled. Such a build is 30 times slower, so demos run fewer
+  /// iterations.
   private static var isUnoptimized: Bool {
     var hasAssertions = false
     assert(

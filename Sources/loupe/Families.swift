@@ -7,7 +7,8 @@ import Server
 /// The families in this build, beginning with the one that a session starts in.
 let builtFamilies = listedFamilies.sorted { $0.names.isDefault && !$1.names.isDefault }
 let families = builtFamilies + omittedFamilies.map(\.placeholder)
-/// Only `serve` and `\connect` need these. Building them would slow startup by a tenth.
+/// Only `serve` and `\connect` need the wire protocols. Building them eagerly would slow startup by
+/// 10 %.
 let wireProtocols = listedFamilies.compactMap { $0.support(WireProtocol.self) }
 /// A family that has no client for `\connect` adds only a `Service`.
 let services = listedFamilies.compactMap {

@@ -7,7 +7,7 @@ import Simulation
 #endif
 import Shell
 
-/// `loupe maelstrom`: one node, which Maelstrom starts and talks to by lines.
+/// `loupe maelstrom`: runs one node, which exchanges newline-delimited messages with Maelstrom.
 final class MaelstromHost {
   private static let pieceSizeBytes = 64 << 10
 
@@ -23,7 +23,7 @@ final class MaelstromHost {
 
   private var now: Int { Int(clock.monotonicNanoseconds) }
 
-  /// Goes on until its input ends.
+  /// Runs the node until standard input is closed.
   func run() -> ExitStatus {
     var piece = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
     var line: [UInt8] = []

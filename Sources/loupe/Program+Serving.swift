@@ -58,7 +58,7 @@ extension Program {
     gateway.startClusterTime()
   }
 
-  /// Serves without a prompt: until the process is asked to end, or a program has.
+  /// Serves without a prompt until the process is signaled to stop or the child program exits.
   func serve(_ gateway: Gateway, _ console: Console, _ options: Arguments) -> Never {
     let workbench = console.workbench
     func close() {
@@ -75,7 +75,8 @@ extension Program {
       close()
       end(workbench, .interrupted)
     }
-    // The program must not reach an outer server if this one has no control socket.
+    // If this server has no control socket, the child program must not inherit the path of a parent
+    // server's socket.
     unsetenv(ControlSocket.variableName)
     guard let child = ChildProgram(options.program, variables: gateway.variables) else {
       errors.write("loupe: \(options.program[0]): \(String(cString: strerror(errno)))\n")

@@ -13,7 +13,7 @@ import Rendering
 import Shell
 import Workbench
 
-/// A run of loupe, from the command line to the exit status.
+/// One invocation of `loupe`, from parsing the command line to the exit status.
 struct Program {
   let arguments: [String]
   let output = DescriptorOutput(STDOUT_FILENO, interrupt: Signals.interrupt)
@@ -104,7 +104,7 @@ struct Program {
       end(workbench, .cannotOpen)
     }
     if options.command == .pipe { servePipe(workbench) }
-    // The standard output of a server belongs to its program, or to the list of its ports.
+    // A headless server reserves standard output for its child program or its list of ports.
     let isHeadless = gateway != nil && !isInteractive
     let console = makeConsole(
       workbench, options, output: isHeadless ? errors : output, errors: errors,
@@ -137,13 +137,14 @@ struct Program {
     }
   }
 
-  /// The command that was meant by a word that names no folder.
+  /// The command that `word` probably misspells; nil if it is a path or resembles no command.
   private func mistypedCommand(_ word: String) -> String? {
     guard !word.contains("/"), access(word, F_OK) != 0 else { return nil }
     return NearestName.find(word, among: Usage.commands)
   }
 
-  /// Many projects have a folder `sql` of scripts. One that holds Loupe's data needs no warning.
+  /// Warns if a folder argument is also a family name, as with a project's `sql` folder of scripts.
+  /// A folder that holds Loupe's data needs no warning.
   private func warnOfAmbiguousFolder(_ options: Arguments) {
     guard let word = options.folderNamedLikeFamily,
       !families.contains(where: { PathKind(of: "\(word)/\($0.name)") == .folder })
@@ -154,14 +155,15 @@ struct Program {
     errors.flush()
   }
 
-  // Parts.
+  // Setup.
 
   private func makeWorkbench(_ options: Arguments, isInteractive: Bool) -> Workbench {
     let disks = options.directory.map { Workspace(path: $0).disks } ?? .memory
     let clock =
       options.hasVirtualClock
       ? WorkbenchClock(virtual: VirtualClock()) : WorkbenchClock(SystemClock())
-    // A journal over a real folder costs copies of it: worth it where somebody may type \undo.
+    // The undo journal of an on-disk workspace copies its files, so keep one only if the user can
+    // type \undo.
     let keepsJournal = options.directory == nil || isInteractive
     let workbench = Workbench(
       families: families, disks: disks, folderPath: options.directory.map(Workspace.expanded),
@@ -191,7 +193,7 @@ struct Program {
     return workbench
   }
 
-  /// Without `--seed` every run draws differently; under a virtual clock every run is the same.
+  /// A random seed, for runs without `--seed`.
   private static func randomSeed() -> UInt64 {
     UInt64.random(in: .min ... .max)
   }
@@ -213,7 +215,7 @@ struct Program {
         .settleDraft(path)
     }
     console.sleep = { milliseconds in
-      // A signal ends it early.
+      // A signal ends the sleep early.
       poll(nil, 0, Int32(clamping: max(1, milliseconds)))
     }
     return console
@@ -235,7 +237,7 @@ struct Program {
     return interactive
   }
 
-  // Runs.
+  // Execution.
 
   private func playScripts(_ options: Arguments, _ console: Console) -> ExitStatus {
     let picture = options.picturePath.map {
@@ -265,7 +267,7 @@ struct Program {
         guard options.keepsGoing, status == .statementFailed else { return status }
       }
     }
-    // A picture shows a statement that is still blocked as it is.
+    // The SVG shows blocked statements, so do not wait for them to finish.
     let waiting = options.picturePath == nil ? console.awaitAll() : .ok
     return waiting == .ok ? worst : waiting
   }
@@ -327,7 +329,8 @@ struct Program {
     end(console.workbench, status == .ok && hasLost ? .cannotOpen : status)
   }
 
-  /// Whether not everything that was written to standard output has arrived. Then it is told.
+  /// Finishes standard output, and reports an error and returns true if any of it could not be
+  /// written.
   private func hasLostOutput() -> Bool {
     do throws(EngineError) { try output.finish() } catch {
       errors.write("loupe: \(error.message)\n")
@@ -350,8 +353,7 @@ struct Program {
     return true
   }
 
-  /// Closes everything and leaves at once: freeing millions of values one by one would only take
-  /// time.
+  /// Closes the engines and exits immediately, without spending time on freeing millions of values.
   func end(_ workbench: Workbench, _ status: ExitStatus) -> Never {
     var status = status == .ok && output.hasWithheldText ? .statementFailed : status
     do throws(EngineError) { try workbench.close() } catch {

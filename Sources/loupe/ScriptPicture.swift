@@ -15,7 +15,7 @@ struct ScriptPicture {
     let screen = Screen.forPicture(of: console, rows: size.rows, columns: size.columns)
     (self.screen, self.path, streams) = (screen, path, [output, errors])
     output.diversion = { screen.scrollback.write(TerminalText.escaped($0, keepsColors: true)) }
-    // Errors are part of the picture, and must also explain the exit status.
+    // Errors appear in the picture, but also go to standard error to explain the exit status.
     let standardError = DescriptorOutput(2)
     errors.diversion = { bytes in
       let escaped = TerminalText.escaped(bytes, keepsColors: true)
@@ -26,7 +26,7 @@ struct ScriptPicture {
   }
 
   /// Writes the file.
-  /// - Returns: the run's status, or that of the failure to write.
+  /// - Returns: the run's exit status, or a failure status if the file could not be written.
   func finish(_ status: ExitStatus) -> ExitStatus {
     defer { streams.forEach { $0.diversion = nil } }
     do throws(EngineError) { try screen.savePicture(to: path) } catch {

@@ -1,29 +1,29 @@
 import EngineAPI
 
-/// A change of one row or document, as it travels through the stream:
+/// A change event for one row or document, as encoded in the stream:
 ///
 ///     {"number": 7, "operation": "update", "key": {"id": 1}, "row": {"id": 1, "name": "Ada"},
 ///      "source": "sql users", "schema": "3f0c…"}
 package struct Change: Equatable {
   package enum Operation: String {
-    /// It was there when the flow began.
+    /// A row from the initial snapshot.
     case read
     case insert, update, delete
-    /// All rows are gone at once: there is no key.
+    /// All rows were removed. The event has no key.
     case truncate
   }
 
-  /// Grows with each change of the same row.
+  /// A sequence number that increases with each change to the same row.
   package var number: Int
   package var operation: Operation
-  /// What tells the row from others, by column.
+  /// The row's key columns and their values.
   package var key: [JSON.Member]
-  /// Nil if it is gone.
+  /// The row after the change; nil if it was deleted.
   package var row: [JSON.Member]?
-  /// Where its source stands behind it, in the source's own words. It does not travel.
+  /// The source's position after this change, in a source-specific format. It is not serialized.
   package var place = ""
 
-  /// See ``RowName``. It travels as the key of the record.
+  /// The ``RecordKey`` text, which is sent as the key of the stream record.
   package var name = ""
   /// The family and the table; nil in records of earlier releases.
   package var source: String?
@@ -38,7 +38,8 @@ package struct Change: Equatable {
     ]
   }
 
-  /// - Returns: nil for what is no change: somebody else writes to the stream, too.
+  /// - Returns: nil if the record is not a change event, as when another producer writes to the
+  ///   stream.
   package init?(_ json: JSON, name: String) {
     guard case .number(let digits)? = json["number"], let number = Int(digits),
       let operation = json["operation"]?.stringValue.flatMap({ Operation(rawValue: $0) }),
@@ -57,7 +58,7 @@ package struct Change: Equatable {
     (self.row, self.place) = (row, place)
   }
 
-  /// A value as people write it: texts without their quotes.
+  /// Formats a value for display, with strings unquoted.
   package static func text(_ value: JSON) -> String {
     value.stringValue ?? value.serialized(spaced: true)
   }

@@ -1,4 +1,4 @@
-/// The parts that a family can play in a ``ChangeFlow``.
+/// The roles that a family can have in a ``ChangeFlow``: source, log or target.
 package struct ChangeCaptureSupport: Sendable {
   /// The ways to capture a table's changes, beginning with the default.
   package let sources: (@Sendable (_ table: String) -> [any ChangeSource])?

@@ -14,15 +14,15 @@ import EngineAPI
 /// changes, the flow therefore sends a truncation and a new snapshot, and targets skip the rows of
 /// older versions that they have not applied yet.
 public struct ChangeFlow: Sendable {
-  /// A family on the way, with what has passed it since the flow was made.
+  /// One stage of the pipeline, with its counters since the flow was created.
   struct Station: Equatable, Sendable {
     var family: String
     var changeCount = 0
-    /// Of these, how many had been there before.
+    /// How many of the changes were duplicates.
     var repeatedCount = 0
-    /// Changes that have come as far as the station before.
+    /// The number of changes that have reached the previous stage but not this one.
     var waitingCount = 0
-    /// Why it does not go on.
+    /// The error that has stalled this stage, if any.
     var fault: String?
   }
 
@@ -38,23 +38,23 @@ public struct ChangeFlow: Sendable {
   private(set) var sourceStation: Station
   private(set) var streamStation: Station
   private(set) var targetStations: [Station]
-  /// What has been sent, but not taken from the source.
+  /// The changes that have been sent to the stream but not yet acknowledged to the source.
   private var sent: Set<String> = []
-  /// By target: the place up to which it has had everything once.
+  /// Per target: the offset below which every change has been delivered at least once.
   private var reached: [Int]
-  /// By target: the shape that it was last opened for.
+  /// Per target: the shape that it was last opened for.
   private var opened: [FlowShape?]
-  /// By target: its stored offset, which is valid while its database has that version.
+  /// Per target: its stored offset, which is valid while its database has that version.
   private var offsets: [(offset: Int, version: DatabaseVersion)?]
   /// The version of the source in which ``shape`` was last confirmed.
   private var shapeVersion: DatabaseVersion?
 
-  /// The family that it begins in.
+  /// The name of the source family.
   public var sourceFamily: String { source.family }
   public var table: String { shape.table }
 
-  /// - Parameter capture: nil resumes with the method already in use, or takes the default.
-  /// - Throws: `usage` for a family that cannot play its part.
+  /// - Parameter capture: nil keeps the method already in use, or selects the default.
+  /// - Throws: `usage` if a family does not support its role.
   public init(
     from family: String, _ table: String, to names: [String], by capture: Capture? = nil,
     among families: [Family]
@@ -97,8 +97,8 @@ public struct ChangeFlow: Sendable {
     return topic.source != other.topic.source && folded(topic.name) == folded(other.topic.name)
   }
 
-  /// Creates what it needs in each database, and starts the snapshot of all rows.
-  /// - Throws: `conflict` where other data has the names that it would write to.
+  /// Creates the required objects in each database, and starts the initial snapshot.
+  /// - Throws: `conflict` if other data already uses the names that the flow would write to.
   public mutating func begin(_ databases: any Databases) throws(EngineError) {
     try takeUp(databases)
     shape = try source.shape(databases)
@@ -110,7 +110,7 @@ public struct ChangeFlow: Sendable {
     if let schema = newest?.schema { shape.version = schema }
   }
 
-  /// Goes on with what notes the table's changes already.
+  /// Switches to a capture method that is already active on the table, if there is one.
   private mutating func takeUp(_ databases: any Databases) throws(EngineError) {
     let table = shape.table
     for other in sources where other.method != source.method {
@@ -148,7 +148,7 @@ public struct ChangeFlow: Sendable {
       let current = try source.shape(databases)
       shapeVersion = current == shape ? version : nil
       guard current != shape else { return false }
-      // After `\undo`, the topic has gone back together with the table.
+      // `\undo` rolls back the topic together with the table.
       if try topic.newest(databases)?.change?.schema != current.version {
         try source.end(databases)
         try source.begin(current, isAgain: true, databases)
@@ -161,10 +161,10 @@ public struct ChangeFlow: Sendable {
     }
   }
 
-  /// Ends it. What has arrived stays.
+  /// Stops capturing changes. Data already delivered to the targets is kept.
   public func end(_ databases: any Databases) throws(EngineError) { try source.end(databases) }
 
-  /// From the source into the stream.
+  /// Moves pending changes from the source to the stream.
   private mutating func relay(_ databases: any Databases) {
     do throws(EngineError) {
       while true {
@@ -189,7 +189,8 @@ public struct ChangeFlow: Sendable {
     if !sent.insert("\(change.number) \(change.name)").inserted { streamStation.repeatedCount += 1 }
   }
 
-  /// From the stream into the targets. They take turns, so that each batch is read once for all.
+  /// Moves changes from the stream to the targets, round-robin, so that each batch is read only
+  /// once.
   private mutating func deliver(_ databases: any Databases) {
     var reader = ChangeLogReader(topic)
     var turns: [(index: Int, offset: Int?)] = targets.indices.map { ($0, nil) }
@@ -235,7 +236,7 @@ public struct ChangeFlow: Sendable {
       $0.version == databases.version(of: target.family) ? $0.offset : nil
     }
     let stored: Int? = if let known { known } else { try target.place(shape, databases) }
-    // A crash may have taken what was created for it.
+    // Reopen the target, because a crash may have lost the objects created for it.
     if stored == nil || targetStations[index].fault != nil || opened[index] != shape {
       try open(index, databases)
     }
@@ -258,14 +259,14 @@ public struct ChangeFlow: Sendable {
     }
   }
 
-  /// The state right after an ``advance(_:)`` in which all changes arrived.
+  /// The view immediately after an ``advance(_:)`` that delivered all changes.
   package var completeSnapshot: FlowSnapshot {
     FlowSnapshot(
       table: shape.table, way: source.way,
       stations: [sourceStation, streamStation] + targetStations)
   }
 
-  /// Where everything stands.
+  /// Builds a view of each stage's progress and lag.
   public func snapshot(_ databases: any Databases) -> FlowSnapshot {
     var stations = completeSnapshot.stations
     do throws(EngineError) {

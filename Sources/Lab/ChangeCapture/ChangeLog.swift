@@ -12,12 +12,12 @@ package protocol ChangeLog: Sendable {
   var name: String { get }
   /// The family and the table that the changes come from, separated by a space.
   var source: String { get }
-  /// Creates the log, or takes over one that carries the same table.
+  /// Creates the log, or reuses an existing one for the same table.
   /// - Returns: the newest change; nil if the log is empty.
   /// - Throws: `conflict` if the name is in use for something else.
   func open(_ databases: any Databases) throws(EngineError) -> Change?
   func append(_ change: Change, _ databases: any Databases) throws(EngineError)
-  /// Up to ``batchCount`` records. An offset of -1 stands for the last record.
+  /// Reads up to ``batchCount`` records. An offset of -1 means the last record.
   func records(from offset: Int, _ databases: any Databases) throws(EngineError) -> [ChangeRecord]
 }
 
@@ -29,8 +29,8 @@ extension ChangeLog {
     try records(from: -1, databases).last
   }
 
-  /// What a truncation comes to: one deletion for each row that the topic has delivered and not
-  /// deleted since the truncation before. Data that others wrote to a target is not among them.
+  /// Expands a truncation into one deletion for each row that the topic has delivered and not
+  /// deleted since the previous truncation. Rows that other writers put in a target are unaffected.
   func deletions(for truncation: Change, at offset: Int, _ databases: any Databases)
     throws(EngineError) -> [Change]
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Reads a ``ChangeLog`` that does not grow meanwhile, for several targets in turn. Targets are
-/// usually at the same offset, so it keeps the last batch and the offset at which the log ends.
+/// Reads a ``ChangeLog`` for several targets in turn; the log must not grow meanwhile. Targets are
+/// usually at the same offset, so the last batch and the end offset are cached.
 struct ChangeLogReader {
   private let log: any ChangeLog
   private var last: (offset: Int, records: [ChangeRecord])?

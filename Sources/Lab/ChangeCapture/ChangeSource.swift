@@ -6,22 +6,22 @@ package protocol ChangeSource: Sendable {
   var family: String { get }
   /// The word after `by` that selects it; nil if the family has only one method.
   var method: ChangeFlow.Capture? { get }
-  /// The method in words, for views: `its log`.
+  /// A description of the capture method for views, such as `its log`.
   var way: String { get }
-  /// Whether it has begun, perhaps in another process.
+  /// Whether capture is already active, possibly started by another process.
   func isNoting(_ databases: any Databases) throws(EngineError) -> Bool
-  /// The table as it is now.
+  /// The table's current schema.
   func shape(_ databases: any Databases) throws(EngineError) -> FlowShape
   /// Starts to capture changes, beginning with a snapshot of all rows. Does nothing if it has
   /// started already.
-  /// - Parameter isAgain: targets have an earlier snapshot, so a truncation goes first.
+  /// - Parameter isResnapshot: the targets have an earlier snapshot, so a truncation is sent first.
   func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError)
-  /// The oldest changes that have not been taken.
+  /// Up to `countMax` of the oldest unacknowledged changes.
   func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change]
-  /// They have arrived.
+  /// Acknowledges changes that have reached the stream, so that the source can discard them.
   func take(_ changes: [Change], _ databases: any Databases) throws(EngineError)
-  /// How many changes wait.
+  /// The number of unacknowledged changes.
   func waitingCount(_ databases: any Databases) throws(EngineError) -> Int
-  /// Stops noting changes.
+  /// Stops capturing changes.
   func end(_ databases: any Databases) throws(EngineError)
 }

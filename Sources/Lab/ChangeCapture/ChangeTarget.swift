@@ -12,9 +12,9 @@ package protocol ChangeTarget: Sendable {
   func isReserved(_ shape: FlowShape) -> Bool
   /// Whether anything is stored at the destination.
   func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool
-  /// Creates or extends what the rows need. It is idempotent.
+  /// Creates or extends the destination so that it can hold the rows. Idempotent.
   func open(_ shape: FlowShape, _ databases: any Databases) throws(EngineError)
-  /// Runs one of its statements.
+  /// Runs a statement in the target's database.
   /// - Throws: if the statement failed.
   func run(_ statement: RawStatement, _ databases: any Databases) throws(EngineError)
   func statements(for change: Change, _ shape: FlowShape) -> [RawStatement]
@@ -42,7 +42,7 @@ extension ChangeTarget {
       hint: "Move or delete that data, or rename \(shape.table).")
   }
 
-  /// For families in which `_id` is the key.
+  /// Rejects a table with a conflicting `_id` column, for families in which `_id` is the key.
   package func expectNoOtherID(in shape: FlowShape) throws(EngineError) {
     guard shape.columns.contains(where: { $0.name == "_id" && !$0.isKey }) else { return }
     throw EngineError(

@@ -2,13 +2,13 @@ import EngineAPI
 
 /// Runs statements in databases of several families, each addressed by its family name.
 public protocol Databases: AnyObject {
-  /// Runs a statement in a session that belongs to the pattern.
+  /// Runs a statement in a session reserved for the pipeline or demo, not in the user's session.
   func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome
   /// - Returns: nil if changes to that database cannot be detected.
   func version(of family: String) -> DatabaseVersion?
 }
 
-/// Identifies a state of a database, so that a flow need not read again what cannot have changed.
+/// Identifies a state of a database, so that a flow can skip rereading unchanged data.
 public struct DatabaseVersion: Equatable, Sendable {
   /// Differs after a restart or `\undo`.
   let engine: Int
@@ -37,7 +37,7 @@ extension Databases {
     try run(.words(words.map { Array($0.utf8) }), in: family)
   }
 
-  /// The cells of all rows that a statement gives; nil for NULL.
+  /// Runs a statement and returns its rows as text cells, with nil for NULL.
   package func rows(_ statement: RawStatement, in family: String) throws(EngineError)
     -> [[String?]]
   {

@@ -4,7 +4,7 @@ import EngineAPI
 package struct FlowShape: Equatable {
   package struct Column: Equatable {
     package var name: String
-    /// PostgreSQL's, without what stands in parentheses: `numeric`.
+    /// The PostgreSQL type name without modifiers, such as `numeric`.
     package var type: String
     package var isKey: Bool
 
@@ -13,9 +13,9 @@ package struct FlowShape: Equatable {
     }
   }
 
-  /// As it was typed.
+  /// The table name as the user typed it.
   package let table: String
-  /// Letters, digits, `_` and `-` only: what every family takes for a name.
+  /// The table name reduced to letters, digits, `_` and `-`, which every family accepts.
   package let plainName: String
   /// Empty for documents, which have no columns.
   package var columns: [Column]
@@ -28,7 +28,7 @@ package struct FlowShape: Equatable {
     plainName = Self.plain(table)
   }
 
-  /// The members of a key in the order of the columns, whatever order their source gave them.
+  /// Sorts a key's members into column order.
   func ordered(_ key: [JSON.Member]) -> [JSON.Member] {
     let known = columns.compactMap { column in key.first { $0.name == column.name } }
     return known.count == key.count ? known : key

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// How far the changes of a table have come.
+/// The progress of a table's CDC pipeline.
 public struct FlowSnapshot: Snapshot {
   var table: String
-  /// What tells of changes.
+  /// A description of the source's capture method.
   var way: String
-  /// The source, the stream, the targets.
+  /// The pipeline's stages in order: the source, the stream, then the targets.
   var stations: [ChangeFlow.Station]
 
   public var claim: Claim? {

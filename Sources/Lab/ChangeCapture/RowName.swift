@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A row's key as one text: the key of its records in the topic, the end of its key in kv, and its
-/// `_id` in search. Different keys always have different names.
+/// Encodes a row's key as one string: the key of its records in the topic, the suffix of its key in
+/// kv, and its `_id` in search. Different keys always have different encodings.
 ///
 /// | key | name |
 /// | --- | --- |

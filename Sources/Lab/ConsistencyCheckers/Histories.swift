@@ -1,6 +1,6 @@
 import Core
 
-/// Judges what clients saw of a system: whether it can have kept what it promised.
+/// Checks histories of client operations against consistency models and isolation levels.
 ///
 ///     a line of JSON ─┬─► ObjectHistory ──────► Linearizability, SequentialOrder, Tally
 ///                     │     └─► RegisterVersions ─► CausalOrder, SessionGuarantees
@@ -8,13 +8,14 @@ import Core
 ///                     └─► BankHistory, RegisterTransactions
 ///     Jepsen's EDN or JSON ─► JepsenHistory ─► the same record as such a line
 ///
-/// A verdict is true, false, or null where the search was given up.
+/// A verdict is true, false, or null if the search exceeded its limit.
 ///
 /// **Source:** J. M. Wing, C. Gong, "Testing and Verifying Concurrent Objects"; G. Lowe, "Testing
 /// for Linearizability"; K. Kingsbury, P. Alvaro, "Elle: Inferring Isolation Anomalies from
 /// Experimental Observations".
 public enum Histories {
-  /// Up to so many of Jepsen's transactions, the search for an order decides. Above, cycles do.
+  /// Jepsen histories with up to this many transactions are checked by searching for an order.
+  /// Larger ones use cycle detection.
   private static let searchedCountMax = 12
   /// Jepsen starts a new process after each timeout, and the search for a sequential order grows
   /// exponentially with their number.
@@ -33,7 +34,7 @@ public enum Histories {
       }
     }
 
-    /// Reads a whole file of Jepsen's events, in EDN or JSON.
+    /// Parses a whole file of Jepsen events, in EDN or JSON.
     /// - Returns: nil if the file is in Loupe's own format.
     public init?(jepsen bytes: [UInt8], id: String) throws(EngineError) {
       guard case .object(let members)? = try JepsenHistory(bytes)?.record() else { return nil }
@@ -41,8 +42,9 @@ public enum Histories {
     }
   }
 
-  /// - Parameter line: a history, as `loupe histories` reads it.
-  /// - Returns: its id, and a verdict for each promise.
+  /// Checks one history in Loupe's own format.
+  /// - Parameter line: a line of input for `loupe histories`.
+  /// - Returns: the history's ID, and a verdict for each property.
   public static func judge(_ line: [UInt8]) throws(EngineError) -> [JSON.Member] {
     try judge(try History(line: line))
   }
@@ -66,7 +68,7 @@ public enum Histories {
     return head + verdicts(on: try ObjectHistory(record), countMax: countMax)
   }
 
-  /// The operations that show a violation; nil if none was found.
+  /// The operations that demonstrate a violation; nil if none was found.
   public static func witness(in history: History) throws(EngineError) -> Witness? {
     try Witness(of: history.record)
   }
@@ -81,7 +83,7 @@ public enum Histories {
 
   private static func verdicts(on history: ObjectHistory, countMax: Int) -> [JSON.Member] {
     let isLinearizable = Linearizability.judge(history)
-    // Whoever keeps the order of time keeps that of each client.
+    // Linearizability implies sequential consistency.
     let isSequential =
       isLinearizable == true ? true : SequentialOrder.judge(history, countMax: countMax)
     let order = [
@@ -106,7 +108,7 @@ public enum Histories {
     func verdict(_ level: IsolationLevel, _ search: @autoclosure () -> Bool?) -> JSON {
       if isSearched { return json(search()) }
       if hasUnwrittenRead { return false }
-      // The search for cycles ignores real time where it finds one without.
+      // Cycle detection ignores real-time edges if it finds a cycle without them.
       if level == .strongSnapshotIsolation, anomalies?.allSatisfy({ $0.kind == .item }) == true,
         anomalies?.contains(where: { $0.order != .realTime }) == true
       {

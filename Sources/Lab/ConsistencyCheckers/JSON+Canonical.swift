@@ -1,7 +1,8 @@
 import Core
 
 extension JSON {
-  /// The same form for equal values: members are sorted, and a number has one spelling.
+  /// A canonical form in which equal values are identical: members are sorted and numbers are
+  /// normalized.
   var canonical: JSON {
     switch self {
     case .array(let elements): return .array(elements.map(\.canonical))

@@ -1,12 +1,12 @@
-/// Transactions that append to lists and read them, for programs that have them at hand: others
-/// read them as text (``Histories/judge(_:)``).
+/// An in-memory history of Elle-style list-append transactions. For histories in text form, use
+/// ``HistoryChecker/check(_:)``.
 public struct ListTransactions: Sendable {
   /// How a transaction ended.
   public enum Outcome: Sendable {
     case committed, aborted
   }
 
-  /// Something that a transaction did.
+  /// One operation in a transaction.
   public enum Step: Equatable, Sendable {
     case append(key: Int, element: Int)
     case read(key: Int, [Int])
@@ -22,12 +22,12 @@ public struct ListTransactions: Sendable {
 
   private(set) var transactions: [Transaction] = []
 
-  /// A history in which nothing has happened.
+  /// Creates an empty history.
   public init() {}
 
   /// Adds a transaction.
   /// - Parameters:
-  ///   - start: the moment at which it began, counted as those of all others.
+  ///   - start: the start time, on a clock shared by all transactions.
   public mutating func append(
     _ steps: [Step], _ outcome: Outcome, by client: Int, start: Int, end: Int
   ) {
@@ -35,7 +35,7 @@ public struct ListTransactions: Sendable {
       Transaction(outcome: outcome, client: client, steps: steps, start: start, end: end))
   }
 
-  /// What is wrong, by the names that Elle gives it, sorted; nil if the search was given up.
+  /// The sorted Elle names of the anomalies found; nil if the search exceeded its limit.
   public var anomalies: [String]? {
     Anomalies.all(in: TransactionHistory(self)).map { $0.sorted().map(\.name) }
   }

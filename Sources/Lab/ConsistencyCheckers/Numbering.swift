@@ -1,6 +1,6 @@
 import Core
 
-/// Gives names the numbers from 0 on.
+/// Assigns consecutive integers, starting at 0, to distinct names.
 struct Numbering {
   private var numbers: [String: Int] = [:]
 

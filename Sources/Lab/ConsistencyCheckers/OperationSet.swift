@@ -1,16 +1,16 @@
 import Core
 
-/// Some of a history's operations, with a hash that costs one step an operation.
+/// A bitset of a history's operations, with a hash that is updated incrementally in O(1).
 struct OperationSet: Hashable {
   private var words: [UInt64]
   private var mixed: UInt64 = 0
 
-  /// - Parameter capacity: how many operations there are.
+  /// - Parameter capacity: the number of operations in the history.
   init(capacity: Int) { words = [UInt64](repeating: 0, count: (capacity + 63) / 64) }
 
   func contains(_ number: Int) -> Bool { words[number >> 6] & (1 << UInt64(number & 63)) != 0 }
 
-  /// Takes an operation in, or out if it is in.
+  /// Inserts an operation if it is absent, and removes it otherwise.
   mutating func toggle(_ number: Int) {
     words[number >> 6] ^= 1 << UInt64(number & 63)
     mixed ^= StableHash.hash(UInt64(number))

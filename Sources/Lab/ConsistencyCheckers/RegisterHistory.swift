@@ -1,26 +1,26 @@
-/// What clients asked of registers that hold numbers, for programs that have it at hand: others
-/// read it as text (``Histories/judge(_:)``).
+/// An in-memory history of operations on integer registers. For histories in text form, use
+/// ``HistoryChecker/check(_:)``.
 public struct RegisterHistory: Sendable {
-  /// An operation with its answer.
+  /// A register operation and its result.
   public enum Action: Equatable, Sendable {
-    /// - found: nil for a register that nothing has been written to.
+    /// A read. `found` is nil if the register has never been written.
     case read(found: Int?)
     case write(Int)
-    /// - hasSwapped: nil where nobody was told.
+    /// A compare-and-set. `hasSwapped` is nil if the outcome is unknown.
     case compareAndSet(from: Int, to: Int, hasSwapped: Bool?)
   }
 
   private var operations: [Operation] = []
   private var keyCount = 0
 
-  /// A history in which nothing has happened.
+  /// Creates an empty history.
   public init() {}
 
   /// Adds an operation.
   /// - Parameters:
-  ///   - client: from 0. Whoever gets no answer asks nothing more.
-  ///   - call: not before that of the operation added last.
-  ///   - end: nil for what was never answered; a read that was not is no operation.
+  ///   - client: numbered from 0. A client that gets no response must issue no further operations.
+  ///   - call: the invocation time, no earlier than that of the previously added operation.
+  ///   - end: the completion time; nil if there was no response. Omit reads that had no response.
   public mutating func append(
     _ action: Action, by client: Int, on key: Int, call: Int, end: Int?
   ) {
@@ -38,16 +38,16 @@ public struct RegisterHistory: Sendable {
 
   private var history: ObjectHistory { ObjectHistory(.register, operations, keyCount: keyCount) }
 
-  /// Whether each operation can have had its effect at one moment; nil if the search was given up.
+  /// Whether each operation can have taken effect atomically; nil if the search exceeded its limit.
   public var isLinearizable: Bool? { Linearizability.judge(history) }
 
-  /// What each client could rely on; nil where values don't tell who wrote them.
+  /// The session guarantees that hold; nil if the values read do not identify their writes.
   public var sessions: SessionGuarantees? {
     RegisterVersions(history).map { SessionGuarantees($0) }
   }
 
-  /// The first read that missed a write which was over when it began, and that write, by their
-  /// places in the order in which they were added.
+  /// The first read that missed a write completed before it began, and that write, as indexes in
+  /// insertion order.
   public var staleRead: (read: Int, missed: Int)? { Regularity.firstBreak(in: operations) }
 
   /// The first read that returned an older value than a read that ended before it began, and that

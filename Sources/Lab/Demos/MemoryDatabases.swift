@@ -9,7 +9,7 @@ public final class MemoryDatabases: Databases {
   private struct Place {
     var disk = MemoryDisk()
     var engine: (any Engine)?
-    /// By name.
+    /// The engine's open sessions, by client name.
     var sessions: [String: any Session] = [:]
   }
 
@@ -18,7 +18,8 @@ public final class MemoryDatabases: Databases {
   private let seed: UInt64
   private let budget: StatementBudget
   private var places: [Place]
-  /// So many statements run yet, then the power fails; nil if it holds.
+  /// The number of statements that still run before a simulated power failure; nil if none is
+  /// scheduled.
   public var statementsUntilCrash: Int?
 
   static let powerFailure = EngineError("power", .device, "the power has failed")
@@ -34,7 +35,7 @@ public final class MemoryDatabases: Databases {
     try run(statement, in: family, as: "pattern")
   }
 
-  /// Runs a statement of one of several clients.
+  /// Runs a statement in the session of the named client.
   func run(_ statement: RawStatement, in family: String, as client: String) throws(EngineError)
     -> Outcome
   {
@@ -75,7 +76,7 @@ public final class MemoryDatabases: Databases {
     return session
   }
 
-  /// What a family has written to its disk, as far as it is still there.
+  /// The total size of a family's files, after flushing its buffers.
   func sizeBytes(of family: String) throws(EngineError) -> Int {
     guard let index = families.firstIndex(where: { $0.name == family }) else { return 0 }
     try places[index].engine?.settle()
@@ -87,7 +88,7 @@ public final class MemoryDatabases: Databases {
     return sizeBytes
   }
 
-  /// The power is back: what was not on a disk is gone, and the engines open again when needed.
+  /// Restarts after a power failure. Unsynced data is lost, and each engine reopens on first use.
   public func restart() throws(EngineError) {
     statementsUntilCrash = nil
     for index in places.indices {

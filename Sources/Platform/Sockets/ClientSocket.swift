@@ -6,15 +6,16 @@ import EngineAPI
   import Darwin
 #endif
 
-/// A connection to a server, used by one thread that waits for it.
+/// A blocking client connection to a server, for use by one thread.
 public final class ClientSocket {
   private static let readSizeBytes = 256 << 10
-  /// A wait for room looks at the interrupt so often.
+  /// How often a blocked send checks for an interrupt.
   private static let sliceMilliseconds: Int32 = 50
 
   private let descriptor: Int32
   private let interrupt: InterruptFlag
-  /// What has come while there was no room to send: a server that can't answer would not read.
+  /// Data received while a send was blocked. Reading it avoids deadlock with a server that is
+  /// blocked writing.
   private var early: [UInt8] = []
 
   public init(to host: String, port: Int, timeoutMilliseconds: Int, interrupt: InterruptFlag)
@@ -34,7 +35,7 @@ public final class ClientSocket {
 
   deinit { close(descriptor) }
 
-  /// Waits until the system has taken all.
+  /// Sends all bytes, blocking until the kernel has accepted them.
   /// - Throws: `EINTR` after Ctrl-C.
   public func send(_ bytes: [UInt8]) throws(SocketRefusal) {
     var rest = bytes[...]
@@ -51,8 +52,8 @@ public final class ClientSocket {
     }
   }
 
-  /// What has come; nothing if nothing has in time.
-  /// - Throws: `ECONNRESET` when the server has ended the connection.
+  /// Returns the bytes received, or an empty array on timeout.
+  /// - Throws: `ECONNRESET` if the server has closed the connection.
   public func receive(waitingMilliseconds: Int) throws(SocketRefusal) -> [UInt8] {
     guard early.isEmpty else {
       defer { early = [] }

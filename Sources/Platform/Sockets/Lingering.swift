@@ -1,8 +1,8 @@
-/// Decides whether the server keeps polling after a response, instead of sleeping at once.
+/// Decides whether the server busy-polls after a response instead of sleeping immediately.
 ///
-/// Waking a core takes as long as a short statement, so polling pays when the next request follows
-/// within microseconds. For a slower client it only burns processor time. Each failure therefore
-/// doubles the number of waits that go without it.
+/// Waking a core takes as long as a short statement, so busy polling helps when the next request
+/// follows within microseconds. For a slower client it only wastes CPU time, so each miss doubles
+/// the number of waits that skip polling.
 struct Lingering {
   static let nanosecondsMax: UInt64 = 30_000
   private static let skipCountMax = 256
@@ -10,7 +10,7 @@ struct Lingering {
   private var skipCount = 0
   private var nextSkipCount = 0
 
-  /// Called once for each wait.
+  /// Whether to busy-poll before this wait. Must be called exactly once per wait.
   mutating func isWorthTrying() -> Bool {
     guard skipCount > 0 else { return true }
     skipCount -= 1

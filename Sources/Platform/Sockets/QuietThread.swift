@@ -5,7 +5,7 @@ import CSockets
   import Darwin
 #endif
 
-/// A thread that takes no signals: they are for the main thread, whose waits they end.
+/// A thread with all signals blocked, so that signals interrupt the main thread's waits.
 public struct QuietThread {
   private static let stackSizeBytes = 1 << 20
 
@@ -17,7 +17,7 @@ public struct QuietThread {
 
   private let thread: pthread_t
 
-  /// - Returns: nil if the system gives no thread.
+  /// - Returns: nil if the thread cannot be created.
   public init?(_ run: @escaping @Sendable () -> Void) {
     var (all, before) = (sigset_t(), sigset_t())
     sigfillset(&all)
@@ -46,6 +46,6 @@ public struct QuietThread {
     return nil
   }
 
-  /// Waits for its end.
+  /// Waits for the thread to exit.
   public func join() { pthread_join(thread, nil) }
 }

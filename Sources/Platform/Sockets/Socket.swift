@@ -7,9 +7,9 @@ import EngineAPI
 #endif
 import TLS
 
-/// One connection that has been accepted, with what could not be sent yet.
+/// An accepted connection and its buffer of unsent output.
 final class Socket {
-  /// Bytes that were read and not yet taken, above which no more are read.
+  /// Reading pauses while more than this many received bytes are unconsumed.
   private static let inputSizeMax = 8 << 20
 
   let id: Int
@@ -17,11 +17,11 @@ final class Socket {
   /// The port that accepted it.
   let port: Int
   private let poller: Int32
-  /// Set when the client has begun a handshake.
+  /// Set once the client has started a TLS handshake.
   var tls: TLSSession?
-  /// Nothing of it has been handed on yet.
+  /// Whether no input from this connection has been delivered as an event yet.
   var isNew = true
-  /// It is closed when all has been sent.
+  /// Whether to close the connection once all output has been sent.
   var isEnding = false
   var untakenCount = 0 { didSet { updateInterests() } }
   /// Nothing is read while its port is paused.
@@ -36,7 +36,8 @@ final class Socket {
   }
 
   deinit {
-    // A program that is being started holds the descriptor for a moment, too.
+    // Deregister explicitly, because a child process that is being spawned may briefly share the
+    // descriptor.
     loupe_poll_for(poller, descriptor, false, false)
     close(descriptor)
   }
@@ -45,7 +46,7 @@ final class Socket {
 
   var isReading: Bool { interests.reading }
 
-  /// Sends bytes behind those that wait, as far as the system takes them.
+  /// Appends bytes to the output buffer, and sends as much as the kernel accepts.
   /// - Returns: false if the connection is broken.
   func send(_ plain: [UInt8]) -> Bool {
     var bytes = plain
@@ -77,7 +78,7 @@ final class Socket {
     loupe_poll_for(poller, descriptor, interests.reading, interests.writing)
   }
 
-  /// One end of a connection, as `127.0.0.1:51734`.
+  /// The local or peer address of a connection, such as `127.0.0.1:51734`.
   static func address(of descriptor: Int32, isOwn: Bool) -> (text: String, port: Int) {
     var letters = [CChar](repeating: 0, count: 64)
     let port = Int(loupe_address(descriptor, isOwn, &letters, letters.count))
@@ -87,9 +88,9 @@ final class Socket {
   }
 }
 
-/// Why a port can't be listened on, or reached.
+/// A failed socket operation, such as listening on a port or connecting to one.
 public struct SocketRefusal: Error {
-  /// The system's number for the reason.
+  /// The `errno` value.
   public var code = errno
 
   public var reason: String {

@@ -8,26 +8,27 @@ import EngineAPI
 import Synchronization
 import TLS
 
-/// Listens on ports. The thread that owns the engines reads and writes for itself; another one
-/// reads in its place while it runs a long statement, or waits at the prompt.
+/// Listens on ports and performs socket I/O. The main thread, which owns the engines, normally does
+/// its own I/O. A watchdog thread takes over while the main thread runs a long statement or waits
+/// at the prompt.
 ///
-///     owner:   look ─► events ─► engines ─► send ─► look ─► events ─► a long statement …
-///     deputy:  asleep ─────────────────────────────────────────────────── look ─► wake
+///     main:      poll ─► events ─► engines ─► send ─► poll ─► events ─► a long statement …
+///     watchdog:  asleep ─────────────────────────────────────────────────── poll ─► wake
 ///
-/// So a request is handed from thread to thread only where that is needed: to hear that a client
-/// has gone, or asks for the end of its statement. The deputy also asks a long statement to pause.
+/// Requests therefore cross threads only when necessary: to detect that a client has disconnected
+/// or canceled its statement. The watchdog also requests that a long statement pause.
 public final class SocketServer: Sendable {
-  /// Stands for the Unix socket where an event names a port.
+  /// The port number that events use for the Unix socket.
   public static let localPort = -1
-  /// The deputy takes over when the owner has not looked for so long.
+  /// The watchdog takes over when the main thread has not polled for this long.
   private static let absenceMicroseconds: UInt32 = 10_000
   /// How long a statement may run between two pauses.
   private static let sliceMilliseconds: Int32 = 5
-  /// The deputy waits this long while no statement takes its requests.
+  /// The watchdog's poll timeout while no statement responds to its pause requests.
   private static let idleMilliseconds: Int32 = 20
   private static let readyCountMax = 256
 
-  /// Is readable while something can be done.
+  /// A descriptor that is readable whenever a socket is ready.
   public let descriptor = loupe_new_poller()
   private let table: Mutex<SocketTable>
   private let wake: @Sendable () -> Void
@@ -39,12 +40,13 @@ public final class SocketServer: Sendable {
   private let isClosed = Atomic<Bool>(false)
 
   /// - Parameters:
-  ///   - tls: for clients that begin with its handshake; nil if there is no certificate.
-  ///   - glance: looks at the first bytes of a connection while the owner may be busy. What it
-  ///     gives is sent at once, and the bytes are done with; if that is nothing, the connection
-  ///     ends. Nil leaves them to the owner.
-  ///   - interrupt: receives the requests to pause.
-  ///   - wake: is called by the deputy when there are events.
+  ///   - tls: the context for clients that start with a TLS handshake; nil if there is no
+  ///     certificate.
+  ///   - handleEarly: inspects a connection's first bytes, even while the main thread is busy. A
+  ///     non-nil result consumes the bytes and is sent immediately; an empty one closes the
+  ///     connection. Nil leaves the bytes to the main thread.
+  ///   - interrupt: receives the watchdog's pause requests.
+  ///   - wake: called by the watchdog when there are events.
   public init(
     tls: TLSContext?, handleEarly: @escaping @Sendable ([UInt8]) -> [UInt8]?,
     interrupt: InterruptFlag, wake: @escaping @Sendable () -> Void
@@ -55,13 +57,13 @@ public final class SocketServer: Sendable {
   }
 
   /// Listens on a port.
-  /// - Parameter port: 0 for one that is free.
-  /// - Returns: the port.
+  /// - Parameter port: 0 selects any free port.
+  /// - Returns: the bound port number.
   public func listen(on host: String, port: Int) throws(SocketRefusal) -> Int {
     try table.withLock { (table) throws(SocketRefusal) in try table.listen(on: host, port: port) }
   }
 
-  /// Listens on a further address, which counts as the port `target` in events and modes.
+  /// Listens on an additional address, which counts as the port `target` in events and modes.
   public func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketRefusal) {
     try table.withLock { (table) throws(SocketRefusal) in
       try table.listen(on: host, port: port, aliasOf: target)
@@ -78,7 +80,8 @@ public final class SocketServer: Sendable {
     try table.withLock { (table) throws(SocketRefusal) in try table.set(mode, forPort: port) }
   }
 
-  /// The owner waits for ``descriptor``, and then reads what has come.
+  /// Polls from the main thread: calls `wait` to block on ``descriptor`` unless events are pending,
+  /// then reads the ready sockets.
   public func look(after wait: () -> Void) {
     isAwaited.store(true, ordering: .relaxed)
     lookCount.add(1, ordering: .relaxed)
@@ -90,13 +93,13 @@ public final class SocketServer: Sendable {
     isAwaited.store(false, ordering: .relaxed)
   }
 
-  /// Reads what comes within a time, while the deputy stays on duty.
+  /// Polls the sockets with a timeout, without putting the watchdog back to sleep.
   /// - Returns: whether there are events.
   public func glance(waitingMilliseconds: Int32) -> Bool {
     attend(waitingMilliseconds: waitingMilliseconds)
   }
 
-  /// Polls for a moment after a request, if that has paid recently.
+  /// Busy-polls briefly after a request, if that has recently been effective.
   /// - Returns: whether there are events.
   private func linger() -> Bool {
     guard wasAsked.load(ordering: .relaxed), lingering.withLock({ $0.isWorthTrying() }) else {
@@ -118,15 +121,16 @@ public final class SocketServer: Sendable {
     return UInt64(time.tv_sec) * 1_000_000_000 + UInt64(time.tv_nsec)
   }
 
-  /// What came since it was asked last, in order.
+  /// Removes and returns the pending events, oldest first.
   public func takeEvents() -> [SocketEvent] {
     let events = table.withLock { $0.takeEvents() }
     wasAsked.store(!events.isEmpty, ordering: .relaxed)
     return events
   }
 
-  /// - Parameter isLast: the connection is closed behind the bytes.
-  /// - Returns: how much waits to be sent.
+  /// Sends bytes on a connection, buffering any that the kernel does not accept.
+  /// - Parameter isLast: close the connection after these bytes.
+  /// - Returns: the number of bytes still buffered.
   public func send(_ bytes: [UInt8], to id: Int, isLast: Bool) -> Int {
     table.withLock { table in
       guard let socket = table[id] else { return 0 }
@@ -135,7 +139,7 @@ public final class SocketServer: Sendable {
     }
   }
 
-  /// Ends a connection at once.
+  /// Closes a connection immediately.
   public func end(_ id: Int) {
     table.withLock { table in
       if let socket = table[id] { table.end(socket) }
@@ -160,7 +164,7 @@ public final class SocketServer: Sendable {
     }
   }
 
-  // The deputy.
+  // The watchdog thread.
 
   private func deputize() {
     while !isClosed.load(ordering: .relaxed) {
@@ -174,7 +178,7 @@ public final class SocketServer: Sendable {
         let milliseconds = isIdle ? Self.idleMilliseconds : Self.sliceMilliseconds
         guard attend(waitingMilliseconds: milliseconds) else { continue }
         wake()
-        // Otherwise a stream of requests would leave a statement no time between two pauses.
+        // Without this delay, a stream of requests would leave a statement no time between pauses.
         usleep(1_000)
       }
     }

@@ -7,15 +7,15 @@ import EngineAPI
 #endif
 import TLS
 
-/// What happened on the network.
+/// An event on a connection.
 public enum SocketEvent: Sendable {
   /// - Parameters:
-  ///   - port: the one that was listened on, or ``SocketServer/localPort``.
-  ///   - address: where the other side is, as `127.0.0.1:51734`.
-  ///   - serverAddress: where the other side has found this one.
+  ///   - port: the listening port, or ``SocketServer/localPort``.
+  ///   - address: the client's address, such as `127.0.0.1:51734`.
+  ///   - serverAddress: the local address that the client connected to.
   case opened(Int, port: Int, address: String, serverAddress: String)
   case received(Int, [UInt8])
-  /// Some of what waited has been sent.
+  /// Some of the buffered output has been sent.
   case drained(Int, unsentSizeBytes: Int)
   case closed(Int)
 }
@@ -29,7 +29,7 @@ public enum PortMode: Sendable {
   case closed
 }
 
-/// All ports and connections, and what has happened to them. One thread uses it at a time.
+/// All listeners and connections, and their pending events. Only one thread may use it at a time.
 struct SocketTable {
   private struct Binding {
     let host: String
@@ -49,11 +49,12 @@ struct SocketTable {
   private var bindings: [Int: [Binding]] = [:]
   /// The ports that are not open.
   private var modes: [Int: PortMode] = [:]
-  /// By their descriptors, which are small numbers.
+  /// The connections, indexed by file descriptor.
   private var sockets: [Socket?] = []
   private var openedCount = 0
   private var buffer = [UInt8](repeating: 0, count: SocketTable.readSizeBytes)
-  /// Is given up for a moment when no descriptor is left, to turn a client away.
+  /// A reserved descriptor, closed briefly when descriptors run out so that a client can be
+  /// accepted and rejected.
   private var spare = open("/dev/null", O_RDONLY | O_CLOEXEC)
   private(set) var events: [SocketEvent] = []
 
@@ -61,7 +62,8 @@ struct SocketTable {
     (self.poller, self.tls, self.handleEarly) = (poller, tls, handleEarly)
   }
 
-  /// An id is the count of all connections so far, with the descriptor in its low half.
+  /// Looks up a connection. An ID has a connection counter in its high half and the descriptor in
+  /// its low half.
   subscript(id: Int) -> Socket? {
     let place = id & 0xFFFF_FFFF
     return place < sockets.count && sockets[place]?.id == id ? sockets[place] : nil
@@ -121,7 +123,7 @@ struct SocketTable {
     return loupe_listen(binding.host, Int32(binding.port))
   }
 
-  /// Does what a descriptor is ready for. It need not be ready any more.
+  /// Accepts, writes or reads on a descriptor that polled as ready. Stale readiness is harmless.
   mutating func attend(to descriptor: Int32) {
     guard descriptor < sockets.count, let socket = sockets[Int(descriptor)] else {
       if let port = listeners[descriptor] { accept(at: descriptor, port: port) }
@@ -168,7 +170,7 @@ struct SocketTable {
       }
       if let session = socket.tls {
         bytes = try session.unsealed(bytes)
-        // The handshake has its own answers.
+        // Send any output that the TLS handshake produced.
         guard send([], to: socket), !bytes.isEmpty else { return }
       }
     } catch { return end(socket) }
@@ -181,7 +183,7 @@ struct SocketTable {
     events.append(.received(socket.id, bytes))
   }
 
-  /// - Returns: whether the connection is still there.
+  /// - Returns: whether the connection is still open.
   @discardableResult
   mutating func send(_ bytes: [UInt8], to socket: Socket) -> Bool {
     if socket.send(bytes), !socket.isEnding || socket.unsentSizeBytes > 0 { return true }

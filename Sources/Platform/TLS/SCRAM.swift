@@ -1,9 +1,9 @@
 import EngineAPI
 import Digests
 
-/// A client's side of a login in which the password does not cross the network.
+/// The client side of SCRAM authentication, which never sends the password over the network.
 ///
-///     opening ─► server ─► challenge ─► proof(for:) ─► server ─► signature ─► check(_:)
+///     firstMessage ─► server ─► challenge ─► proof(for:) ─► server ─► signature ─► check(_:)
 ///
 /// **Source:** RFC 5802. The caller applies SASLprep to the password if its protocol does.
 public struct SCRAM {
@@ -16,7 +16,7 @@ public struct SCRAM {
     case serverEndPoint([UInt8])
   }
 
-  /// A server that asks for more would keep the client busy for minutes.
+  /// The maximum iteration count. A higher one would keep the client busy for minutes.
   private static let roundsMax: Int32 = 10_000_000
 
   private let digest: Digest
@@ -27,7 +27,8 @@ public struct SCRAM {
   private let bindingData: [UInt8]
   private var signature: [UInt8]?
 
-  /// - Parameter nonce: random, and without a comma.
+  /// Starts an authentication exchange.
+  /// - Parameter nonce: must be random and contain no comma.
   public init(
     _ digest: Digest, user: String, password: String, nonce: String,
     binding: ChannelBinding = .unused
@@ -42,10 +43,10 @@ public struct SCRAM {
     introduction = "n=\(name),r=\(nonce)"
   }
 
-  /// The first message.
+  /// The client-first message.
   public var opening: [UInt8] { Array((header + introduction).utf8) }
 
-  /// The answer to the server's first message.
+  /// Computes the client-final message from the server-first message.
   public mutating func proof(for challenge: [UInt8]) throws(EngineError) -> [UInt8] {
     let text = String(decoding: challenge, as: UTF8.self)
     guard let both = Self.attribute("r", in: text), both.hasPrefix(nonce),
@@ -62,7 +63,8 @@ public struct SCRAM {
     return Array("\(answer),p=\(Base64.text(of: zip(key, mask).map { $0 ^ $1 }))".utf8)
   }
 
-  /// - Throws: unless the server's last message shows that it knows the password, too.
+  /// Verifies the server-final message.
+  /// - Throws: unless its signature proves that the server also knows the password.
   public func check(_ message: [UInt8]) throws(EngineError) {
     let given = Self.attribute("v", in: String(decoding: message, as: UTF8.self))
     guard let signature, given.flatMap(Base64.bytes(of:)) == signature else {

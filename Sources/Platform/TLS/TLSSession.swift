@@ -1,15 +1,17 @@
 import COpenSSL
 import EngineAPI
 
-/// What connections under TLS have in common: a server's certificate, or whom a client trusts.
+/// TLS configuration shared by connections: a server's certificate, or a client's trusted
+/// authorities.
 public final class TLSContext: Sendable {
-  /// Of OpenSSL's context, which any thread may use once it is made.
+  /// The address of the OpenSSL context, which is thread-safe once created.
   private let address: UInt
 
   fileprivate var pointer: UnsafeMutableRawPointer? { UnsafeMutableRawPointer(bitPattern: address) }
 
-  /// A server's.
-  /// - Parameter certificatePath: of a chain in PEM, the server's own certificate first.
+  /// Creates a server context.
+  /// - Parameter certificatePath: a PEM certificate chain that starts with the server's
+  ///   certificate.
   public init(certificatePath: String, keyPath: String) throws(EngineError) {
     guard let made = loupe_tls_server_context(certificatePath, keyPath) else {
       throw .security("the certificate \(certificatePath) with the key \(keyPath) can't be used")
@@ -17,7 +19,7 @@ public final class TLSContext: Sendable {
     address = UInt(bitPattern: made)
   }
 
-  /// A client's.
+  /// Creates a client context.
   /// - Parameter verifies: the server's certificate must be signed by a trusted authority.
   public init(verifies: Bool, files: TLSClientFiles) throws(EngineError) {
     let made =
@@ -44,15 +46,15 @@ public final class TLSContext: Sendable {
   deinit { loupe_tls_free_context(pointer) }
 }
 
-/// One connection under TLS, without its socket: bytes come in, bytes go out.
+/// The TLS state of one connection. It works on byte buffers, and the caller does the socket I/O.
 ///
-///     other side ─► unsealed ─► plain        plain ─► seal ─► takeOutput ─► other side
+///     peer ─► decrypt ─► plaintext        plaintext ─► encrypt ─► takeOutput ─► peer
 public final class TLSSession {
   private static let pieceSize = 16 << 10
 
   private let session: UnsafeMutableRawPointer
 
-  /// A server's side.
+  /// Creates the server side of a connection.
   public init(_ context: TLSContext) throws(EngineError) {
     guard let made = loupe_tls_open(context.pointer, nil, false) else {
       throw .security("cannot initialize TLS")
@@ -60,8 +62,8 @@ public final class TLSSession {
     session = made
   }
 
-  /// A client's side.
-  /// - Parameter checksHost: the certificate must be one for the host.
+  /// Creates the client side of a connection.
+  /// - Parameter checksHost: whether the certificate must match `host`.
   public init(_ context: TLSContext, host: String, checksHost: Bool) throws(EngineError) {
     guard let made = loupe_tls_open(context.pointer, host, checksHost) else {
       throw .security("cannot initialize TLS")
@@ -71,13 +73,13 @@ public final class TLSSession {
 
   deinit { loupe_tls_close(session) }
 
-  /// Whether bytes begin with a client's first message. No protocol here begins like it.
+  /// Whether `bytes` start with a TLS ClientHello. No supported wire protocol starts the same way.
   public static func isHello(_ bytes: [UInt8]) -> Bool {
     bytes.count > 5 && bytes.starts(with: [0x16, 3]) && (1...4).contains(bytes[2]) && bytes[5] == 1
   }
 
-  /// Goes on with the handshake.
-  /// - Returns: whether it is over.
+  /// Advances the handshake with bytes received from the peer.
+  /// - Returns: whether the handshake is complete.
   public func handshake(with bytes: [UInt8]) throws(EngineError) -> Bool {
     loupe_tls_feed(session, bytes, Int32(bytes.count))
     let result = loupe_tls_shake(session)
@@ -85,8 +87,8 @@ public final class TLSSession {
     return result > 0
   }
 
-  /// What the bytes of the other side hold, as far as it is whole.
-  /// - Throws: when the connection is over and nothing is left.
+  /// Decrypts bytes received from the peer, and returns the plaintext of all complete records.
+  /// - Throws: if the connection has ended and no plaintext remains.
   public func unsealed(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
     loupe_tls_feed(session, bytes, Int32(bytes.count))
     var plain: [UInt8] = []
@@ -99,7 +101,7 @@ public final class TLSSession {
     }
   }
 
-  /// Adds to what the other side is to get.
+  /// Encrypts plaintext and queues it for ``takeOutput()``.
   public func seal(_ plain: [UInt8]) throws(EngineError) {
     for start in stride(from: 0, to: plain.count, by: 1 << 24) {
       let count = plain[start...].prefix(1 << 24).withUnsafeBytes {
@@ -109,7 +111,7 @@ public final class TLSSession {
     }
   }
 
-  /// What the other side is to get.
+  /// Removes and returns the bytes to send to the peer.
   public func takeOutput() -> [UInt8] {
     var output: [UInt8] = []
     var piece = [UInt8](repeating: 0, count: Self.pieceSize)
@@ -145,7 +147,7 @@ public final class TLSSession {
 }
 
 extension EngineError {
-  /// With OpenSSL's reason for its last failure.
+  /// Builds a connection error that includes OpenSSL's reason for its last failure.
   static func security(_ message: String) -> EngineError {
     var reason = [CChar](repeating: 0, count: 256)
     loupe_tls_reason(&reason, reason.count)

@@ -69,7 +69,7 @@ extension Arguments {
     return host
   }
 
-  /// `sql=5433`
+  /// Parses a port assignment such as `sql=5433`.
   private static func port(_ text: String, of option: String) throws(Refusal)
     -> Port
   {

@@ -4,13 +4,13 @@ import Lessons
 import Shell
 import Simulation
 
-/// What was typed on the command line, read.
+/// The parsed command line.
 ///
-/// An own parser of some hundred lines: swift-argument-parser costs 1.3 ms of the 2.7 ms in which
-/// `loupe -c …` is to start and end.
+/// The parser is custom because swift-argument-parser would use 1.3 ms of the 2.7 ms budget for
+/// running `loupe -c …`.
 struct Arguments: Equatable {
   enum Command: Equatable {
-    /// The prompt, or the inputs if there are any.
+    /// Runs the inputs, or starts the interactive prompt if there are none.
     case shell
     case run
     case pipe
@@ -23,11 +23,11 @@ struct Arguments: Equatable {
     case maelstrom
     case help
     case version
-    /// A command of the design that is not built yet.
+    /// A planned command that is not implemented yet.
     case later(String)
   }
 
-  /// Something to run, in the order in which it was given.
+  /// A statement text or script file. Inputs run in command-line order.
   enum Input: Equatable {
     case text(String)
     case file(String)
@@ -49,50 +49,50 @@ struct Arguments: Equatable {
   var hasVirtualClock = false
   var keepsGoing = false
   var timeoutSeconds: Double?
-  /// What statements may fill in all; nil leaves it to the system's limits.
+  /// The memory limit for all statements together; nil to use the system's limits.
   var memoryBytes: Int?
   var variables: [Variable] = []
   var keepsHistory = true
-  /// What `serve` listens on instead of the usual ports, by the families' names.
+  /// Per-family overrides of the default ports of `serve`.
   var ports: [Port] = []
   /// The address that `serve` listens on.
   var listeningAddress = "127.0.0.1"
   /// The host and ports that `serve` reports, if clients reach it through forwarded ports.
   var advertisedHost: String?
   var advertisedPorts: [Port] = []
-  /// The socket of `serve` and `control`, in place of `LOUPE_CONTROL`.
+  /// The control socket path for `serve` and `control`. Overrides `LOUPE_CONTROL`.
   var controlPath: String?
   /// `control` waits for the server to be ready.
   var waitsForServer = false
   /// `control` prints the server's addresses.
   var printsAddresses = false
-  /// What `serve` shows clients that ask for TLS, and its key.
+  /// The TLS certificate and private key files of `serve`.
   var certificatePath: String?
   var keyPath: String?
-  /// Of a real server that statements go to.
+  /// The address of an external server to send statements to.
   var serverAddress: String?
-  /// What `serve` runs, and ends with.
+  /// The child program that `serve` runs. The server stops when it exits.
   var program: [String] = []
   /// The commands that `control` sends.
   var controlCommands: [String] = []
-  /// What `learn` and `test` are about.
+  /// The lessons to run, for `learn` and `test`.
   var lessons: [String] = []
-  /// What `histories` judges.
+  /// The history files that `histories` checks.
   var histories: [String] = []
   /// `histories` draws witnesses even if its output is not a terminal.
   var isExplaining = false
-  /// What `demo` shows.
+  /// The names and parameters of the demos to run.
   var demonstrations: [String] = []
-  /// `demo` ends with a status if something came out otherwise.
+  /// Whether `demo` exits with a failure status after an unexpected result.
   var isChecking = false
-  /// What `maelstrom` is tried out for.
+  /// The workload that `maelstrom` serves.
   var workload: MaelstromWorkload?
   var testing = LessonRunner.Options()
   /// The file that `learn` writes the learner's progress to.
   var progressReportPath: String?
-  /// `run` takes a lesson's transcript down there, with its times.
+  /// The file to which `run` records a lesson's timed transcript.
   var castPath: String?
-  /// `run` shows a lesson as fast as somebody would type it.
+  /// Whether `run` plays a lesson at human typing speed.
   var hasHumanPace = false
   var opensPanes = false
   /// The SVG file that a run is drawn to.
@@ -107,13 +107,13 @@ struct Arguments: Equatable {
   struct Port: Equatable {
     /// The name of a family or of an ``AuxiliaryService``.
     var family: String
-    /// 0 is any that is free.
+    /// The port number; 0 selects any free port.
     var number: Int
   }
 
   init() {}
 
-  /// - Parameter kind: what the file system has at a path.
+  /// - Parameter kind: returns the file type at a path.
   init(parsing words: [String], kind: (String) -> PathKind = PathKind.init(of:)) throws(Refusal) {
     var rest = words[...]
     var places: [String] = []
@@ -146,7 +146,7 @@ struct Arguments: Equatable {
     try checkScreenOptions()
   }
 
-  // Words without a dash.
+  // Positional arguments.
 
   private mutating func place(_ places: [String], _ kind: (String) -> PathKind) throws(Refusal) {
     guard command == .shell, let first = places.first else { return }
@@ -198,7 +198,8 @@ struct Arguments: Equatable {
     }
   }
 
-  /// Checks the word that stands where DIR is expected. An existing folder is always DIR.
+  /// Checks whether the argument in the DIR position names a family. An existing folder is always
+  /// DIR.
   /// - Returns: whether the word names a family, which is then selected.
   /// - Throws: if it names a script or another file.
   private mutating func takeAsFamily(_ word: String, _ kind: PathKind) throws(Refusal) -> Bool {
@@ -248,7 +249,7 @@ struct Arguments: Equatable {
     throw Refusal(message: "unexpected argument '\(word)'", hint: hint)
   }
 
-  // Options.
+  // Option parsing.
 
   private mutating func readOption(_ word: String, _ rest: inout ArraySlice<String>) throws(Refusal)
     -> Usage.Option

@@ -1,4 +1,4 @@
-/// What `loupe --help` says: the options as data, from which the parser reads them too.
+/// The text of `loupe --help`, and the option table that it shares with the parser.
 enum Usage {
   /// The packages take their version from `loupe --version`.
   static let version = "0.2.0"
@@ -16,7 +16,7 @@ enum Usage {
   /// A line for each optional library that this build lacks.
   static let missingLibraries = luaNotice + openSSLNotice
 
-  /// Commands of the design whose part is not built yet.
+  /// Planned commands that are not implemented yet.
   static let laterCommands = ["bench"]
 
   static let commands =
@@ -33,7 +33,7 @@ enum Usage {
     }
 
     var names: [String]
-    /// What follows, nil if nothing does.
+    /// The placeholder for the option's value; nil if it takes none.
     var value: String?
     var kind: Kind
     var summary: String

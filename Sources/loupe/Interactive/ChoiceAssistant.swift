@@ -1,7 +1,7 @@
 import EngineAPI
 import LineEditor
 
-/// Helps to answer a question that has a few answers.
+/// Provides input hints for a multiple-choice prompt.
 final class ChoiceAssistant: LineAssistant {
   private let choices: [String]
 
@@ -11,7 +11,7 @@ final class ChoiceAssistant: LineAssistant {
 
   func tokens(in text: String) -> [Token] { [] }
 
-  /// What is left of the only answer that begins so.
+  /// The remainder of the only choice that starts with `text`; nil if there is no unique match.
   func hint(after text: String) -> String? {
     let found = choices.filter { $0.hasPrefix(text) }
     return text.isEmpty || found.count != 1 ? nil : String(found[0].dropFirst(text.count))

@@ -2,12 +2,12 @@ import EngineAPI
 import Shell
 import Workbench
 
-/// What stands above the first prompt: what is here, what to type first, and where data goes.
+/// The startup banner: the available databases, example statements, and where data is stored.
 struct Greeting {
   let families: [Family]
-  /// Where data is kept; nil for memory.
+  /// The data folder; nil if data is kept in memory.
   let folder: String?
-  /// The transcript beside the panes has no room for the systems' names.
+  /// Whether to omit the real systems' names, which do not fit in the transcript beside the panes.
   var isNarrow = false
 
   var lines: [String] {

@@ -9,19 +9,20 @@ import Rendering
 import Shell
 import Workbench
 
-/// The prompt: reads statements from a person, runs them, and shows what comes in meanwhile.
+/// The interactive prompt: reads and runs the user's statements, and shows output that arrives
+/// between them.
 struct Interactive {
   private let console: Console
   private let runningLine: RunningLine
   private let history: StatementHistory
   private let typing: InputRewriter
-  /// Nil where nothing is to be written.
+  /// The history file; nil if history is not saved.
   private let historyPath: String?
   private let source: any LineSource
-  /// Nil where the terminal cannot move its cursor.
+  /// Nil if the terminal does not support cursor movement.
   private let terminal: ScreenTerminal?
 
-  /// - Parameter streams: the outputs that lead to the terminal.
+  /// - Parameter streams: the outputs that are connected to the terminal.
   init(
     _ console: Console, _ runningLine: RunningLine, streams: [DescriptorOutput], keepsHistory: Bool
   ) {
@@ -43,13 +44,14 @@ struct Interactive {
     }
   }
 
-  /// `$LOUPE_HISTORY`, or a file in the home folder; nil where there is no home.
+  /// `$LOUPE_HISTORY`, or a file in the home directory; nil if the variable is empty or there is no
+  /// home directory.
   private static var historyPath: String? {
     if let path = TerminalState.variable("LOUPE_HISTORY") { return path.isEmpty ? nil : path }
     return TerminalState.variable("HOME").map { "\($0)/.loupe_history" }
   }
 
-  /// What is typed: edited where that is possible, else as it comes.
+  /// Creates a line editor if the terminal supports one, and a plain line reader otherwise.
   private static func makeSource(_ history: StatementHistory) -> any LineSource {
     TerminalSignals.install()
     CrashReport.hasPrompt = TerminalState.isUsed
@@ -60,13 +62,13 @@ struct Interactive {
         isInterrupted: isInterrupted)
   }
 
-  /// `loupe learn`: lessons, and nothing else.
+  /// Runs `loupe learn`, which shows only lessons and no regular prompt.
   func learn(_ arguments: [String], seed: UInt64? = nil) throws(EngineError) {
     defer { terminal?.screen.close() }
     try LessonLoop(console, source, terminal).run(arguments, seed: seed)
   }
 
-  /// - Parameter gateway: lets programs in meanwhile.
+  /// - Parameter gateway: serves network clients while the prompt is open.
   func run(_ gateway: Gateway? = nil) -> ExitStatus {
     terminal?.screen.followsClients = gateway != nil
     defer { terminal?.screen.close() }
@@ -76,7 +78,7 @@ struct Interactive {
     offerTerminal()
     followSession()
     defer {
-      // A closed terminal is no end that somebody meant.
+      // Keep the session file for `\recover` if a signal or a closed terminal ended the session.
       if Signals.endingStatus == nil, TerminalState.isUsed { console.statementLog?.end() }
     }
     let (console, terminal) = (console, terminal)
@@ -120,7 +122,7 @@ struct Interactive {
     return .ok
   }
 
-  /// What only a terminal can do, for the commands that need it.
+  /// Installs the console callbacks that need a terminal: prompts, paging and the progress line.
   private func offerTerminal() {
     let runningLine = runningLine
     let output = console.output
@@ -152,7 +154,7 @@ struct Interactive {
     }
   }
 
-  /// Offers what was lost, and writes down what would be.
+  /// Offers to recover a crashed session, and starts logging this one if its data is in memory.
   private func followSession() {
     guard let historyPath else { return }
     let (console, files) = (console, console.files)
@@ -171,7 +173,7 @@ struct Interactive {
       defer { lost.remove() }
       if isDropped { return .tag("discarded \(lost.summary)", notices: []) }
       if let log = console.statementLog {
-        // From here on the new file holds them.
+        // Copy the entries to this session's file before removing the old one.
         log.append(lost.entries)
         lost.remove()
       }
@@ -182,7 +184,8 @@ struct Interactive {
 
   private func run(_ text: String) {
     guard !text.utf8.allSatisfy({ $0 <= 0x20 }) else { return }
-    // A pane's key is no part of a statement that has been begun, and stays out of the history.
+    // A command from a pane's key binding is not appended to a partial statement or added to the
+    // history.
     let isFromKey = (source as? LineEditor)?.isEntryFromKey ?? false
     guard let text = isFromKey ? text : typing.take(text) else { return }
     if !isFromKey { source.addHistory(text, isSensitive: typing.isSensitive(text)) }
@@ -193,7 +196,8 @@ struct Interactive {
       console.presentation.fit(width: size.width, height: size.height)
       console.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
     }
-    // Of a pasted block every statement runs, as if each had been typed.
+    // Run every statement of a pasted block even after an error, as if each had been typed
+    // separately.
     console.workbench.turns?.mayWait = true
     runningLine.accompany { _ = console.runText(text, keepsGoing: true) }
     console.workbench.turns?.mayWait = false
@@ -215,7 +219,7 @@ struct Interactive {
   }
 }
 
-/// Joins the editor, which knows no shell, with the shell, which knows no editor.
+/// Adapts the shell to the line editor, so that neither module depends on the other.
 private final class AssistantBridge: LineAssistant {
   private let typing: InputRewriter
 

@@ -11,17 +11,17 @@ import Rendering
 import Shell
 import Workbench
 
-/// Lessons at a terminal, or read from a pipe.
+/// The input loop for lessons, on a terminal or a pipe.
 ///
-/// Above the prompt stand what is to be done and the words that always work. They are taken away
-/// when something has been typed: the page holds the lesson and its answers only.
+/// A footer above the prompt shows the current task and the commands that are always available. It
+/// is erased after each entry, so the page contains only the lesson and its results.
 struct LessonLoop {
-  /// A footer of three lines, the prompt, and a line of the text before it.
+  /// The rows reserved for a three-line footer, the prompt, and one line of the preceding text.
   private static let rowsBesidesText = 5
 
   private let console: Console
   private let source: any LineSource
-  /// The cursor can be moved; else all is written as it comes.
+  /// Whether the cursor can be moved. If not, output is only appended.
   private let isTerminal: Bool
   private let terminal: ScreenTerminal?
 
@@ -32,7 +32,7 @@ struct LessonLoop {
     isTerminal = source is LineEditor
   }
 
-  /// Plays a lesson, or shows the list of them, until the learner leaves.
+  /// Plays a lesson, or shows the list of lessons, until the learner quits.
   /// - Parameter seed: selects the variant of an incident.
   func run(_ arguments: [String], seed: UInt64? = nil) throws(EngineError) {
     let output = console.output
@@ -45,7 +45,7 @@ struct LessonLoop {
     page.attach = { terminal?.screen.attach($0) }
     terminal?.firstLines = { page.shownLines }
     terminal?.screen.lessonLines = []
-    // Each step starts with an empty transcript, so the user's own is put aside.
+    // Each step starts with an empty transcript, so save the user's transcript first.
     output.flush()
     let earlierLines = terminal?.screen.scrollback.take() ?? []
     defer {
@@ -132,7 +132,7 @@ struct LessonLoop {
     }
   }
 
-  /// Takes the footer away, and the prompt too if nothing was typed at it.
+  /// Erases the footer, and also the prompt if the entry was blank.
   private func wipe(
     _ footerCount: Int, above text: String, _ prompt: String, _ size: (width: Int, height: Int)
   ) {
@@ -147,10 +147,10 @@ struct LessonLoop {
   }
 }
 
-/// What the editor asks while a learner types.
+/// Provides the line editor's hints and completions during a lesson.
 private final class TutorAssistant: LineAssistant {
   private let tutor: Tutor
-  /// Nil in the list of lessons.
+  /// Nil while the list of lessons is shown.
   private let typing: InputRewriter?
 
   init(_ tutor: Tutor) {
@@ -162,7 +162,8 @@ private final class TutorAssistant: LineAssistant {
     tutor.isCommand(text) || typing?.isComplete(text) != false
   }
 
-  /// A command in the middle of a statement runs alone, and the statement is dropped.
+  /// Returns the text to run. A tutor command in the middle of a statement runs by itself, and the
+  /// statement is discarded.
   func take(_ text: String) -> String? {
     tutor.isCommand(text) || text.allSatisfy(\.isWhitespace)
       ? text : typing.map { $0.take(text) } ?? text
@@ -183,7 +184,7 @@ private final class TutorAssistant: LineAssistant {
 }
 
 extension SandboxConfiguration {
-  /// Lessons have what the console has, but for its data.
+  /// Creates a lesson configuration that shares the console's settings but not its data.
   init(of console: Console, _ presentation: Presentation = SandboxConfiguration.page) {
     self.init(
       families: console.workbench.families, budget: console.workbench.budget,

@@ -6,12 +6,12 @@ import EngineAPI
   import Darwin
 #endif
 
-/// The program that `$PAGER` names, `less` if it names none: a long text is read there.
+/// Shows long output in `$PAGER`, or in `less` if that is not set.
 struct Pager {
-  /// What `less` does unless `$LESS` says otherwise: long lines go on to the right, colours are
-  /// kept, a short text is shown and no more.
+  /// The default for `$LESS`: do not wrap long lines, keep colors, and exit if the text fits on one
+  /// screen.
   private static let lessOptions = "SRFX"
-  /// The status of a shell that does not find the program.
+  /// The shell's exit status for "command not found".
   private static let notFoundStatus: Int32 = 127
 
   func show(_ write: (any TextOutput) throws(EngineError) -> Void) throws(EngineError) {

@@ -10,32 +10,33 @@ import Synchronization
 import Rendering
 import Shell
 
-/// The line that stands below a statement which takes long:
+/// The progress line shown below a long-running statement:
 ///
 ///     running 12 s, 40,000 rows, Ctrl-C stops it
 ///
-/// A thread of its own writes it, since the statement has the main one. Whatever else is about to
-/// be written takes the line away first (``giveWay()``), and it does not come back before the next
-/// statement: so it never stands in the middle of an answer.
+/// A background thread draws it, because the statement occupies the main thread. Any other output
+/// first erases the line (``hide()``), and it stays hidden until the next statement, so it never
+/// appears in the middle of a result.
 final class RunningLine: RunMeter, Sendable {
-  /// What is done sooner shows nothing.
+  /// Statements that finish within this time show no progress line.
   private static let delayNanoseconds: UInt64 = 1_000_000_000
   private static let intervalMilliseconds: Int32 = 250
 
   private struct State {
     var startNanoseconds: UInt64 = 0
     var rowCount = 0
-    /// The cursor stands at the start of a line of its own.
+    /// Whether the line may be drawn, because the cursor is at the start of an otherwise empty
+    /// line.
     var isFree = false
     var isShown = false
   }
 
   private let state = Mutex(State())
 
-  /// Runs what was typed, with the line where it takes long.
+  /// Runs `work`, showing the progress line if it takes long.
   func accompany(_ work: () -> Void) {
     var ends: [Int32] = [-1, -1]
-    // What is written into a redirected file stays there, and on a terminal that only prints.
+    // The line could not be erased from a redirected file or a dumb terminal.
     guard isatty(STDERR_FILENO) == 1, TerminalState.variable("TERM") != "dumb", pipe(&ends) == 0
     else { return work() }
     state.withLock { $0 = State() }
@@ -59,7 +60,7 @@ final class RunningLine: RunMeter, Sendable {
 
   func add(rowCount: Int) { state.withLock { $0.rowCount += rowCount } }
 
-  /// Something else is about to be written.
+  /// Erases the progress line before other output is written.
   func giveWay() {
     state.withLock { state in
       if state.isShown { Self.write("\r\u{1B}[K") }
@@ -68,9 +69,9 @@ final class RunningLine: RunMeter, Sendable {
     }
   }
 
-  // The thread.
+  // The drawing thread.
 
-  /// - Parameter end: of a pipe whose other end is closed when the work is over.
+  /// - Parameter end: the read end of a pipe whose write end is closed when the work finishes.
   private func draw(until end: Int32) {
     var end = pollfd(fd: end, events: Int16(POLLIN), revents: 0)
     while poll(&end, 1, Self.intervalMilliseconds) == 0 { draw() }

@@ -9,17 +9,17 @@ import Shell
   import Darwin
 #endif
 
-/// Shows a ``Screen`` on the terminal, and joins it with the line editor.
+/// Shows a ``Screen`` on the terminal, and connects it to the line editor.
 ///
-/// While the screen is open, standard output and standard error lead to its transcript. A frame is
-/// painted only after an event: a key, a statement, a signal, or idle work that was due.
+/// While the screen is open, standard output and standard error are redirected to its transcript. A
+/// frame is painted only after an event: a key, a statement, a signal, or idle work that was due.
 final class ScreenTerminal: EditorSurface {
-  /// The least time between two frames that no key has asked for.
+  /// The minimum interval between frames that are not triggered by a key press.
   private static let frameMilliseconds = 40
 
   let screen: Screen
   private let streams: [DescriptorOutput]
-  /// Not diverted.
+  /// Writes directly to the terminal, bypassing the transcript.
   private let terminal = DescriptorOutput(STDOUT_FILENO)
   private var painted: Canvas?
   private var paintedNanoseconds: UInt64 = 0
@@ -66,7 +66,7 @@ final class ScreenTerminal: EditorSurface {
     terminal.flush()
   }
 
-  /// Gives the terminal to another program, such as the pager.
+  /// Hands the terminal to another program, such as the pager, while `work` runs.
   func lend(_ work: () throws(EngineError) -> Void) throws(EngineError) {
     let wasShown = AlternateScreen.leave()
     defer {
@@ -78,8 +78,8 @@ final class ScreenTerminal: EditorSurface {
 
   // Statements and idle work.
 
-  /// Shows what was entered, runs it, and reads the engines again.
-  /// - Parameter text: nil if the entry was given up.
+  /// Echoes the entered statement, runs it, and refreshes the panes.
+  /// - Parameter text: nil if the entry was canceled.
   func run(_ text: String?, _ work: () -> Void) {
     if screen.isOpen {
       AlternateScreen.stopEcho()
@@ -95,10 +95,10 @@ final class ScreenTerminal: EditorSurface {
     isStale = true
   }
 
-  /// Takes over a lesson's entry without showing it, such as Enter by itself.
+  /// Discards a lesson entry, such as a bare Enter, without echoing it.
   func dropEntry() { entered = [] }
 
-  /// Reads the engines, if they may have changed. Called before the prompt waits for keys.
+  /// Refreshes the panes if the engines may have changed. Called before the prompt waits for keys.
   func refresh() {
     guard screen.isOpen else { return }
     for stream in streams { stream.flush() }
@@ -107,7 +107,7 @@ final class ScreenTerminal: EditorSurface {
     isStale = false
   }
 
-  /// Adds playing time and repainting to the prompt's idle work.
+  /// Extends the prompt's idle work with time playback and repainting.
   func extending(_ idle: IdleWork) -> IdleWork {
     IdleWork(
       delayMilliseconds: { [self] in
@@ -181,7 +181,7 @@ final class ScreenTerminal: EditorSurface {
 }
 
 extension ScreenTerminal? {
-  /// Without a screen, only does the work.
+  /// Runs `work` directly if there is no screen.
   func run(_ text: String?, _ work: () -> Void) {
     if let self { self.run(text, work) } else { work() }
   }

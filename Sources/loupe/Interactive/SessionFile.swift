@@ -6,29 +6,30 @@ import EngineAPI
 #endif
 import Shell
 
-/// The statements of one session, in a file beside the history for as long as the session lives.
+/// Logs a session's statements to a file next to the history file, so that `\recover` can replay
+/// them after a crash.
 ///
 ///     ~/.loupe_history.session-1767225600000-4711    {"session":"kv","text":"SET a 1"}
 ///                              milliseconds  process {"session":"kv","text":"KEYS *"}
-///                                                    {"interrupted":true}       the one above
-///                                                    {"crashed":true}           not run again
+///                                                    {"interrupted":true}       previous entry
+///                                                    {"crashed":true}           not replayed
 ///
 /// Invariants:
-/// 1. The file is locked while its session lives. One that is not is what a lost session left.
-/// 2. A clean end removes it.
-/// 3. It is readable by its owner alone.
+/// 1. The file is locked while its session runs. An unlocked file was left by a crashed session.
+/// 2. A clean exit removes the file.
+/// 3. Only its owner can read the file.
 final class SessionFile: StatementLog {
   static let mark = ".session-"
   private static let interrupted = JSON.Member("interrupted", .bool(true))
 
   private let path: String
-  /// Nil before the first statement, and after the end.
+  /// Nil before the first statement and after the session ends.
   private var descriptor: Int32?
   private var isOver = false
-  /// Why nothing more can be written, until it has been told.
+  /// The write error that stopped logging, kept until it has been reported.
   private var problem: String?
 
-  /// - Parameter historyPath: of the file beside which it is written.
+  /// - Parameter historyPath: the history file, whose path is the prefix of the session file's.
   init(beside historyPath: String) {
     path = "\(historyPath)\(Self.mark)\(SystemClock().nowMilliseconds)-\(getpid())"
   }
@@ -64,7 +65,7 @@ final class SessionFile: StatementLog {
     self.descriptor = nil
   }
 
-  /// Lines in one piece. Where nothing can be written, work goes on without.
+  /// Appends the lines in a single write. If that fails, the session continues without a log.
   private func write(_ lines: [JSON]) {
     guard !isOver else { return }
     if descriptor == nil {
@@ -94,12 +95,13 @@ final class SessionFile: StatementLog {
   }
 }
 
-/// What a session has left that ended unexpectedly.
+/// The statement log left by a session that ended unexpectedly.
 struct LostSession {
   let path: String
   let entries: [LoggedStatement]
 
-  /// The newest one beside a history; nil if every session has come to its end, or still lives.
+  /// The newest lost session next to a history file; nil if all sessions ended cleanly or are still
+  /// running.
   static func newest(beside historyPath: String, files: any FileStore) -> LostSession? {
     for path in files.paths(startingWith: historyPath + SessionFile.mark).reversed() {
       let descriptor = systemOpen(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
@@ -116,7 +118,7 @@ struct LostSession {
     return nil
   }
 
-  /// `12 statements`.
+  /// A statement count such as `12 statements`.
   var summary: String {
     let count = entries.count(where: \.isStatement)
     return counted(count, "statement")
@@ -124,7 +126,7 @@ struct LostSession {
 
   func remove() { unlink(path) }
 
-  /// A line that was cut off had not been answered.
+  /// Parses the log. A truncated line is skipped, because its statement never returned a result.
   private static func entries(in input: DescriptorInput) -> [LoggedStatement] {
     var entries: [LoggedStatement] = []
     for line in bytes(of: input).split(separator: 0x0A) {

@@ -4,11 +4,11 @@
   import Darwin
 #endif
 
-/// A program that runs beside this one, with variables that tell it where the databases are.
+/// A child process whose environment variables point it to the served databases.
 struct ChildProgram {
   private let identifier: pid_t
 
-  /// - Returns: nil if it can't be started; `errno` tells why.
+  /// - Returns: nil, with `errno` set, if the program cannot be started.
   init?(_ words: [String], variables: [(name: String, value: String)]) {
     for (name, value) in variables { setenv(name, value, 1) }
     var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
@@ -25,7 +25,7 @@ struct ChildProgram {
     identifier = child
   }
 
-  /// The status that a shell would show; nil while it runs.
+  /// The exit status as a shell would report it; nil while the program is running.
   func endStatus() -> Int32? {
     var status: Int32 = 0
     guard waitpid(identifier, &status, WNOHANG) == identifier else { return nil }
@@ -33,6 +33,6 @@ struct ChildProgram {
     return signal == 0 ? (status >> 8) & 0xFF : 128 + signal
   }
 
-  /// Passes a request to end on.
+  /// Forwards a termination request to the program as SIGTERM.
   func end() { kill(identifier, SIGTERM) }
 }

@@ -69,7 +69,7 @@ struct ControlClient {
     }
   }
 
-  /// - Returns: all that the server sent before it closed the connection.
+  /// - Returns: everything that the server sent before it closed the connection.
   private func exchange(_ request: ControlRequest, over socket: ClientSocket) -> [UInt8] {
     var received: [UInt8] = []
     do throws(SocketRefusal) {

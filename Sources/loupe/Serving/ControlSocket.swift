@@ -13,7 +13,7 @@ struct ControlSocket {
   private static let parentSizeBytesMax = 80
 
   let path: String
-  /// The temporary directory that was made for it.
+  /// The temporary directory created for the socket, if any.
   private var directory: String?
 
   /// Listens at a chosen path. It replaces a killed server's socket, but no other file.
@@ -21,7 +21,7 @@ struct ControlSocket {
     if chosen.hasPrefix("/") {
       path = chosen
     } else {
-      // A program may change its working directory.
+      // Make the path absolute, because the child program may change its working directory.
       guard let current = getcwd(nil, 0) else { throw .file(chosen, errno) }
       defer { free(current) }
       path = String(cString: current) + "/" + chosen

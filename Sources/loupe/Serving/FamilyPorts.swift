@@ -5,10 +5,11 @@ import Simulation
 import Sockets
 import Topologies
 
-/// The ports of one family: its usual one, which is also n1's, one for each further node that its
-/// clusters have had, and one that follows the primary. A port stays until the process ends.
+/// The ports of one family: its default port, which is also n1's, one for each additional node that
+/// its clusters have had, and one that routes to the primary. Ports stay assigned until the process
+/// exits.
 final class FamilyPorts {
-  /// The default distance of the primary's port from the usual one.
+  /// The default offset of the primary's port from the family's port.
   private static let primaryOffset = 100
   private static let loopback = "127.0.0.1"
 
@@ -27,7 +28,8 @@ final class FamilyPorts {
   /// Whether node N also listens on 127.0.0.N, at n1's port.
   private var hasAddressPerNode: Bool
 
-  /// - Parameter picksAnyPort: whether further nodes get arbitrary ports, not consecutive ones.
+  /// - Parameter picksAnyPort: whether additional nodes get arbitrary ports instead of consecutive
+  ///   ones.
   init(
     _ service: Service, familyIndex: Int, host: String, port: Int, picksAnyPort: Bool,
     advertisement: Advertisement
@@ -42,19 +44,20 @@ final class FamilyPorts {
   /// Empty unless each node has a port.
   var nodes: [ServedCluster.Node] { served?.cluster.nodes ?? [] }
 
-  /// The node behind ``primaryPort``; nil during a failover, and in a cluster without a primary.
+  /// The node that ``primaryPort`` routes to; nil during a failover, and in a cluster without a
+  /// primary.
   var primary: Int? {
     guard !nodes.isEmpty else { return 0 }
     return served?.cluster.primary.flatMap { nodes[$0].state == .stopped ? nil : $0 }
   }
 
-  /// Listens on the further ports that a cluster needs.
+  /// Listens on the additional ports that a cluster needs.
   func grow(for cluster: ServedCluster, on server: SocketServer) throws(SocketRefusal) {
     while ports.count < cluster.nodes.count {
       let port = try listen(on: server, offset: ports.count)
       ports.append(port)
       guard hasAddressPerNode else { continue }
-      // macOS has no such addresses unless they are configured.
+      // On macOS, loopback addresses other than 127.0.0.1 exist only if they are configured.
       let alias: Void? = try? server.listen(
         on: Self.address(ofNode: ports.count - 1), port: ports[0], aliasOf: port)
       hasAddressPerNode = alias != nil
@@ -74,7 +77,7 @@ final class FamilyPorts {
 
   private static func address(ofNode node: Int) -> String { "127.0.0.\(node + 1)" }
 
-  /// How the port of a node must treat clients now.
+  /// How a node's port must currently treat clients.
   func mode(of node: Int?) -> PortMode {
     guard let node else { return .closed }
     guard node < nodes.count else { return node == 0 ? .open : .closed }
@@ -85,7 +88,7 @@ final class FamilyPorts {
     }
   }
 
-  /// The number by which clients know one of these ports.
+  /// The port number that is advertised to clients for `port`.
   func advertised(_ port: Int) -> Int {
     if let node = ports.firstIndex(of: port) {
       return advertisement.port(of: service.family, offset: node) ?? port

@@ -10,7 +10,7 @@ import Workbench
 
 /// The stacks on which clients are served. They all run on the main thread, one at a time.
 ///
-///     round ─► a new fiber serves what has arrived ─► each suspended fiber runs once
+///     round ─► a new fiber serves pending requests ─► each suspended fiber runs once
 ///
 /// A fiber is suspended while its statement is paused, or while it waits for a busy engine.
 final class Fibers: TurnSource {
@@ -45,7 +45,7 @@ final class Fibers: TurnSource {
   private var current: Fiber?
   private var isServingInPlace = false
   private let clock = SystemClock()
-  /// How often a fiber has been suspended.
+  /// The total number of fiber suspensions so far.
   private(set) var suspensionCount = 0
 
   init(callDepthMax: Int, timer: IntervalTimer) {
@@ -69,14 +69,14 @@ final class Fibers: TurnSource {
     return false
   }
 
-  /// Serves what has arrived, and then lets each suspended fiber run once.
+  /// Serves pending requests, then resumes each suspended fiber once.
   func runRound(serving work: @escaping () -> Void) {
     // The prompt's Ctrl-C is not meant for a client's statement.
     let wasInterrupted = Signals.interrupt.cause == .request
     Signals.interrupt.clear()
     defer { if wasInterrupted { Signals.interrupt.set() } }
     let count = suspended.count
-    // A fiber that is suspended leaves the later requests to the next one.
+    // If a fiber is suspended, start another to serve the remaining requests.
     while start(work) {}
     resumeSuspended(count: count)
   }

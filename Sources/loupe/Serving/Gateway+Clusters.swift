@@ -6,7 +6,7 @@ import Sockets
 import Topologies
 import Workbench
 
-/// Keeps ports and connections in step with the nodes of each family's cluster.
+/// Keeps ports and connections in sync with the nodes of each family's cluster.
 extension Gateway {
   /// Opens the clusters that the data folder has saved, so that their nodes get ports.
   func openSavedClusters() {
@@ -18,7 +18,7 @@ extension Gateway {
     followClusters()
   }
 
-  /// From here on, cluster time follows the wall clock, unless the clock is virtual.
+  /// Makes cluster time follow the wall clock from now on, unless the clock is virtual.
   func startClusterTime() {
     runsClusterTime = !workbench.clock.isVirtual
     followClusters()

@@ -11,10 +11,11 @@ import Sockets
 import TLS
 import Workbench
 
-/// Joins the sockets, which know no engine, with the reception, which knows no socket.
+/// Connects the socket layer to the ``ConnectionManager``, so that sockets do not depend on engines
+/// and engines do not depend on sockets.
 ///
-///             sockets ──events──► Gateway.serve() ──► Reception ──► engines
-///            ▲──────────────────── deliveries ◄──────────┘
+///     sockets ──events──► Gateway.serve() ──► ConnectionManager ──► engines
+///        ▲──────────────── deliveries ◄───────────────┘
 final class Gateway {
   let workbench: Workbench
   let reception: ConnectionManager
@@ -32,7 +33,7 @@ final class Gateway {
   private(set) var controlSocket: ControlSocket?
   private let errors: DescriptorOutput
   private var lastWarning = ""
-  /// There is no prompt, so Ctrl-C ends the process.
+  /// Whether the gateway runs without a prompt, in which case Ctrl-C ends the process.
   var ownsMainLoop = false
 
   /// - Parameter tls: nil if there is no certificate.
@@ -59,10 +60,10 @@ final class Gateway {
     }
   }
 
-  /// Listens for every family.
+  /// Opens a listening port for every family.
   /// - Parameters:
-  ///   - ports: in place of the usual ones.
-  ///   - isAnyFree: families that `ports` leaves out get any port that is free.
+  ///   - ports: overrides of the default ports.
+  ///   - isAnyFree: whether families that are not in `ports` get any free port.
   func open(_ ports: [Arguments.Port], isAnyFree: Bool) throws(EngineError) {
     for service in services {
       let asked = ports.last { $0.family == service.family }?.number
@@ -92,7 +93,7 @@ final class Gateway {
     }
   }
 
-  /// Only a port that was asked for must be free. The default port is used only while the family
+  /// Only an explicitly requested port must be free. The default port is used only while the family
   /// has its own default port, because otherwise the real server may need both.
   private func open(_ auxiliary: AuxiliaryService, asked: Int?) throws(EngineError) {
     let service = auxiliary.service
@@ -139,7 +140,7 @@ final class Gateway {
       do throws(EngineError) {
         return controlSocket = try ControlSocket(on: server, at: path)
       } catch {
-        // A server that another one has started inherits that server's path.
+        // A server started by another server inherits its parent's socket path.
         if options.program.isEmpty { warn("\(name) is not used: \(error.message)") }
       }
     }
@@ -156,11 +157,11 @@ final class Gateway {
     errors.flush()
   }
 
-  /// Processes all input and sends all output. A control request is answered last, when its effect
-  /// on ports and connections is complete.
+  /// Processes all input and sends all output. A control request gets its reply last, after its
+  /// effect on ports and connections is complete.
   func serveArrived() {
     followClusters()
-    // A suspended stack may have left some, and they come first.
+    // Events left unhandled by a suspended fiber are processed first.
     events.insert(contentsOf: server.takeEvents().reversed(), at: 0)
     while let event = events.popLast() { handle(event) }
     var hasChanged = true
@@ -223,7 +224,8 @@ final class Gateway {
     server.close()
   }
 
-  /// Which ports check passwords. It is true of any data, so no engine has to be opened for it.
+  /// A notice about which ports check passwords. It holds for any data, so no engine has to be
+  /// opened.
   static let passwordNotice =
     "passwords are required only by queue, and by sql for roles that have one; "
     + "doc, kv, cql, cypher, search and stream accept any client"

@@ -7,7 +7,7 @@ import EngineAPI
 import RemoteClient
 import Sockets
 
-/// The way to real servers, by sockets.
+/// Connects to external servers through operating system sockets.
 struct SystemNetwork: Network {
   private static let fileSizeBytesMax = 16 << 20
 

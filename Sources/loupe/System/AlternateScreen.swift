@@ -21,7 +21,8 @@ enum AlternateScreen {
     put("\u{1B}[?1049h\u{1B}[?7l\u{1B}[?1000h\u{1B}[?1006h")
   }
 
-  /// Also restores the terminal's modes, because echo is off while a statement runs.
+  /// Leaves the alternate screen, and restores the terminal modes because echo is off while a
+  /// statement runs.
   /// - Returns: whether the alternate screen was shown.
   @discardableResult
   static func leave() -> Bool {

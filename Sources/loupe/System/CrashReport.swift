@@ -7,14 +7,15 @@ import LineEditor
   import Darwin
 #endif
 
-/// What happens when a bug ends the process: the terminal is restored, and standard error gets the
-/// last statement and the way to get the data back. Then the signal takes its usual course.
+/// The crash handler. It restores the terminal, prints the last statement and recovery instructions
+/// to standard error, and then lets the signal take its normal action.
 ///
-/// The handler allocates nothing, and runs on a stack of its own in case the stack overflowed.
+/// The handler allocates nothing, and runs on an alternate signal stack in case the stack
+/// overflowed.
 enum CrashReport {
   private static let signals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGABRT, SIGFPE]
   private static let stackSizeBytes = 64 << 10
-  /// A password may follow one of these words, so the statement is cut there.
+  /// A password may follow one of these words, so the statement is truncated there.
   private static let secretWords: [StaticString] = [
     "pass", "pwd", "auth", "add_user", "createuser", "updateuser", "setuser", "curl", "://",
     "\\set",
@@ -23,13 +24,13 @@ enum CrashReport {
   // Only the engines' thread sets these, and never while it is in the handler.
   nonisolated(unsafe) private static var statement: StatementCopy?
   nonisolated(unsafe) private static var previousActions: [sigaction] = []
-  /// The folder that has the data; nil if it is in memory.
+  /// The data folder; nil if data is kept in memory.
   nonisolated(unsafe) static var folder: [UInt8]?
-  /// The session's statements are written down for `\recover`.
+  /// Whether the session's statements are logged for `\recover`.
   nonisolated(unsafe) static var isRecoverable = false
   /// The session file, while its newest entry is running.
   nonisolated(unsafe) static var runningEntryDescriptor: Int32?
-  /// The terminal has been changed by a prompt.
+  /// Whether a prompt has changed the terminal's modes.
   nonisolated(unsafe) static var hasPrompt = false
 
   static func install(showing statement: StatementCopy) {
@@ -44,7 +45,8 @@ enum CrashReport {
   }
 
   private static func report(_ number: Int32) {
-    // First, so that a fault in here ends the process. Swift's own handler may print a backtrace.
+    // Restore the previous handlers first, so that a crash in this one ends the process. Swift's
+    // handler may print a backtrace.
     for index in previousActions.indices {
       var action = previousActions[index]
       sigaction(signals[index], &action, nil)

@@ -6,8 +6,8 @@ import EngineAPI
 #endif
 import Shell
 
-/// Bytes from a file descriptor, which may be one that does not wait (`O_NONBLOCK`): others that
-/// share it, as a terminal's programs do, can make it so at any time.
+/// Reads from a file descriptor. Handles `O_NONBLOCK`, which any process that shares the descriptor
+/// (such as a terminal's) can set at any time.
 final class DescriptorInput: InputSource {
   private let descriptor: Int32
   private let name: String
@@ -34,7 +34,7 @@ final class DescriptorInput: InputSource {
   }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
-    // Ctrl-C ends the input, while waiting for it and between two pieces; the status tells why.
+    // Ctrl-C ends the input, during a wait or between reads. The exit status reports the interrupt.
     while !interrupt.isSet {
       let count = systemRead(descriptor, buffer.baseAddress, buffer.count)
       if count >= 0 { return count }
@@ -52,7 +52,7 @@ final class DescriptorInput: InputSource {
     var waiting = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
     let time = milliseconds.map { Int32(clamping: $0) } ?? -1
     let count = poll(&waiting, 1, time)
-    // An interrupt counts as input: the read that follows sees to it.
+    // An interrupt counts as input, and the following read handles it.
     return count != 0
   }
 }

@@ -6,17 +6,17 @@ import EngineAPI
 #endif
 import Rendering
 
-/// Text to a file descriptor through a buffer of 64 KiB.
+/// Writes text to a file descriptor through a 64 KiB buffer.
 ///
-/// A reader that has gone (EPIPE) is no error: what is still written is dropped, and ``isClosed``
-/// says so. After any other failure ``failure`` says what it was.
+/// A closed pipe (EPIPE) is not an error: further output is dropped and ``isClosed`` is set. Any
+/// other error is stored in ``failure``.
 ///
 /// On a terminal, control characters are escaped (``TerminalText``).
 final class DescriptorOutput: TerminalOutput {
   static let bufferSizeBytes = 64 << 10
-  /// A pipe that is ready takes so much without waiting (POSIX's PIPE_BUF on every system at hand).
+  /// A writable pipe accepts this many bytes without blocking (POSIX `PIPE_BUF`).
   private static let sliceSizeBytes = 4096
-  /// How long a reader may take for the next slice after the run has been interrupted.
+  /// After an interrupt, how long to wait for the reader to accept the next slice.
   private static let waitLimitMilliseconds: Int32 = 100
 
   private let descriptor: Int32
@@ -30,9 +30,9 @@ final class DescriptorOutput: TerminalOutput {
   private var hasLetGo = false
   /// Called before the buffer is written. If it returns false, the buffer is discarded.
   var mayLeave: () -> Bool = { true }
-  /// Whether ``mayLeave`` has refused some text.
+  /// Whether ``shouldFlush`` has caused any text to be discarded.
   private(set) var hasWithheldText = false
-  /// Gets the text in place of the descriptor: the screen's transcript.
+  /// If set, receives the text instead of the descriptor. Used for the screen's transcript.
   var diversion: (([UInt8]) -> Void)?
 
   init(
@@ -57,7 +57,8 @@ final class DescriptorOutput: TerminalOutput {
     if isTerminal { write(Array(text.utf8)) } else { append(text) }
   }
 
-  /// A transcript has no cursor to control, so it gets none of this.
+  /// Writes terminal control sequences. They are dropped while output is redirected to a
+  /// transcript.
   func write(unescaped text: String) {
     if diversion == nil { append(text) }
   }
@@ -87,14 +88,14 @@ final class DescriptorOutput: TerminalOutput {
     if let failure { throw failure }
   }
 
-  /// Writes some of the bytes, waiting for the reader if need be.
-  /// - Returns: how many have left.
+  /// Writes some of the bytes, blocking until the reader is ready if necessary.
+  /// - Returns: the number of bytes consumed.
   private func send(_ bytes: UnsafeRawBufferPointer) -> Int {
     var bytes = bytes
     if interrupt?.isSet == true {
-      // Ctrl-C ends a run whose output nobody takes, too.
+      // Ctrl-C must also end a run whose output is not being read.
       guard isReady(milliseconds: Self.waitLimitMilliseconds) else {
-        // A terminal will be wanted again, for the next prompt.
+        // Keep a terminal open, because the next prompt needs it.
         isClosed = !isTerminal
         return bytes.count
       }
@@ -120,7 +121,7 @@ final class DescriptorOutput: TerminalOutput {
     if number != EPIPE, failure == nil { failure = .file(name, number) }
   }
 
-  /// Some file systems tell only here that there was no room.
+  /// Flushes and closes the output. Some file systems report a full disk only on close.
   private func close() {
     flush()
     guard closesAtEnd, !hasLetGo else { return }

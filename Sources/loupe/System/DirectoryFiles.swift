@@ -7,9 +7,9 @@ import EngineAPI
 import Shell
 import Workbench
 
-/// The files that people name, relative to where they are.
+/// Access to files that the user names, relative to the working directory.
 final class DirectoryFiles: FileStore {
-  /// Completion looks at no more names than this.
+  /// The maximum number of paths that completion examines.
   static let pathCountMax = 1000
 
   private let interrupt: InterruptFlag
@@ -46,7 +46,7 @@ final class DirectoryFiles: FileStore {
 
   func replace(_ path: String) throws(EngineError) -> any TextOutput {
     let path = TerminalState.atHome(path)
-    // Devices, pipes and links are written to as they are.
+    // Devices, pipes and symbolic links are written directly instead of being replaced.
     var status = stat()
     let isThere = lstat(path, &status) == 0
     if isThere, status.st_mode & S_IFMT != S_IFREG { return try create(path) }
@@ -91,7 +91,7 @@ final class DirectoryFiles: FileStore {
   }
 }
 
-/// The name in an entry of a folder.
+/// Extracts the file name from a `dirent`.
 enum DirectoryEntry {
   static func name(of entry: UnsafeMutablePointer<dirent>) -> String {
     withUnsafeBytes(of: &entry.pointee.d_name) { bytes in
@@ -101,13 +101,13 @@ enum DirectoryEntry {
 }
 
 extension EngineError {
-  /// What the system said about a file.
+  /// Builds the error for a failed file operation from its `errno`.
   static func file(_ path: String, _ number: Int32) -> EngineError {
     EngineError("file", .device, "\(path): \(SystemMessage.text(of: number))")
   }
 }
 
-/// The system's words for an error number.
+/// The operating system's message for an `errno` value.
 enum SystemMessage {
   static func text(of number: Int32) -> String {
     guard let text = strerror(number) else { return "error \(number)" }

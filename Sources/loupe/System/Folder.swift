@@ -5,21 +5,22 @@ import EngineAPI
   import Darwin
 #endif
 
-/// An open folder of the real file system.
+/// An open directory of the real file system.
 ///
-/// All that is in it is reached through its descriptor, so it stays usable when somebody moves it.
-/// What is made here is for its owner alone: folders have the mode 0700 and files 0600.
+/// All access goes through the directory's descriptor, so it remains usable if the directory is
+/// moved. New directories get mode 0700 and new files 0600.
 final class Folder {
   static let fileMode: mode_t = 0o600
   private static let folderMode: mode_t = 0o700
   private static let openFlags = O_RDONLY | O_DIRECTORY | O_CLOEXEC
 
   let descriptor: Int32
-  /// Where it was when it was opened: for messages.
+  /// The directory's path when it was opened, for error messages.
   let path: String
 
-  /// Opens a folder, making it and those above it if they are missing.
-  /// - Parameter finalPath: where it will be; nil if it stays.
+  /// Opens a directory, creating it and its parents if necessary.
+  /// - Parameter finalPath: the path that the directory will be renamed to; nil if it will not be
+  ///   renamed.
   init(path: String, finalPath: String? = nil) throws(DiskError) {
     self.path = finalPath ?? path
     var opened = systemOpen(path, Self.openFlags)
@@ -31,7 +32,7 @@ final class Folder {
     descriptor = opened
   }
 
-  /// Opens a folder within another one, making it if it is missing.
+  /// Opens a subdirectory, creating it if necessary.
   init(_ name: String, in parent: Folder) throws(DiskError) {
     path = "\(parent.path)/\(name)"
     var opened = openat(parent.descriptor, name, Self.openFlags)
@@ -49,7 +50,7 @@ final class Folder {
 
   deinit { systemClose(descriptor) }
 
-  /// Makes every folder of a path that is missing, each durably.
+  /// Creates each missing directory in `path`, and syncs its parent.
   private static func makeFolders(_ path: String) throws(DiskError) {
     var made = path.hasPrefix("/") ? "/" : ""
     for part in path.split(separator: "/") {
@@ -66,13 +67,13 @@ final class Folder {
 
   private static func syncParent(_ path: String) throws(DiskError) {
     let parent = systemOpen(path, openFlags)
-    // A folder may be written to and yet not be read: then its names can't be synced by us.
+    // A directory can be writable but not readable, in which case it cannot be opened for fsync.
     guard parent >= 0 else { return }
     defer { systemClose(parent) }
     guard fsync(parent) == 0 || errno == EINVAL else { throw .system(errno, .syncNames, path) }
   }
 
-  /// The names of what is in it, in no order.
+  /// The names of the directory's entries, in no particular order.
   func names() throws(DiskError) -> [String] {
     let copy = openat(descriptor, ".", Self.openFlags)
     guard copy >= 0 else { throw .system(errno, .list, path) }
@@ -93,14 +94,14 @@ final class Folder {
     return names
   }
 
-  /// Makes its names durable.
+  /// Syncs the directory, making its entries durable.
   func sync() throws(DiskError) {
     while fsync(descriptor) != 0 {
       guard errno == EINTR else { throw .system(errno, .syncNames, path) }
     }
   }
 
-  /// The size of a file in it; nil if there is none of that name.
+  /// The size of a file in the directory; nil if it does not exist.
   func size(of name: String) throws(DiskError) -> Int? {
     var status = stat()
     if fstatat(descriptor, name, &status, 0) == 0 { return Int(status.st_size) }
@@ -108,7 +109,7 @@ final class Folder {
     return nil
   }
 
-  /// Cuts a file, durably; one that is not there needs no cutting.
+  /// Truncates and syncs a file. A missing file is not an error.
   func truncate(_ name: String, toSizeBytes size: Int, _ operation: DiskError.Operation)
     throws(DiskError)
   {
@@ -132,7 +133,7 @@ final class Folder {
     guard unlinkat(descriptor, name, AT_REMOVEDIR) == 0 else { throw .system(errno, .remove, name) }
   }
 
-  /// Removes a file; one that is not there is removed already.
+  /// Removes a file. A missing file is not an error.
   func remove(_ name: String, _ operation: DiskError.Operation) throws(DiskError) {
     guard unlinkat(descriptor, name, 0) == 0 || errno == ENOENT else {
       throw .system(errno, operation, name)

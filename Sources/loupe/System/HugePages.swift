@@ -1,20 +1,21 @@
 import CAllocator
 
-/// Has the heap of a large process lie in pages of 2 MiB, where the system gives those on request.
+/// Requests 2 MiB transparent huge pages for the heap of a large process, where the system supports
+/// that.
 ///
-/// With pages of 4 KiB, a join over gigabytes spends a sixth of its time on finding and faulting
-/// pages. A small process gains nothing, and would clear 2 MiB to start.
+/// With 4 KiB pages, a join over gigabytes spends a sixth of its time on TLB misses and page
+/// faults. A small process gains nothing, and would have to zero 2 MiB at startup.
 ///
-/// A request holds for what the heap is then. So the heap grows in large steps, and the request is
-/// renewed as statements look at their memory.
+/// The request covers only the current heap. The heap therefore grows in large steps, and the
+/// request is renewed when statements check their memory use.
 struct HugePages {
-  /// A process that may hold less keeps its small pages.
+  /// A process with a lower memory limit does not use huge pages.
   static let limitBytesMin = 2 << 30
   private static let residentBytesMin = 24 << 20
-  /// Between these, a step is a sixteenth of what the process holds.
+  /// The bounds of a heap growth step, which is otherwise a sixteenth of the resident size.
   private static let stepBytes = (min: 64 << 20, max: 256 << 20)
 
-  /// What has been asked for; nil while the process is small.
+  /// The address range for which huge pages were requested; nil while the process is small.
   private var heap: (start: UInt, end: UInt)?
 
   mutating func advise(residentBytes: Int) {

@@ -6,14 +6,15 @@ import EngineAPI
   import Darwin
 #endif
 
-/// Interrupts a statement when its time is over.
+/// Interrupts a statement when its timeout expires.
 ///
-/// The signal is one that nothing else here uses. Where the system has no timers of a process's
-/// own, the one that counts the processor's time stands in: a statement that runs uses it up about
-/// as fast.
+/// The timer uses a signal that nothing else in Loupe uses. On systems without POSIX per-process
+/// timers, a CPU-time timer is used instead, since a running statement consumes CPU time at about
+/// wall-clock rate.
 final class IntervalTimer: StatementTimer {
   #if canImport(Glibc)
-    /// The first timer of a process may have the number 0, which reads as nil.
+    /// A process's first timer may have ID 0, which Swift reads as nil, so `isCreated` tracks its
+    /// existence.
     private var timer: timer_t?
     private var isMade = false
   #endif

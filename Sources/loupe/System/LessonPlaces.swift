@@ -8,15 +8,16 @@ import Lessons
 
 /// Recognizes lesson files, and locates the file that records a learner's progress.
 enum LessonPlaces {
-  /// Front matter is no longer than this.
+  /// The maximum size of a lesson's front matter.
   private static let frontMatterSizeBytesMax = 4096
 
-  /// What a learner has done; nil where there is no home.
+  /// The path of the learner's progress file; nil if there is no home directory.
   static var progressPath: String? {
     TerminalState.variable("HOME").map { "\($0)/.loupe_lessons" }
   }
 
-  /// Whether a file is a lesson. Only files are looked into: what comes through a pipe comes once.
+  /// Whether a file is a lesson. Only regular files are examined, because a pipe can be read only
+  /// once.
   static func isLesson(_ path: String) -> Bool {
     var status = stat()
     guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return false }

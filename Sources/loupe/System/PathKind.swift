@@ -4,11 +4,11 @@
   import Darwin
 #endif
 
-/// What the file system has at a path, following symbolic links.
+/// The type of the file at a path, following symbolic links.
 enum PathKind {
   case folder, file, other
 
-  /// `other` also stands for a path that does not exist.
+  /// A path that does not exist is classified as `other`.
   init(of path: String) {
     var status = stat()
     let type = stat(path, &status) == 0 ? status.st_mode & S_IFMT : 0

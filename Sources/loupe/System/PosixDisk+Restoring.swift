@@ -5,19 +5,19 @@ import EngineAPI
   import Darwin
 #endif
 
-/// Going back to an image in one step.
+/// Atomically restores a directory from a disk image.
 ///
-///     restoring/   files of the image are written here, without effect; removed at the next
-///        │         opening
-///        │ renamed when everything in it is on stable storage: that is the step
+///     restoring/   staging area for the image's files; if left over, removed at the next open
+///        │
+///        │ renamed once all its files are synced: this is the commit point
 ///        ▼
-///     restored/    what is here takes its place in the folder, also at the next opening
-///       .list      all that the folder holds from then on
+///     restored/    its files are moved into the directory, at the next open after a crash
+///       .list      the files that the directory contains after the restore
 ///
-/// A line of the list is `keep SIZE NAME` for a file that has at most grown since the image (what
-/// is behind SIZE goes), or `put SIZE NAME` for one that comes from `restored/`. The last line is
-/// `end`. Sizes are checked before anything is touched, so that a folder which was copied while it
-/// was in this state, and not to its end, is refused.
+/// Each line of the list is either `keep SIZE NAME`, for a file that has only been appended to
+/// since the image and is truncated to SIZE, or `put SIZE NAME`, for a file that comes from
+/// `restored/`. The last line is `end`. Sizes are checked before any file is modified, so an
+/// incomplete copy of a directory in this state is rejected.
 extension PosixDisk {
   static let restoringName = "restoring"
   static let restoredName = "restored"
@@ -46,8 +46,8 @@ extension PosixDisk {
     if !isSame { try finishRestoring() }
   }
 
-  /// Whether a file holds these bytes, and at most more behind them. Reading it costs less than
-  /// writing it; what has not changed since the last image is not even read.
+  /// Whether a file starts with `bytes`. Comparing is cheaper than rewriting, and data that is
+  /// unchanged since the last image is not read again.
   private func begins(_ name: String, with bytes: BlockedBytes) throws(DiskError) -> Bool {
     guard let size = try folder.size(of: name), size >= bytes.count,
       size <= Self.imageSizeBytesMax
@@ -57,17 +57,18 @@ extension PosixDisk {
     return known == bytes
   }
 
-  /// After an error the folder is as it was.
+  /// Stages and commits a restore. On error, the directory is unchanged.
   func takeStep(to image: DiskImage, keeping kept: Set<String>) throws(DiskError) {
     do throws(DiskError) { try stage(image, keeping: kept) } catch {
       let failure = error
-      // What was staged takes room that may be missing. The next opening removes it otherwise.
+      // Free the staged files' space, since the disk may be full. If this fails, the next open
+      // removes them.
       do throws(DiskError) { try removeStaged() } catch {}
       throw failure
     }
   }
 
-  /// Writes what differs, and takes the step.
+  /// Writes the files that differ to the staging directory, then renames it to commit.
   private func stage(_ image: DiskImage, keeping kept: Set<String>) throws(DiskError) {
     try removeStaged()
     let staged = try Folder(Self.restoringName, in: folder)
@@ -115,13 +116,13 @@ extension PosixDisk {
     guard systemSync(descriptor) == 0 else { throw .system(errno, .restore, name) }
   }
 
-  /// Brings the files of an image that has been taken up to their places. Does nothing if there is
-  /// none; may be repeated at any point.
+  /// Installs the files of a committed restore, if there is one. Safe to repeat after a crash at
+  /// any point.
   func finishRestoring() throws(DiskError) {
     isRestoring = try folder.size(of: Self.restoredName) != nil
     guard isRestoring else { return try removeStaged() }
     let staged = try Folder(Self.restoredName, in: folder)
-    // The step itself may not be durable yet.
+    // The rename that committed the restore may not be durable yet.
     try folder.sync()
     let files = try restoredFiles(staged)
     for file in files { try check(file, staged) }
@@ -131,7 +132,7 @@ extension PosixDisk {
       try folder.remove(name, .restore)
     }
     try folder.sync()
-    // What is called `restoring` has no effect. So it has to be called before anybody writes on.
+    // Rename back to `restoring` before any new write, so that the restore cannot be applied again.
     guard
       renameat(folder.descriptor, Self.restoredName, folder.descriptor, Self.restoringName) == 0
     else { throw .system(errno, .restore, Self.restoringName) }
@@ -140,7 +141,7 @@ extension PosixDisk {
     try removeStaged()
   }
 
-  /// A line of the list.
+  /// One line of the restore's file list.
   private struct RestoredFile {
     var isStaged: Bool
     var sizeBytes: Int
@@ -161,7 +162,7 @@ extension PosixDisk {
     var files: [RestoredFile] = []
     for line in lines {
       let parts = line.split(separator: " ", maxSplits: 2)
-      // A name is one in the folder: the list may come with a folder that somebody else has made.
+      // Reject names that escape the directory, because the list may come from an untrusted source.
       guard parts.count == 3, let size = Int(parts[1]), size >= 0, !parts[2].contains("/"),
         parts[2] != ".", parts[2] != ".."
       else { throw notWhole("its file list is unreadable") }
@@ -171,7 +172,7 @@ extension PosixDisk {
     return files
   }
 
-  /// Makes sure that a file is there, in one place or the other.
+  /// Checks that a listed file exists with the expected size, either staged or already installed.
   private func check(_ file: RestoredFile, _ staged: Folder) throws(DiskError) {
     let here = try folder.size(of: file.name)
     if file.isStaged {
@@ -198,7 +199,7 @@ extension PosixDisk {
       reason: "\(what); the folder was copied in the middle of \\undo: copy it again")
   }
 
-  /// Removes what has no effect.
+  /// Removes an uncommitted or finished staging directory.
   private func removeStaged() throws(DiskError) {
     guard unlinkat(folder.descriptor, Self.restoringName, AT_REMOVEDIR) != 0, errno != ENOENT else {
       return

@@ -5,22 +5,22 @@ import EngineAPI
   import Darwin
 #endif
 
-/// A folder of the real file system, for one engine of one process.
+/// A `Disk` backed by a real directory, used by one engine in one process.
 ///
-///     DIR/kv/lock          held by `flock` while the disk is open: a second process is refused
+///     DIR/kv/lock          held with `flock` while the disk is open, to exclude other processes
 ///     DIR/kv/<name>        the engine's files
-///     DIR/kv/restored/     only while the folder goes back to an image (`PosixDisk+Restoring`)
+///     DIR/kv/restored/     exists only while an image is being restored (`PosixDisk+Restoring`)
 ///
 /// Invariants:
-/// 1. What ``DiskFile/sync()`` has returned for is on stable storage (`fdatasync`), and so are
-///    names after ``syncNames()`` (`fsync` of the folder).
-/// 2. ``crash()`` cuts every file back to its size at its last sync and removes files whose names
-///    were never synced: what a process can do to its own files in place of a power cut.
-///    Overwritten bytes and renames stay, which a real power cut might lose.
-/// 3. ``restore(_:)`` is one step: whenever the process ends, the next one finds either what was
-///    there before or the image.
+/// 1. Data is on stable storage when ``DiskFile/sync()`` returns (`fdatasync`), and directory
+///    entries are when ``syncNames()`` returns (`fsync` of the directory).
+/// 2. ``crash()`` simulates a power failure: it truncates each file to its last synced size and
+///    removes files whose names were never synced. Overwrites and renames survive, although a real
+///    power failure might lose them.
+/// 3. ``restore(_:)`` is atomic: after a crash at any point, the next process finds either the old
+///    state or the image.
 final class PosixDisk: Disk {
-  /// Larger folders are not copied: undo is not available over them.
+  /// The size limit for a disk image. Undo is unavailable for larger directories.
   static let imageSizeBytesMax = 256 << 20
   static let lockName = "lock"
 
@@ -28,16 +28,17 @@ final class PosixDisk: Disk {
   private var lockDescriptor: Int32 = -1
   var states: [String: PosixFileState] = [:]
   var generation = 0
-  /// An image has been taken up, but not every file is in its place yet.
+  /// Whether a restore has committed but has not yet installed all its files.
   var isRestoring = false
 
-  /// Opens a folder, making it if it is missing.
-  /// - Throws: `.locked` if another process has it.
+  /// Opens a directory, creating it if necessary.
+  /// - Throws: `.locked` if another process holds the lock.
   convenience init(path: String) throws(DiskError) { try self.init(Folder(path: path)) }
 
-  /// Takes an open folder, and finishes what the last process had begun with it.
-  /// - Parameter isLocking: false for a folder that the lock of another one protects.
-  /// - Throws: `.locked` if another process has it.
+  /// Takes over an open directory, and completes any restore that the previous process left
+  /// unfinished.
+  /// - Parameter isLocking: false if another directory's lock already protects this one.
+  /// - Throws: `.locked` if another process holds the lock.
   init(_ folder: Folder, isLocking: Bool = true) throws(DiskError) {
     self.folder = folder
     if isLocking { try lock() }
@@ -50,7 +51,7 @@ final class PosixDisk: Disk {
       folder.descriptor, Self.lockName, O_RDWR | O_CREAT | O_CLOEXEC, Folder.fileMode)
     guard lockDescriptor >= 0 else { throw .system(errno, .open, lockPath) }
     guard flock(lockDescriptor, LOCK_EX | LOCK_NB) == 0 else {
-      // What was opened is closed when this object goes.
+      // `deinit` closes the lock descriptor.
       guard errno == EWOULDBLOCK else { throw .system(errno, .open, lockPath) }
       throw DiskError(
         .locked, .open, file: folder.path,
@@ -92,7 +93,7 @@ final class PosixDisk: Disk {
       throw .system(errno, .rename, name)
     }
     let state = states.removeValue(forKey: name)
-    // The new name may have been there before: a crash must not remove it.
+    // The new name may have existed before, so a simulated crash must not remove it.
     state?.isNameSynced = true
     states[newName] = state
   }
@@ -118,7 +119,7 @@ final class PosixDisk: Disk {
     return DiskImage(files: files)
   }
 
-  /// What a file holds; only what was written since the last image is read.
+  /// The contents of a file. Only the part that changed since the last image is read from disk.
   func contents(of name: String, sizeBytesMax: Int) throws(DiskError) -> BlockedBytes {
     if let state = states[name], let known = state.known, state.changedFrom == .max {
       return known
@@ -171,16 +172,16 @@ final class PosixDisk: Disk {
   func isCurrent(_ openGeneration: Int) -> Bool { openGeneration == generation }
 }
 
-/// What is known of a file apart from its descriptors.
+/// The sync and cache state of a file, shared by all its descriptors.
 final class PosixFileState {
-  /// The size that a power cut leaves.
+  /// The size that would survive a power failure.
   var syncedSizeBytes = 0
   var isNameSynced = true
-  /// Nothing has been written since the last sync.
+  /// Whether the file is unchanged since its last sync.
   var isSynced = true
-  /// What the file held at the last image of it; nil before the first.
+  /// The file's contents at the last image; nil before the first image.
   private(set) var known: BlockedBytes?
-  /// Everything before this offset is as it was then.
+  /// The lowest offset that has changed since the last image; `.max` if nothing has.
   private(set) var changedFrom = Int.max
 
   func know(_ bytes: BlockedBytes) {
@@ -195,7 +196,7 @@ final class PosixFileState {
 }
 
 extension DiskError {
-  /// What the system said, as one of the codes that engines know.
+  /// Converts an `errno` value to a `DiskError`.
   static func system(_ number: Int32, _ operation: Operation, _ file: String) -> DiskError {
     let code: Code =
       switch number {

@@ -23,7 +23,7 @@ final class PosixFile: DiskFile {
 
   deinit { systemClose(descriptor) }
 
-  /// The size of an open file, nil if the system does not tell.
+  /// The size of an open file; nil if `fstat` fails.
   static func size(of descriptor: Int32) -> Int? {
     var status = stat()
     return fstat(descriptor, &status) == 0 ? Int(status.st_size) : nil
@@ -39,7 +39,7 @@ final class PosixFile: DiskFile {
 
   func read(at offset: Int, count: Int) throws(DiskError) -> [UInt8] {
     try check(.read)
-    // A caller may ask for all there is with a bound far beyond the end.
+    // Clamp the count, because a caller may pass a huge one to read the whole file.
     let wanted = max(0, min(count, (try sizeBytes) - offset))
     guard wanted > 0 else { return [] }
     var failure: Int32 = 0

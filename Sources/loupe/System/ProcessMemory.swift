@@ -7,17 +7,18 @@ import EngineAPI
   import Darwin
 #endif
 
-/// What the process holds of memory, and what it may hold.
+/// Measures the process's memory use against its limits.
 ///
-///     address space   RLIMIT_AS (`ulimit -v`)                        counts what is mapped
-///     memory          --memory, the container's limit, the machine   counts what is resident
+///     address space   RLIMIT_AS (`ulimit -v`)                        limits mapped memory
+///     memory          --memory, the container's limit, the machine   limits resident memory
 ///
-/// Whichever leaves less decides. A sixteenth is kept back: for undoing a statement that came to
-/// the end, and for what takes memory without asking. Limits are looked up at the first reading,
-/// which no short statement comes to.
+/// The limit with less headroom applies. A sixteenth is reserved for rolling back a statement that
+/// ran out of memory, and for untracked allocations. Limits are read at the first measurement,
+/// which short statements never reach.
 final class ProcessMemory: MemoryGauge {
   private static let reserveBytesMax = 512 << 20
-  /// Of the memory that the machine has left, other programs want some too.
+  /// The fraction of the machine's free memory that Loupe may use. The remainder is left for other
+  /// programs.
   private static let machineShare = 0.9
 
   private let wishedBytes: Int?
@@ -26,11 +27,11 @@ final class ProcessMemory: MemoryGauge {
   private lazy var addressLimitBytes = Self.addressSpaceLimit()
   private lazy var residentLimitBytes =
     [wishedBytes, ContainerLimit.memoryBytes()].compactMap { $0 }.min() ?? .max
-  /// What the machine had left when it was last looked at, and what was resident then.
+  /// The machine's free memory and this process's resident size at the last check.
   private var machine: (freeBytes: Int, residentBytes: Int)?
   private var hugePages = HugePages()
 
-  /// - Parameter wishedBytes: what the user allows; nil leaves it to the system.
+  /// - Parameter userLimitBytes: the limit that the user set; nil to use the system's limits.
   init(wishedBytes: Int?) { self.wishedBytes = wishedBytes }
 
   deinit { systemClose(status) }
@@ -38,16 +39,17 @@ final class ProcessMemory: MemoryGauge {
   func freeBytes(wanted: Int) -> Int {
     let free = freeBytes(unusedBytes: 0)
     if free >= wanted { return free }
-    // Freed memory may still be the process's: nothing is short before that is given back.
+    // The allocator may still hold freed memory. Return it to the system before reporting a
+    // shortage.
     allocator_trim()
     machine = nil
     return freeBytes(unusedBytes: Int(allocator_unused_bytes()))
   }
 
-  /// - Parameter unusedBytes: mapped, and free for allocations.
+  /// - Parameter unusedBytes: memory that the allocator has mapped but not allocated.
   private func freeBytes(unusedBytes: Int) -> Int {
     guard let used = usage() else { return .max }
-    // Under a tight limit, memory is taken in the smallest steps.
+    // Huge pages grow the heap in large steps, so avoid them under a tight limit.
     if addressLimitBytes == .max, residentLimitBytes > HugePages.limitBytesMin {
       hugePages.advise(residentBytes: used.residentBytes)
     }
@@ -61,7 +63,8 @@ final class ProcessMemory: MemoryGauge {
       ? .max : limitBytes - min(limitBytes / 16, reserveBytesMax) - usedBytes
   }
 
-  /// What the machine has left; looked at again when an eighth of it may be gone.
+  /// Estimates the machine's free memory. It is measured again once the resident size has changed
+  /// by an eighth of it.
   private func machineRest(_ residentBytes: Int) -> Int {
     if let machine {
       let grown = residentBytes - machine.residentBytes
@@ -110,10 +113,9 @@ final class ProcessMemory: MemoryGauge {
   }
 }
 
-/// What a container gives its processes.
+/// Reads the memory limit of the container (cgroup) that the process runs in.
 enum ContainerLimit {
-  /// The least of the limits of the process's control group and those around it; nil if it has
-  /// none.
+  /// The lowest memory limit of the process's cgroup and its ancestors; nil if there is none.
   ///
   /// **Source:** cgroups(7), and the kernel's cgroup-v2.rst and cgroup-v1/memory.rst.
   static func memoryBytes() -> Int? {
@@ -128,7 +130,7 @@ enum ContainerLimit {
       var path = parts[2]
       while true {
         let text = SystemFile.lines(of: "\(root)\(path == "/" ? "" : path)/\(name)").first
-        // Without a limit the first version tells a number that no machine has.
+        // cgroup v1 reports "no limit" as a huge number.
         if let limit = text.flatMap({ Int($0) }), limit < 1 << 60 {
           least = min(least ?? limit, limit)
         }
@@ -140,9 +142,9 @@ enum ContainerLimit {
   }
 }
 
-/// Small files in which the system tells of itself.
+/// Reads small kernel status files, such as those in /proc and /sys.
 enum SystemFile {
-  /// The first lines; none if it cannot be read.
+  /// The lines in the file's first 4 KiB; empty if the file cannot be read.
   static func lines(of path: String) -> [String] {
     let descriptor = systemOpen(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return [] }

@@ -5,10 +5,10 @@ import EngineAPI
   import Darwin
 #endif
 
-/// A file that takes the place of another one when all of it is written.
+/// An output that atomically replaces a file once it has been completely written.
 ///
-/// It is written beside the other, under a name of its own; renaming it is the one step. What is
-/// never finished is removed.
+/// The text goes to a temporary file next to the target, which is then renamed. An unfinished
+/// temporary file is removed.
 final class ReplacingOutput: TextOutput {
   private let path: String
   private let partPath: String
@@ -21,7 +21,7 @@ final class ReplacingOutput: TextOutput {
     let flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC
     let descriptor = systemOpen(partPath, flags, 0o644)
     guard descriptor >= 0 else { throw .file(path, errno) }
-    // Whoever may read the old file may read the new one.
+    // Preserve the permissions of the file that is being replaced.
     var status = stat()
     if stat(path, &status) == 0 { fchmod(descriptor, status.st_mode & 0o777) }
     output = DescriptorOutput(descriptor, name: path, closesAtEnd: true)

@@ -8,15 +8,16 @@ import Synchronization
   import Darwin
 #endif
 
-/// Does offered work on another core, the oldest offer first.
+/// Runs submitted jobs on a second core, in FIFO order.
 ///
-/// The main thread waits for the other only while no offer is left: until then it takes offers
-/// itself. So a core that is busy with other programs costs one piece of work at most.
+/// While the main thread waits for a result, it runs queued jobs itself. A second core that is busy
+/// with other programs therefore delays it by at most one job.
 ///
-/// The thread begins with the first offer, which no short statement makes.
+/// The thread starts with the first job, and short statements submit none.
 final class SecondThread: SecondCore {
   private let offers = Offers()
-  /// Under `ulimit -v` a thread's own heap would take address space that statements need.
+  /// Whether the worker thread was started. It is not under `ulimit -v`, where its heap would use
+  /// address space that statements need.
   private lazy var isRunning =
     Self.hasTwoCores && ProcessMemory.addressSpaceLimit() == .max && offers.startThread()
 
@@ -55,7 +56,7 @@ private final class Promise<Result: Sendable>: Job {
   }
 }
 
-/// Keeps a job on offer for as long as it is held.
+/// Keeps a job queued, and withdraws it on deinitialization.
 private final class Ticket {
   let offers: Offers
   private let job: any Job
@@ -67,13 +68,13 @@ private final class Ticket {
 
   deinit { _ = withdraw() }
 
-  /// - Returns: false if the job has begun.
+  /// - Returns: false if the job has already started.
   func withdraw() -> Bool { offers.remove(job) }
 }
 
-/// Jobs that have not begun, and the pipe by which the thread is woken for them.
+/// The queue of jobs that have not started, and the pipe that wakes the worker thread.
 private final class Offers: Sendable {
-  /// Waking is a call to the system, so it is done for several jobs.
+  /// Waking the worker costs a system call, so it is woken only when this many jobs are queued.
   private static let wakingCount = 3
 
   private struct State {
@@ -118,7 +119,7 @@ private final class Offers: Sendable {
     state.withLock { $0.jobs.isEmpty ? nil : $0.jobs.removeFirst() }
   }
 
-  /// - Returns: whether it was there.
+  /// - Returns: whether the job was still queued.
   func remove(_ job: any Job) -> Bool {
     state.withLock { state in
       guard let place = state.jobs.firstIndex(where: { $0 === job }) else { return false }

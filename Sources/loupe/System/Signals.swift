@@ -6,38 +6,39 @@ import EngineAPI
 #endif
 import LineEditor
 
-/// What the system may interrupt a run with.
+/// The process's signal handlers and the flags that they set.
 ///
 /// | signal | effect |
 /// | --- | --- |
-/// | SIGINT (Ctrl-C) | what runs stops; at the prompt the line is dropped |
-/// | SIGTERM, SIGHUP | what runs stops, all is saved, the process ends with 128 + the number |
-/// | a second of them | the process ends at once, but the terminal is as it was |
-/// | SIGALRM (`--timeout`) | what runs stops, and the process ends |
+/// | SIGINT (Ctrl-C) | cancels the running statement; at the prompt, discards the line |
+/// | SIGTERM, SIGHUP | cancels the running statement, saves everything, exits with 128 + the signal number |
+/// | a second SIGTERM or SIGHUP | restores the terminal and exits immediately |
+/// | SIGALRM (`--timeout`) | cancels the running statement and exits |
 /// | SIGSEGV, SIGILL and other faults | see ``CrashReport`` |
-/// | SIGPIPE, SIGXFSZ | nothing: the write that caused them answers with an error |
+/// | SIGPIPE, SIGXFSZ | none: the write that caused them returns an error |
 ///
-/// A handler does no more than set a flag and wake the prompt. The flags are the process's own:
-/// there is one terminal.
+/// A handler only sets a flag and wakes the prompt. The flags are global because the process has
+/// one terminal.
 enum Signals {
-  /// Set by Ctrl-C, and for good when the process is to end.
+  /// Set by Ctrl-C, and set permanently when the process must exit.
   static let interrupt = InterruptFlag()
-  /// Set by Ctrl-C for good, for those who end then and run statements of others meanwhile.
+  /// Set by Ctrl-C and never cleared by a statement, so that a server without a prompt shuts down
+  /// even while it runs clients' statements.
   static let farewell = InterruptFlag()
-  /// Set when the time given by `--timeout` is over.
+  /// Set when the `--timeout` limit expires.
   static let timeLimit = InterruptFlag()
   /// Set when a child process may have ended.
   static let childChanged = InterruptFlag()
   private static let termination = InterruptFlag()
   private static let hangUp = InterruptFlag()
 
-  /// The exit status that a signal has asked for; nil if none has.
+  /// The exit status after SIGTERM or SIGHUP; nil if neither has been received.
   static var endingStatus: Int32? {
     termination.isSet ? 128 + SIGTERM : hangUp.isSet ? 128 + SIGHUP : nil
   }
 
   static func install() {
-    // A handler must not be the first to touch a flag, which would create it.
+    // Initialize the lazy flags now, because a signal handler must not allocate.
     interrupt.clear()
     timeLimit.clear()
     farewell.clear()
@@ -47,7 +48,7 @@ enum Signals {
     for number in [SIGPIPE, SIGXFSZ] where !isIgnored(number) {
       handle(number, flags: SA_RESTART) { _ in }
     }
-    // Whoever started this may have blocked them, and a mask is inherited.
+    // Unblock the signals, because the signal mask is inherited from the parent process.
     var listened = sigset_t()
     sigemptyset(&listened)
     for number in [SIGINT, SIGALRM, SIGTERM, SIGHUP, SIGVTALRM, SIGCHLD] {
@@ -59,14 +60,14 @@ enum Signals {
       Signals.farewell.set()
       TerminalSignals.wake()
     }
-    // Only a statement that runs is to notice: what reads or writes meanwhile goes on.
+    // A statement timeout must interrupt only the running statement, so restart system calls.
     handle(SIGVTALRM, flags: SA_RESTART) { _ in Signals.interrupt.set(.statementTimeout) }
     handle(SIGTERM) { _ in Signals.end(Signals.termination) }
-    // `nohup` has it ignored, and so it stays.
+    // Keep SIGHUP ignored under `nohup`.
     if !isIgnored(SIGHUP) { handle(SIGHUP) { _ in Signals.end(Signals.hangUp) } }
   }
 
-  /// The end of a program that was started ends a rest.
+  /// Installs a SIGCHLD handler that wakes the main loop when a child process exits.
   static func wakeWhenChildEnds() {
     childChanged.set()
     handle(SIGCHLD) { _ in
@@ -75,7 +76,7 @@ enum Signals {
     }
   }
 
-  /// Delays Ctrl-C until `work` has ended.
+  /// Blocks SIGINT until `work` returns.
   static func withCtrlCBlocked(_ work: () -> Void) {
     var (blocked, before) = (sigset_t(), sigset_t())
     sigemptyset(&blocked)
@@ -96,8 +97,9 @@ enum Signals {
     TerminalSignals.wake()
   }
 
-  /// Without SA_RESTART: a read that waits comes back.
-  /// - Returns: what handled the signal before.
+  /// Installs a signal handler. By default SA_RESTART is not set, so a blocking read is
+  /// interrupted.
+  /// - Returns: the previous signal action.
   @discardableResult
   static func handle(
     _ number: Int32, flags: Int32 = 0, by handler: @convention(c) (Int32) -> Void
@@ -124,7 +126,7 @@ enum Signals {
     return unsafeBitCast(handler, to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self)
   }
 
-  /// Ends whatever runs after so many seconds.
+  /// Starts the `--timeout` timer, which interrupts the run after `seconds`.
   static func startTimer(seconds: Double) {
     handle(SIGALRM) { _ in
       Signals.timeLimit.set()
@@ -133,7 +135,7 @@ enum Signals {
     }
     let whole = Int(seconds)
     let rest = max(1, Int((seconds - Double(whole)) * 1_000_000))
-    // Fires again each tenth of a second: a wait that began just after the first is ended too.
+    // Repeat every 100 ms, to interrupt a wait that begins just after the first signal.
     var timer = itimerval(
       it_interval: timeval(tv_sec: 0, tv_usec: 100_000),
       it_value: timeval(tv_sec: whole, tv_usec: suseconds_t(rest)))

@@ -6,11 +6,11 @@ import EngineAPI
   import Darwin
 #endif
 
-/// How far the stack of the process may grow.
+/// Manages the process's stack size limit (`RLIMIT_STACK`).
 enum StackLimit {
-  /// Less than what the system leaves free below the stack of a process.
+  /// The desired stack size. It is smaller than the gap that the kernel leaves below the stack.
   private static let wantedBytes: rlim_t = 64 << 20
-  /// How many calls go into it, also in a debug build.
+  /// The call depth that fits in `desiredBytes` of stack, even in a debug build.
   private static let callDepth = 1_000
 
   #if canImport(Glibc)
@@ -35,8 +35,8 @@ enum StackLimit {
     return body()
   }
 
-  /// Lets the stack grow.
-  /// - Returns: how deep calls may be nested then.
+  /// Raises the stack limit if possible.
+  /// - Returns: the maximum call depth under the resulting limit.
   static func callDepthMax() -> Int {
     guard var limit = inherited else { return Environment.smallCallDepthMax }
     if limit.rlim_cur < wantedBytes {

@@ -4,7 +4,7 @@
   import Darwin
 #endif
 
-// System calls whose names types here also use, under names of their own.
+// Wrappers for system calls whose names are shadowed by methods in this module.
 
 func systemOpen(_ path: String, _ flags: Int32, _ mode: mode_t = 0) -> Int32 {
   open(path, flags, mode)
@@ -21,7 +21,7 @@ func systemWrite(_ descriptor: Int32, _ buffer: UnsafeRawPointer?, _ count: Int)
 @discardableResult
 func systemClose(_ descriptor: Int32) -> Int32 { close(descriptor) }
 
-/// Makes the content of a file durable: `fdatasync`, or what comes nearest to it.
+/// Makes a file's contents durable, with `fdatasync` or with `F_FULLFSYNC` on macOS.
 func systemSync(_ descriptor: Int32) -> Int32 {
   #if canImport(Glibc)
     fdatasync(descriptor)

@@ -5,7 +5,7 @@ import EngineAPI
   import Darwin
 #endif
 
-/// The system's clocks.
+/// The operating system's wall clock and monotonic clock.
 final class SystemClock: WaitingClock {
   var nowMilliseconds: Int64 {
     var time = timespec()

@@ -6,9 +6,9 @@ import EngineAPI
 #endif
 import Rendering
 
-/// What is known of the terminal before anything is written to it.
+/// Detects the terminal's size and capabilities, and reads related environment variables.
 enum TerminalState {
-  /// Both ends are a terminal, and one that can do more than print.
+  /// Whether both standard input and standard output are terminals.
   static var isUsed: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
 
   static func size(of descriptor: Int32) -> (width: Int, height: Int) {
@@ -17,13 +17,13 @@ enum TerminalState {
     return (Int(size.ws_col), max(1, Int(size.ws_row)))
   }
 
-  /// A path in which `~` is the home folder, as in a shell.
+  /// Expands a leading `~` to the home directory, as a shell does.
   static func atHome(_ path: String) -> String {
     guard path == "~" || path.hasPrefix("~/"), let home = variable("HOME") else { return path }
     return home + path.dropFirst()
   }
 
-  /// A line that is typed while no editor runs; empty after Ctrl-C.
+  /// Reads a line from standard input without the line editor; empty after Ctrl-C.
   static func readAnswer() -> String {
     var line: [UInt8] = []
     var byte: UInt8 = 0
@@ -31,8 +31,8 @@ enum TerminalState {
     return String(decoding: line, as: UTF8.self)
   }
 
-  /// How results are written to a descriptor unless something else is asked for: framed and
-  /// coloured on a terminal, plain TSV elsewhere.
+  /// The default output format for a descriptor: colored boxes on a terminal, and plain TSV
+  /// otherwise.
   static func presentation(of descriptor: Int32) -> Presentation {
     guard isatty(descriptor) == 1 else { return Presentation() }
     let size = size(of: descriptor)

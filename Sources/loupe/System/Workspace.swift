@@ -8,14 +8,15 @@ import EngineHost
 import Shell
 import Workbench
 
-/// A folder that keeps data, with a folder in it for each family. It is opened, and made if need
-/// be, when the first family needs it.
+/// A data directory with one subdirectory per family. It is opened, and created if necessary, when
+/// the first family needs it.
 final class Workspace {
   private let path: String
   private let finalPath: String?
   private var folder: Folder?
 
-  /// - Parameter finalPath: where it will be; nil if it stays.
+  /// - Parameter finalPath: the path that the directory will be renamed to; nil if it will not be
+  ///   renamed.
   init(path: String, finalPath: String? = nil) {
     self.path = path
     self.finalPath = finalPath
@@ -43,7 +44,7 @@ final class Workspace {
     do throws(DiskError) { return try opened().size(of: entry) != nil } catch { return true }
   }
 
-  /// The disk of a family: a folder in this one.
+  /// Opens a family's subdirectory as its disk.
   func disk(of family: String) throws(DiskError) -> PosixDisk {
     try PosixDisk(Folder(family, in: try opened()))
   }
@@ -58,7 +59,7 @@ final class Workspace {
 
 /// `\open` and `\save`.
 extension Workspace {
-  /// A folder that is there.
+  /// Opens an existing data directory.
   static func open(_ typed: String) throws(EngineError) -> DataFolder {
     let path = expanded(typed)
     guard let names = try names(in: path) else { throw .file(path, ENOENT) }
@@ -72,7 +73,7 @@ extension Workspace {
       path: path, disks: Workspace(path: path).disks, familyNames: familyNames)
   }
 
-  /// A new one, written beside its place: renaming it is the one step.
+  /// Creates a data directory. It is written under a temporary name and then renamed atomically.
   static func create(_ typed: String) throws(EngineError) -> DataFolder {
     let path = expanded(typed)
     if let names = try names(in: path), !names.isEmpty {
@@ -106,7 +107,7 @@ extension Workspace {
       && named.st_dev == current.st_dev
   }
 
-  /// What is in a folder; nil if there is none.
+  /// The names of a directory's entries; nil if it does not exist.
   private static func names(in path: String) throws(EngineError) -> [String]? {
     guard access(path, F_OK) == 0 else {
       guard errno == ENOENT else { throw .file(path, errno) }
@@ -117,7 +118,7 @@ extension Workspace {
     }
   }
 
-  /// A `/` at the end means nothing.
+  /// Expands `~` and removes trailing slashes.
   static func expanded(_ typed: String) -> String {
     var path = TerminalState.atHome(typed)
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
@@ -129,7 +130,7 @@ extension Workspace {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  /// Removes a folder that this process has made, with all that is in it.
+  /// Recursively removes a directory that this process created.
   private static func remove(_ path: String) {
     var status = stat()
     guard lstat(path, &status) == 0 else { return }

@@ -1,5 +1,4 @@
-/// Something that transactions saw or did which a level of isolation forbids, by the name that Elle
-/// gives it.
+/// An isolation anomaly, named as in Elle.
 struct Anomaly: Hashable, Comparable {
   enum Kind: String, CaseIterable {
     case duplicates = "duplicate-elements"
@@ -11,14 +10,15 @@ struct Anomaly: Hashable, Comparable {
     case incompatibleOrder = "incompatible-order"
     case dirtyUpdate = "dirty-update"
     case lostUpdate = "lost-update"
-    /// One step from a read to a later write.
+    /// A cycle with exactly one anti-dependency (rw) edge.
     case single = "G-single-item"
-    /// Several, none right behind another.
+    /// A cycle with several anti-dependency (rw) edges, no two of them adjacent.
     case nonadjacent = "G-nonadjacent-item"
     case item = "G2-item"
   }
 
-  /// What besides dependencies a cycle needs.
+  /// The edges that a cycle needs besides data dependencies: none, session order or real-time
+  /// order.
   enum Order: Int, CaseIterable {
     case dependencies, client, realTime
 
@@ -43,7 +43,7 @@ struct Anomaly: Hashable, Comparable {
 
   static func < (one: Anomaly, other: Anomaly) -> Bool { one.name < other.name }
 
-  /// The weakest levels that forbid it.
+  /// The weakest isolation levels that forbid this anomaly.
   var broken: [IsolationLevel] {
     switch (kind, order) {
     case (.duplicates, _), (.internalFault, _), (.writeCycle, .dependencies): [.readUncommitted]
@@ -66,7 +66,7 @@ struct Anomaly: Hashable, Comparable {
   }
 }
 
-/// How far transactions are kept apart.
+/// A transaction isolation level, named as in Elle.
 enum IsolationLevel: String, CaseIterable {
   case readUncommitted = "read-uncommitted"
   case readCommitted = "read-committed"
@@ -85,7 +85,7 @@ enum IsolationLevel: String, CaseIterable {
   case strongSnapshotIsolation = "strong-snapshot-isolation"
   case strictSerializable = "strict-serializable"
 
-  /// The next weaker levels: whatever breaks one of them breaks this one, too.
+  /// The immediately weaker levels. A history that violates one of them also violates this level.
   private var weaker: [IsolationLevel] {
     switch self {
     case .readUncommitted: []
@@ -105,12 +105,12 @@ enum IsolationLevel: String, CaseIterable {
     }
   }
 
-  /// Whether whoever keeps this level keeps the other one.
+  /// Whether every history that satisfies this level also satisfies `other`.
   func implies(_ other: IsolationLevel) -> Bool {
     self == other || weaker.contains { $0.implies(other) }
   }
 
-  /// The weakest levels that anomalies break.
+  /// The weakest isolation levels that the anomalies violate.
   static func broken(by anomalies: some Sequence<Anomaly>) -> [IsolationLevel] {
     let all = Set(anomalies.flatMap(\.broken))
     return allCases.filter { level in

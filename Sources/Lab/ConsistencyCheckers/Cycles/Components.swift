@@ -1,17 +1,17 @@
-/// The parts of a graph in which each node is reached from each other one.
+/// The strongly connected components of a directed graph.
 ///
 /// **Source:** R. Tarjan, "Depth-First Search and Linear Graph Algorithms", without recursion.
 struct Components {
   private static let none = -1
 
-  /// By node; nodes of one part have the same number.
+  /// The component number of each node.
   private(set) var numbers: [Int]
-  /// By part.
+  /// The node count of each component.
   private(set) var sizes: [Int] = []
 
   /// - Parameters:
-  ///   - nodes: those that count.
-  ///   - successors: where the edges of a node lead, also to nodes that don't count.
+  ///   - nodes: the nodes of the subgraph to examine.
+  ///   - successors: returns a node's successors, which may include nodes outside the subgraph.
   init(of nodes: some Sequence<Int>, nodeCount: Int, successors: (Int) -> [Int]) {
     numbers = Array(repeating: Self.none, count: nodeCount)
     var isMember = [Bool](repeating: false, count: nodeCount)
@@ -51,12 +51,12 @@ struct Components {
 
   var hasCycle: Bool { sizes.contains { $0 > 1 } }
 
-  /// Whether two nodes lie on a cycle.
+  /// Whether two nodes are in the same strongly connected component.
   func areTogether(_ node: Int, _ other: Int) -> Bool {
     numbers[node] != Self.none && numbers[node] == numbers[other]
   }
 
-  /// The nodes of each part that has several.
+  /// The nodes of each component that has more than one node, and therefore a cycle.
   var cycles: [[Int]] {
     var members = [[Int]](repeating: [], count: sizes.count)
     for (node, number) in numbers.enumerated() where number != Self.none {

@@ -1,12 +1,13 @@
-/// Finds which kinds of cycles there are among transactions that depend on each other.
+/// Finds and classifies the cycles in a transaction dependency graph.
 ///
-/// Where dependencies alone make one, no other order is asked; else the order of each client is,
-/// and at last real time. Of cycles with steps from a read to a later write, the plainest is told.
+/// The search first uses only data dependencies. If it finds no cycle, it adds session order, and
+/// then real-time order. Among cycles with anti-dependency (rw) edges, it reports the simplest
+/// kind.
 ///
 /// **Source:** K. Kingsbury, P. Alvaro, "Elle: Inferring Isolation Anomalies from Experimental
 /// Observations".
 struct CycleSearch {
-  /// More steps are not taken: then nobody knows.
+  /// The search gives up after this many steps, and the verdict is unknown.
   static let stepCountMax = 100_000_000
 
   private let graph: DependencyGraph
@@ -15,7 +16,7 @@ struct CycleSearch {
 
   private init(_ graph: DependencyGraph) { self.graph = graph }
 
-  /// - Returns: nil if the search was given up.
+  /// - Returns: nil if the search exceeded its step limit.
   static func anomalies(in graph: DependencyGraph) -> Set<Anomaly>? {
     var search = CycleSearch(graph)
     var found: Set<Anomaly> = []
@@ -65,12 +66,13 @@ struct CycleSearch {
     }
   }
 
-  /// Whether a way closes a cycle whose first step was one from a read to a later write.
-  /// - Parameter returns: whether more such steps may follow, none right behind another.
+  /// Whether a path from `start` to `end` closes a cycle that begins with an anti-dependency (rw)
+  /// edge.
+  /// - Parameter allowsMoreRW: whether the path may contain more rw edges, no two of them adjacent.
   private mutating func hasWay(
     _ start: Int, to end: Int, _ members: Set<Int>, _ kinds: DependencyGraph.Kinds, returns: Bool
   ) -> Bool {
-    /// A node, and whether it was reached by a step from a read to a later write.
+    /// A node, and whether it was reached through an anti-dependency (rw) edge.
     struct Place: Hashable {
       var node: Int
       var isBehindRead: Bool

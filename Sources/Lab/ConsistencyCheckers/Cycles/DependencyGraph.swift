@@ -1,7 +1,7 @@
-/// Who comes before whom among transactions, and why.
+/// The dependency graph of a history's transactions (Adya's direct serialization graph).
 ///
-/// A list's versions follow each other as in the longest one that was read. What nobody has read
-/// comes behind it, in no order.
+/// The version order of a list is taken from the longest value that was read. Elements that were
+/// never read come after it, unordered.
 ///
 ///     T1 appends 1, T2 reads [1], T3 appends 2:   T1 ─wr─► T2 ─rw─► T3,   T1 ─ww─► T3
 struct DependencyGraph {
@@ -12,9 +12,9 @@ struct DependencyGraph {
     static let writeWrite = Kinds(rawValue: 1)
     static let writeRead = Kinds(rawValue: 2)
     static let readWrite = Kinds(rawValue: 4)
-    /// The same client did one after the other.
+    /// Session order: the same client ran the source before the target.
     static let client = Kinds(rawValue: 8)
-    /// One was over when the other began.
+    /// Real-time order: the source completed before the target began.
     static let realTime = Kinds(rawValue: 16)
 
     static let all: Kinds = [.writeWrite, .writeRead, .readWrite, .client, .realTime]
@@ -25,7 +25,7 @@ struct DependencyGraph {
     var kind: Kinds
   }
 
-  /// By transaction.
+  /// The outgoing edges of each transaction.
   private(set) var edges: [[Edge]]
 
   init(_ history: TransactionHistory) {
@@ -48,7 +48,7 @@ struct DependencyGraph {
     }
     for read in versions.reads {
       if read.place > 0 { add(versions.writers[read.place - 1], .writeRead, read.reader) }
-      // The reader's own append comes next where it reads before it writes.
+      // The next writer may be the reader itself, if it appended after reading.
       if read.place < versions.writers.count {
         add(read.reader, .readWrite, versions.writers[read.place])
       } else {
@@ -67,7 +67,8 @@ struct DependencyGraph {
     }
   }
 
-  /// Between two there is an edge only where no third one stands in between.
+  /// Adds real-time edges as a transitive reduction: an edge is omitted if a third transaction runs
+  /// in between.
   private mutating func addRealTime(_ transactions: [TransactionHistory.Transaction]) {
     var events: [(time: Int, isEnd: Bool, number: Int)] = []
     for (number, transaction) in transactions.enumerated() where transaction.outcome != .aborted {
@@ -76,7 +77,7 @@ struct DependencyGraph {
         events.append((end, true, number))
       }
     }
-    // What begins at the moment in which another one ends may come before it.
+    // On equal times, starts sort before ends, so the transactions count as concurrent.
     events.sort { ($0.time, $0.isEnd ? 1 : 0, $0.number) < ($1.time, $1.isEnd ? 1 : 0, $1.number) }
     var newest: [Int] = []
     var before = [[Int]](repeating: [], count: transactions.count)
@@ -93,13 +94,13 @@ struct DependencyGraph {
   }
 }
 
-/// One list through a history: who appended in which order, and who read how much of it.
+/// The version order of one list, and the version that each read observed.
 private struct ListVersions {
-  /// Transactions by the elements of the longest list that was read, from its beginning.
+  /// The transaction that appended each element of the longest list that was read, in list order.
   private(set) var writers: [Int] = []
-  /// Who appended what nobody has read, and has committed.
+  /// The committed transactions whose appended elements were never read.
   private(set) var unread: [Int] = []
-  /// A transaction, and of how many of `writers` it saw the work.
+  /// For each read, the transaction and how many of `writers` it observed.
   private(set) var reads: [(reader: Int, place: Int)] = []
 
   init(of key: Int, in history: TransactionHistory) {
@@ -121,7 +122,7 @@ private struct ListVersions {
       }) {
         unread.append(number)
       }
-      // Behind an append of its own, a transaction sees itself.
+      // Skip reads after the transaction's own append, because they observe its own write.
       for step in transaction.steps {
         if case .append(key, _) = step { break }
         guard case .read(key, let list?) = step else { continue }

@@ -16,7 +16,7 @@ struct EDNReader {
   private var offset = 0
   /// Whether the reader is inside an event's `:value`.
   private var isInValue = false
-  /// The texts that occur there with quotes, and without.
+  /// The texts that occur in event values with quotes, and those that occur without.
   private var (quoted, unquoted) = (Set<String>(), Set<String>())
 
   init(_ bytes: [UInt8]) { self.bytes = bytes }
@@ -25,7 +25,7 @@ struct EDNReader {
   mutating func readAll() throws(EngineError) -> [JSON] {
     let all = try values(until: nil, depth: 0)
     guard !quoted.isDisjoint(with: unquoted) else { return all }
-    // A string may have come before the keyword with the same text.
+    // Parse again, because a string may have preceded the keyword with the same text.
     offset = 0
     return try values(until: nil, depth: 0)
   }

@@ -97,7 +97,7 @@ extension JepsenHistory {
     }
   }
 
-  // Transactions.
+  // Transaction histories.
 
   private static func hasSteps(_ value: JSON) -> Bool {
     guard let steps = value.elements, !steps.isEmpty else { return false }

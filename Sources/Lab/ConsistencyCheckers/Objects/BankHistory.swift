@@ -1,14 +1,14 @@
 import Core
 
-/// Transfers between accounts: whoever looks at all of them finds the same sum.
+/// A history of transfers between accounts. Every read of all balances must return the same total.
 struct BankHistory {
   private var sums: [Int] = []
   private var hasDebt = false
-  /// Nil where the first look tells it.
+  /// The expected total; nil to take it from the first read.
   private var total: Int?
 
-  /// - Parameter record: `{"model": "bank", "total", "ops": [[client, name, key, argument, answer,
-  ///   call, end]]}`, where a `read` answers with an object or a list of balances.
+  /// - Parameter record: `{"model": "bank", "total", "ops": [[client, name, key, argument, result,
+  ///   call, end]]}`, where the result of a `read` is an object or a list of balances.
   init(_ record: JSON) throws(EngineError) {
     total = try record["total"].map { (total) throws(EngineError) in
       try HistoryValue(total).asNumber()

@@ -1,8 +1,9 @@
-/// Whether everybody saw causes before their effects, and all agree on the order of the rest.
+/// Checks causal convergence: every client sees causes before their effects, and all clients agree
+/// on the order of concurrent writes.
 ///
-/// What a client did before, and the write whose value it read, come before what it does next. None
-/// of these may be there: a circle; a read of what nobody wrote; a read that goes behind a write
-/// which comes before it; two orders of writes.
+/// Causal order is the transitive closure of session order and reads-from. The bad patterns are: a
+/// causal cycle; a read of a value that was never written; a read that returns a value overwritten
+/// in its causal past; and conflicting orders of writes.
 ///
 /// **Source:** A. Bouajjani, C. Enea, R. Guerraoui, J. Hamza, "On Verifying Causal Consistency":
 /// the bad patterns of causal convergence.
@@ -17,7 +18,7 @@ enum CausalOrder {
         let end = past.count(of: client, before: read.operation)
         guard let write = writes.latest(of: client, on: key, before: end), write != read.write
         else { continue }
-        // The read went behind this one.
+        // The read must not return a value that precedes this write in causal order.
         guard let seen = read.write, !past.contains(seen, before: write) else { return false }
         later[write].append(seen)
       }
@@ -27,15 +28,15 @@ enum CausalOrder {
   }
 }
 
-/// What comes before each operation: of each client, so many of its first operations.
+/// The causal past of each operation, as a vector clock with one count per client.
 struct CausalPast {
-  /// What directly follows an operation.
+  /// The direct causal successors of each operation.
   private(set) var successors: [[Int]]
   private let versions: RegisterVersions
-  /// By operation and client.
+  /// The vector clocks, indexed by operation and then by client.
   private var counts: [[Int32]]
 
-  /// - Returns: nil if something comes before itself.
+  /// - Returns: nil if the causal order has a cycle.
   init?(_ versions: RegisterVersions) {
     self.versions = versions
     let count = versions.operations.count
@@ -67,7 +68,7 @@ struct CausalPast {
     guard doneCount == count else { return nil }
   }
 
-  /// How many operations of a client come before one.
+  /// The number of `client`'s operations that causally precede `operation`.
   func count(of client: Int, before operation: Int) -> Int { Int(counts[operation][client]) }
 
   func contains(_ earlier: Int, before operation: Int) -> Bool {

@@ -1,21 +1,22 @@
-/// Calls and ends of operations by time, of which some are lifted out and put back.
+/// A doubly linked list of call and return events in time order. The linearizability search removes
+/// and restores operations in it.
 struct EventList {
   static let head = 0
 
   private(set) var next: [Int]
   private var previous: [Int]
-  /// The operation of an event; nil for the end of one.
+  /// The operation that each call event invokes; nil for a return event.
   private(set) var called: [Int?] = [nil]
-  /// Where the operation of a call ends; nil if it never does.
+  /// The return event of each call event; nil if the operation never returned.
   private var end: [Int?] = [nil]
 
-  /// - Parameter operations: by their calls.
+  /// - Parameter operations: sorted by call time.
   init(_ operations: [Operation]) {
     var times = operations.indices.map { (time: operations[$0].call, isEnd: false, number: $0) }
     for (number, operation) in operations.enumerated() {
       if let time = operation.end { times.append((time, true, number)) }
     }
-    // What is called at the moment in which another one ends may come before it.
+    // On equal times, calls sort before returns, so the operations count as concurrent.
     times.sort { ($0.time, $0.isEnd ? 1 : 0, $0.number) < ($1.time, $1.isEnd ? 1 : 0, $1.number) }
     var calls = [Int](repeating: 0, count: operations.count)
     for (place, event) in times.enumerated() {
@@ -32,13 +33,13 @@ struct EventList {
     next[times.count] = Self.head
   }
 
-  /// Takes a call and its end out.
+  /// Removes a call event and its return event from the list.
   mutating func lift(_ call: Int) {
     unlink(call)
     if let end = end[call] { unlink(end) }
   }
 
-  /// Puts back what was lifted last.
+  /// Restores the most recently lifted call and its return event.
   mutating func putBack(_ call: Int) {
     if let end = end[call] { link(end) }
     link(call)

@@ -1,6 +1,6 @@
 import Core
 
-/// What an operation is given, what it answers, and what an object holds.
+/// An operation's argument or result, or an object's state.
 enum HistoryValue: Hashable, Sendable {
   case nothing
   case flag(Bool)
@@ -8,7 +8,7 @@ enum HistoryValue: Hashable, Sendable {
   case text(String)
   case list([Int])
 
-  /// - Throws: where it is neither of these.
+  /// - Throws: if the JSON value matches none of the cases.
   init(_ json: JSON) throws(EngineError) {
     switch json {
     case .null: self = .nothing

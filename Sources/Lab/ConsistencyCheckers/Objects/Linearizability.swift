@@ -1,11 +1,12 @@
-/// Whether each operation can have had its effect at one moment between its call and its end.
+/// Checks linearizability: whether each operation can have taken effect atomically between its call
+/// and its return.
 ///
-/// What is first among those that are left is tried, and taken back where nothing can follow. The
-/// same operations with the same state behind them are tried once. Objects are judged one by one:
-/// if each is linearizable, all of them are.
+/// A backtracking search linearizes one of the earliest remaining operations at a time, and
+/// memoizes each visited pair of operation set and state. Objects are checked separately, because
+/// linearizability is compositional.
 enum Linearizability {
   static let stepCountMax = 200_000_000
-  /// What is remembered of the search may take so much memory.
+  /// The memory limit for the cache of visited configurations.
   static let sizeBytesMax = 2 << 30
 
   static func judge(_ history: ObjectHistory) -> Bool? {
@@ -31,7 +32,7 @@ enum Linearizability {
     var now = Configuration(done: OperationSet(capacity: operations.count), state: 0)
     var seen: Set<Configuration> = []
     var path: [(event: Int, state: Int32)] = []
-    // What never ended may be left over.
+    // Only completed operations must be linearized; the others may be omitted.
     var leftCount = operations.count { $0.end != nil }
     var event = events.next[EventList.head]
     var stepCount = 0
@@ -40,8 +41,8 @@ enum Linearizability {
       stepCount += 1
       if stepCount > stepCountMax || seen.count > seenCountMax { return nil }
       if let operation = events.called[event] {
-        // An operation that never ended and changes nothing here can as well be left out. Trying
-        // every subset of those would take exponential time.
+        // Skip an incomplete operation that would not change the state. Trying every subset of
+        // those would take exponential time.
         if let state = transitions.next(from: now.state, by: operation),
           state != now.state || operations[operation].end != nil
         {
@@ -59,7 +60,7 @@ enum Linearizability {
         }
         event = events.next[event]
       } else {
-        // This one has ended, and nothing explains it: the last choice was wrong.
+        // This operation returned before it could be linearized, so backtrack.
         guard let last = path.popLast(), let operation = events.called[last.event] else {
           return false
         }

@@ -1,9 +1,9 @@
 import Core
 
-/// What clients asked of objects of one kind, and what they were answered.
+/// A history of client operations and their results, on objects that share one model.
 struct ObjectHistory {
   var model: ObjectModel
-  /// By their calls.
+  /// The operations, sorted by call time.
   var operations: [Operation] = []
   var keyCount = 0
 
@@ -19,8 +19,8 @@ struct ObjectHistory {
     return operations
   }
 
-  /// - Parameter record: `{"model", "ops": [[client, name, key, argument, answer, call, end]]}`; an
-  ///   answer `"?"` is not known, and what never ended has null for its end.
+  /// - Parameter record: `{"model", "ops": [[client, name, key, argument, result, call, end]]}`. A
+  ///   result of `"?"` is unknown, and `end` is null for an operation that never returned.
   init(_ record: JSON) throws(EngineError) {
     guard let name = record["model"]?.stringValue, let model = ObjectModel(rawValue: name) else {
       let known = ObjectModel.allCases.map(\.rawValue).joined(separator: ", ")

@@ -1,4 +1,4 @@
-/// What an object does with one operation after the other.
+/// The sequential specification of an object.
 enum ObjectModel: String, CaseIterable {
   case register = "cas-register"
   case texts = "kv"
@@ -17,8 +17,8 @@ enum ObjectModel: String, CaseIterable {
     }
   }
 
-  /// - Returns: what the object holds then, and what it answers; nil for an operation that it
-  ///   does not have.
+  /// - Returns: the object's new state and the operation's result; nil if the model does not
+  ///   support the operation.
   func step(
     _ state: HistoryValue, _ action: Operation.Action
   ) -> (state: HistoryValue, answer: HistoryValue)? {

@@ -1,6 +1,6 @@
 import Core
 
-/// Something that a client asked of one object.
+/// One client operation on one object.
 struct Operation: Sendable {
   enum Action: Sendable {
     case read
@@ -17,20 +17,22 @@ struct Operation: Sendable {
   var client: Int
   var key: Int
   var action: Action
-  /// Nil where nobody knows what was answered.
+  /// The result that the client received; nil if it is unknown.
   var answer: HistoryValue?
   var call: Int
-  /// Nil for what never returned: it had its effect at any time later, or never has any.
+  /// The completion time; nil if the operation never returned, so that it may take effect at any
+  /// later time or never.
   var end: Int?
-  /// Its index in the file that it was read from.
+  /// The operation's index in the file that it was read from.
   var position = 0
 
-  /// Where it changes nothing now, it never does with this answer.
+  /// Whether the operation is read-only whenever it leaves the current state unchanged. True for
+  /// any non-write with a known result.
   var changesNothing: Bool {
     if case .write = action { false } else { answer != nil }
   }
 
-  /// Any order explains a read that nobody saw.
+  /// Whether this is a read with an unknown result, which is consistent with any order.
   var saysNothing: Bool {
     if case .read = action { answer == nil } else { false }
   }
@@ -38,8 +40,8 @@ struct Operation: Sendable {
 
 extension Operation.Action {
   /// - Parameters:
-  ///   - name: as histories have it.
-  ///   - argument: what it is given.
+  ///   - name: the operation's name in the history file.
+  ///   - argument: the operation's argument.
   init(_ name: String, _ argument: JSON) throws(EngineError) {
     switch (name, argument) {
     case ("read", _), ("get", _): self = .read

@@ -1,9 +1,9 @@
 import Core
 
-/// Whose value each read of registers has seen, where that can be told: every value is written
-/// once, and nothing but reads and writes happens.
+/// Maps each register read to the write that it observed (reads-from). Requires a history of only
+/// reads and writes, in which each value is written once.
 struct RegisterVersions {
-  /// A read, and the write whose value it saw; nil for what was there at first.
+  /// A read and the write that it observed; `write` is nil for the initial value.
   struct Read {
     var operation: Int
     var write: Int?
@@ -11,11 +11,11 @@ struct RegisterVersions {
 
   let operations: [Operation]
   private(set) var reads: [Read] = []
-  /// Somebody read what nobody has written.
+  /// Whether a read returned a value that was never written.
   private(set) var hasReadFromNowhere = false
-  /// The operations of each client, in its order.
+  /// The operations of each client, in session order.
   private(set) var clients: [[Int]]
-  /// Where an operation stands among those of its client.
+  /// The position of each operation within its client's session.
   private(set) var places: [Int]
 
   private struct Version: Hashable {
@@ -23,7 +23,7 @@ struct RegisterVersions {
     var value: HistoryValue
   }
 
-  /// - Returns: nil where values don't tell who wrote them.
+  /// - Returns: nil if the values read do not identify their writes.
   init?(_ history: ObjectHistory) {
     operations = history.operations
     clients = Array(repeating: [], count: (operations.map(\.client).max() ?? -1) + 1)
@@ -50,7 +50,7 @@ struct RegisterVersions {
   }
 }
 
-/// The newest operation of each client on each register, up to a place among those of that client.
+/// An index for finding a client's latest operation on a register before a given session position.
 struct LatestOperations {
   private struct Register: Hashable {
     var client: Int
@@ -60,7 +60,7 @@ struct LatestOperations {
   private let places: [Int]
   private var numbers: [Register: [Int]] = [:]
 
-  /// - Parameter included: which operations count.
+  /// - Parameter included: selects the operations to index.
   init(_ versions: RegisterVersions, where included: (Operation) -> Bool) {
     places = versions.places
     for (number, operation) in versions.operations.enumerated() where included(operation) {
@@ -68,7 +68,7 @@ struct LatestOperations {
     }
   }
 
-  /// - Parameter end: the place behind the last one that counts.
+  /// - Parameter end: the exclusive upper bound on the session position.
   func latest(of client: Int, on key: Int, before end: Int) -> Int? {
     guard let numbers = numbers[Register(client: client, key: key)] else { return nil }
     let low = numbers.partitionPoint { places[$0] < end }

@@ -1,7 +1,8 @@
-/// Whether reads see the last write that was over when they began, or one that went on beside them.
+/// Checks for a regular register: each read returns the last write completed before it began, or a
+/// concurrent write.
 ///
-/// That is less than being linearizable (two reads may see two writes in the other order), and it
-/// is what overlapping quorums give. Each value has to be written once.
+/// Regularity is weaker than linearizability, since two reads may observe two writes out of order.
+/// Overlapping quorums provide it. Each value must be written only once.
 ///
 /// **Source:** L. Lamport, "On Interprocess Communication", 1986: regular registers.
 enum Regularity {
@@ -10,15 +11,15 @@ enum Regularity {
     var value: HistoryValue
   }
 
-  /// - Returns: the first read that saw something older, and a write that it missed.
+  /// - Returns: the first stale read, and a write that it missed.
   /// - Complexity: O(reads × writes).
   static func firstBreak(in operations: [Operation]) -> (read: Int, missed: Int)? {
     var ends: [Version: Int] = [:]
-    /// Those that clients were told of.
+    /// The acknowledged writes.
     var writes: [(number: Int, end: Int)] = []
     for (number, operation) in operations.enumerated() {
       guard let value = operation.writtenValue else { continue }
-      // What was never acknowledged may have happened at any time.
+      // An unacknowledged write may take effect at any later time.
       let end = operation.answer == nil ? nil : operation.end
       ends[Version(key: operation.key, value: value)] = end ?? .max
       if let end { writes.append((number, end)) }
@@ -37,7 +38,8 @@ enum Regularity {
 }
 
 extension Operation {
-  /// What it has written, or may have; nil if it only reads, or did not swap.
+  /// The value that the operation wrote or may have written; nil for a read or a failed
+  /// compare-and-set.
   var writtenValue: HistoryValue? {
     switch (action, answer) {
     case (.write(let value), _): value

@@ -1,12 +1,12 @@
-/// Whether there is one order of all operations in which each client's stand as it asked for them.
-/// Unlike ``Linearizability`` that can't be told object by object.
+/// Checks sequential consistency: whether some total order of all operations respects each client's
+/// program order. Unlike ``Linearizability``, it cannot be checked one object at a time.
 enum SequentialOrder {
   static let configurationCountMax = 1_000_000
 
   private struct Configuration: Hashable {
-    /// How many operations of each client are done.
+    /// The number of operations of each client that have been ordered so far.
     var places: [Int]
-    /// Of each object.
+    /// The current state of each object.
     var states: [Int32]
   }
 
@@ -17,7 +17,7 @@ enum SequentialOrder {
     for (number, operation) in operations.enumerated() { clients[operation.client].append(number) }
     var transitions = [Transitions](
       repeating: Transitions(history.model, operations), count: history.keyCount)
-    // Behind the last one that has ended, nothing of a client need have happened.
+    // A client's operations after its last completed one need not have taken effect.
     let due = clients.map { ($0.lastIndex { operations[$0].end != nil } ?? -1) + 1 }
     let start = Configuration(
       places: clients.map { _ in 0 }, states: [Int32](repeating: 0, count: history.keyCount))
@@ -35,7 +35,8 @@ enum SequentialOrder {
         if operations[number].end == nil { found.append(next) }
         guard let state = transitions[key].next(from: now.states[key], by: number) else { continue }
         if state == now.states[key], operations[number].changesNothing {
-          // It may as well come now: no other choice is better.
+          // A read-only operation that is valid now can be ordered now, without trying
+          // alternatives.
           found = [next]
           break
         }

@@ -1,21 +1,23 @@
-/// What a client may expect of its own session, however far behind the copy is that answers.
+/// Checks the four session guarantees, which a client can rely on however far the replica that
+/// serves it lags.
 ///
-/// A version is older than another one if its write was over before the other one began, or comes
-/// before it by cause. Versions that were written at once are in no order, and break nothing.
+/// A version is older than another if its write completed before the other began, or causally
+/// precedes it. Concurrent versions are unordered and cause no violation.
 ///
 /// **Source:** D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data".
 public struct SessionGuarantees: Sendable {
-  /// Reads that missed a write of the same client.
+  /// The number of reads that missed an earlier write by the same client.
   public private(set) var lostOwnWriteCount = 0
-  /// Reads of something older than the same client had read before.
+  /// The number of reads that returned an older version than the same client's previous read.
   public private(set) var backwardReadCount = 0
-  /// Nobody misses a write of its own.
+  /// Read your writes: no client misses its own earlier write.
   var hasOwnWrites: Bool { lostOwnWriteCount == 0 }
-  /// Nobody reads something older than before.
+  /// Monotonic reads: no client reads an older version than it has already read.
   var hasMonotonicReads: Bool { backwardReadCount == 0 }
-  /// Who sees a write sees what its client had written before.
+  /// Monotonic writes: a client that sees a write also sees the writer's earlier writes.
   private(set) var hasMonotonicWrites = true
-  /// Who sees a write sees what its client had read before.
+  /// Writes follow reads: a client that sees a write also sees the versions that the writer had
+  /// read.
   private(set) var hasWritesBehindReads = true
 
   private let versions: RegisterVersions
@@ -28,7 +30,8 @@ public struct SessionGuarantees: Sendable {
     let reads = LatestOperations(versions) { if case .read = $0.action { true } else { false } }
     var written: [Int: Int?] = [:]
     for read in versions.reads { written[read.operation] = .some(read.write) }
-    /// By client: behind which place of each client its newest write stands that was seen.
+    /// For each reader and writer: the session position of the writer's newest write that the
+    /// reader has seen.
     var seen = versions.clients.map { _ in [Int](repeating: 0, count: versions.clients.count) }
     for read in versions.reads {
       let (number, write) = (read.operation, read.write)
@@ -61,8 +64,8 @@ public struct SessionGuarantees: Sendable {
   }
 
   /// - Parameters:
-  ///   - write: nil for what was there at first.
-  ///   - other: nil for nothing in particular.
+  ///   - write: nil for the initial value.
+  ///   - other: nil if there is no write to compare with.
   private func isOlder(_ write: Int?, than other: Int?) -> Bool {
     guard let other, write != other else { return false }
     guard let write else { return true }

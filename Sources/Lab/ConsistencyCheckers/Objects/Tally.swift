@@ -1,11 +1,11 @@
 import Core
 
-/// What counting alone tells of a counter, a set or a queue, also of histories in which so much
-/// went on at once that no order can be searched for.
+/// Counting-based checks for counters, sets and queues. They also work on histories that are too
+/// concurrent to search for an order.
 ///
 /// **Source:** the counter, set-full and total-queue checkers of Jepsen.
 enum Tally {
-  /// What holds of every object: false if it does not hold of one, else null if nobody knows.
+  /// Combines the verdicts of all objects: false if any is false, otherwise null if any is unknown.
   static func verdicts(on history: ObjectHistory) -> [JSON.Member] {
     var whole: [JSON.Member] = []
     for operations in history.operationsByKey {
@@ -28,17 +28,16 @@ enum Tally {
     }
   }
 
-  /// Each read of a counter lies between what must have been added before it and what can have
-  /// been.
+  /// Whether each read of a counter is between the least and greatest values possible at that time.
   private static func isWithinBounds(_ operations: [Operation]) -> Bool {
     var events = operations.indices.map { (time: operations[$0].call, isEnd: false, number: $0) }
     for (number, operation) in operations.enumerated() {
       if let end = operation.end { events.append((end, true, number)) }
     }
     events.sort { ($0.time, $0.isEnd ? 1 : 0, $0.number) < ($1.time, $1.isEnd ? 1 : 0, $1.number) }
-    /// Sums of what was added, and of what was taken away.
+    /// The sums of increments and decrements that have been invoked, and that have completed.
     var (begun, ended) = ((more: 0, less: 0), (more: 0, less: 0))
-    /// By read: the sums that had ended when it was asked.
+    /// For each read, the sums of the updates that had completed when it was invoked.
     var before: [Int: (more: Int, less: Int)] = [:]
     for event in events {
       switch operations[event.number].action {
@@ -64,7 +63,7 @@ enum Tally {
 
   private static func setVerdicts(_ operations: [Operation]) -> [JSON.Member] {
     var added: Set<Int> = []
-    /// Elements by the time at which their client was told that they are there.
+    /// The added elements, with the times at which the adds were acknowledged.
     var told: [(end: Int, element: Int)] = []
     for operation in operations {
       guard case .add(let element) = operation.action else { continue }
@@ -72,7 +71,7 @@ enum Tally {
       if let end = operation.end, operation.answer != nil { told.append((end, element)) }
     }
     var (isLost, isStale, isMadeUp) = (false, false, false)
-    // By their calls: what the last one misses is lost.
+    // Reads are in call order. An element that the last read misses is lost.
     for operation in operations {
       guard case .read = operation.action, case .list(let list)? = operation.answer else {
         continue
@@ -88,9 +87,10 @@ enum Tally {
     ]
   }
 
-  /// What is missing is lost only if somebody found the queue empty after the last message came.
+  /// A missing message counts as lost only if a dequeue found the queue empty after the last
+  /// enqueue.
   private static func queueVerdicts(_ operations: [Operation]) -> [JSON.Member] {
-    /// By message: how often it can have come, must have come, and has gone.
+    /// For each message, the number of attempted enqueues, acknowledged enqueues and dequeues.
     var counts: [Int: (sent: Int, told: Int, taken: Int)] = [:]
     var (lastEnd, unknownCount, isDrained) = (Int.min, 0, false)
     for operation in operations {

@@ -1,4 +1,4 @@
-/// The states of one object by number, and which operation leads from where to where.
+/// A memoized state transition table for one object, whose states are numbered.
 struct Transitions {
   private static let refused: Int32 = -1
 
@@ -8,7 +8,7 @@ struct Transitions {
   private var numbers: [HistoryValue: Int32]
   private var known: [UInt64: Int32] = [:]
 
-  /// The first state has the number 0.
+  /// Creates a table in which the initial state has number 0.
   init(_ model: ObjectModel, _ operations: [Operation]) {
     self.model = model
     self.operations = operations
@@ -16,7 +16,7 @@ struct Transitions {
     numbers = [model.initial: 0]
   }
 
-  /// - Returns: the state behind an operation; nil if its answer can't come from this state.
+  /// - Returns: the state after the operation; nil if its result is impossible in `state`.
   mutating func next(from state: Int32, by operation: Int) -> Int32? {
     let step = UInt64(UInt32(bitPattern: state)) << 32 | UInt64(operation)
     let next = known[step] ?? reckon(state, operation)

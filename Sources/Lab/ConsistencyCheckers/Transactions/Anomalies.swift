@@ -1,4 +1,5 @@
-/// What no isolation above READ UNCOMMITTED allows, told from the reads alone.
+/// Detects isolation anomalies that are evident from the values read, such as aborted and
+/// intermediate reads.
 ///
 /// **Source:** A. Adya, "Weak Consistency: A Generalized Theory and Optimistic Implementations".
 enum Anomalies {
@@ -7,7 +8,7 @@ enum Anomalies {
     var element: Int
   }
 
-  /// Somebody read what a transaction wrote that was taken back.
+  /// G1a: a transaction read an element that an aborted transaction appended.
   static func hasAbortedRead(_ history: TransactionHistory) -> Bool {
     var aborted: Set<Append> = []
     for transaction in history.transactions where transaction.outcome == .aborted {
@@ -20,9 +21,10 @@ enum Anomalies {
     }
   }
 
-  /// Somebody read what another one has written, but not all of it.
+  /// G1b: a transaction read some but not all of another transaction's appends to a list.
   static func hasIntermediateRead(_ history: TransactionHistory) -> Bool {
-    // Appends that their transaction has gone on from, with its number.
+    // The appends that their own transaction followed with another append to the same list, each
+    // with its transaction's number.
     var passed: [Append: Int] = [:]
     for (number, transaction) in history.transactions.enumerated()
     where transaction.outcome != .aborted {
@@ -53,8 +55,8 @@ enum Anomalies {
     }
   }
 
-  /// All that can be found.
-  /// - Returns: nil if the search for cycles was given up.
+  /// All anomalies in the history, including dependency cycles.
+  /// - Returns: nil if the cycle search exceeded its limit.
   static func all(in history: TransactionHistory) -> Set<Anomaly>? {
     guard var found = CycleSearch.anomalies(in: DependencyGraph(history)) else { return nil }
     let others: [(Anomaly.Kind, Bool)] = [
@@ -67,7 +69,7 @@ enum Anomalies {
     return found
   }
 
-  /// Somebody read a list that has an element twice.
+  /// A transaction read a list that contains the same element twice.
   private static func hasDuplicates(_ history: TransactionHistory) -> Bool {
     hasRead(history) { _, list, _ in
       let elements = history.lists.elements(of: list)
@@ -75,17 +77,17 @@ enum Anomalies {
     }
   }
 
-  /// Two lists were read of which neither is the beginning of the other.
+  /// Two reads of one key returned lists of which neither is a prefix of the other.
   private static func hasTwoOrders(_ history: TransactionHistory) -> Bool {
     hasRead(history) { key, list, _ in history.known[key][history.lists.count(list)] != list }
   }
 
-  /// A transaction read something else than what it had read and appended itself.
+  /// A transaction's read contradicts its own earlier reads and appends.
   static func isAtOddsWithItself(
     _ transaction: TransactionHistory.Transaction, _ lists: ListTable
   ) -> Bool {
     guard transaction.outcome == .committed else { return false }
-    /// By key: what is known of the list, and whether that is all of it.
+    /// For each key, the expected suffix of the list, and whether that is the entire list.
     var expected: [Int: (end: [Int], isWhole: Bool)] = [:]
     for step in transaction.steps {
       switch step {
@@ -104,7 +106,7 @@ enum Anomalies {
     return false
   }
 
-  /// A committed append stands behind one that was taken back.
+  /// A committed append follows an aborted one in the same list.
   private static func hasDirtyUpdate(_ history: TransactionHistory) -> Bool {
     var outcomes: [Append: TransactionHistory.Outcome] = [:]
     for transaction in history.transactions {

@@ -1,5 +1,5 @@
-/// Whether the transactions can have run one after the other; in real time: none before one that
-/// had ended when it began.
+/// Checks serializability by searching for a serial order. With `inRealTime`, checks strict
+/// serializability: the order must also respect real time.
 enum SerialOrder {
   static let configurationCountMax = 1_000_000
 
@@ -31,7 +31,8 @@ enum SerialOrder {
         next.done.toggle(number)
         next.lists = lists
         if transactions[number].outcome == .committed { next.leftCount -= 1 }
-        // Who only reads, and can, may as well do so now.
+        // A read-only transaction that is valid now can be ordered now, without trying
+        // alternatives.
         if transactions[number].writtenKeys.isEmpty {
           found = [next]
           break

@@ -1,6 +1,6 @@
-/// Whether each transaction can have read the state of one moment and written at a later one, with
-/// nobody in between who wrote to the same lists. In real time: who began behind the end of another
-/// one sees what that one wrote.
+/// Checks snapshot isolation: each transaction reads from one snapshot and commits later, with no
+/// commit to the same lists in between. With `inRealTime`, a transaction must also see every
+/// transaction that ended before it began.
 enum SnapshotOrder {
   static let configurationCountMax = 1_000_000
 
@@ -39,7 +39,8 @@ enum SnapshotOrder {
       let transaction = transactions[number]
       var next = now
       if now.begun.contains(number) {
-        // Another one that has begun, and is known to have committed, must not lose its lists.
+        // First committer wins: committing now must not conflict with an open transaction that is
+        // known to commit.
         let isInTheWay = left.contains {
           $0 != number && now.begun.contains($0) && transactions[$0].outcome == .committed
             && !transactions[$0].writtenKeys.isDisjoint(with: transaction.writtenKeys)
@@ -60,7 +61,7 @@ enum SnapshotOrder {
       }
       next.done.toggle(number)
       if transaction.outcome == .committed { next.leftCount -= 1 }
-      // Who only reads, and can, may as well do so now.
+      // A read-only transaction that is valid now can be ordered now, without trying alternatives.
       if transaction.writtenKeys.isEmpty { return [next] }
       found.append(next)
     }

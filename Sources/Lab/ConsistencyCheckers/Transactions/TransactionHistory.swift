@@ -1,36 +1,36 @@
 import Core
 
-/// Transactions that append to lists and read them.
+/// A history of list-append transactions, as in Elle.
 struct TransactionHistory {
   enum Outcome: String {
     case committed = "ok"
     case aborted = "fail"
-    /// Nobody was told.
+    /// The client never learned the outcome.
     case unknown = "info"
   }
 
   enum Step {
     case append(key: Int, element: Int)
-    /// Nil where nobody knows what was read.
+    /// A read. The list is nil if the result is unknown.
     case read(key: Int, ListTable.Number?)
   }
 
   struct Transaction {
     var outcome: Outcome
-    /// Nil where nobody knows who ran it.
+    /// The client that ran the transaction; nil if unknown.
     var client: Int?
     var steps: [Step] = []
     var start: Int
-    /// Nil for one that never ended.
+    /// The completion time; nil if the transaction never completed.
     var end: Int?
-    /// To which it appends.
+    /// The keys that the transaction appends to.
     var writtenKeys: Set<Int> = []
   }
 
   var transactions: [Transaction] = []
   private(set) var keyCount = 0
   private(set) var lists = ListTable()
-  /// By key: the lists that the longest one that was read has gone through, from the empty one on.
+  /// For each key, all prefixes of the longest list that was read, starting with the empty list.
   private(set) var known: [[ListTable.Number]] = []
 
   /// - Parameter entries: `[{"type": "ok", "ops": [["append", key, element], ["r", key, list]],
@@ -106,9 +106,9 @@ struct TransactionHistory {
     }
   }
 
-  /// Runs a transaction alone.
+  /// Executes one transaction in isolation.
   /// - Parameter state: the list of each key.
-  /// - Returns: the lists then; nil if it can't have read there what it has read.
+  /// - Returns: the resulting lists; nil if the transaction's reads do not match `state`.
   mutating func run(_ transaction: Int, on state: [ListTable.Number]) -> [ListTable.Number]? {
     var state = state
     for step in transactions[transaction].steps {
@@ -120,8 +120,8 @@ struct TransactionHistory {
     return state
   }
 
-  /// The transactions that can still have had an effect, and when the first of those that have
-  /// committed was over.
+  /// The non-aborted transactions that are not in `done`, and the earliest end time of a committed
+  /// one among them.
   func left(behind done: OperationSet) -> (transactions: [Int], firstEnd: Int) {
     let left = transactions.indices.filter {
       transactions[$0].outcome != .aborted && !done.contains($0)
@@ -135,8 +135,7 @@ struct TransactionHistory {
     lists.appending(element, to: list)
   }
 
-  /// Whether the lists can be those of this history: each is on the way to the longest that was
-  /// read, or goes on from there.
+  /// Whether each list is a prefix or an extension of the longest list that was read for its key.
   func isOnTheWay(_ state: [ListTable.Number]) -> Bool {
     zip(state, known).allSatisfy { list, known in
       let count = lists.count(list)
@@ -146,7 +145,7 @@ struct TransactionHistory {
   }
 }
 
-/// Lists by number: one that has the elements of another one and one more knows that other one.
+/// Interns lists as nodes of a trie. Each node holds its last element and the number of its prefix.
 struct ListTable {
   typealias Number = Int32
 
@@ -176,7 +175,7 @@ struct ListTable {
 
   func count(_ list: Number) -> Int { nodes[Int(list)].count }
 
-  /// The lists that it has gone through, from the empty one to itself.
+  /// All prefixes of a list, from the empty list to the list itself.
   func way(to list: Number) -> [Number] {
     var way = [list]
     while let last = way.last, last != Self.empty { way.append(nodes[Int(last)].before) }

@@ -91,7 +91,7 @@ extension Witness {
 extension Operation {
   fileprivate var isRead: Bool { if case .read = action { true } else { false } }
 
-  /// The value that it puts in a register.
+  /// The value that the operation writes to a register.
   fileprivate var written: HistoryValue? {
     switch action {
     case .write(let value): value
@@ -100,7 +100,7 @@ extension Operation {
     }
   }
 
-  /// The value that a register must hold before it.
+  /// The value that a register must hold before the operation.
   fileprivate var needed: HistoryValue? {
     switch action {
     case .read: answer

@@ -6,7 +6,7 @@ extension Witness {
   private static let startCountMax = 200
   private static let relatedCountMax = 3
 
-  /// A read that is wrong by itself, or else a short cycle of dependencies.
+  /// Finds a read that is invalid by itself, or else a short dependency cycle.
   static func ofLists(_ entries: JSON) throws(EngineError) -> Witness? {
     let (history, rows) = (try TransactionHistory(entries), entries.elements ?? [])
     if let witness = wrongRead(in: history, rows) { return witness }

@@ -1,18 +1,18 @@
 import Core
 
-/// The few operations that show a violation.
+/// A small set of operations that demonstrates a violation.
 public struct Witness: Equatable, Sendable {
   /// An operation or a transaction.
   public struct Entry: Equatable, Sendable {
     public var client: String
     /// For the diagram: `read → 1`, `T2`.
     public var label: String
-    /// What it did, in full.
+    /// The full description of the operation or transaction.
     public var detail: String
     public var start: Int
-    /// nil if its outcome is unknown.
+    /// The completion time; nil if the outcome is unknown.
     public var end: Int?
-    /// false for an operation that only ran at the same time.
+    /// Whether the entry is part of the violation, rather than merely concurrent with it.
     public var isMarked = true
   }
 

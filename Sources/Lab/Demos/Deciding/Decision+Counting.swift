@@ -12,7 +12,7 @@ extension Decision {
     do throws(EngineError) {
       outcome = try databases.run(.text(candidate.count), in: candidate.family, as: client)
     } catch {
-      // What held the records is gone as well.
+      // The table or collection itself was lost in the crash, so no records survived.
       guard error.category == .reference else { throw error }
       return 0
     }
@@ -63,7 +63,7 @@ extension Decision {
         .text("ALTER KEYSPACE app WITH replication = \(replication)"), in: candidate.family)
     }
     if !hasLeader || reads != .latest {
-      // The reader's node is a few milliseconds behind.
+      // Make the reader's node lag by a few milliseconds.
       _ = try databases.run(
         .text("slow n2 8ms"), in: candidate.family, as: ClusterCommand.sessionName)
     }

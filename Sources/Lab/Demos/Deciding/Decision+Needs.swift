@@ -3,13 +3,13 @@ import EngineAPI
 extension Decision {
   enum Reads: String, Sendable { case old, latest }
 
-  /// The requirements besides the workload itself.
+  /// The application's requirements, apart from its workload.
   struct Needs: Equatable, Sendable {
     /// No acknowledged write may be lost.
     var losesNothing: Bool
     /// The data or the load needs several machines.
     var isSpread = false
-    /// What a read on a cluster may return; nil if it was not specified.
+    /// The required freshness of reads on a cluster; nil if it was not specified.
     var reads: Reads?
     var fitsInMemory: Bool
     var hasAdHocQueries = false
@@ -50,7 +50,7 @@ extension Decision {
       return candidate.lack
     }
 
-    /// What must be configured or built for a candidate to meet the requirements.
+    /// The configuration or application work needed for a candidate to meet the requirements.
     func conditions(for candidate: Candidate) -> [String] {
       let system = candidate.system
       var conditions: [String] = []

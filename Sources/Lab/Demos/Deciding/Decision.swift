@@ -23,9 +23,9 @@ public struct Decision: Snapshot {
     var measurementNote: String?
     /// The caveat.
     var remark: String
-    /// What the requirements oblige you to configure or build.
+    /// The configuration or application work that the requirements make necessary.
     var conditions: [String]
-    /// Why it is excluded; nil if it meets the requirements.
+    /// The reason that the candidate is excluded; nil if it meets the requirements.
     var objection: String?
   }
 
@@ -36,11 +36,11 @@ public struct Decision: Snapshot {
   var summary: String
   var dominantCost: String
   var needs: Needs
-  /// From best to worst, with the excluded ones last.
+  /// The candidates from best to worst, with the excluded ones last.
   var sides: [Side]
   var command: String
 
-  /// The names that ``init(_:families:)`` takes, each with a line about it.
+  /// The workload names that ``init(_:families:)`` accepts, each with a one-line summary.
   public static var workloads: [(name: String, summary: String)] {
     Workload.all.map { ($0.name, $0.summary) }
   }

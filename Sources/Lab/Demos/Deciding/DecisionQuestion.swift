@@ -1,16 +1,16 @@
 /// A question that `\decide` asks at a terminal.
 public struct DecisionQuestion: Sendable {
-  /// One of the answers.
+  /// One option that the user can choose.
   public struct Choice: Sendable {
     public var word: String
     public var meaning: String
   }
 
-  /// What stands before the answer in the command: `loss` of `loss=none`; empty for the workload.
+  /// The option name in the command, such as `loss` in `loss=none`; empty for the workload.
   public var name: String
   public var text: String
   public var choices: [Choice]
-  /// What is meant if nothing is said.
+  /// The default choice.
   public var usual: String
 
   init(_ name: String, _ text: String, _ choices: [(String, String)], usual: String) {
@@ -18,15 +18,16 @@ public struct DecisionQuestion: Sendable {
     self.choices = choices.map { Choice(word: $0.0, meaning: $0.1) }
   }
 
-  /// The answer as a word of the command.
+  /// Formats a choice as an argument of `\decide`.
   public func word(for choice: String) -> String { name.isEmpty ? choice : "\(name)=\(choice)" }
 
-  /// Whether it applies after the earlier answers. A single machine has no stale replicas.
+  /// Whether the question applies, given the earlier choices. A single machine has no stale
+  /// replicas.
   public func matters(after words: [String]) -> Bool {
     name != "reads" || words.contains("machines=many")
   }
 
-  /// In the order in which they are asked.
+  /// All questions, in the order in which they are asked.
   public static let all = [
     DecisionQuestion(
       "", "What is the application's main workload?", Workload.all.map { ($0.name, $0.summary) },

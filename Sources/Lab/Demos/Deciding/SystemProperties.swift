@@ -1,31 +1,32 @@
-/// The documented properties of a real system that `\decide` holds against requirements.
+/// The documented properties of a real system, which `\decide` checks against requirements.
 struct SystemProperties: Sendable {
   /// A setting that syncs each write before it is acknowledged.
   struct SyncSetting: Sendable {
-    /// As the real system's configuration spells it.
+    /// The setting's name in the real system's configuration.
     var name: String
-    /// Applies it to Loupe's engine; nil if that engine always syncs.
+    /// The statement that applies the setting to Loupe's engine; nil if that engine always syncs.
     var statement: String?
   }
 
   var family: String
   var name: String
   var keepsDataInMemory = false
-  /// It partitions data across machines itself.
+  /// Whether the system partitions data across machines automatically.
   var scalesOut = true
-  /// How its users can partition data themselves, if it does not.
+  /// How users can shard data manually, if the system does not scale out.
   var manualSharding: String?
-  /// It is designed for clusters, and on one machine its restrictions buy nothing.
+  /// Whether the system is designed for clusters, so that its restrictions bring no benefit on one
+  /// machine.
   var needsCluster = false
-  /// It can filter and aggregate by fields that the data model did not anticipate.
+  /// Whether the system can filter and aggregate by fields that the data model did not anticipate.
   var hasAdHocQueries = true
   var hasLeader = true
   var servesReplicaReads = true
   /// Nil if the default configuration syncs.
   var syncSetting: SyncSetting?
-  /// What keeps acknowledged writes through a failover; nil if nothing guarantees that.
+  /// The setting that preserves acknowledged writes across a failover; nil if none guarantees that.
   var failoverSetting: String?
-  /// How the measurement of Loupe's engine misrepresents it.
+  /// How the measurement of Loupe's engine misrepresents the real system.
   var measurementNote: String?
 
   static let postgreSQL = SystemProperties(

@@ -1,15 +1,15 @@
-/// How one family runs a ``Workload``. In its statements, `#` stands for the record's number.
+/// How one family runs a ``Workload``. In its statements, `#` is replaced by the record's number.
 struct Candidate: Sendable {
   /// How the real system's design handles the workload's dominant cost.
   enum Fit: String, CaseIterable, Sendable { case best, good, poor }
 
   var system: SystemProperties
   var fit: Fit
-  /// Why it has this fit, as a clause that can follow "because".
+  /// The reason for `fit`, as a clause that can follow "because".
   var reason: String
-  /// What to know before choosing it.
+  /// A caveat to consider before choosing this candidate.
   var caveat: String
-  /// A part of the workload that it leaves to the application, which excludes it.
+  /// A part of the workload that the system cannot do, which excludes it.
   var lack: String?
   /// How to spread this workload over machines, if it divides naturally.
   var manualSharding: String?
@@ -18,7 +18,7 @@ struct Candidate: Sendable {
   /// Replaces `write` if reads must see the latest write.
   var visibleWrite: String?
   var read: String
-  /// Returns the number of records.
+  /// The statement that returns the number of records.
   var count: String
 
   var family: String { system.family }
@@ -26,7 +26,7 @@ struct Candidate: Sendable {
   var sharding: String? { manualSharding ?? system.manualSharding }
   var scalesOut: Bool { system.scalesOut || sharding != nil }
 
-  /// Why it fits poorly on this number of machines, whatever its usual fit.
+  /// Why the candidate fits poorly on this number of machines, regardless of its usual fit.
   func handicap(isSpread: Bool) -> String? {
     if system.needsCluster, !isSpread {
       return "on one machine, you accept its limited queries without gaining its scale"
@@ -36,7 +36,7 @@ struct Candidate: Sendable {
   }
 }
 
-/// What an application does most, and the families that can do it.
+/// An application's main access pattern, and the families that can serve it.
 struct Workload: Sendable {
   /// The argument of `\decide`.
   var name: String

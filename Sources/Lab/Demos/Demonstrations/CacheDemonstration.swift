@@ -29,12 +29,12 @@ private struct CacheExperiment {
       writePercent: settings[writes])
   }
 
-  /// Fifty clients want a price that has just expired.
-  /// - Returns: how many of them query the table.
+  /// Simulates a cache stampede: 50 clients request a price that has just expired.
+  /// - Returns: the number of clients that query the table.
   private func stampede(hasLock: Bool) throws(EngineError) -> Int {
     let databases = databases()
     var askingCount = 0
-    // All of them look before the first has an answer.
+    // All clients check the cache before the first query returns.
     for _ in 0..<50 {
       guard case .reply(.null) = try databases.run("GET hot", in: "kv") else { continue }
       if hasLock, case .reply(.null) = try databases.run("SET hot:lock 1 NX PX 1000", in: "kv") {

@@ -1,11 +1,11 @@
 import ChangeCapture
 import EngineAPI
 
-/// What makes entries leave a cache by themselves: time, or a want of room.
+/// The mechanism that removes cache entries: expiry or eviction.
 enum CacheLimit: Hashable {
-  /// Each lives so long, whatever happens to the price.
+  /// Each entry expires after a fixed TTL, even if the price changes earlier.
   case time(seconds: Int)
-  /// A quarter of all prices has room, and a policy of kv says which ones go.
+  /// The cache holds a quarter of all prices, and evicts by the given `maxmemory-policy`.
   case room(policy: String)
 
   static let all: [CacheLimit] =
@@ -21,7 +21,7 @@ enum CacheLimit: Hashable {
     }
   }
 
-  /// `volatile-ttl` looks for what would expire soonest.
+  /// The entries' TTL. A `volatile-*` policy needs one, because it evicts only keys that expire.
   var secondsToLive: Int? {
     switch self {
     case .time(let seconds): seconds
@@ -30,19 +30,19 @@ enum CacheLimit: Hashable {
   }
 }
 
-/// Ten questions a second for prices of which some are asked for more than others. Prices change,
-/// and nobody tells the cache.
+/// Simulates ten requests per second for prices with skewed popularity. Prices change without
+/// invalidating the cache.
 struct CacheLimitRun {
-  /// What kv and the clients have counted.
+  /// The counters of kv and of the clients.
   struct Outcome {
     var requestCount = 0
     var hitCount = 0
-    /// Hits whose price had changed.
+    /// The number of hits that returned an outdated price.
     var staleCount = 0
-    /// How long the oldest of them had been wrong.
+    /// The longest time that a returned price had been outdated.
     var staleMillisecondsMax: Int64 = 0
     var filledCount = 0
-    /// Entries for which there was no room.
+    /// The number of entries rejected because the cache was full.
     var refusedCount = 0
     var expiredCount = 0
     var evictedCount = 0
@@ -53,10 +53,10 @@ struct CacheLimitRun {
 
   private static let keyCount = 200
   private static let requestIntervalMilliseconds: Int64 = 100
-  /// By how much the first price is asked for more than the second: Zipf's exponent.
+  /// The Zipf exponent of key popularity.
   private static let skew = 0.9
 
-  /// By key: its share of all questions.
+  /// Each key's fraction of all requests.
   private static let shares: [Double] = {
     let weights = (1...keyCount).map { Math.pow(Double($0), -skew) }
     let sum = weights.reduce(0, +)
@@ -67,7 +67,7 @@ struct CacheLimitRun {
   private let databases: MemoryDatabases
   private var random: SeededRandom
   private var outcome = Outcome()
-  /// By key: its price, and since when a copy in the cache is wrong.
+  /// The current price of each key. `staleSince` is when its cached copy became stale.
   private var prices = Array(repeating: 0, count: keyCount)
   private var wrongSince = [Int64?](repeating: nil, count: keyCount)
 
@@ -81,7 +81,7 @@ struct CacheLimitRun {
     if case .room(let policy) = limit { try makeRoom(forOneIn: 4, policy) }
   }
 
-  /// Finds out what all entries would take, and allows a part of that.
+  /// Measures the memory that all entries need, and sets `maxmemory` to hold `1/part` of them.
   private func makeRoom(forOneIn part: Int, _ policy: String) throws(EngineError) {
     let empty = try counter("used_memory", of: "memory")
     for key in 0..<Self.keyCount { _ = try store(0, key) }
@@ -92,7 +92,7 @@ struct CacheLimitRun {
     ] { _ = try databases.run(statement, in: "kv") }
   }
 
-  /// What kv has counted itself.
+  /// Reads a counter from the output of `INFO`.
   private func counter(_ name: String, of section: String) throws(EngineError) -> Int {
     guard case .reply(.bulk(let bytes)) = try databases.run("INFO \(section)", in: "kv") else {
       return 0
@@ -164,10 +164,10 @@ struct CacheLimitRun {
       "UPDATE products SET price = \(prices[key]) WHERE id = \(key)", in: "sql")
   }
 
-  // What theory says.
+  // Analytical models.
 
-  /// The share of hits if entries live so long: of a key that is asked for `n` times in that time,
-  /// one question in `n + 1` misses.
+  /// The expected hit rate with a fixed TTL: a key that is requested `n` times per TTL misses once
+  /// in `n + 1` requests.
   ///
   /// **Source:** J. Jung, A. Berger, H. Balakrishnan, "Modeling TTL-based Internet Caches", 2003.
   static func hitShare(secondsToLive seconds: Int) -> Double {
@@ -175,8 +175,8 @@ struct CacheLimitRun {
     return shares.reduce(0) { $0 + $1 * $1 * count / ($1 * count + 1) }
   }
 
-  /// The share of hits if those stay that were asked for last: a key is there if somebody has asked
-  /// for it within the time in which as many others are as there is room for.
+  /// The expected LRU hit rate, by Che's approximation: a key is cached if it was requested within
+  /// the time in which `entryCount` distinct keys are requested.
   ///
   /// **Source:** H. Che, Y. Tung, Z. Wang, "Hierarchical Web Caching Systems", 2002.
   static func hitShare(entryCount: Int) -> Double {

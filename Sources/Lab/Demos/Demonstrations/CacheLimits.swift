@@ -32,7 +32,7 @@ struct CacheLimits {
     ])
   }
 
-  /// What kv has counted, next to what it had to.
+  /// Compares kv's counters with the expected values.
   var verdicts: [Verdict] {
     let tolerance = settings.isQuick ? 0.08 : 0.03
     let unaccountedCount = runs.reduce(0) { count, run in

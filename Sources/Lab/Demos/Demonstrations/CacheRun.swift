@@ -1,21 +1,21 @@
 import ChangeCapture
 import EngineAPI
 
-/// Clients that read and write prices through a cache in kv, in front of a table of sql. Each does
-/// a statement at a time, and whose turn it is, is drawn.
+/// Simulates clients that read and write prices through a kv cache in front of an sql table. Their
+/// statements are interleaved at random.
 struct CacheRun {
-  /// What came of it.
+  /// The counters of one run.
   struct Outcome {
     var readCount = 0
     var hitCount = 0
-    /// Reads that gave a price older than one whose writer had been answered before.
+    /// Reads that returned a price older than one that had already been acknowledged.
     var staleCount = 0
     var storeReadCount = 0
-    /// Keys whose entry differs from the table in the end.
+    /// Keys whose cache entry differs from the table at the end of the run.
     var wrongCount = 0
-    /// Writes that were answered and are in no table after a power cut.
+    /// Acknowledged writes that are missing from the table after a power failure.
     var lostCount = 0
-    /// Keys whose price was in the cache alone when the power failed.
+    /// Keys whose price was only in the cache when the power failed.
     var unwrittenCount = 0
   }
 
@@ -25,7 +25,8 @@ struct CacheRun {
     var place = 0
     var isWrite = false
     var value = 0
-    /// The newest price that was answered when it began.
+    /// The rank of the newest acknowledged price when the operation began. An older result is
+    /// stale.
     var floor = 0
   }
 
@@ -36,7 +37,8 @@ struct CacheRun {
   private var random: SeededRandom
   private var outcome = Outcome()
   private var lastValue = 0
-  /// By key: when each price took its place, and the last that was answered.
+  /// For each key, the rank of each price in write order. `acknowledged` holds the highest
+  /// acknowledged rank.
   private var ranks: [[Int: Int]]
   private var answered: [Int]
 
@@ -73,7 +75,7 @@ struct CacheRun {
     return outcome
   }
 
-  /// Keys are not asked for alike: half of the time it is one of three.
+  /// Starts a random operation. Half of the operations go to three hot keys.
   private mutating func begin(_ writePercent: Int) -> Client {
     var client = Client()
     client.key = random.chance(1, in: 2) ? random.below(3) : random.below(Self.keyCount)
@@ -87,7 +89,7 @@ struct CacheRun {
     return client
   }
 
-  // Steps.
+  // Client steps.
 
   private func price(_ outcome: EngineAPI.Outcome) -> Int? {
     guard case .reply(.bulk(let digits)) = outcome else { return nil }
@@ -107,7 +109,7 @@ struct CacheRun {
       client.place = client.steps.count - (step == .pollPending ? 1 : 0)
     case .lock:
       let answer = try databases.run("SET lock:\(key) 1 NX", in: "kv")
-      // Somebody else has it: the same step again.
+      // If another client holds the lock, retry this step.
       if case .reply(.status) = answer { return }
       client.place -= 1
     case .load:
@@ -141,7 +143,7 @@ struct CacheRun {
     }
   }
 
-  /// The client has its answer; what is left of its steps only tidies up.
+  /// Records the result that the client receives. Any remaining step only releases the lock.
   private mutating func finish(_ client: inout Client) {
     let rank = ranks[client.key][client.value] ?? 0
     if client.isWrite {
@@ -153,7 +155,7 @@ struct CacheRun {
     if client.steps.last != .unlock { client.place = client.steps.count }
   }
 
-  /// Write-behind: the oldest price that is only in the cache.
+  /// Write-behind: flushes the oldest unwritten price from the cache to the table.
   private func writeOne() throws(EngineError) {
     guard let key = price(try databases.run("LPOP unwritten", in: "kv")),
       let value = price(try databases.run("GET price:\(key)", in: "kv"))
@@ -161,7 +163,7 @@ struct CacheRun {
     _ = try databases.run("UPDATE products SET price = \(value) WHERE id = \(key)", in: "sql")
   }
 
-  // The end.
+  // Final checks.
 
   private func stored() throws(EngineError) -> [Int] {
     try databases.rows("SELECT price FROM products ORDER BY id", in: "sql").map {
@@ -169,7 +171,8 @@ struct CacheRun {
     }
   }
 
-  /// Nobody writes any more: an entry that differs stays wrong until it expires.
+  /// Counts entries that differ from the table after all writes have ended. They stay stale until
+  /// they expire.
   private mutating func compareEntries() throws(EngineError) {
     if strategy == .writeBehind { return }
     for (key, value) in try stored().enumerated() {

@@ -1,16 +1,16 @@
-/// How a program keeps a cache in step with its database.
+/// How an application keeps a cache consistent with its database.
 enum CacheStrategy: String, CaseIterable {
   case none = "no cache"
-  /// Who reads fills the cache, who writes deletes the entry.
+  /// Readers fill the cache on a miss, and writers invalidate the entry.
   case aside = "cache-aside"
-  /// The cache fills itself, one reader at a time, and writers take the same lock.
+  /// A miss loads the entry under a per-key lock, which writers also take.
   case readThrough = "read-through"
-  /// A write goes to the database and into the cache under the lock.
+  /// A write updates both the database and the cache under the lock.
   case writeThrough = "write-through"
-  /// A write goes into the cache and is answered; the database has it later.
+  /// A write is acknowledged once it is in the cache, and reaches the database later.
   case writeBehind = "write-behind"
 
-  /// What a client does, one statement a step.
+  /// One step of a client's operation. Each step is one statement.
   enum Step {
     case look, lock, pollPending, load, fill, unlock, store, forget, replace, note
   }

@@ -14,14 +14,14 @@ private struct CaptureExperiment {
   private static let productCount = 50
 
   private struct Outcome {
-    /// By which writing a change lengthens the log, for who writes and for who passes it on.
+    /// WAL bytes per change that the writer generates, and that relaying the change generates.
     var writtenBytes = 0.0
     var passedBytes = 0.0
-    /// What lies on the disk after a checkpoint if as many changes more wait to be passed on.
+    /// Disk bytes per pending change that a checkpoint cannot reclaim.
     var waitingBytes = 0.0
-    /// Two transactions beside each other: the prices in the order in which they were told.
+    /// The changes of two concurrent transactions, in the order in which they were captured.
     var order: [String] = []
-    /// Products whose price in kv is another one in the end.
+    /// The number of products whose price in kv differs from sql at the end.
     var differentCount = 0
   }
 
@@ -78,7 +78,7 @@ private struct CaptureExperiment {
     return outcome
   }
 
-  /// Ada writes first, and Ben commits first.
+  /// The capture order of two transactions, of which Ada's writes first and Ben's commits first.
   private func order(_ flow: inout ChangeFlow, _ databases: MemoryDatabases) throws(EngineError)
     -> [String]
   {

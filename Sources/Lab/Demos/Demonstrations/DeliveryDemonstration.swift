@@ -27,7 +27,7 @@ private struct DeliveryExperiment {
   private struct Outcome {
     var log: StepLog
     var sendCount = 0
-    /// Both are read from the ledger at the end.
+    /// The counts of lost and duplicated payments, both read from the ledger at the end.
     var lostCount = 0
     var duplicateCount = 0
   }

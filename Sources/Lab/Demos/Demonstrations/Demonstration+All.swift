@@ -1,13 +1,13 @@
 import Simulation
 
 extension Demonstration {
-  /// Those of several databases that work together.
+  /// The demos of patterns that combine several databases.
   static let ofPatterns = [
     cacheDemonstration, captureDemonstration, outboxDemonstration, deliveryDemonstration,
     shadowDemonstration,
     poolDemonstration,
   ]
 
-  /// Every demonstration that there is.
+  /// All demos.
   public static let all = ofClusters + [shardKeyDemonstration, indexDemonstration] + ofPatterns
 }

@@ -40,7 +40,7 @@ struct IndexExperiment: Sendable {
   private static let outageCount = 10
 
   let settings: Demonstration.Settings
-  /// Changes every run. Tests use it to break the mechanism.
+  /// Modifies the options of every run. Tests use it to break the mechanism.
   var adjust: @Sendable (inout UserDirectory.Options) -> Void = { _ in }
 
   private func directory(_ index: UserDirectory.Index) throws(EngineError) -> UserDirectory {

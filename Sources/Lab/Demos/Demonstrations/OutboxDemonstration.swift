@@ -16,11 +16,11 @@ extension Demonstration {
 
 /// Prices change in sql, and kv must receive the changes.
 struct OutboxExperiment {
-  /// What became of the changes.
+  /// The counters of one run.
   struct Outcome {
-    /// Keys that differ in the end.
+    /// The number of keys on which kv and sql differ at the end.
     var differentCount = 0
-    /// How often something came between the two writes.
+    /// The number of crashes and races between the two writes.
     var mishapCount = 0
     var repeatedCount = 0
   }
@@ -100,7 +100,7 @@ struct OutboxExperiment {
     flow.advance(databases)
     outcome.differentCount = try databases.stalePriceCount()
     let rows = try databases.rows("consume products partition=0 from=beginning", in: "stream")
-    // No product has the same price twice.
+    // A product never gets the same price twice, so equal rows are duplicate deliveries.
     let told = rows.map { (try? JSON(parsing: $0[4] ?? ""))?["row"]?.serialized() ?? "" }
     outcome.repeatedCount = told.count - Set(told).count
     return outcome

@@ -19,7 +19,7 @@ private struct PoolExperiment {
     var meanWaitSeconds = 0.0
     var waitingShare = 0.0
     var slowWaitSeconds = 0.0
-    /// How many wait, second by second.
+    /// The queue length at each second.
     var queue: [Int] = []
   }
 
@@ -49,7 +49,7 @@ private struct PoolExperiment {
     var (starts, startedCount, queue) = ([Double](), 0, [Int]())
     for _ in 0..<settings.count(400_000, quick: 60_000) {
       now += duration(1 / Double(settings[rate]))
-      // They start in the order in which they came.
+      // Requests start in arrival order.
       while Double(queue.count) < now {
         let second = Double(queue.count)
         startedCount += starts[startedCount...].prefix { $0 <= second }.count
@@ -67,7 +67,7 @@ private struct PoolExperiment {
       slowWaitSeconds: waits.sorted()[waits.count * 99 / 100], queue: queue)
   }
 
-  /// The queue when it is longest, and how it got there.
+  /// Draws the queue length in the seconds around its peak.
   private func figure(of found: Outcome) -> Figure {
     let longest = found.queue.max() ?? 0
     let peak = found.queue.firstIndex(of: longest) ?? 0
@@ -83,7 +83,8 @@ private struct PoolExperiment {
     ])
   }
 
-  /// **Source:** A. K. Erlang, 1917: the chance to find all of them busy.
+  /// The Erlang C probability that an arriving request finds all connections busy (A. K. Erlang,
+  /// 1917).
   private func busyChance(size: Int) -> Double {
     var (term, sum) = (1.0, 1.0)
     for count in 1..<size {

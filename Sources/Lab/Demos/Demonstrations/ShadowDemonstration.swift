@@ -14,7 +14,7 @@ extension Demonstration {
 
 /// Migrates users from sql to doc. The first version of the copy omits an optional field.
 private struct ShadowExperiment {
-  /// A state of the move, and how many users are not the same in both.
+  /// A phase of the migration, and the number of users that differ between the two databases.
   private struct Phase {
     var name: String
     var differentCount: Int
@@ -29,14 +29,14 @@ private struct ShadowExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  /// A user as a document; `nickname` is what the first version forgets.
+  /// Converts a user's row to a document. The unfixed version omits `nickname`.
   private func copy(_ row: [String?], isFixed: Bool) -> String {
     let nickname = isFixed ? row[2].map { ", nickname: \"\($0)\"" } ?? "" : ""
     return "{_id: \(row[0] ?? ""), name: \"\(row[1] ?? "")\"\(nickname)}"
   }
 
-  /// Reads each user from both.
-  /// - Returns: how many differ.
+  /// Runs a shadow read of every user in both databases.
+  /// - Returns: the number of users that differ.
   private func compare(_ databases: MemoryDatabases) throws(EngineError) -> Int {
     try differentCount(
       from: try databases.rows("SELECT id, name, nickname FROM users ORDER BY id", in: "sql"),
@@ -58,8 +58,8 @@ private struct ShadowExperiment {
     }
   }
 
-  /// Now doc decides and sql is the shadow, to go back to; then it is not needed any more.
-  /// - Returns: what came of both.
+  /// Cuts over to doc, keeping sql as the shadow for rollback, and then retires sql.
+  /// - Returns: the results of both phases.
   private func switchOver(_ count: Int, _ databases: MemoryDatabases) throws(EngineError)
     -> [Phase]
   {
@@ -87,7 +87,7 @@ private struct ShadowExperiment {
     _ = try databases.run(
       "CREATE TABLE users (id int PRIMARY KEY, name text, nickname text)", in: "sql")
     var nicknameCount = 0
-    /// What the program does with a new user: sql decides, doc is told.
+    /// Adds a user to sql, the source of truth, and to doc if dual writes are on.
     func add(_ id: Int, isFixed: Bool, isShadowed: Bool) throws(EngineError) {
       let hasNickname = random.below(100) < settings[nicknames]
       if hasNickname { nicknameCount += 1 }
@@ -98,7 +98,7 @@ private struct ShadowExperiment {
       guard isShadowed else { return }
       _ = try databases.run("db.users.insertOne(\(copy(row, isFixed: isFixed)))", in: "doc")
     }
-    /// Copies all that was there before.
+    /// Backfills doc with all existing users.
     func fill(isFixed: Bool) throws(EngineError) {
       for row in try databases.rows("SELECT id, name, nickname FROM users", in: "sql") {
         _ = try databases.run(
@@ -122,7 +122,8 @@ private struct ShadowExperiment {
     return report(on: phases + (try switchOver(whole, databases)), forgotten: due)
   }
 
-  /// - Parameter due: how many users have a nickname that the first copy forgets.
+  /// - Parameter due: the number of users with a nickname, which the first version of the copy
+  ///   omits.
   private func report(on phases: [Phase], forgotten due: Int) -> DemonstrationReport {
     let counts = phases.map(\.differentCount)
     let next = ["wait", "wait", "wait", "cut over", "cut over", "drop sql", "done"]

@@ -33,7 +33,7 @@ struct ShardKeyExperiment: Sendable {
   private static let hotImbalance = 1.7
 
   let settings: Demonstration.Settings
-  /// Changes every run. Tests use it to break the mechanism.
+  /// Modifies the options of every run. Tests use it to break the mechanism.
   var adjust: @Sendable (inout TicketOffice.Options) -> Void = { _ in }
 
   private func office(by key: String) throws(EngineError) -> TicketOffice {

@@ -1,11 +1,10 @@
-/// Tables about more than one system: what tells them apart, and how applications share the work
-/// among them.
+/// Tables that compare systems, and that show how applications combine them.
 extension Guide {
   package struct Comparison {
-    /// `\guide` takes it.
+    /// The argument of `\guide` that selects this table.
     package var name: String
     package var summary: String
-    /// Above each column but the last, which says where to see it.
+    /// The titles of all columns except the last, which refers to a lesson, view or demo.
     package var titles: [String]
     package var rows: [Row]
 

@@ -2,13 +2,13 @@
 package struct Guide {
   /// The lesson, view or demo that demonstrates an entry.
   package enum Sight: Equatable {
-    /// By its name.
+    /// A lesson, by name.
     case lesson(String)
-    /// With its family: `kv.wal`.
+    /// A view, qualified by its family, such as `kv.wal`.
     case view(String)
     case demonstration(String)
 
-    /// What to type.
+    /// The command that opens the lesson, view or demo.
     package var text: String {
       switch self {
       case .lesson(let name): "\\learn \(name)"
@@ -28,7 +28,7 @@ package struct Guide {
     }
   }
 
-  /// A use, the family that fits it best, and why.
+  /// A use case, the family that fits it best, and the reason.
   package struct Use {
     package var need: String
     package var family: String
@@ -41,9 +41,9 @@ package struct Guide {
   package struct System {
     package var family: String
     package var name: String
-    /// What the real system does in a network partition, and which settings decide that.
+    /// The real system's behavior in a network partition, and the settings that control it.
     package var partitionBehavior: String
-    /// In the order of ``Guide/aspects``.
+    /// One cell per entry of ``Guide/aspects``, in the same order.
     package var cells: [Cell]
   }
 
@@ -197,7 +197,7 @@ package struct Guide {
     }
   }
 
-  /// From one machine to many, and on to several databases.
+  /// The concepts, ordered from one machine to clusters to combinations of databases.
   package static let ideas = [
     Idea("ACID", "atomic, consistent, isolated, durable", .lesson("orders-and-transfers")),
     Idea("isolation levels", "what concurrent transactions see", .lesson("isolation-levels")),

@@ -1,23 +1,23 @@
 /// A query for `\vs`, written in the language of each family that supports it.
 package struct Intention: Sendable {
-  /// How a family does it.
+  /// One family's version of the query.
   package struct Way: Sendable {
     package var family: String
-    /// Typed first, such as an index that it needs.
+    /// Statements that must run first, such as creating an index.
     package var preparation: [String] = []
     package var statement: String
     /// A guarantee or a caveat.
     package var promise: String
   }
 
-  /// `\vs` takes it: `orders`.
+  /// The argument of `\vs` that selects the query, such as `orders`.
   package var name: String
   package var wish: String
-  /// The sample that it is tried on.
+  /// The sample data set that the query runs on.
   package var sample: String
   package var ways: [Way]
 
-  /// The one of a name, or the one whose wish has most of the words.
+  /// The query with this name, or else the one whose summary shares the most words with `text`.
   package static func named(_ text: String) -> Intention? {
     if let found = all.first(where: { $0.name == text.lowercased() }) { return found }
     let words = Set(text.lowercased().split { !$0.isLetter }.filter { $0.count > 3 })

@@ -2,9 +2,9 @@ import EngineAPI
 import Simulation
 import Topologies
 
-/// The sql engine on in-memory shards, as after `\topology sql sharded`, with a meter.
+/// The sql engine on in-memory shards, as after `\topology sql sharded`, with cost measurement.
 final class ShardedDatabase {
-  /// What one or more statements cost.
+  /// The cost of one or more statements.
   struct Cost {
     var shardCount: Int
     var duration: Tick

@@ -15,7 +15,7 @@ struct TicketOffice {
     var requestsUniqueIndex = true
   }
 
-  /// What the shards did for a workload.
+  /// The load that a workload put on the shards.
   struct Load {
     var availabilityQueries: [ShardedDatabase.Cost] = []
     var customerQueries: [ShardedDatabase.Cost] = []

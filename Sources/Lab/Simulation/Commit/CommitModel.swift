@@ -17,8 +17,8 @@ struct CommitModel {
 
   let participantCount: Int
 
-  /// How many states there are, and whether in one of them a participant has committed what
-  /// another one has aborted.
+  /// Returns the number of reachable states, and whether none of them has one participant committed
+  /// and another aborted.
   func explore() -> (stateCount: Int, isAtomic: Bool) {
     let first = State(rmState: Array(repeating: .working, count: participantCount))
     var known: Set<State> = [first]

@@ -22,13 +22,13 @@ import EngineAPI
 package struct CommitNode: NodeLogic {
   package typealias Changes = Effects<Message, Record>
 
-  /// What an in-doubt participant does when no decision arrives.
+  /// The action of an in-doubt participant when no decision arrives.
   package enum TerminationProtocol: Equatable, Sendable {
-    /// It asks the coordinator until it responds, however long that takes (§3.3).
+    /// The participant queries the coordinator until it responds, however long that takes (§3.3).
     case blocking
-    /// It also asks the other participants.
+    /// The participant also queries the other participants.
     case cooperative
-    /// It aborts unilaterally. This is an injected defect, which violates atomicity.
+    /// The participant aborts unilaterally. This is an injected defect, which violates atomicity.
     case heuristicAbort
   }
 
@@ -65,8 +65,8 @@ package struct CommitNode: NodeLogic {
   static let timeout = 200 * Ticks.millisecond
 
   let id: Int
-  /// The nodes that a client's write is for. Each has one row, which a transaction locks; nil where
-  /// engines have rows and locks of their own.
+  /// The participants of a client's write, each with one row that a transaction locks; nil if real
+  /// engines manage the rows and locks.
   let rowHolders: NodeSet?
   let termination: TerminationProtocol
   /// The coordinator's votes for undecided transactions.
@@ -77,12 +77,13 @@ package struct CommitNode: NodeLogic {
   /// The transactions that wait for this node's row.
   private var lockQueue: [(prepared: PreparedTransaction, refusing: Int?)] = []
 
-  /// - Parameter participantCount: the first nodes have a row each; the others coordinate.
+  /// - Parameter participantCount: the number of participants. They have the lowest IDs, and the
+  ///   other nodes are coordinators.
   package init(id: Int, participantCount: Int, termination: TerminationProtocol = .blocking) {
     self.init(id: id, rowHolders: NodeSet(count: participantCount), termination: termination)
   }
 
-  /// A node that takes part in transactions and sees others through, as shards do.
+  /// Creates a node for a shard, which can be both participant and coordinator.
   package init(shard id: Int) { self.init(id: id, rowHolders: nil, termination: .cooperative) }
 
   private init(id: Int, rowHolders: NodeSet?, termination: TerminationProtocol) {
@@ -106,7 +107,7 @@ package struct CommitNode: NodeLogic {
     assertInvariants()
   }
 
-  /// These hold under every termination protocol and every fault.
+  /// Asserts the invariants that hold under every termination protocol and every fault.
   private func assertInvariants() {
     assert(
       inDoubt.allSatisfy { outcomes[$0.transaction] == nil },
@@ -114,13 +115,15 @@ package struct CommitNode: NodeLogic {
     assert(rowHolders == nil || inDoubt.count <= 1, "at most one transaction locks the row")
   }
 
-  /// A node may see a transaction through and take part in it.
+  /// Timer IDs differ by role, because a node may be both coordinator and participant of a
+  /// transaction.
   private static func voteTimer(_ transaction: Int) -> Int { 2 * transaction }
   private static func inquiryTimer(_ transaction: Int) -> Int { 2 * transaction + 1 }
 
-  // The coordinator.
+  // Coordinator role.
 
-  /// A write to all participants; its value is the participant that refuses it, from 1.
+  /// Starts a transaction on all participants. A positive write value is the 1-based number of a
+  /// participant that votes no.
   package mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     guard case .write(_, let value) = request.command, let rowHolders else {
       return effects.reply(.refused("only writes need all to agree"), to: request.number)
@@ -175,7 +178,7 @@ package struct CommitNode: NodeLogic {
     }
   }
 
-  // The participant.
+  // Participant role.
 
   /// Logs the prepared state before it votes yes (§3.1).
   private mutating func handlePrepare(

@@ -12,7 +12,7 @@ import EngineAPI
 struct PaxosCommitNode: NodeLogic {
   typealias Changes = Effects<Message, Record>
 
-  /// By participant; nil where an acceptor knows nothing.
+  /// The vote of each participant; nil if the acceptor has not accepted one.
   typealias Votes = [Bool?]
 
   enum Message: Equatable, Sendable {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A node of a saga: a journey booked step by step, each of which can be taken back. No lock is
-/// held from one step to the next.
+/// A node of a saga that books a trip step by step. Each step has a compensating action, and no
+/// lock is held between steps.
 ///
 ///     n1 ── book ──► flight ✓ ── book ──► hotel ✓ ── book ──► car ✗
 ///        ── cancel ──► hotel ── cancel ──► flight
@@ -24,7 +24,7 @@ struct SagaNode: NodeLogic {
 
   let id: Int
   let serviceCount: Int
-  /// It has nothing left to book.
+  /// Whether this service is sold out, so that its booking fails.
   let isSoldOut: Bool
   private(set) var isBooked = false
 

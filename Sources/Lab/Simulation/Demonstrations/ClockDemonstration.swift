@@ -19,12 +19,13 @@ private struct ClockExperiment {
 
   private struct Outcome {
     var messageCount = 0
-    /// Received before they were sent, by their stamps.
+    /// The number of messages whose receive timestamp precedes their send timestamp, per clock
+    /// type.
     var wallCount = 0
     var hybridCount = 0
     /// Reversed pairs of events that are linked outside the system, as by a phone call.
     var phoneCount = 0
-    /// How far a hybrid clock was ahead of the true time.
+    /// The most that a hybrid logical clock ran ahead of true time.
     var leadMax: Tick = 0
     var log = StepLog(
       "timestamps of the first messages",
@@ -38,7 +39,7 @@ private struct ClockExperiment {
   private func play(count: Int) -> Outcome {
     var random = settings.random(for: "clocks")
     var outcome = Outcome()
-    // Clocks are set anew now and then, so that each pair of errors comes up.
+    // Redraw the clock offsets periodically, to sample many combinations of skew.
     while outcome.messageCount < count {
       var clocks = (0..<Self.nodeCount).map { _ in NodeClock() }
       for node in clocks.indices {
@@ -53,7 +54,8 @@ private struct ClockExperiment {
         let sent = clocks[from].reading(at: now)
         stamps[from].tick(at: sent)
         let (letter, arrival) = (stamps[from], now + settings[latency])
-        // A user at another node hears of it by phone, at the time that the message arrives.
+        // A user at another node learns of the event by phone, at the time that the message
+        // arrives.
         let phone = (to + 1) % Self.nodeCount
         if phone != from {
           var other = stamps[phone]

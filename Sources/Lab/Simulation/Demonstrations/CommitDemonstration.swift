@@ -38,10 +38,11 @@ private struct CommitExperiment {
     return world
   }
 
-  // Without faults.
+  // Runs without faults.
 
-  /// - Parameter refusing: the participant that says no, from 1; 0 for none.
-  /// - Returns: messages, and records that had to be on a disk before anything was said.
+  /// Measures the cost of one transaction.
+  /// - Parameter refusing: the 1-based number of a participant that votes no; 0 for none.
+  /// - Returns: the number of messages and of forced log writes.
   private func price(refusing: Int) -> (messageCount: Int, recordCount: Int) {
     var world = world(.blocking)
     _ = world.ask(first, for: .write(key: 0, value: refusing))
@@ -49,12 +50,12 @@ private struct CommitExperiment {
     return (world.messageCount, world.members.reduce(0) { $0 + $1.disk.records.count })
   }
 
-  // A coordinator that crashes.
+  // Runs in which the coordinator crashes.
 
   private struct Absence {
     /// How long each participant's row was locked.
     var lockedFor: [Tick]
-    /// What the client of another transaction was told meanwhile.
+    /// The response to another transaction's client during the outage.
     var otherAnswer: Answer?
   }
 
@@ -95,10 +96,10 @@ private struct CommitExperiment {
     return absence
   }
 
-  // Nodes that restart at any moment, and links that break.
+  // Runs with random node restarts and link failures.
 
-  /// - Returns: in how many runs one node committed what another one aborted, and in how many a row
-  ///   stayed locked.
+  /// - Returns: the number of runs that violated atomicity, and the number in which a row stayed
+  ///   locked.
   private func brokenCounts(_ termination: CommitNode.TerminationProtocol, runCount: Int) -> (
     halves: Int, stuck: Int
   ) {
@@ -136,10 +137,11 @@ private struct CommitExperiment {
     return (halves, stuck)
   }
 
-  // Without locks.
+  // A saga, which holds no locks.
 
-  /// A flight, a hotel and a car, of which there is none left.
-  /// - Returns: messages, for how long others saw bookings that were taken back, and how many stay.
+  /// Books a flight, a hotel and a car. The car is sold out, so the saga compensates.
+  /// - Returns: the number of messages, how long the canceled bookings were visible, and how many
+  ///   bookings remain.
   private func saga() -> (messageCount: Int, visibleFor: Tick, leftCount: Int) {
     var world = World(
       (0...3).map { SagaNode(id: $0, serviceCount: 3, isSoldOut: $0 == 3) },

@@ -17,7 +17,7 @@ extension Demonstration {
     let range: ClosedRange<Int>
     private let unit: Unit
 
-    /// A whole number.
+    /// An integer parameter.
     package static func count(
       _ name: String, _ value: Int, in range: ClosedRange<Int>, _ summary: String
     ) -> Parameter {
@@ -41,10 +41,10 @@ extension Demonstration {
       Parameter(name: name, summary: summary, defaultValue: value, range: range, unit: .percent)
     }
 
-    /// `nodes=5 (3 to 9): cluster size`.
+    /// The help line, such as `nodes=5 (3 to 9): cluster size`.
     public var help: String { "\(assignment(defaultValue)) (\(rangeText)): \(summary)" }
 
-    /// `nodes=5`, as it is typed.
+    /// Formats a value as the user would type it, such as `nodes=5`.
     func assignment(_ value: Int) -> String { "\(name)=\(text(value))" }
 
     func parse(_ text: Substring) throws(EngineError) -> Int {

@@ -18,7 +18,7 @@ extension Demonstration {
       }
     }
 
-    /// The line under a figure.
+    /// The note under a figure that names its source.
     var note: Figure {
       let meaning =
         switch self {

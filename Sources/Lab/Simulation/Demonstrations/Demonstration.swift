@@ -31,18 +31,18 @@ public struct Demonstration: Sendable {
       parameters.allSatisfy { self[$0] == $0.defaultValue }
     }
 
-    /// - Returns: how often to repeat something.
+    /// - Returns: the number of repetitions, which is `quick` in quick mode and `full` otherwise.
     public func count(_ full: Int, quick: Int) -> Int { isQuick ? quick : full }
 
     public func random(for concern: String) -> SeededRandom { RandomStreams.stream(concern, seed) }
   }
 
-  /// What `loupe demo` takes.
+  /// The name that selects the demo in `loupe demo`.
   public let name: String
-  /// One line.
+  /// A one-line description of the demo.
   public let summary: String
   public let parameters: [Parameter]
-  /// The family whose engine it needs; nil if it simulates everything.
+  /// The family whose engine the demo needs; nil if it simulates everything.
   let family: String?
   let source: Source
   private(set) var conflict: @Sendable (Settings) -> String? = { _ in nil }
@@ -50,10 +50,10 @@ public struct Demonstration: Sendable {
   /// The parameters that the user gave, by name.
   var values: [String: Int] = [:]
 
-  /// It shows nothing without a database.
+  /// Whether the demo needs a database engine.
   public var needsDatabase: Bool { family != nil }
 
-  /// - Parameter source: of every figure and verdict that does not name its own.
+  /// - Parameter source: the default source of the demo's figures and verdicts.
   public init(
     name: String, summary: String, family: String? = nil, source: Source = .simulation,
     parameters: [Parameter] = [],
@@ -63,8 +63,8 @@ public struct Demonstration: Sendable {
     (self.source, self.parameters) = (source, parameters)
   }
 
-  /// The demo with a check of how its parameters combine.
-  /// - Parameter conflict: an error message if they contradict each other.
+  /// Returns a copy of the demo that validates the combination of its parameters.
+  /// - Parameter conflict: returns an error message if the parameters contradict each other.
   public func refusing(_ conflict: @escaping @Sendable (Settings) -> String?) -> Demonstration {
     var copy = self
     copy.conflict = conflict
@@ -97,9 +97,9 @@ public struct Demonstration: Sendable {
     return found
   }
 
-  /// Runs it.
+  /// Runs the demo and returns its report.
   /// - Parameters:
-  ///   - isQuick: repeats less, and allows wider margins.
+  ///   - isQuick: use fewer repetitions and wider tolerances.
   ///   - families: the available families, for a demo that needs an engine.
   public func play(seed: UInt64, isQuick: Bool = false, families: [Family] = [])
     -> DemonstrationReport
@@ -116,13 +116,13 @@ public struct Demonstration: Sendable {
 extension Array where Element == Double {
   var mean: Double { isEmpty ? 0 : reduce(0, +) / Double(count) }
 
-  /// The value below which a share of all lie.
+  /// The value below which the fraction `share` of the samples falls.
   func quantile(_ share: Double) -> Double {
     isEmpty ? 0 : sorted()[Swift.min(count - 1, Int(share * Double(count)))]
   }
 }
 
 extension Double {
-  /// `95 %`.
+  /// Formats a fraction as a percentage, such as `95 %`.
   package var percent: String { isFinite ? "\(Int((self * 100).rounded())) %" : "none" }
 }

@@ -9,7 +9,7 @@ extension Figure {
 }
 
 extension FigureText {
-  /// A count of things that went wrong: good if it is zero.
+  /// Formats a count of failures, marked as good if it is zero.
   package static func problems(_ count: Int) -> FigureText {
     FigureText("\(count)", count == 0 ? .good : .bad)
   }

@@ -8,18 +8,18 @@ public struct DemonstrationReport: Snapshot {
   var introduction: String
   var figures: [Figure]
   var verdicts: [Verdict]
-  /// What the results show. It is computed from them.
+  /// The conclusion, computed from the results.
   var conclusion: String
   /// Every parameter with its value, as it is typed: `nodes=5`.
   var parameters: [String] = []
   /// The source of the frames, and of each figure and verdict that names no other.
   var source = Demonstration.Source.simulation
-  /// One for each figure; nil for ``source``.
+  /// The source of each figure; nil to use ``source``.
   private var figureSources: [Demonstration.Source?]
   private let frames: DeferredFrames
 
   /// - Parameters:
-  ///   - verdicts: those that are nil are left out. See ``Verdict/only(if:)``.
+  ///   - verdicts: nil verdicts are omitted. See ``Verdict/only(if:)``.
   ///   - frames: the mechanism, step by step. They are computed only if the demo is played on the
   ///     screen. Without them, the playback reveals the figures one row at a time.
   public init(

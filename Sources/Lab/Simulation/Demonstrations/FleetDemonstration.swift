@@ -40,7 +40,7 @@ struct FleetExperiment: Sendable {
   }
 
   let settings: Demonstration.Settings
-  /// Changes every run. Tests use it to break the mechanism.
+  /// Modifies the options of every run. Tests use it to break the mechanism.
   var adjust: @Sendable (inout FleetOptions) -> Void = { _ in }
 
   private func run(_ scenario: Scenario, isRecorded: Bool = false) -> FleetSimulation {
@@ -70,7 +70,7 @@ struct FleetExperiment: Sendable {
     let (doubleCrash, lagging) = (run(.doubleCrash), run(.asynchronous))
     let (partition, unfenced) = (run(.partition), run(.unfenced))
     let runs = [healthy, crash, doubleCrash, lagging, partition, unfenced]
-    // Detection takes the timeout and one turn of the loop; then a client must send a write.
+    // Detection takes the timeout plus one loop iteration, and then a client must send a write.
     let bound = settings[timeout] + settings[heartbeat] + 2 * FleetClient.writeInterval
     let isStable = settings[loss] == 0 && settings[timeout] >= 2 * settings[heartbeat]
     func resumption(_ name: String, _ run: FleetSimulation) -> Verdict? {

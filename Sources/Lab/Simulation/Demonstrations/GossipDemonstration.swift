@@ -42,7 +42,7 @@ private struct GossipExperiment {
     return (rounds, verdict)
   }
 
-  /// The error of the approximation, and four standard errors of the mean.
+  /// The tolerance: the error of the approximation plus four standard errors of the mean.
   private func tolerance(_ f: Double) -> Double {
     0.7 + 4 * 1.3 / f / Double(runCount).squareRoot()
   }

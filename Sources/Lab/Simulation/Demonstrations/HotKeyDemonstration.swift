@@ -21,7 +21,7 @@ private struct HotKeyExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  /// How often each key is asked for.
+  /// Draws random requests, and returns the count per key and the detected heavy hitters.
   private func loads(requestCount: Int) -> (byKey: [Int], hitters: HeavyHitters<Int>) {
     var random = settings.random(for: "requests")
     var loads = [Int](repeating: 0, count: Self.keyCount)
@@ -34,7 +34,7 @@ private struct HotKeyExperiment {
     return (loads, hitters)
   }
 
-  /// Which shard each key is on.
+  /// The shard of each key under a hash seed.
   private func placement(_ seed: UInt64) -> [Int] {
     (0..<Self.keyCount).map { key in
       Int(StableHash.hash(UInt64(key), seed: seed) % UInt64(settings[shards]))

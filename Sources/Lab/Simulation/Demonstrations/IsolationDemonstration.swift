@@ -17,15 +17,17 @@ extension Demonstration {
 
 /// Runs every interleaving at every level. The cycle checker decides whether its anomaly occurred.
 private struct IsolationExperiment {
-  /// A level, and which anomalies PostgreSQL's prevents, in the order of ``Interleaving/all``.
+  /// An isolation level and the anomalies that it prevents in PostgreSQL, in the order of
+  /// ``Interleaving/all``.
   private struct Level {
     var name: String
-    /// In the head of a column.
+    /// The abbreviation for column headings.
     var shortName: String
     var prevented: String
   }
 
-  /// **Source:** Hermitage, for PostgreSQL. It treats READ UNCOMMITTED as READ COMMITTED.
+  /// The expected results, from Hermitage's tests of PostgreSQL, which treats READ UNCOMMITTED as
+  /// READ COMMITTED.
   private static let levels = [
     Level(name: "READ UNCOMMITTED", shortName: "RU", prevented: "✓✓✓✓✓—————"),
     Level(name: "READ COMMITTED", shortName: "RC", prevented: "✓✓✓✓✓—————"),
@@ -36,7 +38,8 @@ private struct IsolationExperiment {
   let family: Family
   let seed: UInt64
 
-  /// - Returns: a mark, or what went wrong.
+  /// - Returns: "✓" if the level prevented the anomaly and "—" if not, or the error that ended the
+  ///   run.
   private func mark(_ interleaving: Interleaving, _ level: String) -> Result<Character, EngineError>
   {
     do throws(EngineError) {

@@ -31,7 +31,7 @@ extension HeartbeatNode: Watcher {
 private struct MembershipExperiment {
   private struct Detector {
     var name: String
-    /// From the crash until one node has detected it, and until all have; nil for never.
+    /// The time from the crash until the first node detected it, and until all did; nil for never.
     var firstKnew: Tick?
     var allKnew: Tick?
     /// Healthy nodes that another node declared dead.
@@ -94,7 +94,7 @@ private struct MembershipExperiment {
   }
 
   /// The number of protocol periods until a crashed node is first probed.
-  /// - Returns: nil for those in which that took too long.
+  /// - Returns: one count per trial; nil for a trial that timed out.
   private func periods(count: Int) -> [Int?] {
     var random = settings.random(for: "deaths")
     return (0..<count).map { _ in
@@ -137,7 +137,8 @@ private struct MembershipExperiment {
   }
 
   /// Suspicion and a higher threshold make false positives less likely, but neither rules them out.
-  /// So these checks compare two detectors, at loss rates that neither spare nor overwhelm both.
+  /// These checks therefore compare two detectors, at loss rates at which their results should
+  /// differ.
   private func accuracyVerdicts(_ detectors: [Detector]) -> [Verdict?] {
     let counts = detectors.map(\.falsePositiveCount)
     let isModerate = (20...30).contains(settings[loss]) && settings[nodes] >= 10

@@ -37,7 +37,7 @@ private struct MergingExperiment {
     return world
   }
 
-  /// - Parameter lag: of the clock of the last node, which writes each key last.
+  /// - Parameter lag: how far the last node's clock is slow. That node writes each key last.
   private func play(_ merging: Cell.Merging, lag: Tick = 0) -> Outcome {
     var world = world(merging)
     world.apply(.skew(nodeCount - 1, by: -lag))
@@ -57,7 +57,7 @@ private struct MergingExperiment {
     return Outcome(world: world, acknowledgedCount: acknowledgedCount)
   }
 
-  /// How many of the acknowledged writes can still be read.
+  /// The number of acknowledged writes that can still be read.
   private func keptCount(_ world: World<RingNode>) -> Int {
     (0..<Self.keyCount).reduce(0) { sum, key in
       switch world.members[0].node.cell(of: key)?.answer {

@@ -125,7 +125,7 @@ private struct PartitionExperiment {
       frames: frames())
   }
 
-  /// With a sloppy quorum, any reachable node can stand in for a replica.
+  /// With a sloppy quorum, any reachable node can substitute for a replica.
   private func ringAvailability(_ side: String, _ share: Double, nodeCount: Int) -> Verdict {
     let possibleCount = [settings[reads], settings[writes]].count { $0 <= nodeCount }
     let (rule, holds) =

@@ -29,8 +29,9 @@ private struct PaxosCommitExperiment {
     return world
   }
 
-  /// - Parameter dies: the leader, after the votes and before it sends the decision.
-  /// - Returns: messages, and how long the rows were locked.
+  /// - Parameter leaderCrashes: whether the leader crashes after the votes and before it sends the
+  ///   decision.
+  /// - Returns: the number of messages, how long the rows were locked, and the outcome.
   private func play(dies: Bool) -> (messageCount: Int, locked: Tick, outcome: Bool?) {
     var world = world(.constant(settings[latency]), seed: settings.seed)
     _ = world.ask(leader, for: .nothing)
@@ -47,7 +48,8 @@ private struct PaxosCommitExperiment {
   }
 
   /// A random node crashes at a random time, and may stay down.
-  /// - Returns: runs in which participants came to different ends, or to none.
+  /// - Returns: the number of runs in which participants reached different outcomes, and in which
+  ///   they reached none.
   private func brokenCounts(count: Int) -> (halves: Int, stuck: Int) {
     var random = settings.random(for: "restarts")
     var (halves, stuck) = (0, 0)

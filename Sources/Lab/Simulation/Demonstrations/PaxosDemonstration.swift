@@ -41,8 +41,8 @@ private struct PaxosExperiment {
     return (world.messageCount, roundTrips)
   }
 
-  /// Two proposers, the second of which begins when the first has its promises.
-  /// - Returns: how many ballots were begun within a second, and whether one was won.
+  /// Dueling proposers: the second starts just when the first has received its promises.
+  /// - Returns: the number of ballots started within one second, and whether a value was chosen.
   private func duel(backOffMax: Tick) -> (ballotCount: Int, isOver: Bool) {
     var options = PaxosNode.Options()
     (options.backOffMax, options.proposalDelay) = (backOffMax, 2 * Self.latency)
@@ -54,8 +54,8 @@ private struct PaxosExperiment {
     return (world.members.reduce(0) { $0 + $1.node.ballotCount }, !world.replies.isEmpty)
   }
 
-  /// Two proposers, and nodes that restart at any moment.
-  /// - Returns: in how many of the runs two values were chosen.
+  /// Runs two proposers while nodes restart at random times.
+  /// - Returns: the number of runs in which two different values were chosen.
   private func brokenCount(forgets: Bool, count: Int) -> Int {
     var options = PaxosNode.Options()
     (options.forgetsPromises, options.backOffMax) = (forgets, 40 * Ticks.millisecond)

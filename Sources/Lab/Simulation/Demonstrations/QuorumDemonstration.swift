@@ -37,7 +37,7 @@ private struct QuorumExperiment {
     return world
   }
 
-  /// The node that holds no replica of a key.
+  /// The node that holds no replica of `key`, which serves as its coordinator.
   private func coordinator(of key: Int, _ world: World<RingNode>) -> Int {
     let preferences = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: key))
     return preferences[replicaCount]
@@ -45,8 +45,9 @@ private struct QuorumExperiment {
 
   // Staleness by quorum size.
 
-  /// Writes five versions to as many replicas as have to answer, and reads as many.
-  /// - Returns: of how many reads the answer was so many versions old; the last: nothing was found.
+  /// Writes five versions of each key to only W replicas, then reads it from only R replicas.
+  /// - Returns: a histogram of reads by the number of versions missed. The last bucket counts reads
+  ///   that found nothing.
   private func ages(readCount: Int, writeCount: Int, count: Int) -> [Int] {
     var options = RingOptions()
     (options.readCount, options.writeCount) = (readCount, writeCount)
@@ -82,12 +83,12 @@ private struct QuorumExperiment {
 
   private static let delays = [0, 10, 50]
 
-  /// What storing takes, and what every other message does.
+  /// The latency of storing a write at a replica, and of every other message.
   private struct Times {
     var storing = Latency.exponential(mean: 20 * Ticks.millisecond)
     var answering = Latency.exponential(mean: Ticks.millisecond)
 
-    /// As measured in a cluster of LinkedIn's with hard disks: few requests take very long.
+    /// Long-tailed latencies, as measured in a LinkedIn cluster with hard disks.
     ///
     /// **Source:** P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial
     /// Quorums", 2012.
@@ -100,8 +101,8 @@ private struct QuorumExperiment {
         .exponential(mean: Ticks.milliseconds(1 / 1.66))))
   }
 
-  /// Every replica gets the write, some late: how many reads see it, so long after its
-  /// acknowledgement.
+  /// The fraction of reads that see a write, for each delay after its acknowledgment. Every replica
+  /// eventually receives the write.
   private func freshShares(
     readCount: Int, writeCount: Int, count: Int, _ times: Times = Times()
   ) -> [Double] {
@@ -180,7 +181,7 @@ private struct QuorumExperiment {
 
   func report() -> DemonstrationReport {
     let count = settings.count(20_000, quick: 1000)
-    // Four standard errors of a proportion.
+    // The tolerance is four standard errors of a proportion.
     let tolerance = 2 / Double(count).squareRoot()
     let (r, w) = (settings[reads], settings[writes])
     let name = "R=\(r) W=\(w)"

@@ -16,7 +16,7 @@ extension Demonstration {
 /// Repeats the election after a leader's crash, and counts the messages of a healthy cluster.
 private struct RaftExperiment {
   private struct Elections {
-    /// In milliseconds, since the crash.
+    /// The time from the crash to each new leader, in milliseconds.
     var durations: [Double] = []
     /// Elections with only one candidate.
     var undisputedCount = 0
@@ -26,7 +26,7 @@ private struct RaftExperiment {
   let settings: Demonstration.Settings
   private let nodeCount: Int
   private let heartbeatInterval: Tick
-  /// An election that takes longer counts as one of this length.
+  /// The time limit of an election. A longer one is recorded with this duration.
   private let patience: Tick
 
   init(_ settings: Demonstration.Settings) {
@@ -85,7 +85,7 @@ private struct RaftExperiment {
     return elections
   }
 
-  /// How many messages an election and a write take, and how long the client waits, in round trips.
+  /// The message counts of one election and one write, and the write's latency in round trips.
   private func costs() -> (election: Int, write: Int, roundTrips: Double) {
     var options = RaftOptions()
     options.usesPreVote = false
@@ -190,7 +190,7 @@ private struct RaftExperiment {
 }
 
 extension World where Node == RaftNode {
-  /// The node that leads the newest term, if one does.
+  /// The running leader with the highest term, if any.
   package var leader: Int? {
     members.indices.filter { members[$0].state == .running && members[$0].node.isLeader }
       .max { members[$0].node.currentTerm < members[$1].node.currentTerm }

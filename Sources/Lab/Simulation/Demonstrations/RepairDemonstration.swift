@@ -18,7 +18,7 @@ extension Demonstration {
 private struct RepairExperiment {
   private struct Run {
     var name: String
-    /// Keys that still differ, at each of the moments after it rejoins.
+    /// The number of keys that still differ at each sample time after the replica rejoins.
     var differences: [Int]
   }
 
@@ -36,7 +36,7 @@ private struct RepairExperiment {
     return world
   }
 
-  /// - Parameter readsPerSecond: by clients, of keys drawn at random.
+  /// - Parameter readsPerSecond: the rate of client reads of random keys.
   private func play(_ name: String, readsPerSecond: Int = 0, _ set: (inout RingOptions) -> Void)
     -> Run
   {
@@ -67,7 +67,8 @@ private struct RepairExperiment {
     return Run(name: name, differences: differences)
   }
 
-  /// Two replicas that differ in one key: how many hashes they exchange until it is found.
+  /// The number of Merkle tree hashes that two replicas exchange to find the one key in which they
+  /// differ.
   private func hashCount(depth: Int) -> Int {
     var options = RingOptions()
     (options.usesHintedHandoff, options.treeDepth, options.writeCount) = (false, depth, 3)

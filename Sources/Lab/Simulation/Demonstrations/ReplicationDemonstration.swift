@@ -15,17 +15,17 @@ extension Demonstration {
 /// followers elect a new one.
 private struct ReplicationExperiment {
   private struct Outcome {
-    /// Of acknowledged writes, for each run.
+    /// The number of acknowledged writes that each run lost.
     var lostCounts: [Double] = []
-    /// In milliseconds.
+    /// Write latencies in milliseconds.
     var waits: [Double] = []
-    /// Acknowledged while one follower is down, of all runs.
+    /// The number of writes acknowledged while one follower was down, summed over all runs.
     var withoutFollowerCount = 0
     /// Runs with no leader before or after the crash, which show nothing.
     var leaderlessCount = 0
   }
 
-  /// Between two writes of the client.
+  /// The mean interval between writes.
   private static let pause = 4 * Ticks.millisecond
 
   let settings: Demonstration.Settings
@@ -66,7 +66,7 @@ private struct ReplicationExperiment {
     world.run(until: Ticks.second)
     var workload = Workload(clientCount: 20)
     (workload.place, workload.writeShare, workload.swapShare) = (.node(leader), 1, 0)
-    // Twenty clients, each of which writes every twentieth time, at moments of their own.
+    // Scale each client's random pause by the number of clients, to keep the total write rate.
     workload.pause = .uniform(0, 2 * Self.pause * workload.clientCount)
     var trial = SimulationRun(world, workload, [.init(crash + Ticks.second / 5, .stop(leader))])
     trial.start()

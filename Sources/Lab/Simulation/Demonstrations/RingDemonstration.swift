@@ -17,7 +17,7 @@ private struct RingExperiment {
   private struct Move {
     var name: String
     var movedShare: Double
-    /// Moved between two old nodes, which is unnecessary.
+    /// The fraction of keys that moved between two old nodes, which is unnecessary.
     var uselessShare: Double
   }
 

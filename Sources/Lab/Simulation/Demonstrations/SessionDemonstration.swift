@@ -23,7 +23,7 @@ private struct SessionExperiment {
     var readCount = 0
     /// Reads that missed the client's own write.
     var lostCount = 0
-    /// Older than what the same client had read before.
+    /// Reads that returned an older value than the same client's previous read.
     var backwardCount = 0
     var recording: Recording?
   }
@@ -39,7 +39,7 @@ private struct SessionExperiment {
     world.start()
     guard let leader = world.runToLeader(until: Ticks.second) else { return Outcome() }
     world.run(until: Ticks.second)
-    // One of them is further away.
+    // Slow down one follower, so that the followers lag by different amounts.
     world.apply(.slow((leader + 1) % 3, by: settings[delay]))
     let count = isRecorded ? 40 : settings.count(4000, quick: 600)
     var workload = Workload(clientCount: isRecorded ? 3 : 10)
@@ -67,7 +67,8 @@ private struct SessionExperiment {
       ["\(name)", "\(run.readCount)", .problems(run.lostCount), .problems(run.backwardCount)]
     }
     let readCount = min(free.readCount, sticky.readCount)
-    // Violations are certain only if a follower is further behind than a client's next request.
+    // Violations are certain only if a follower lags by more than the time until a client's next
+    // request.
     let thinkTime = 50 * Ticks.millisecond
     return DemonstrationReport(
       "A leader has two followers that are \(Ticks.text(settings[lag])) and "

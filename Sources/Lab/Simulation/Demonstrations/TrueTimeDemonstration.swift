@@ -40,7 +40,7 @@ struct TrueTimeExperiment: Sendable {
   private static let transactionCount = 240
 
   let settings: Demonstration.Settings
-  /// Changes every run. Tests use it to break the mechanism.
+  /// Modifies the options of every run. Tests use it to break the mechanism.
   var adjust: @Sendable (inout TrueTimeCluster.Options) -> Void = { _ in }
 
   private func options(_ scenario: Scenario) -> TrueTimeCluster.Options {

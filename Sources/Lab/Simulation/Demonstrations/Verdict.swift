@@ -5,21 +5,21 @@ import EngineAPI
 /// A verdict must be able to fail: it compares a measurement with an independent prediction.
 public struct Verdict: Equatable, Sendable {
   var property: String
-  /// `PASS`, `FAIL`, or a number. JSON has these words, and ``cells`` has those for people.
+  /// `PASS`, `FAIL`, or a number, as shown in JSON. ``cells`` has the text for display.
   var measured: String
   var expected: String
   var isAsExpected: Bool
-  /// Nil if it is the demo's own.
+  /// The source of the measurement; nil if it is the same as the demo's.
   var source: Demonstration.Source?
 
-  /// A property that holds or does not.
+  /// Checks a property that either holds or is violated.
   public init(_ property: String, holds: Bool, expected: Bool = true) {
     self.property = property
     (measured, self.expected) = (Self.word(holds), Self.word(expected))
     isAsExpected = holds == expected
   }
 
-  /// A number that must be near the predicted one.
+  /// Checks that a number is close to its predicted value.
   public init(
     _ property: String, _ measured: Double, expected: Double, within tolerance: Double,
     decimals: Int = 2, unit: String = ""
@@ -32,14 +32,14 @@ public struct Verdict: Equatable, Sendable {
     isAsExpected = abs(measured - expected) <= tolerance
   }
 
-  /// A count that is known exactly.
+  /// Checks a count against its exact expected value.
   public init(_ property: String, _ measured: Int, expected: Int) {
     self.property = property
     (self.measured, self.expected) = ("\(measured)", "\(expected)")
     isAsExpected = measured == expected
   }
 
-  /// A measurement with a rule in words: `> 95 %`.
+  /// Checks a measurement against a rule given as text, such as `> 95 %`.
   public init(_ property: String, _ measured: String, rule: String, isAsExpected: Bool) {
     (self.property, self.measured, expected) = (property, measured, rule)
     self.isAsExpected = isAsExpected

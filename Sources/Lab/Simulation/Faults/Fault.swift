@@ -1,30 +1,30 @@
 import EngineAPI
 
-/// Something that is done to a cluster, as it is typed at the prompt and stands in schedules.
+/// A fault injected into a cluster, from the prompt or from a schedule.
 package enum Fault: Equatable, Sendable {
-  /// Cuts all links between groups. Who is in none keeps all links.
+  /// Cuts all links between different groups. A node that is in no group keeps its links.
   case partition([[Int]])
-  /// Cuts one direction.
+  /// Cuts a link in one direction only.
   case cut(from: Int, to: Int)
-  /// Mends all links, and makes them fast and reliable again.
+  /// Restores all links, and removes delays, message loss and duplication.
   case heal
-  /// Cuts a node's power.
+  /// Crashes a node, which loses its unsynced writes.
   case stop(Int)
   case start(Int)
-  /// Lets a node do nothing, without it noticing.
+  /// Freezes a node, as in a long garbage collection pause. The node is not notified.
   case pause(Int)
   case slow(Int, by: Tick)
   /// Sets a node's clock forward or back.
   case skew(Int, by: Tick)
   case drift(Int, partsPerMillion: Int)
-  /// Messages are lost, of each a hundred so many.
+  /// Drops the given percentage of messages.
   case lose(percent: Double)
-  /// Messages come twice.
+  /// Delivers the given percentage of messages twice.
   case duplicate(percent: Double)
 }
 
 extension Fault {
-  /// The nodes that it happens to, as far as it names them.
+  /// The nodes that the fault targets; empty for faults of the whole network.
   package var nodes: [Int] {
     switch self {
     case .stop(let node), .start(let node), .pause(let node), .slow(let node, _),
@@ -63,7 +63,7 @@ extension Fault: CustomStringConvertible {
 }
 
 extension Fault {
-  /// What can be typed, with the syntax of each and what it does.
+  /// The fault commands, each with its syntax and a summary.
   package static let commands: [(name: String, syntax: String, summary: String)] = [
     ("partition", "n1 n2 | n3 …", "partition the network; `n1 > n2` cuts only one direction"),
     ("heal", "", "restore all network links and remove delays, message loss and duplication"),
@@ -80,7 +80,7 @@ extension Fault {
     ("duplicate", "SHARE%", "deliver a percentage of messages twice"),
   ]
 
-  /// Reads a fault as it is typed.
+  /// Parses a fault command.
   /// - Throws: `usage`, with the syntax.
   package init(parsing text: Substring, nodeCount: Int) throws(EngineError) {
     let words = text.split(separator: " ").map(String.init)
@@ -97,7 +97,7 @@ extension Fault {
     self = fault
   }
 
-  /// Reads `n3`.
+  /// Parses a node name such as `n3` into a 0-based index.
   package static func node(_ name: some StringProtocol, nodeCount: Int) throws(EngineError) -> Int {
     guard name.hasPrefix("n"), let number = Int(name.dropFirst()), (1...nodeCount).contains(number)
     else {
@@ -107,12 +107,12 @@ extension Fault {
   }
 }
 
-/// Reads what stands behind a fault's name.
+/// Parses the arguments of a fault command.
 private struct FaultReader {
   let words: [String]
   let nodeCount: Int
 
-  /// - Returns: nil if the words don't fit.
+  /// - Returns: nil if the arguments do not match the command's syntax.
   func fault(_ name: String) throws(EngineError) -> Fault? {
     switch (name, words.count) {
     case ("partition", 1...): try partition()
@@ -150,7 +150,7 @@ private struct FaultReader {
       named.insert(node)
       groups[groups.count - 1].append(node)
     }
-    // One group alone is cut off from all others.
+    // A single group is partitioned from all other nodes.
     if groups.count == 1 { groups.append((0..<nodeCount).filter { !named.contains($0) }) }
     return groups.contains([]) ? nil : .partition(groups)
   }
@@ -181,7 +181,7 @@ private struct FaultReader {
 }
 
 extension Network {
-  /// Applies a fault of the links, and ignores a fault of a node.
+  /// Applies a network fault, and ignores a node fault.
   mutating func apply(_ fault: Fault) {
     switch fault {
     case .partition(let groups): partition(groups)
@@ -196,7 +196,7 @@ extension Network {
 }
 
 extension World {
-  /// Does something to the cluster.
+  /// Injects a fault into the cluster.
   package mutating func apply(_ fault: Fault) {
     forgetLastStep()
     trace.tell(.init(time: now, place: "", words: fault.description, kind: .fault))
@@ -212,7 +212,7 @@ extension World {
     }
   }
 
-  /// Cuts a node's power.
+  /// Crashes a node, which loses its unsynced writes.
   mutating func stop(_ node: Int) {
     let lostCount = members[node].end(at: now, &random.disks)
     guard lostCount > 0 else { return }

@@ -1,9 +1,10 @@
 import EngineAPI
 
-/// Draws schedules of faults.
+/// Generates random fault schedules.
 ///
-/// Each seed has habits of its own (swarm testing): one run only partitions, another one only
-/// crashes, a third does a bit of everything. Runs that do all at once rarely get anywhere.
+/// Each seed enables a random subset of the fault kinds (swarm testing): one run may have only
+/// partitions, another only crashes, and a third a mix. Runs with all kinds at once rarely make
+/// progress.
 ///
 /// **Source:** A. Groce et al., "Swarm Testing", 2012.
 package struct FaultGenerator {
@@ -12,7 +13,7 @@ package struct FaultGenerator {
   }
 
   let nodeCount: Int
-  /// All faults are over by then.
+  /// The time by which all faults have been healed.
   let end: Tick
   private var random: SeededRandom
   private var steps: [Schedule.Step] = []
@@ -23,14 +24,14 @@ package struct FaultGenerator {
     random = RandomStreams.stream("faults", seed)
   }
 
-  /// Faults by their moments.
+  /// Generates the faults, sorted by time.
   package mutating func steps(meanPause: Tick) -> [Schedule.Step] {
     var habits = Habit.allCases.filter { _ in random.chance(2, in: 5) }
     if habits.isEmpty { habits = [.partitions, .crashes] }
     var time = 0
     while true {
       time += Latency.exponential(mean: meanPause).draw(&random) + Ticks.millisecond
-      // Round times are read more easily.
+      // Round to milliseconds, so that the schedule is easier to read.
       time -= time % Ticks.millisecond
       guard time < end else { break }
       add(habits[random.below(habits.count)], at: time)
@@ -49,11 +50,12 @@ package struct FaultGenerator {
     case .bridges: add([.partition(sidesOfABridge())], until: [.heal], time, later)
     case .oneWayCuts: add([.cut(from: node, to: other)], until: [.heal], time, later)
     case .crashes:
-      // Who is back at once meets the messages of before.
+      // Half of the crashed nodes restart quickly, in time to receive messages sent before the
+      // crash.
       let soon = random.chance(1, in: 2) ? time + Ticks.millisecond * (1 + random.below(30)) : later
       add([.stop(node)], until: [.start(node)], time, soon)
     case .restarts:
-      // Again and again: what it has not written down is soon forgotten.
+      // Restart repeatedly, to expose state that the node failed to persist.
       var start = time
       for _ in 0..<10 + random.below(20) where start + 10 * Ticks.millisecond < end {
         add([.stop(node)], until: [.start(node)], start, start + Ticks.millisecond)
@@ -88,7 +90,7 @@ package struct FaultGenerator {
     return [nodes.prefix(count).sorted(), nodes.dropFirst(count).sorted()].filter { !$0.isEmpty }
   }
 
-  /// Two sides that only one node sees both of.
+  /// Two groups of nodes, omitting one bridge node that stays connected to both.
   private mutating func sidesOfABridge() -> [[Int]] {
     let nodes = shuffledNodes().dropLast()
     let count = nodes.count / 2

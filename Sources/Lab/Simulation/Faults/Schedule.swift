@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// All that decides a run: written down, it plays again exactly.
+/// A complete description of a simulation run, from which it can be replayed deterministically.
 ///
 ///     loupe schedule 1
 ///     protocol raft forget-vote
@@ -11,14 +11,14 @@ import EngineAPI
 ///     at 120ms partition n1 n2 | n3 n4 n5
 ///     at 900ms heal
 package struct Schedule: Shrinkable, Equatable, Sendable {
-  /// A fault with its moment.
+  /// A fault and the time at which it is injected.
   package struct Step: Equatable, Sendable {
     package var time: Tick
     package var fault: Fault
 
     package init(_ time: Tick, _ fault: Fault) { (self.time, self.fault) = (time, fault) }
 
-    /// Its line in a schedule file.
+    /// The step's line in a schedule file.
     package var text: String { "at \(Ticks.exactText(time)) \(fault)" }
   }
 
@@ -42,7 +42,7 @@ package struct Schedule: Shrinkable, Equatable, Sendable {
     return (head + steps.map(\.text)).joined(separator: "\n") + "\n"
   }
 
-  /// - Throws: `usage`, with the line.
+  /// - Throws: `usage`, with the line number, if the text is invalid.
   package init(parsing text: String) throws(EngineError) {
     let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     guard lines.first.map({ $0.hasPrefix(Self.heading) }) == true else {

@@ -4,12 +4,13 @@ package protocol Shrinkable {
   var steps: [Schedule.Step] { get set }
 }
 
-/// Makes a schedule that breaks something shorter, as long as it still does.
+/// Minimizes a failing schedule by delta debugging.
 package enum Shrinking {
   static let runCountMax = 2000
 
-  /// - Parameter isBroken: runs a schedule.
-  /// - Returns: a schedule of which no single fault can be left out, and how many runs it took.
+  /// - Parameter isBroken: runs a schedule and returns whether it still fails.
+  /// - Returns: a failing schedule from which no single fault can be removed, and the number of
+  ///   runs used.
   ///
   /// **Source:** A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input",
   /// 2002.
@@ -22,7 +23,7 @@ package enum Shrinking {
       return runCount <= runCountMax && isBroken(candidate)
     }
     var shortest = schedule
-    // Who asks less leaves less to read.
+    // Remove clients first, since fewer clients produce a shorter trace.
     while shortest.clientCount > 1 {
       var fewer = shortest
       fewer.clientCount -= 1

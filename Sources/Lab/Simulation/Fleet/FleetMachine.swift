@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A database machine: the primary, a replica or a spare, as its configuration says.
+/// A database machine: the primary, a replica or a spare, depending on the configuration.
 ///
 /// Its data is a snapshot, which is only copied, and a log of the writes since that snapshot.
 struct FleetMachine: FleetProcess {
@@ -13,12 +13,12 @@ struct FleetMachine: FleetProcess {
 
   // The state of a primary.
 
-  /// By machine, the number of entries that it has confirmed in this epoch.
+  /// For each machine, the number of entries that it has confirmed in this epoch.
   private var matchCounts: [Int: Int] = [:]
   private var unacknowledged: [(count: Int, write: Int, client: Int)] = []
   private(set) var copiedChunkCount = 0
   private var chunkDeadline: Tick = 0
-  /// From then on, a write also waits for the joining machine.
+  /// Once this is set, a write also waits for the joining machine.
   private var hasJoinerCaughtUp = false
 
   init(id: Int, _ options: FleetOptions) {

@@ -7,7 +7,7 @@ import EngineAPI
 ///        │  └───────────────── configuration, with its epoch ──────────────────┤
 ///        └── write ── clients ◄────────────────────────────────────────────────┘
 ///
-/// The store stands for a consensus service such as etcd or ZooKeeper, and never fails here.
+/// The store models a consensus service such as etcd or ZooKeeper, and never fails here.
 ///
 /// Invariants, with synchronous replication and fencing:
 /// 1. There is one configuration per epoch, even if both orchestrators are active.
@@ -49,7 +49,7 @@ struct FleetNode: NodeLogic {
   }
 }
 
-/// The behavior of a ``FleetNode``. Periodic work repeats whatever a lost message left undone.
+/// The behavior of a ``FleetNode``. Periodic retries make up for lost messages.
 protocol FleetProcess: Sendable {
   var period: Tick { get }
   mutating func tick(_ effects: inout FleetNode.Changes)
@@ -58,7 +58,7 @@ protocol FleetProcess: Sendable {
 }
 
 enum FleetMessage: Equatable, Sendable {
-  /// A primary uses it to report that the joining machine has caught up.
+  /// A heartbeat. A primary also uses it to report that the joining machine has caught up.
   case heartbeat(epoch: Int, hasJoinerCaughtUp: Bool)
   case propose(FleetConfiguration)
   case configuration(FleetConfiguration)

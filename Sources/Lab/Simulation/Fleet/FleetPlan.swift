@@ -8,7 +8,7 @@ struct FleetPlan: Equatable, Sendable {
   static let replicaCount = 3
 
   var shardCount: Int
-  /// Replicas that shards lack.
+  /// The number of replicas that the shards are missing.
   var missingCount: Int
   var idleCount = 0
   /// Extra replicas, which can be reclaimed.

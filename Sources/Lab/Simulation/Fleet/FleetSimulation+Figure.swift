@@ -1,7 +1,8 @@
 import EngineAPI
 
 extension FleetSimulation {
-  /// The machines as they see themselves, and what the active orchestrator has heard from them.
+  /// Draws each machine's own view of its state, and the heartbeats that the active orchestrator
+  /// has received.
   func figure() -> Figure {
     let isDown = world.members[options.orchestrator].state == .stopped
     let observer = process(

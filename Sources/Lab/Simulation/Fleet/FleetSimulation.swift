@@ -15,7 +15,7 @@ struct FleetSimulation {
   struct Step {
     var time: Tick
     var frame: Playback.Frame
-    /// It shows progress, such as that of a copy, and no event.
+    /// Whether the step only shows progress, such as that of a copy, rather than an event.
     var isProgress = false
   }
 

@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// How sure one can be that a node is down, from how long nothing has come of it and how often
-/// something did before.
+/// A phi accrual failure detector. It computes a suspicion level from the time since the last
+/// heartbeat and the history of heartbeat intervals.
 ///
-///     phi = -log10 P(the next sign of life takes at least so long)
+///     phi = -log10 P(the next heartbeat takes at least this long)
 ///
-/// At phi 1 one is wrong once in ten times, at phi 8 once in a hundred million. It learns what is
-/// usual: a network that has become slow makes it wait longer.
+/// Declaring a node down is wrong 1 time in 10 at phi 1, and 1 time in 10^8 at phi 8. The detector
+/// adapts: it waits longer when the network has become slow.
 ///
-/// **Source:** N. Hayashibara et al., "The φ Accrual Failure Detector", 2004; with exponential
-/// intervals, as Cassandra has them.
+/// **Source:** N. Hayashibara et al., "The φ Accrual Failure Detector", 2004. Intervals are assumed
+/// to be exponentially distributed, as in Cassandra.
 struct AccrualDetector: Equatable, Sendable {
-  /// So many intervals are remembered.
+  /// The size of the sliding window of heartbeat intervals.
   static let intervalCountMax = 1000
 
   private var intervals: [Tick]
@@ -29,7 +29,7 @@ struct AccrualDetector: Equatable, Sendable {
 
   var meanInterval: Double { Double(sum) / Double(intervals.count) }
 
-  /// Something has come of the node.
+  /// Records the arrival of a heartbeat.
   mutating func note(at now: Tick) {
     let interval = now - lastSign
     lastSign = now

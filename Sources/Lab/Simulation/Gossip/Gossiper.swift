@@ -7,9 +7,9 @@ import EngineAPI
 /// **Source:** Cassandra 4.0, `Gossiper` and `FailureDetector`. **Differs:** there are no seed
 /// nodes, and only heartbeats are gossiped. Every node knows the tokens and the schema at once.
 package final class Gossiper {
-  /// What one node knows about another.
+  /// One node's view of another node.
   package struct Peer: Sendable {
-    /// Increases with each restart.
+    /// The peer's generation, which increases with each restart.
     package var generation: Int
     package var heartbeat: Int
     /// When this node marked it down, on a correct clock; nil while it is up.
@@ -27,7 +27,7 @@ package final class Gossiper {
   package static let phiMax = 8.0
   /// A longer gap between heartbeats is an outage, and does not count toward the mean.
   private static let intervalMax = 2 * Ticks.second
-  /// A node that was itself paused for longer does not blame its peers.
+  /// A node that was itself paused for longer than this does not mark its peers down.
   private static let localPauseMax = 5 * Ticks.second
   /// A new detector starts with this many regular heartbeats, as in a cluster that has been
   /// running.
@@ -160,7 +160,8 @@ package final class Gossiper {
     }
   }
 
-  /// A heartbeat may have come through other nodes, so a peer is up only after it answers directly.
+  /// A heartbeat may have come through other nodes, so a peer is marked up only after it responds
+  /// directly.
   private func confirm(_ node: Int, at observer: Int) {
     network.request(("ECHO_REQ", "ECHO_RSP"), from: observer, to: node) {
       true

@@ -1,19 +1,20 @@
 import EngineAPI
 
-/// A node that counts its own heartbeats and passes on those of all others, as Cassandra's do: who
-/// is down is a matter of how long no new heartbeat has come, and each node judges by itself.
+/// A node that increments its own heartbeat and gossips all heartbeats that it knows, as in
+/// Cassandra. Each node decides independently that a peer is down, from the time since the peer's
+/// heartbeat last changed.
 ///
-/// **Source:** Cassandra 4.0's documentation of its gossip.
+/// **Source:** the gossip documentation of Cassandra 4.0.
 struct HeartbeatNode: NodeLogic {
   typealias Changes = Effects<Message, Never>
 
   struct Options: Equatable, Sendable {
     var interval = Ticks.second
-    /// Above this a node is held for down.
+    /// A node whose phi exceeds this threshold is considered down.
     var phiMax = 8.0
   }
 
-  /// The heartbeats of all nodes.
+  /// A gossip message with the sender's heartbeat counts for all nodes.
   struct Message: Equatable, Sendable {
     var counts: [Int]
     var wantsAnswer: Bool
@@ -23,7 +24,7 @@ struct HeartbeatNode: NodeLogic {
   let nodeCount: Int
   let options: Options
   private var counts: [Int]
-  /// By node.
+  /// One failure detector per node.
   private(set) var detectors: [AccrualDetector] = []
 
   init(id: Int, nodeCount: Int, options: Options = Options()) {
@@ -32,7 +33,8 @@ struct HeartbeatNode: NodeLogic {
   }
 
   mutating func start(from records: [Never], _ effects: inout Changes) {
-    // Its clock tells one life from the next; what it had counted before comes back from others.
+    // Start the heartbeat from the clock, so that it advances across restarts. The other counts are
+    // relearned through gossip.
     counts = [Int](repeating: 0, count: nodeCount)
     counts[id] = effects.now / options.interval
     detectors = [AccrualDetector](

@@ -1,11 +1,11 @@
-/// What is held of a node, and of which of its lives (incarnations).
+/// A member's state and incarnation number, as one node sees them.
 ///
-/// Of two standings the greater one is newer: so whoever has heard the same holds the same, in
-/// whatever order it came.
+/// States are totally ordered and the greater one wins, so nodes that receive the same updates
+/// agree regardless of delivery order.
 ///
 ///     alive 0 < suspected 0 < dead 0 < alive 1 < …
 ///
-/// Only the node itself begins a new incarnation. That is how it says that it is alive after all.
+/// Only a node itself increments its incarnation number, which it does to refute a suspicion.
 struct MemberState: Comparable, Sendable {
   enum State: Int, Comparable, Sendable {
     case alive, suspected, dead
@@ -21,26 +21,27 @@ struct MemberState: Comparable, Sendable {
   }
 }
 
-/// Something that is told of a node.
+/// A gossiped update of one node's state.
 struct MemberUpdate: Equatable, Sendable {
   var node: Int
   var standing: MemberState
 }
 
-/// News that go along with every message: each so often, and first what has gone along least.
+/// The queue of updates to piggyback on outgoing messages. The least-sent updates go first, and
+/// each is sent a limited number of times.
 struct Broadcasts: Sendable {
   private var entries: [(update: MemberUpdate, sentCount: Int)] = []
 
   var isEmpty: Bool { entries.isEmpty }
 
-  /// Adds news, which take the place of older ones of the same node.
+  /// Queues an update, replacing any older one about the same node.
   mutating func add(_ update: MemberUpdate) {
     entries.removeAll { $0.update.node == update.node }
     entries.append((update, 0))
   }
 
-  /// What goes along with the next message.
-  /// - Parameter sentCountMax: after so many times something is old.
+  /// Selects the updates to piggyback on the next message.
+  /// - Parameter sentCountMax: an update is dropped after this many transmissions.
   mutating func take(countMax: Int, sentCountMax: Int) -> [MemberUpdate] {
     guard !entries.isEmpty else { return [] }
     let order = entries.indices.sorted {

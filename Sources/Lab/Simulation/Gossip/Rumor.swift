@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// A rumour among nodes that talk in rounds: who knows it tells some others, drawn at random.
+/// Rumor spreading in synchronous rounds: each informed node passes the rumor to random peers.
 ///
 /// **Source:** A. Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", 1987.
 struct Rumor: Sendable {
   enum Style: Sendable {
-    /// Who knows tells others.
+    /// Informed nodes send the rumor to their peers.
     case push
-    /// Who asks hears, too.
+    /// Uninformed nodes also pull the rumor from their peers.
     case pushPull
   }
 
   private var knows: [Bool]
   private(set) var knowingCount = 1
   private(set) var roundCount = 0
-  /// Of a thousand messages so many are lost.
+  /// The message loss rate, per thousand messages.
   var lostPerThousand = 0
   let style: Style
-  /// How many others each one tells in a round.
+  /// The number of peers that each node contacts per round.
   let fanout: Int
 
   init(nodeCount: Int, fanout: Int, style: Style = .push) {
@@ -28,7 +28,7 @@ struct Rumor: Sendable {
 
   var isKnownToAll: Bool { knowingCount == knows.count }
 
-  /// Everybody talks once, with what it knew when the round began.
+  /// Runs one round, in which every node acts on its state at the start of the round.
   mutating func round(_ random: inout SeededRandom) {
     let before = knows
     roundCount += 1
@@ -48,7 +48,7 @@ struct Rumor: Sendable {
     knowingCount += 1
   }
 
-  /// In how many rounds everybody knows.
+  /// The number of rounds until all nodes are informed.
   static func roundCount(_ rumour: Rumor, _ random: inout SeededRandom) -> Int {
     var rumour = rumour
     while !rumour.isKnownToAll { rumour.round(&random) }

@@ -1,19 +1,20 @@
-/// A node that knows who else is there, without anybody who keeps a list.
+/// A node of the SWIM protocol, which tracks cluster membership without a central registry.
 ///
-///     n1 ── are you there? ──► n2          no answer for a while:
-///     n1 ── ask n2 for me ──► n3 n4 n5 ──► n2
-///     nobody has heard of it: suspected ── it may object ──► dead
+///     n1 ── ping ──► n2                         if no ack arrives in time:
+///     n1 ── ping-req n2 ──► n3 n4 n5 ── ping ──► n2
+///     still no ack: suspected ── not refuted in time ──► dead
 ///
-/// What each one finds out goes along with these messages, and for a while to some others besides:
-/// so a node sends about the same however many there are.
+/// Membership updates are piggybacked on these messages, and for a while also gossiped to a few
+/// other nodes. The load per node is therefore nearly independent of the cluster size.
 ///
 /// **Source:** A. Das, I. Gupta, A. Motivala, "SWIM: Scalable Weakly-consistent Infection-style
-/// Process Group Membership Protocol", 2002. **Differs:** whoever is suspected hears of it with the
-/// next message to it, as in A. Dadgar et al., "Lifeguard", 2018.
+/// Process Group Membership Protocol", 2002. **Differs:** a suspected node is notified in the next
+/// message sent to it, as in A. Dadgar et al., "Lifeguard", 2018.
 struct SwimNode: NodeLogic {
   typealias Changes = Effects<Message, Never>
 
-  /// - asker: whom the answer is for, if a helper asks.
+  /// A SWIM message with piggybacked updates. In an indirect probe, `requester` is the node that
+  /// the ack is relayed to.
   struct Message: Equatable, Sendable {
     enum Content: Equatable, Sendable {
       case ping(Int, asker: Int?)
@@ -39,14 +40,15 @@ struct SwimNode: NodeLogic {
   let id: Int
   let nodeCount: Int
   let options: SwimOptions
-  /// By node.
+  /// This node's view of each member.
   private(set) var standings: [MemberState]
   private var broadcasts = Broadcasts()
-  /// Who is asked in the next periods: each node comes once before any comes twice.
+  /// The remaining probe targets in this round. Every node is probed once before any is probed
+  /// again.
   private var round: [Int] = []
   private var probe: Probe?
   private var probeCount = 0
-  /// By node: until when it may object.
+  /// For each suspected node, the deadline for refuting the suspicion.
   private var suspicionEnds: [Tick?]
 
   init(id: Int, nodeCount: Int, options: SwimOptions = SwimOptions()) {
@@ -66,7 +68,7 @@ struct SwimNode: NodeLogic {
       .refused("these nodes only track membership and store no data"), to: request.number)
   }
 
-  // Periods.
+  // Protocol periods.
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
     switch timer {
@@ -114,7 +116,7 @@ struct SwimNode: NodeLogic {
     }
   }
 
-  /// Nodes drawn at random.
+  /// Up to `count` random live peers, excluding `other`.
   private func some(_ count: Int, besides other: Int, _ effects: inout Changes) -> [Int] {
     var nodes = (0..<nodeCount).filter { $0 != other && isThere($0) }
     effects.random.shuffle(&nodes)
@@ -150,12 +152,12 @@ struct SwimNode: NodeLogic {
     effects.setTimer(Self.suspicionTimer, after: max(0, next - effects.now))
   }
 
-  /// Takes news for true if they are newer, and passes them on.
+  /// Applies an update and queues it for gossip, if it is newer than the known state.
   private mutating func learn(_ update: MemberUpdate, _ effects: inout Changes) {
     guard update.standing > standings[update.node] else { return }
     var update = update
     if update.node == id, update.standing.state != .alive {
-      // That is wrong, and only this node can say so.
+      // Refute the suspicion about this node by incrementing its incarnation number.
       update.standing = MemberState(incarnation: update.standing.incarnation + 1)
       effects.tell("refutes the suspicion")
     }
@@ -185,7 +187,7 @@ struct SwimNode: NodeLogic {
   }
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
-    // Whoever accuses a node that has objected since has missed that.
+    // An update with an outdated suspicion means that the sender missed the refutation, so send it.
     let missed = message.updates.filter {
       $0.standing.state != .alive && $0.standing < standings[$0.node]
     }

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// A node outside of the simulator: its timers run by a real clock, and what it says goes wherever
-/// its host sends it.
+/// Runs a node outside the simulator. Its timers use a real clock, and the host delivers its
+/// messages.
 ///
-/// It has no disk. Whoever ends the process has ended the node.
+/// The node has no disk, so its state is lost when the process exits.
 struct HostedNode<Node: NodeLogic> {
-  /// What came out of a step.
+  /// The messages and client replies that one step produced.
   struct Result {
     var messages: [(receiver: Int, message: Node.Message)] = []
     var replies: [Effects<Node.Message, Node.Record>.Reply] = []
@@ -16,16 +16,16 @@ struct HostedNode<Node: NodeLogic> {
   private var deadlines: [Int: Tick] = [:]
 
   /// - Parameters:
-  ///   - node: not started yet.
-  ///   - now: by a clock that never goes back.
+  ///   - node: a node that has not been started.
+  ///   - now: the time on a monotonic clock.
   init(_ node: Node, seed: UInt64, now: Tick) {
     self.node = node
     effects.random = SeededRandom(seed: seed)
-    // A node that begins says nothing yet, and sets its timers.
+    // Starting a node only sets its timers, so there are no messages to send.
     _ = act(at: now) { node, effects in node.start(from: [], &effects) }
   }
 
-  /// When a timer runs out next; nil if none is set.
+  /// The time at which the next timer expires; nil if none is set.
   var nextDeadline: Tick? { deadlines.values.min() }
 
   mutating func act(
@@ -39,7 +39,7 @@ struct HostedNode<Node: NodeLogic> {
       messages: effects.messages.map { ($0.receiver, $0.message) }, replies: effects.replies)
   }
 
-  /// Wakes it for each timer that has run out.
+  /// Fires all expired timers in deadline order.
   mutating func wake(at now: Tick) -> [Result] {
     let due = deadlines.filter { $0.value <= now }.sorted {
       ($0.value, $0.key) < ($1.value, $1.key)

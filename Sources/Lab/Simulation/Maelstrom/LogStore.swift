@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// What the entries of a log come to: a store of keys with values, of lists, or of logs, as a
-/// workload of Maelstrom wants it. Every node does the same entries in the same order.
+/// The replicated state machine behind Maelstrom's key-value, transaction and log workloads. Every
+/// node applies the same Raft entries in the same order.
 struct LogStore {
-  /// So many messages come with one answer for each log.
+  /// The maximum number of messages per log in one `poll` response.
   private static let messageCountMax = 100
 
   let workload: MaelstromWorkload
   private(set) var appliedIndex = 0
-  /// Keys are JSON, and the same where their text is.
+  /// The stored values, indexed by the JSON text of their keys.
   private var values: [String: JSON] = [:]
   private var logs: [String: [JSON]] = [:]
   private var commits: [String: Int] = [:]
 
   init(_ workload: MaelstromWorkload) { self.workload = workload }
 
-  /// Whether a type of request is one of its workload.
+  /// Whether the workload supports a request type.
   func knows(_ type: String) -> Bool {
     switch workload {
     case .linearizableStore: ["read", "write", "cas"].contains(type)
@@ -26,8 +26,8 @@ struct LogStore {
     }
   }
 
-  /// Does the next entry.
-  /// - Returns: the request that it was, and its answer; nil for an entry of the log's own.
+  /// Applies the next log entry.
+  /// - Returns: the entry's request number and its response; nil for an internal Raft entry.
   mutating func apply(_ command: Command) -> (request: Int, answer: JSON)? {
     appliedIndex += 1
     guard case .statement(let text) = command, let statement = try? JSON(parsing: text),
@@ -48,7 +48,7 @@ struct LogStore {
     return (request, answer)
   }
 
-  // Keys and values.
+  // Key-value requests.
 
   private func read(_ body: JSON) -> JSON {
     let key = body["key"] ?? .null
@@ -80,7 +80,7 @@ struct LogStore {
     guard case .array(let steps)? = body["txn"] else {
       return MaelstromRefusal.malformed("txn must be a list of steps").body
     }
-    // All of them, or none.
+    // Work on a copy, so that the transaction is atomic.
     var values = values
     var done: [JSON] = []
     for step in steps {
@@ -104,7 +104,7 @@ struct LogStore {
     return ["type": "txn_ok", "txn": .array(done)]
   }
 
-  // Logs.
+  // Log requests.
 
   private mutating func append(_ body: JSON) -> JSON {
     let key = body["key"]?.stringValue ?? ""
@@ -145,10 +145,10 @@ struct LogStore {
 }
 
 extension JSON {
-  /// A whole number; nil for anything else.
+  /// The value as an integer; nil if it is not one.
   package var intValue: Int? { if case .number(let digits) = self { Int(digits) } else { nil } }
 
-  /// The elements of a list of whole numbers; nil for anything else.
+  /// The value as an array of integers; nil if it is not one.
   var intValues: [Int]? {
     guard case .array(let elements) = self else { return nil }
     let numbers = elements.compactMap(\.intValue)

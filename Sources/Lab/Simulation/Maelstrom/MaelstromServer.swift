@@ -1,16 +1,17 @@
 import EngineAPI
 
-/// A node of this module behind the protocol of Maelstrom, a workbench that tries out distributed
-/// systems: a JSON object a line, from clients and from other nodes.
+/// Adapts a simulation node to the protocol of Maelstrom, a workbench for testing distributed
+/// systems. Clients and other nodes send one JSON object per line.
 ///
 ///     {"src": "c1", "dest": "n1", "body": {"type": "read", "msg_id": 7, "key": 0}}
 ///     {"src": "n1", "dest": "c1", "body": {"type": "read_ok", "in_reply_to": 7, "value": 3}}
 ///
-/// It reads no clock and no input: so the same server runs behind `loupe maelstrom` and in tests.
+/// The server reads no clock and does no I/O, so the same code runs in `loupe maelstrom` and in
+/// tests.
 ///
 /// **Source:** Maelstrom's documentation of its protocol and its workloads.
 public struct MaelstromServer {
-  /// A client's question.
+  /// A client's request.
   struct Question {
     var client: String
     var number: JSON
@@ -21,36 +22,38 @@ public struct MaelstromServer {
   private let seed: UInt64
   private var names: [String] = []
   private var id = 0
-  /// One of these keeps the data, if anybody has to.
+  /// The node that stores the data: a ring node or a Raft node, or neither for a stateless
+  /// workload.
   private var ring: HostedNode<RingNode>?
   private var raft: HostedNode<RaftNode>?
   private var store: LogStore
   private var questionCount = 0
-  /// By request.
+  /// The requests that await a response, by request number.
   private var questions: [Int: Question] = [:]
   private var output: [String] = []
 
-  /// - Parameter seed: nodes of one cluster must have different ones.
+  /// Creates a server for a workload.
+  /// - Parameter seed: must differ between the nodes of a cluster.
   public init(_ workload: MaelstromWorkload, seed: UInt64) {
     (self.workload, self.seed) = (workload, seed)
     store = LogStore(workload)
   }
 
-  /// When it has to be woken, by the clock whose readings it is given; nil for never.
+  /// The time at which ``wake(at:)`` must next be called; nil if no timer is set.
   public var nextDeadline: Int? { ring?.nextDeadline ?? raft?.nextDeadline }
 
-  /// Lets time act.
-  /// - Parameter now: in nanoseconds, by a clock that never goes back.
-  /// - Returns: lines to write.
+  /// Fires the timers that have expired.
+  /// - Parameter now: the time in nanoseconds on a monotonic clock.
+  /// - Returns: the lines to write to standard output.
   public mutating func wake(at now: Int) -> [String] {
     for result in ring?.wake(at: now) ?? [] { finish(result) }
     for result in raft?.wake(at: now) ?? [] { finish(result) }
     return takeOutput()
   }
 
-  /// Reads a line.
-  /// - Throws: `usage` for what is no message.
-  /// - Returns: lines to write.
+  /// Handles one line of input.
+  /// - Throws: `usage` if the line is not a valid message.
+  /// - Returns: the lines to write to standard output.
   public mutating func receive(_ line: [UInt8], at now: Int) throws(EngineError) -> [String] {
     let message: JSON
     do throws(JSON.SyntaxError) { message = try JSON(parsing: line) } catch {
@@ -77,7 +80,7 @@ public struct MaelstromServer {
     return output
   }
 
-  // Beginning.
+  // Initialization.
 
   private mutating func begin(_ body: JSON, askedBy client: String, _ now: Int)
     throws(EngineError)
@@ -99,14 +102,14 @@ public struct MaelstromServer {
       var options = RingOptions()
       (options.merging, options.replicaCount) = (merging, count)
       (options.readCount, options.writeCount) = (1, 1)
-      // What a node has missed comes with the next comparison. There is one key, so no tree.
+      // Anti-entropy repairs all missed writes. There is only one key, so no Merkle tree is needed.
       (options.usesHintedHandoff, options.usesReadRepair, options.treeDepth) = (false, false, 0)
       options.antiEntropyInterval = 100 * Ticks.millisecond
       ring = HostedNode(
         RingNode(id: id, nodeCount: count, options: options), seed: seed, now: now)
     case .raft:
       var options = RaftOptions()
-      // Entries are applied here and not in the node, so it must not put a snapshot in their place.
+      // The server applies entries itself, so the Raft node must not compact them into a snapshot.
       (options.announcesCommits, options.entryCountPerSnapshot) = (true, .max)
       raft = HostedNode(
         RaftNode(id: id, voters: NodeSet(count: count), options: options), seed: seed, now: now)
@@ -115,7 +118,7 @@ public struct MaelstromServer {
       Question(client: client, number: body["msg_id"] ?? .null, body: body), ["type": "init_ok"])
   }
 
-  // Clients.
+  // Client requests.
 
   private mutating func take(_ question: Question, _ now: Int) {
     let type = question.body["type"]?.stringValue ?? ""
@@ -149,7 +152,7 @@ public struct MaelstromServer {
     if let result = raft?.act(at: now, { $0.take(request, &$1) }) { finish(result) }
   }
 
-  /// Numbers of different nodes differ.
+  /// Registers a pending request under a number that is unique across the cluster.
   private mutating func remember(_ question: Question) -> Int {
     questionCount += 1
     let request = questionCount * names.count + id
@@ -157,7 +160,8 @@ public struct MaelstromServer {
     return request
   }
 
-  /// What a ring is asked; nil if the client has been refused.
+  /// Translates a request into a command for the ring; nil if an error was sent to the client
+  /// instead.
   private mutating func command(for question: Question, _ type: String) -> Command? {
     let name: String
     switch (workload, type) {
@@ -191,7 +195,7 @@ public struct MaelstromServer {
     output.append(message.serialized())
   }
 
-  // Other nodes.
+  // Messages from other nodes.
 
   private mutating func receive(_ body: JSON, from sender: Int, _ now: Int) {
     guard let json = body["message"] else { return }
@@ -216,7 +220,7 @@ public struct MaelstromServer {
       switch reply.answer {
       case .done: answer(question, ["type": .string("\(type)_ok")])
       case .value(let sum):
-        // Nothing has been written yet.
+        // The result of a read if nothing has been written yet.
         let nothing: JSON = workload.keeper == .ring(.set) ? [] : 0
         answerRead(question, sum.map { .int($0) } ?? nothing)
       case .siblings(let elements): answerRead(question, .array(elements.map { .int($0) }))
@@ -242,7 +246,8 @@ public struct MaelstromServer {
       else { continue }
       refuse(question, .unavailable(reason))
     }
-    // Each node does what is committed, and the one that was asked answers.
+    // Every node applies the committed entries, and the node that received a request responds to
+    // it.
     while let node = raft?.node, store.appliedIndex < node.lastApplied {
       let command = node.log[store.appliedIndex + 1]?.command ?? .nothing
       guard let (request, body) = store.apply(command),
@@ -253,8 +258,8 @@ public struct MaelstromServer {
   }
 }
 
-/// Why a request is refused, by Maelstrom's numbers of errors. Those here are all definite: it has
-/// not happened.
+/// An error response, with Maelstrom's error code. All of these are definite: the request had no
+/// effect.
 enum MaelstromRefusal {
   case unknownType(String)
   case malformed(String)

@@ -1,4 +1,4 @@
-/// What Maelstrom asks of the nodes that it tries out, and which of ours answer.
+/// A Maelstrom workload, which determines the kind of node that serves it.
 public enum MaelstromWorkload: String, CaseIterable, Sendable {
   case echo
   case uniqueIDs = "unique-ids"
@@ -11,13 +11,13 @@ public enum MaelstromWorkload: String, CaseIterable, Sendable {
   case registerTransactions = "txn-rw-register"
   case log = "kafka"
 
-  /// Who keeps the data.
+  /// The replication protocol that stores a workload's data.
   enum Keeper: Equatable {
-    /// No node needs another one.
+    /// No replication: each node responds by itself.
     case nobody
-    /// Replicas that merge what they hold.
+    /// Leaderless replicas that merge their states.
     case ring(Cell.Merging)
-    /// A log that a majority agrees on.
+    /// A replicated Raft log.
     case raft
   }
 

@@ -1,10 +1,12 @@
 import EngineAPI
 
-/// Raft's messages as lists: `["vote", 3, 12, 2, true, false]`; the term comes behind the name.
+/// Encodes Raft messages as JSON arrays of the name, the term and the fields: `["vote", 3, 12, 2,
+/// true, false]`.
 ///
-/// Nodes behind a log without snapshots and changes of membership never send the others.
+/// Messages for snapshots and membership changes have no encoding, because Maelstrom nodes use
+/// neither.
 extension RaftMessage {
-  /// Nil for a message that has no such form.
+  /// The JSON encoding; nil for a message that has none.
   var json: JSON? {
     let parts: [JSON]
     switch content {
@@ -26,13 +28,14 @@ extension RaftMessage {
       parts = ["forward", .int(request.number), .string(text)]
     case .answer(let request, .refused(let reason)):
       parts = ["refused", .int(request), .string(reason)]
-    // The node that was asked answers when it has done the entry itself.
+    // No response is forwarded, because the node that received a request responds when it applies
+    // the entry.
     case .answer, .installSnapshot, .timeoutNow: return nil
     }
     return .array([parts[0], .int(term)] + parts.dropFirst())
   }
 
-  /// Nil for what is no message.
+  /// Decodes a message; nil if it is malformed.
   init?(json: JSON) {
     guard case .array(let parts) = json, parts.count > 2, let name = parts[0].stringValue,
       let term = parts[1].intValue, let content = Self.content(name, Array(parts[2...]))
@@ -71,7 +74,7 @@ extension RaftMessage {
 }
 
 extension Entry {
-  /// `[term, request, text]`, without a text for what a new leader begins with.
+  /// Encodes an entry as `[term, request, text]`. A new leader's no-op entry has no text.
   fileprivate var json: JSON {
     guard case .statement(let text) = command else { return [.int(term), .int(request)] }
     return [.int(term), .int(request), .string(text)]

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The messages of a ring as lists: `["store", 12, 0, {"set": [1, 2]}]`.
+/// Encodes ring messages as JSON arrays: `["store", 12, 0, {"set": [1, 2]}]`.
 ///
-/// Only cells that merge by themselves have a form here, and hints have none.
+/// Only CRDT cells have an encoding, and hints are not encoded.
 extension RingMessage {
   var json: JSON {
     switch self {
@@ -26,7 +26,7 @@ extension RingMessage {
     }
   }
 
-  /// Nil for what is no message.
+  /// Decodes a message; nil if it is malformed.
   init?(json: JSON) {
     guard case .array(let parts) = json, let name = parts.first?.stringValue else { return nil }
     let numbers = parts.dropFirst().map { $0.intValue ?? 0 }

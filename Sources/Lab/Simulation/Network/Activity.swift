@@ -3,7 +3,7 @@ package final class Activity {
   package struct Event: Equatable, Sendable {
     package var time: Tick
     package var kind: Trace.Kind
-    /// The name of a message, or what a node did.
+    /// The name of a message, or a description of a node's action.
     package var text: String
 
     package var line: Trace.Line {
@@ -22,7 +22,7 @@ package final class Activity {
   private static let eventCountMax = 1000
 
   package private(set) var events: [Event] = []
-  /// Events beyond the limit.
+  /// The number of events dropped because of the limit.
   package private(set) var omittedCount = 0
   /// Messages that have been sent and have not arrived yet.
   package internal(set) var inFlightCount = 0

@@ -20,7 +20,8 @@ package final class ClusterNetwork {
     var activity: Activity?
     /// Nil for a job that runs whatever state the nodes are in.
     var node: Int?
-    /// The job is dropped if the node has restarted since this life.
+    /// The node's incarnation when the job was scheduled. The job is dropped if the node has
+    /// restarted since.
     var life: Int?
     var message: (from: Int, verb: String, sent: Tick)?
   }
@@ -44,9 +45,9 @@ package final class ClusterNetwork {
   package private(set) var eventCount = 0
   package var links: Network
   package var random: SeededRandom
-  /// Records all events while ``Trace/isTold`` is set.
+  /// Records all events while tracing is enabled.
   package var trace = Trace()
-  /// Whether the trace includes messages, or only what the nodes did.
+  /// Whether the trace includes messages, or only the nodes' actions.
   package var tracesMessages = false
   /// The statement that messages and timers belong to. A job restores the one that scheduled it.
   package var activity: Activity?
@@ -73,12 +74,12 @@ package final class ClusterNetwork {
 
   package func state(of node: Int) -> State { machines[node].state }
 
-  /// How often a node has been started.
+  /// The number of times that a node has been started.
   package func life(of node: Int) -> Int { machines[node].life }
 
   // MARK: - Clocks
 
-  /// The time on a correct clock, since 1970.
+  /// The time on a correct clock, in microseconds since 1970.
   package var microseconds: Int64 { time.nowMilliseconds * 1000 + Int64(elapsed / 1000) }
 
   /// How far a node's clock is ahead.
@@ -188,7 +189,7 @@ package final class ClusterNetwork {
     )
   }
 
-  /// Records what a node did.
+  /// Records an action of a node.
   package func note(_ text: String, at node: Int) { record(text, .remark(node: node), activity) }
 
   /// Records a routine step for the current statement only, so that `\advance` does not list it.
@@ -241,7 +242,8 @@ package final class ClusterNetwork {
     }
   }
 
-  /// Runs events while a statement waits. The clocks stand still. A job may call this too.
+  /// Runs events while a statement waits, without advancing the nodes' clocks. A job may call this
+  /// too.
   package func wait(atMost duration: Tick, until isDone: () -> Bool) {
     let wasWaiting = isWaiting
     isWaiting = true

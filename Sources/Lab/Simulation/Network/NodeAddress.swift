@@ -1,4 +1,4 @@
-/// Where clients find a node.
+/// The host and port at which clients reach a node.
 package struct NodeAddress: Equatable, Sendable, CustomStringConvertible {
   package var host: String
   package var port: Int

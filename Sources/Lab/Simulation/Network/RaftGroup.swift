@@ -8,7 +8,7 @@ import EngineAPI
 /// A state machine is volatile. When a member starts, it is rebuilt from the member's stored
 /// snapshot and log. The log is compacted when it has outgrown the last snapshot.
 package final class RaftGroup {
-  /// What became of a proposal.
+  /// The outcome of a proposal.
   package enum Verdict: Equatable, Sendable {
     /// The entry at this index is committed, and the proposing member has just applied it.
     case applied(index: Int)
@@ -18,7 +18,7 @@ package final class RaftGroup {
     case unknown
   }
 
-  /// What a member has in memory.
+  /// A member's volatile state.
   final class Member {
     var node: RaftNode
     let machine: any RaftStateMachine
@@ -26,11 +26,11 @@ package final class RaftGroup {
     var effects = RaftNode.Changes()
     var appliedIndex = 0
     var isApplying = false
-    /// The role and leader that the state machine was last told of.
+    /// The role and leader that were last reported to the state machine.
     var announced: [Int?] = []
-    /// By timer: when it is due, and when the network will next wake it.
+    /// For each timer, its deadline and the time of its pending network event.
     var timers: [Int: (due: Tick?, wake: Tick?)] = [:]
-    /// By request number. A read has no entry.
+    /// The pending requests by number. A read has no log entry.
     var requests: [Int: (entry: (index: Int, term: Int)?, done: (Verdict) -> Void)] = [:]
     var loggedSizeBytes = 0
 
@@ -39,7 +39,7 @@ package final class RaftGroup {
     }
   }
 
-  /// Precedes what the members report: `queue orders`.
+  /// The prefix of the members' trace messages, such as `queue orders`.
   package let name: String
   /// The log is not compacted while it is smaller than this.
   package var logSizeBytesMin = 1 << 20
@@ -105,8 +105,8 @@ package final class RaftGroup {
     }
   }
 
-  /// Tells a follower that its leader is gone, as a closed connection does. Its election timeout
-  /// then ends after `delay`, and it no longer ignores other candidates.
+  /// Notifies a follower that its leader is gone, as a closed connection does. Its election timeout
+  /// then expires after `delay`, and it no longer ignores other candidates.
   package func suspectLeader(at node: Int, electionAfter delay: Tick) {
     step(node) { raft, effects in
       guard raft.role == .follower else { return }
@@ -158,14 +158,14 @@ package final class RaftGroup {
 
 /// The state that a ``RaftGroup`` replicates, on one member.
 package protocol RaftStateMachine: AnyObject {
-  /// Must be deterministic.
+  /// Applies a committed entry. Must be deterministic.
   func apply(_ payload: [UInt8], at index: Int)
   func snapshot() -> [UInt8]
   /// Replaces the whole state with a snapshot that includes the entry at `index`.
   func restore(_ snapshot: [UInt8], at index: Int)
-  /// The member has another role or leader now, or has become ready as the leader.
+  /// Called when the member's role or leader changes, or when it becomes ready as the leader.
   func leadershipChanged()
-  /// The member could not store its log. Its node must stop.
+  /// Called when the member cannot store its log. Its node must stop.
   func fail(_ error: EngineError)
 }
 

@@ -43,7 +43,7 @@ package struct PaxosNode: NodeLogic {
     case promise(Int, Proposal?)
     case accept(Proposal)
     case accepted(Int)
-    /// Tells the proposer to abandon its ballot, which is an optimization (§2.2).
+    /// Rejects a ballot so that the proposer can abandon it, which is an optimization (§2.2).
     case nack(Int, promised: Int)
   }
 
@@ -86,7 +86,7 @@ package struct PaxosNode: NodeLogic {
     }
   }
 
-  // The proposer.
+  // Proposer role.
 
   package mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     guard case .write(_, let value) = request.command else {
@@ -168,7 +168,7 @@ package struct PaxosNode: NodeLogic {
     effects.reply(.value(current.highestAccepted?.value), to: current.request)
   }
 
-  // The acceptor.
+  // Acceptor role.
 
   /// Phase 1b (§2.2): promises to accept no lower ballot, and reports the last accepted proposal.
   private mutating func handlePrepare(_ ballot: Int, from sender: Int, _ effects: inout Changes) {
@@ -225,6 +225,6 @@ struct PaxosAgreement: Sendable {
     }
   }
 
-  /// One value at most is ever chosen.
+  /// Whether at most one value has been chosen.
   var holds: Bool { chosen.count <= 1 }
 }

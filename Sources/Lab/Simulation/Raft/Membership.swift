@@ -1,10 +1,10 @@
-/// What is to become of some nodes.
+/// A requested change of the cluster configuration.
 package struct MembershipChange: Hashable, Sendable {
   var removed: NodeSet
   var voters: NodeSet
-  /// They get the log and have no vote.
+  /// The nodes that become learners, which receive the log but do not vote.
   var learners: NodeSet
-  /// Two majorities decide until somebody asks for the end of the change.
+  /// Whether the cluster stays in joint consensus until a client explicitly ends the change.
   var waitsForEnd = false
 
   package init(
@@ -23,7 +23,7 @@ package struct MembershipChange: Hashable, Sendable {
   }
 }
 
-/// What becomes of one node.
+/// A configuration change for a single node.
 enum MembershipStep: Equatable, Sendable {
   case addVoter(Int)
   case addLearner(Int)
@@ -37,13 +37,13 @@ enum MembershipStep: Equatable, Sendable {
 ///     learners     non-voting members, which only receive the log (thesis §4.2.1)
 ///
 /// Invariants:
-/// 1. A node has a progress if and only if it is a member.
+/// 1. A node has a ``Progress`` if and only if it is a member.
 /// 2. No voter is a learner. An outgoing voter that will become one waits in `learnersNext`.
 ///
 /// **Source:** D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4. As in etcd's
 /// raft, a change takes effect when it is applied.
 package struct Membership: Equatable, Sendable {
-  /// Why a change is not possible.
+  /// The error for an invalid configuration change.
   struct Refusal: Error, Equatable {
     var reason: String
 
@@ -56,7 +56,7 @@ package struct Membership: Equatable, Sendable {
   private(set) var learnersNext = NodeSet()
   /// Whether the leader leaves the joint configuration without being asked.
   private(set) var autoLeave = false
-  /// By node.
+  /// The replication progress, indexed by node; nil for non-members.
   var progress: [Progress?] = []
 
   init() {}
@@ -74,12 +74,13 @@ package struct Membership: Equatable, Sendable {
 
   func isVoter(_ node: Int) -> Bool { voters.contains(node) || outgoing.contains(node) }
 
-  /// Whether a node needs no other one to agree.
+  /// Whether `node` forms a quorum by itself.
   func isMajority(_ node: Int) -> Bool {
     result { $0 == node } == .won
   }
 
-  /// What both majorities have.
+  /// The highest index that a majority has reached. In joint consensus, both majorities must have
+  /// reached it.
   package func committed(_ reached: (Progress) -> Int) -> Int {
     let incoming = Quorum.committed(by: voters) { self[$0].map(reached) ?? 0 }
     if outgoing.isEmpty { return incoming }
@@ -100,7 +101,7 @@ package struct Membership: Equatable, Sendable {
     progress[node] = value
   }
 
-  // Changes.
+  // Configuration changes.
 
   /// Adds or removes at most one voter, so that old and new majorities overlap (thesis §4.1).
   /// - Parameter next: the initial `nextIndex` of a new member.
@@ -200,7 +201,8 @@ package struct Membership: Equatable, Sendable {
 }
 
 extension Membership: CustomStringConvertible {
-  /// As etcd writes it: `voters=(1 2 3)&&(1) learners=(4)`. Nodes count from 1.
+  /// The configuration in etcd's format, such as `voters=(1 2 3)&&(1) learners=(4)`. Nodes are
+  /// numbered from 1.
   package var description: String {
     func list(_ nodes: NodeSet) -> String {
       "(" + nodes.nodes.map { "\($0 + 1)" }.joined(separator: " ") + ")"

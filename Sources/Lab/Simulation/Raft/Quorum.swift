@@ -8,10 +8,10 @@ package enum Quorum {
 
   package static func size(of nodeCount: Int) -> Int { nodeCount / 2 + 1 }
 
-  /// The highest number that a majority has reached.
-  /// - Parameter reached: by node; 0 where nothing is known.
-  /// - Returns: `.max` for no nodes.
-  /// - Complexity: O(n²), without memory: n is small.
+  /// The highest index that a majority of `nodes` has reached.
+  /// - Parameter reached: returns a node's index, or 0 if it is unknown.
+  /// - Returns: `.max` if `nodes` is empty.
+  /// - Complexity: O(n²) with no allocation, which is fine because n is small.
   static func committed(by nodes: NodeSet, _ reached: (Int) -> Int) -> Int {
     if nodes.isEmpty { return .max }
     let quorum = size(of: nodes.count)
@@ -32,7 +32,7 @@ package enum Quorum {
     return best
   }
 
-  /// - Parameter votes: nil for who has not voted.
+  /// - Parameter votes: returns a node's vote, or nil if it has not voted.
   static func result(of nodes: NodeSet, _ votes: (Int) -> Bool?) -> Result {
     if nodes.isEmpty { return .won }
     var (yes, missing) = (0, 0)

@@ -2,21 +2,21 @@
 ///
 /// | property | how it is checked |
 /// | --- | --- |
-/// | election safety | the leader of each term is remembered |
-/// | leader append-only | a leader that writes begins behind the end of its log |
-/// | log matching | each entry has one predecessor: so logs with the same entry are the same before |
-/// | leader completeness | who becomes a leader has what was committed in earlier terms |
-/// | state machine safety | what was applied first at an index is applied there by everybody |
+/// | election safety | the leader of each term is recorded |
+/// | leader append-only | a leader's writes start after the end of its log |
+/// | log matching | each entry has one predecessor, so logs that share an entry share all earlier ones |
+/// | leader completeness | a new leader has every entry committed in earlier terms |
+/// | state machine safety | every node applies the entry that was first applied at that index |
 ///
-/// - Complexity: O(entries written or applied) for a step, so checking is cheaper than running.
+/// - Complexity: O(entries written or applied) per step, so checking is cheaper than running.
 struct RaftInvariants: Sendable {
-  /// What an entry was when somebody first wrote it.
+  /// An entry and its predecessor's term, as first written by any node.
   private struct Written: Equatable, Sendable {
     var entry: Entry
     var previousTerm: Int
   }
 
-  /// What an entry is known by.
+  /// The index and term that identify a log entry.
   private struct Place: Hashable, Sendable {
     var index: Int
     var term: Int
@@ -31,23 +31,24 @@ struct RaftInvariants: Sendable {
 
   private var leaders: [Int: Int] = [:]
   private var written: [Place: Written] = [:]
-  /// By index, from 1.
+  /// The committed entries. Element 0 has log index 1.
   private var committed: [Entry] = []
-  /// The terms in which these were first applied.
+  /// The term in which each committed entry was first applied.
   private var committedTerms: [Int] = []
   private var seen: [Seen]
 
   init(nodeCount: Int) { seen = [Seen](repeating: Seen(), count: nodeCount) }
 
-  /// Everything that was committed, in order.
+  /// The commands of all committed entries, in log order.
   var committedCommands: [Command] { committed.map(\.command) }
 
-  /// Looks at a node behind its step.
+  /// Checks the safety properties after a node's step.
   /// - Parameters:
-  ///   - records: what it wrote.
-  ///   - isSynced: its disk has everything. Whoever is a majority alone applies an entry at once;
-  ///     before the disk has it nobody is told, and it counts for nothing.
-  /// - Returns: what is broken; nil if nothing is.
+  ///   - records: the records that the node persisted in this step.
+  ///   - isSynced: whether all of the node's records are durable. A sole voter applies an entry
+  ///     immediately, but the entry is not checked until it is synced, because it is not yet
+  ///     visible to others.
+  /// - Returns: a description of the violation; nil if there is none.
   mutating func check(
     _ node: RaftNode, life: Int, _ records: [RaftRecord], isSynced: Bool = true
   ) -> String? {
@@ -70,7 +71,8 @@ struct RaftInvariants: Sendable {
         "election safety: n\(other + 1) and \(name) are both leader of term \(node.currentTerm)"
     }
     leaders[node.currentTerm] = node.id
-    // Votes that come late make leaders of terms that are over: what came since is not theirs.
+    // Delayed votes can elect a leader for an old term, which need not have entries committed in
+    // later terms.
     let last = (committedTerms.lastIndex { $0 < node.currentTerm } ?? -1) + 1
     if last > node.log.snapshotIndex, last > 0, node.log.term(at: last) != committed[last - 1].term
     {

@@ -1,9 +1,9 @@
 /// A log entry: a command and the term in which a leader received it (§5.3).
 package struct Entry: Hashable, Sendable {
-  /// Of the leader that took it.
+  /// The term of the leader that created the entry.
   package var term: Int
   package var command: Command
-  /// The request, if another node handed it on; 0 for those of the leader's own clients.
+  /// The request number if another node forwarded the request; 0 for the leader's own clients.
   var request = 0
 }
 
@@ -20,7 +20,8 @@ package struct RaftLog: Equatable, Sendable {
   package var lastIndex: Int { snapshotIndex + entries.count }
   var lastTerm: Int { entries.last?.term ?? snapshotTerm }
 
-  /// The term of an entry; 0 before the first, nil where there is none or no longer one.
+  /// The term of the entry at `index`; 0 for index 0, and nil if the entry does not exist or was
+  /// compacted.
   package func term(at index: Int) -> Int? {
     if index == snapshotIndex { return snapshotTerm }
     guard index > snapshotIndex, index <= lastIndex else { return nil }
@@ -31,7 +32,7 @@ package struct RaftLog: Equatable, Sendable {
     index > snapshotIndex && index <= lastIndex ? entries[index - snapshotIndex - 1] : nil
   }
 
-  /// Up to so many entries from an index on.
+  /// Up to `countMax` entries, starting at `index`.
   func entries(from index: Int, countMax: Int) -> [Entry] {
     guard index <= lastIndex, index > snapshotIndex else { return [] }
     let start = index - snapshotIndex - 1
@@ -40,7 +41,7 @@ package struct RaftLog: Equatable, Sendable {
 
   mutating func append(_ entry: Entry) { entries.append(entry) }
 
-  /// Replaces everything from an index on.
+  /// Truncates the log at `index` and appends the new entries.
   mutating func replace(from index: Int, with new: ArraySlice<Entry>) {
     assert(index >= firstIndex && index <= lastIndex + 1, "the log has no gaps")
     let start = index - snapshotIndex - 1
@@ -48,30 +49,30 @@ package struct RaftLog: Equatable, Sendable {
     entries.append(contentsOf: new)
   }
 
-  /// Forgets the entries up to one that has been applied.
+  /// Discards the entries up to and including `index`, which must have been applied.
   mutating func compact(to index: Int) {
     guard let term = term(at: index), index > snapshotIndex else { return }
     entries.removeSubrange(..<(index - snapshotIndex))
     (snapshotIndex, snapshotTerm) = (index, term)
   }
 
-  /// Begins anew behind a snapshot.
+  /// Discards the whole log, and restarts it after a snapshot.
   mutating func reset(toSnapshotAt index: Int, term: Int) {
     (snapshotIndex, snapshotTerm, entries) = (index, term, [])
   }
 
-  /// The last index up to `index` whose term is not above one: where two logs may agree.
+  /// The last index up to `index` whose term is at most `term`, which is where two logs may match.
   package func lastIndex(upTo index: Int, withTermAtMost term: Int) -> Int {
     var place = min(index, lastIndex)
     while place > snapshotIndex, let found = self.term(at: place), found > term { place -= 1 }
     return place
   }
 
-  /// Up to where changes of membership show that the log is committed: nobody begins one before the
-  /// one before is over, or ends one that is not committed.
+  /// The commit index implied by the membership changes in the log: a change starts only after the
+  /// previous one is committed, and ends only after its own start is committed.
   ///
-  /// Whoever starts again must know that. Else it would ask nodes for their votes that take part no
-  /// longer.
+  /// A restarting node needs this index. Otherwise it could request votes from nodes that have been
+  /// removed.
   var indexOfCommittedChange: Int {
     var committed = snapshotIndex
     var (last, lastBeginning): (Int?, Int?)

@@ -4,7 +4,7 @@ import EngineAPI
 package struct RaftMessage: Equatable, Sendable {
   enum Content: Equatable, Sendable {
     /// RequestVote (§5.2).
-    /// - isPreVote: the sender only asks whether it could win (thesis §9.6).
+    /// - isPreVote: the sender only checks whether it could win (thesis §9.6).
     /// - isTransfer: the leader requested this election (thesis §3.10).
     case requestVote(lastLogIndex: Int, lastLogTerm: Int, isPreVote: Bool, isTransfer: Bool)
     case requestVoteResponse(isGranted: Bool, isPreVote: Bool)
@@ -70,7 +70,7 @@ extension RaftMessage {
     }
   }
 
-  /// The fields that matter most; may be empty.
+  /// The message's main fields as text; may be empty.
   package var fields: String {
     switch content {
     case .requestVote(let index, let lastTerm, _, _):
@@ -89,7 +89,7 @@ extension RaftMessage {
     }
   }
 
-  /// As `\step` and `\view messages` show it.
+  /// The message as `\step` and `\view messages` show it.
   var words: String {
     let fields = fields
     return fields.isEmpty ? name : "\(name) \(fields)"

@@ -64,7 +64,7 @@ extension RaftNode {
   }
 
   /// Responds to the client whose command was just applied (§5.3).
-  /// - Parameter answer: nil for a duplicate, whose client already has a response.
+  /// - Parameter response: nil for a duplicate, whose client already has a response.
   mutating func answerApplied(_ answer: Answer?, _ effects: inout Changes) {
     guard acknowledgement == .majority else { return }
     while let first = pendingWrites.first, first.index <= lastApplied {

@@ -56,7 +56,7 @@ extension RaftNode {
     campaign(&effects)
   }
 
-  /// Starts with a pre-vote, if enabled: the node asks whether it could win before it increments
+  /// Starts with a pre-vote, if enabled: the node checks whether it could win before it increments
   /// its term (thesis §9.6).
   private mutating func campaign(_ effects: inout Changes) {
     guard options.usesPreVote else { return startElection(isTransfer: false, &effects) }

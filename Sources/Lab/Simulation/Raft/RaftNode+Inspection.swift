@@ -21,7 +21,7 @@ extension World where Node == RaftNode {
   }
 
   /// Makes the election timers of all running nodes expire together with the earliest one.
-  /// - Returns: the nodes.
+  /// - Returns: the nodes whose timers were aligned.
   package mutating func alignElectionTimers() -> [Int] {
     let nodes = members.indices.filter {
       members[$0].state == .running && !members[$0].node.isLeader

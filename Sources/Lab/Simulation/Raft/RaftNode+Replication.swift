@@ -1,5 +1,5 @@
 extension RaftNode {
-  // Leader.
+  // Leader role.
 
   /// Appends a command to the leader's log (§5.3).
   /// - Returns: the index of the new entry.
@@ -141,7 +141,7 @@ extension RaftNode {
     return true
   }
 
-  // Follower.
+  // Follower role.
 
   /// The receiver's rules for AppendEntries (Figure 2).
   mutating func handleAppendEntries(
@@ -184,7 +184,7 @@ extension RaftNode {
     send(.appendAccepted(index: last), to: leader, &effects)
   }
 
-  // All servers.
+  // Rules for all servers.
 
   /// Raises `commitIndex` and applies the newly committed entries in log order (§5.3).
   mutating func advanceCommitIndex(to index: Int, _ effects: inout Changes) {
@@ -208,7 +208,8 @@ extension RaftNode {
     serveConfirmedReads(&effects)
   }
 
-  /// Why a membership command is refused, or nil. Only one change may be in progress (thesis §4.1).
+  /// The reason to reject a membership command, or nil. Only one change may be in progress (thesis
+  /// §4.1).
   func refusal(of command: Command) -> String? {
     let isBusy = pendingChangeIndex > lastApplied
     switch command {

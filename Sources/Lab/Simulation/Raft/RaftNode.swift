@@ -36,7 +36,7 @@ package struct RaftNode: NodeLogic {
   struct PendingRead: Equatable, Sendable {
     var request: ClientRequest
     var origin: Int?
-    /// The round of heartbeats that has to be answered.
+    /// The heartbeat round that a majority must confirm.
     var round: Int
   }
 
@@ -77,7 +77,7 @@ package struct RaftNode: NodeLogic {
   var pendingChangeIndex = 0
 
   /// - Parameters:
-  ///   - id: from 0.
+  ///   - id: the node's 0-based ID.
   ///   - voters: the initial voting members.
   package init(id: Int, voters: NodeSet, options: RaftOptions = RaftOptions()) {
     self.id = id
@@ -126,7 +126,7 @@ package struct RaftNode: NodeLogic {
     (commitIndex, lastApplied) = (snapshot.index, snapshot.index)
   }
 
-  // Messages.
+  // Message handling.
 
   package static func words(for message: RaftMessage) -> String { message.words }
 

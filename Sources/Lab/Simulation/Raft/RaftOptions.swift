@@ -1,40 +1,42 @@
 /// The settings of a Raft cluster, including defects that are injected on purpose.
 package struct RaftOptions: Equatable, Sendable {
-  /// When a client is told that its write has happened.
+  /// The condition under which a write is acknowledged to the client.
   package enum Acknowledgement: Equatable, Sendable {
-    /// A majority has it: no failover loses it.
+    /// A majority has stored the write, so no failover can lose it.
     case majority
-    /// The leader has it: asynchronous replication.
+    /// Only the leader has stored the write: asynchronous replication.
     case leader
-    /// So many followers have it, too: semi-synchronous replication.
+    /// The leader and this many followers have stored the write: semi-synchronous replication.
     case followers(Int)
-    /// Everybody has it: synchronous replication.
+    /// All members have stored the write: synchronous replication.
     case everybody
   }
 
-  /// How the leader makes sure that it is still one before it answers a read.
+  /// How the leader verifies its leadership before it serves a read.
   package enum Reads: Equatable, Sendable {
-    /// It exchanges heartbeats with a majority (ReadIndex, thesis §6.4).
+    /// The leader exchanges heartbeats with a majority (ReadIndex, thesis §6.4).
     case confirmed
-    /// It relies on a lease, during which a majority elects no other leader (thesis §6.4.1).
+    /// The leader relies on a lease, during which a majority elects no other leader (thesis
+    /// §6.4.1).
     case lease
-    /// Any node answers with what it has.
+    /// Any node serves reads from its local state, which may be stale.
     case local
   }
 
-  /// Faults of programmers, to see what comes of them and that checkers notice.
+  /// Deliberate implementation bugs, which show their consequences and test the checkers.
   enum Defect: String, CaseIterable, Sendable {
-    /// Says that something is on the disk before it is.
+    /// Reports writes as durable without syncing them.
     case skipsSync = "skip-fsync"
-    /// Does not write down whom it voted for.
+    /// Does not persist `votedFor`.
     case forgetsVote = "forget-vote"
-    /// Answers a client before anybody else has its write.
+    /// Acknowledges a write before any follower has stored it.
     case acknowledgesEarly = "ack-before-replicate"
-    /// Takes an entry of an earlier term for committed because a majority has it.
+    /// Commits an entry from an earlier term by counting replicas, which §5.4.2 forbids.
     case countsOldTerms = "commit-old-terms"
-    /// Elects whoever asks first, whatever its log lacks.
+    /// Votes for the first candidate regardless of its log, ignoring the election restriction
+    /// (§5.4.1).
     case ignoresLogs = "vote-for-anybody"
-    /// Answers reads without asking whether it is still the leader.
+    /// Serves reads without confirming that it is still the leader.
     case readsUnconfirmed = "stale-reads"
   }
 
@@ -48,15 +50,14 @@ package struct RaftOptions: Equatable, Sendable {
   /// The leader uses a follower's hint to skip conflicting entries, instead of going back one entry
   /// per rejection (§5.3).
   var sendsConflictHints = true
-  /// Followers hear at once that something is committed, not with the next heartbeat.
+  /// Whether the leader sends a new commit index immediately instead of with the next heartbeat.
   package var announcesCommits = false
   package var acknowledgement = Acknowledgement.majority
   package var reads = Reads.confirmed
-  /// How long entries lie in the leader's buffers before they leave it: if it goes down, they are
-  /// gone.
+  /// How long the leader buffers entries before it sends them. A crash in that time loses them.
   var shippingDelay: Tick = 0
   var entryCountPerMessageMax = 64
-  /// Applied entries that are kept before a snapshot takes their place.
+  /// The number of applied entries that triggers a snapshot and log compaction.
   var entryCountPerSnapshot = 1000
   var defect: Defect?
 

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Frames that are computed only when they are played. They follow from the other properties of
-/// the snapshot that holds them, so they do not affect its equality.
+/// Frames that are computed only when they are played. They are derived from the other properties
+/// of the view that holds them, so they do not affect its equality.
 package struct DeferredFrames: Equatable, Sendable {
   package let compute: @Sendable () -> [Playback.Frame]
 
@@ -11,6 +11,6 @@ package struct DeferredFrames: Equatable, Sendable {
 }
 
 extension DeferredFrames: CustomReflectable {
-  /// Null in JSON.
+  /// Makes the frames appear as null in JSON.
   package var customMirror: Mirror { Mirror(self, children: [:], displayStyle: .optional) }
 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-// What a recording shows of the nodes that several demos use.
+// Short descriptions of node states for recordings, shared by several demos.
 
 extension RaftNode {
   /// The role and the term.

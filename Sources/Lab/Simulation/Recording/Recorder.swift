@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Runs a world and keeps a ``Recording`` of it. Recording does not change what happens.
+/// Runs a world and keeps a ``Recording`` of it. Recording does not affect the run.
 ///
 ///     var recorder = Recorder("Raft", &world) { "term \($0.currentTerm)" }
 ///     recorder.ask(0, for: .write(key: 0, value: 1), in: &world)
@@ -14,7 +14,8 @@ package struct Recorder<Node: NodeLogic>: Sendable {
   private var requests: [Int: Int] = [:]
 
   /// Starts recording at the world's current time.
-  /// - Parameter describe: a node's state in a few words. Each change of it can become a frame.
+  /// - Parameter describe: summarizes a node's state. Each change of the summary can become a
+  ///   frame.
   package init(
     _ title: String, _ world: inout World<Node>,
     describe: @escaping @Sendable (Node) -> FigureText
@@ -24,7 +25,7 @@ package struct Recorder<Node: NodeLogic>: Sendable {
     observe(&world)
   }
 
-  /// Records what has happened since the last call.
+  /// Records the events since the last call.
   /// - Parameter node: the only node that can have changed; nil for any.
   package mutating func observe(_ world: inout World<Node>, node: Int? = nil) {
     recording.record(world.trace.lines)
@@ -50,7 +51,7 @@ package struct Recorder<Node: NodeLogic>: Sendable {
   }
 
   /// Sends a client's request to a node.
-  /// - Parameter label: what the frames call the request; nil for the command's own text.
+  /// - Parameter label: the request's label in the frames; nil for the command's text.
   package mutating func ask(
     _ node: Int, for command: Command, label: String? = nil, client: String = "client",
     in world: inout World<Node>
@@ -98,7 +99,7 @@ extension Recording.Operation {
 }
 
 extension Command {
-  /// `write k1=5`.
+  /// The command as frames show it, such as `write k1=5`.
   var requestText: String {
     switch self {
     case .read(let key): "read k\(key)"

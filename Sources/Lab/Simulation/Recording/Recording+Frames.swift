@@ -1,9 +1,9 @@
 import EngineAPI
 
 extension Recording {
-  /// Something that a frame can be about.
+  /// An event that can become a frame of the playback.
   private struct Moment {
-    /// A lower rank is kept first if there are too many moments.
+    /// The priority of an event. Lower ranks are kept first if there are too many keyframes.
     enum Rank: Int, CaseIterable {
       case fault, state, client, message
     }
@@ -50,7 +50,7 @@ extension Recording {
     return Math.format(Double(time) / Double(Ticks.second), decimals: 3) + " s"
   }
 
-  // MARK: - Choosing moments
+  // MARK: - Choosing keyframes
 
   private func moments(limit: Int) -> [Moment] {
     let all = allMoments
@@ -65,12 +65,12 @@ extension Recording {
         }
       }
       let candidates = byTime.values.sorted { $0.time < $1.time }
-      // State changes leave some room for responses and messages.
+      // Limit the state changes, to leave frames for responses and messages.
       let total = rank == .fault ? 5 * limit : rank == .state ? limit * 2 / 3 : limit
       let room = max(0, total - kept.count)
       let count = min(room, candidates.count)
       for index in 0..<count {
-        // Evenly spaced, and always including the last.
+        // Pick evenly spaced candidates, always including the last.
         let moment = candidates[(index + 1) * candidates.count / count - 1]
         kept[moment.time] = moment
       }
@@ -110,7 +110,7 @@ extension Recording {
     FigureText(name(node), .participant(name(node)))
   }
 
-  /// In a large cluster, the first nodes and the last.
+  /// The nodes to show. A large cluster shows only the first few and the last.
   private var shownNodes: [Int] {
     nodeCount <= Self.nodeRowCount
       ? Array(0..<nodeCount) : Array(0..<Self.nodeRowCount - 1) + [nodeCount - 1]
@@ -168,8 +168,8 @@ extension Recording {
     return lanes + [Lane("", marks: axis, background: .blank)]
   }
 
-  /// A stretch while the node is down, paused or cut off from a majority, and otherwise a point for
-  /// each state change.
+  /// A node's lane marks: a span while it is down, paused or cut off from a majority, and otherwise
+  /// a point for each state change.
   private func marks(of node: Int, in time: ClosedRange<Tick>, _ position: (Tick) -> Double)
     -> [Lane.Mark]
   {

@@ -3,16 +3,16 @@ import EngineAPI
 /// The node states, messages, faults and client operations of one simulated run, from which
 /// ``frames(limit:window:)`` draws a playback.
 package struct Recording: Equatable, Sendable {
-  /// A node at one moment.
+  /// A node's state at one point in time.
   package struct NodeState: Equatable, Sendable {
     package enum Status: Sendable {
       case up, paused, down
     }
 
     package var status: Status
-    /// The nodes that its messages cannot reach.
+    /// The nodes that this node's messages cannot reach.
     package var unreachable: [Int]
-    /// Its state in the protocol: `leader, term 2`.
+    /// The node's protocol state, such as `leader, term 2`.
     package var text: FigureText
 
     package init(_ status: Status, unreachable: [Int], text: FigureText) {
@@ -22,12 +22,12 @@ package struct Recording: Equatable, Sendable {
 
   /// A client's request and its response.
   package struct Operation: Equatable, Sendable {
-    /// The name of its lane.
+    /// The client's name, which labels its lane.
     package var client: String
-    /// `write k1=5`.
+    /// The request text, such as `write k1=5`.
     package var request: String
     package var start: Tick
-    /// Nil if no response came.
+    /// The time of the response; nil if there was none.
     package var end: Tick?
     package var response: String
     package var hasSucceeded: Bool
@@ -52,7 +52,7 @@ package struct Recording: Equatable, Sendable {
 
   /// The configuration that ran. Each frame shows it.
   let title: String
-  /// In order of time. Each node's first entry is its initial state.
+  /// The state changes in time order. Each node's first entry is its initial state.
   private(set) var changes: [Change] = []
   private(set) var lines: [Trace.Line] = []
   private var latest: [Int: NodeState] = [:]

@@ -5,14 +5,14 @@ import EngineAPI
 /// Merging is commutative, associative and idempotent, so replicas that received the same writes
 /// converge.
 package enum Cell: Equatable, Sendable {
-  /// The last write by the clocks of the nodes that took it; of two at the same time that of the
-  /// higher node.
+  /// A last-write-wins register, ordered by the coordinators' clocks. On a tie, the higher node ID
+  /// wins.
   case newest(value: Int, time: Tick, writer: Int)
-  /// Every write that no other one has seen.
+  /// The concurrent versions: every write that no other write descends from.
   case siblings([Sibling])
-  /// What each node has added, and taken away: their sum is the value (a PN-counter).
+  /// A PN-counter: each node's increments and decrements, whose net sum is the value.
   case counter(added: [Int], taken: [Int])
-  /// Everything that was ever added (a G-set), sorted.
+  /// A G-set (grow-only set), sorted.
   case set([Int])
 
   package struct Sibling: Equatable, Sendable {
@@ -20,7 +20,7 @@ package enum Cell: Equatable, Sendable {
     var version: VersionVector
   }
 
-  /// What is told of writes that nobody merged.
+  /// The conflict resolution strategy for concurrent writes.
   package enum Merging: String, CaseIterable, Sendable {
     case lastWriteWins = "lww"
     case siblings = "vv"
@@ -28,7 +28,7 @@ package enum Cell: Equatable, Sendable {
     case set
   }
 
-  /// - Returns: the same as `other.merged(with: self)`.
+  /// Merges two versions. Commutative: the result equals `other.merged(with: self)`.
   func merged(with other: Cell) -> Cell {
     switch (self, other) {
     case (.newest(_, let time, let writer), .newest(_, let otherTime, let otherWriter)):
@@ -80,7 +80,7 @@ package enum Cell: Equatable, Sendable {
 
   var isSet: Bool { if case .set = self { true } else { false } }
 
-  /// What a client reads.
+  /// The result that a client's read returns.
   package var answer: Answer {
     switch self {
     case .newest(let value, _, _): .value(value)
@@ -91,7 +91,7 @@ package enum Cell: Equatable, Sendable {
     }
   }
 
-  /// The same for the same content, in every process.
+  /// A hash of the key and the cell's contents that is stable across processes.
   func digest(ofKey key: Int) -> UInt64 {
     var hash = StableHash.hash(UInt64(bitPattern: Int64(key)), seed: 0x63_65_6C_6C)
     func mix(_ number: Int) {
@@ -109,8 +109,9 @@ package enum Cell: Equatable, Sendable {
 }
 
 extension Cell {
-  /// What a node makes of a write that it takes. Who writes at a node has seen what that holds.
-  /// - Returns: nil for a command that this kind of cell does not have.
+  /// The new version that a coordinator creates for a write. It descends from the version that the
+  /// coordinator holds.
+  /// - Returns: nil if this kind of cell does not support the command.
   static func written(
     _ command: Command, over old: Cell?, by node: Int, at time: Tick, _ merging: Merging
   ) -> Cell? {

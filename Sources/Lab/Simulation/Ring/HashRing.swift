@@ -12,7 +12,8 @@ import EngineAPI
 /// **Source:** D. Karger et al., "Consistent Hashing and Random Trees", 1997; G. DeCandia et al.,
 /// "Dynamo: Amazon's Highly Available Key-value Store", 2007.
 struct HashRing: Equatable, Sendable {
-  /// A place on the ring and whose it is: its keys are those behind the place before.
+  /// A ring position and its owner. The token covers the keys after the previous token, up to its
+  /// own position.
   struct Token: Equatable, Sendable {
     var position: UInt64
     var node: Int
@@ -20,7 +21,7 @@ struct HashRing: Equatable, Sendable {
 
   let tokenCountPerNode: Int
   private let seed: UInt64
-  /// By position.
+  /// The tokens, sorted by position.
   private(set) var tokens: [Token] = []
   private(set) var nodes: [Int] = []
 
@@ -34,14 +35,14 @@ struct HashRing: Equatable, Sendable {
   private mutating func appendTokens(of node: Int) {
     nodes.append(node)
     for number in 0..<tokenCountPerNode {
-      // Once for the node, once for the number: neighbouring numbers must not lie near each other.
+      // Hash the node and then the token number, so that consecutive numbers land far apart.
       let own = StableHash.hash(UInt64(node) &+ 1, seed: seed ^ 0x7269_6E67)
       tokens.append(
         Token(position: StableHash.hash(StableHash.hash(UInt64(number), seed: own)), node: node))
     }
   }
 
-  /// The same ring with another node: what it has got it has got from others.
+  /// The ring with one more node. Keys move only to the new node.
   func adding(_ node: Int) -> HashRing {
     var ring = self
     ring.appendTokens(of: node)
@@ -51,6 +52,7 @@ struct HashRing: Equatable, Sendable {
 
   static func position(ofKey key: Int) -> UInt64 { StableHash.hash(UInt64(bitPattern: Int64(key))) }
 
+  /// The index of the first token at or after `position`, wrapping around the ring.
   /// - Complexity: O(log tokens).
   private func tokenIndex(at position: UInt64) -> Int {
     let low = tokens.partitionPoint { $0.position < position }
@@ -72,7 +74,7 @@ struct HashRing: Equatable, Sendable {
     return found
   }
 
-  /// What part of the ring each node owns, by node.
+  /// The fraction of the ring that each node owns.
   var shares: [Int: Double] {
     var shares: [Int: Double] = [:]
     var previous = tokens.last?.position ?? 0
@@ -84,9 +86,10 @@ struct HashRing: Equatable, Sendable {
   }
 }
 
-/// Other ways to find the node of a key.
+/// Alternatives to the hash ring for mapping keys to nodes.
 enum KeyPlacement {
-  /// Jump consistent hash: no table, and as even as can be; nodes come and go at the end only.
+  /// Jump consistent hash: needs no table and balances evenly, but nodes can be added or removed
+  /// only at the end.
   ///
   /// **Source:** J. Lamping, E. Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014.
   static func jump(_ key: UInt64, nodeCount: Int) -> Int {
@@ -100,7 +103,8 @@ enum KeyPlacement {
     return node
   }
 
-  /// Highest random weight: every node draws a number for the key, the highest has it.
+  /// Rendezvous (highest random weight) hashing: the key goes to the node with the highest hash of
+  /// key and node.
   ///
   /// **Source:** D. G. Thaler, C. V. Ravishankar, 1998.
   static func rendezvous(_ key: UInt64, nodeCount: Int) -> Int {

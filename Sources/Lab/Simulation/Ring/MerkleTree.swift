@@ -5,7 +5,7 @@ package struct MerkleRange: Hashable, Sendable {
 
   static let root = MerkleRange(level: 0, index: 0)
 
-  /// The left half; the right one is behind it.
+  /// The left half of the range. The right half has the next index.
   var firstChild: MerkleRange { MerkleRange(level: level + 1, index: index * 2) }
 
   func contains(_ position: UInt64) -> Bool {

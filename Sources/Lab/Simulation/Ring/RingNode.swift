@@ -19,7 +19,7 @@ import EngineAPI
 package struct RingNode: NodeLogic {
   package typealias Changes = Effects<RingMessage, RingRecord>
 
-  /// What a node writes to its disk.
+  /// A record that a node persists.
   package enum RingRecord: Equatable, Sendable {
     case cell(key: Int, Cell)
     case hint(Hint)
@@ -66,12 +66,12 @@ package struct RingNode: NodeLogic {
   let nodeCount: Int
   let options: RingOptions
   let ring: HashRing
-  /// By key.
+  /// The stored cells, indexed by key.
   private(set) var cells: [Cell?] = []
   package private(set) var hints: [Hint] = []
   private var hintCount = 0
   package var pending: [Int: PendingRequest] = [:]
-  /// In the order in which they came.
+  /// The numbers of the pending requests, in arrival order.
   var pendingNumbers: [Int] = []
   /// Overrides R or W for the following requests.
   package var quorumOverride: Int?
@@ -108,7 +108,7 @@ package struct RingNode: NodeLogic {
 
   package static func words(for message: RingMessage) -> String { message.words }
 
-  // Cells.
+  // Cell storage.
 
   package func cell(of key: Int) -> Cell? { key < cells.count ? cells[key] : nil }
 
@@ -135,7 +135,7 @@ package struct RingNode: NodeLogic {
     cells.enumerated().compactMap { key, cell in cell.map { (key, $0) } }
   }
 
-  // Messages.
+  // Message handling.
 
   package mutating func receive(_ message: RingMessage, from sender: Int, _ effects: inout Changes)
   {

@@ -23,7 +23,8 @@ package struct RingOptions: Equatable, Sendable {
   /// How long the coordinator waits before it fails a request.
   var requestTimeout = 500 * Ticks.millisecond
   var handoffInterval = 100 * Ticks.millisecond
-  /// What storing takes a replica, and what every other message takes, besides the network.
+  /// The processing delays for storing a write and for every other message, in addition to network
+  /// latency.
   var storingTime = Latency.zero
   var answeringTime = Latency.zero
 

@@ -24,7 +24,7 @@ struct VersionVector: Equatable, Sendable {
 }
 
 extension VersionVector: CustomStringConvertible {
-  /// `{n1:2, n2:1}`.
+  /// The nonzero counts, such as `{n1:2, n2:1}`.
   var description: String {
     let parts = counts.enumerated().filter { $0.element > 0 }
     return "{" + parts.map { "n\($0.offset + 1):\($0.element)" }.joined(separator: ", ") + "}"

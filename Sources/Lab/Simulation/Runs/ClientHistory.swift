@@ -1,24 +1,25 @@
 import ConsistencyCheckers
 
-/// What clients asked for and were told: what checkers judge, and nothing else.
+/// The history of client requests and responses, which is the only input of the consistency
+/// checkers.
 ///
-/// A client that gets no answer in time never learns whether its command has happened. What it asks
-/// for later is that of a new client (process), as in Jepsen's histories.
+/// A client that times out never learns whether its command took effect. As in Jepsen, it continues
+/// as a new process.
 struct ClientHistory: Equatable, Sendable {
   struct Operation: Equatable, Sendable {
     var process: Int
-    /// The node that was asked.
+    /// The node that received the request.
     var node: Int
     var command: Command
-    /// Nil where none came.
+    /// The response; nil if none arrived.
     var answer: Answer?
-    /// Numbers of calls and ends, in their order.
+    /// The positions of the call and its completion in the order of all such events.
     var call: Int
     var end: Int?
     var callTime: Tick
     var endTime: Tick?
 
-    /// It has happened, and the client knows.
+    /// Whether the client received a successful response.
     var hasSucceeded: Bool {
       switch answer {
       case nil, .refused, .unreachable: false
@@ -30,7 +31,7 @@ struct ClientHistory: Equatable, Sendable {
   private(set) var operations: [Operation] = []
   private var momentCount = 0
 
-  /// - Returns: the number of the operation.
+  /// - Returns: the index of the new operation.
   mutating func begin(_ command: Command, by process: Int, at node: Int, _ now: Tick) -> Int {
     momentCount += 1
     operations.append(
@@ -46,9 +47,9 @@ struct ClientHistory: Equatable, Sendable {
     operations[operation].endTime = now
   }
 
-  // What checkers say.
+  // Consistency checks.
 
-  /// What was asked of registers, and which operation each of its entries is.
+  /// The history of register operations, and the client operation that corresponds to each entry.
   private var registers: (history: RegisterHistory, operations: [Operation]) {
     var (history, kept) = (RegisterHistory(), [Operation]())
     for operation in operations {
@@ -61,7 +62,8 @@ struct ClientHistory: Equatable, Sendable {
     return (history, kept)
   }
 
-  /// Why no order of the operations explains what clients were told; nil if one does.
+  /// A description of the linearizability violation, or of an undecided check; nil if the history
+  /// is linearizable.
   var unorderedRead: String? {
     switch registers.history.isLinearizable {
     case true?: nil
@@ -71,7 +73,8 @@ struct ClientHistory: Equatable, Sendable {
     }
   }
 
-  /// What a read missed that was acknowledged before it began; nil if none did.
+  /// A description of a read that missed a write acknowledged before it began; nil if there is
+  /// none.
   var staleRead: String? {
     let (history, operations) = registers
     return history.staleRead.map { stale in
@@ -81,12 +84,12 @@ struct ClientHistory: Equatable, Sendable {
     }
   }
 
-  /// What each client could rely on from one operation to the next.
+  /// The session guarantees that the history satisfies.
   var sessions: SessionGuarantees? { registers.history.sessions }
 
-  // Counts.
+  // Statistics.
 
-  /// What part of the operations succeeded: of some nodes, of those called in some time.
+  /// Counts the successful and total operations that were sent to `nodes` during `time`.
   func share(at nodes: [Int], calledIn time: Range<Tick>) -> (succeeded: Int, all: Int) {
     let some = operations.filter { nodes.contains($0.node) && time.contains($0.callTime) }
     return (some.count { $0.hasSucceeded }, some.count)
@@ -94,7 +97,8 @@ struct ClientHistory: Equatable, Sendable {
 }
 
 extension ClientHistory.Operation {
-  /// What a checker of registers is told; nil for what did not happen, or says nothing.
+  /// The operation in the register checker's terms; nil if it was rejected or carries no
+  /// information.
   fileprivate var registerAction: RegisterHistory.Action? {
     switch (command, answer) {
     case (_, .refused?): nil

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Random schedules, one after the other, until their number is through: `\shake`.
+/// The results of `\shake`, which runs a number of random fault schedules.
 public struct NemesisReport: Snapshot {
   struct Break: Equatable, Sendable {
-    /// The property: `durability`.
+    /// The violated property, such as `durability`.
     var property: String
     var count: Int
     var firstSeed: UInt64
@@ -12,16 +12,16 @@ public struct NemesisReport: Snapshot {
   var subject: SimulationSubject
   var runCount: Int
   var operationCount: Int
-  /// Of all runs.
+  /// The total number of events in all runs.
   public internal(set) var eventCount: Int
   var breaks: [Break]
-  /// What came up on the way, and in how many runs.
+  /// For each notable event, the number of runs in which it occurred.
   var occurrences: [String: Int]
-  /// The first schedule that broke something, as short as it still does, and what it breaks.
+  /// The first failing schedule, minimized. `witness` describes its violation.
   var shortest: Schedule?
   var witness: String?
 
-  /// Nothing broke.
+  /// Whether no run violated a property.
   public var holds: Bool { breaks.isEmpty }
 
   public var claim: Claim? {
@@ -65,16 +65,16 @@ public struct NemesisReport: Snapshot {
   }
 }
 
-/// What `\shake` and `\replay` do.
+/// Implements `\shake` and `\replay`. Named after Jepsen's fault injector.
 public enum Nemesis {
   public static let countMax = 1_000_000
-  /// What may stand behind the number, for completion.
+  /// The protocol names that may follow the schedule count, for completion.
   public static let subjects = SimulationSubject.Replication.allCases.map(\.rawValue)
 
-  /// Plays random schedules.
+  /// Runs random fault schedules and checks each result.
   /// - Parameters:
-  ///   - words: how many, the protocol, and a fault of its programmer; each may be left out.
-  ///   - seed: of the first schedule; the others follow.
+  ///   - words: the number of schedules, the protocol and an injected defect, all optional.
+  ///   - seed: the seed of the first schedule. The others use consecutive seeds.
   /// - Throws: `usage`; `interrupted`.
   public static func shake(_ words: [String], seed: UInt64, _ interrupt: InterruptFlag)
     throws(EngineError) -> NemesisReport
@@ -129,14 +129,14 @@ public enum Nemesis {
     return report
   }
 
-  /// Plays a schedule that was written down.
+  /// Parses and runs a saved schedule.
   public static func replay(_ text: String) throws(EngineError) -> any Snapshot {
     let schedule = try Schedule(parsing: text)
     return ReplayReport(schedule: schedule, result: schedule.run())
   }
 }
 
-/// How a schedule came out: `\replay`.
+/// The result of `\replay`.
 struct ReplayReport: Snapshot {
   var schedule: Schedule
   var result: SimulationResult

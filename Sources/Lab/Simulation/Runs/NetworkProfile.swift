@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// How a network is on the day of a trial: what is right must not depend on it.
+/// The network's behavior in one simulation run. Correctness must not depend on it.
 struct NetworkProfile: Equatable, Sendable {
-  /// That of a quiet day, in which everything has to settle.
+  /// A low-latency network, used while the cluster recovers at the end of a run.
   static let calm = NetworkProfile(
     latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), keepsOrder: false)
 
   var latency: Latency
-  /// Links are connections, in which nothing overtakes.
+  /// Whether each link delivers messages in order, like a TCP connection.
   var keepsOrder: Bool
 
   private init(latency: Latency, keepsOrder: Bool) {
     (self.latency, self.keepsOrder) = (latency, keepsOrder)
   }
 
-  /// The one that a seed draws.
+  /// Chooses a random profile from a seed.
   init(seed: UInt64) {
     var random = RandomStreams.stream("weather", seed)
     let millisecond = Ticks.millisecond
@@ -22,7 +22,7 @@ struct NetworkProfile: Equatable, Sendable {
       switch random.below(5) {
       case 0: .exponential(mean: 4 * millisecond)
       case 1: .logNormal(median: 3 * millisecond, sigma: 0.8)
-      // Few messages take a hundred times as long, as on the internet.
+      // A heavy tail: a few messages take a hundred times as long, as on the internet.
       case 2:
         .mixed(
           0.97, .uniform(millisecond, 5 * millisecond), .pareto(scale: 20 * millisecond, shape: 1.2)

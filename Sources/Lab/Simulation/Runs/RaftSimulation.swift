@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Raft and its relatives under faults: the five properties after every step, what clients saw, and
-/// whether everybody agrees in the end.
+/// Runs Raft and its leader-follower variants under faults. Checks the five safety properties after
+/// every step, the client history, and that all nodes agree at the end.
 enum RaftSimulation {
-  /// How long everything is whole before it must have settled.
+  /// The time that the cluster gets to converge after all faults are healed.
   static let settlingTime = 2 * Ticks.second
 
   static func options(for subject: SimulationSubject) -> RaftOptions {
@@ -19,8 +19,8 @@ enum RaftSimulation {
     return options
   }
 
-  /// Settings must not matter for what is right, so each seed has others. Elections that are close
-  /// together find more than the usual ones.
+  /// Randomizes the options by seed, because correctness must not depend on them. Narrow election
+  /// timeout ranges expose more bugs than the defaults.
   static func vary(_ options: inout RaftOptions, _ seed: UInt64) {
     var random = RandomStreams.stream("options", seed)
     options.usesPreVote = random.chance(1, in: 2)
@@ -56,15 +56,16 @@ enum RaftSimulation {
     vary(&options, schedule.seed)
     let isReplicated = schedule.subject.replication == .raft
     let changesNodes = isReplicated && schedule.seed % 3 == 0
-    // Nodes that have left and don't know would depose each leader.
-    // A leader that is alone applies entries before its disk has them, and those are judged later:
-    // no snapshot may have taken their place by then.
+    // Without pre-vote and quorum checks, removed nodes would keep deposing the leader. Snapshots
+    // are disabled because a sole voter's entries are checked only after they are synced, and must
+    // still be in the log then.
     if changesNodes {
       (options.usesPreVote, options.checksQuorum) = (true, true)
       options.entryCountPerSnapshot = .max
     }
     var workload = Workload(clientCount: schedule.clientCount)
-    // Objects are judged one by one, and a long history of one takes long.
+    // Spread the load over several keys, because each key's history is checked separately and long
+    // ones are slow.
     workload.keyCount = 8
     if changesNodes { workload.changeShare = 0.1 }
     if !isReplicated { workload.swapShare = 0 }
@@ -105,7 +106,8 @@ enum RaftSimulation {
       eventCount: end.eventCount, occurrences: occurrences)
   }
 
-  /// With everything whole for a while there is a leader, and all that take part hold the same.
+  /// Checks that the healed cluster has a leader and that all members have the same state; returns
+  /// the violation, if any.
   private static func disagreement(in world: World<RaftNode>) -> String? {
     let nodes = world.members.map(\.node)
     guard let leader = world.leader.map({ nodes[$0] }) else {
@@ -120,7 +122,7 @@ enum RaftSimulation {
     return nil
   }
 
-  /// Whatever a client was told has happened stands in the log.
+  /// Checks that every acknowledged write is in the committed log; returns the violation, if any.
   static func lostWrite(_ history: ClientHistory, _ committed: [Command]) -> String? {
     let kept = Set(committed)
     let lost = history.operations.first { operation in

@@ -1,13 +1,13 @@
-/// A ring without a leader under faults: reads see what was acknowledged, and replicas come to hold
-/// the same.
+/// Runs a leaderless cluster under faults. Checks that reads see acknowledged writes, and that the
+/// replicas converge.
 enum RingSimulation {
-  /// Faults of programmers.
+  /// Deliberate implementation bugs.
   enum Defect: String, CaseIterable, Sendable {
-    /// Says that something is on the disk before it is.
+    /// Reports writes as durable without syncing them.
     case skipsSync = "skip-fsync"
-    /// One replica is enough for a write, and one for a read.
+    /// Uses R = W = 1, so read and write quorums need not overlap.
     case smallQuorum = "small-quorum"
-    /// What a replica missed never reaches it.
+    /// Never repairs the writes that a replica missed.
     case repairsNothing = "no-repair"
   }
 
@@ -62,7 +62,7 @@ enum RingSimulation {
       traceHash: end.trace.hash, eventCount: end.eventCount, occurrences: occurrences)
   }
 
-  /// Replicas of a key hold the same.
+  /// Checks that all replicas of each key are equal; returns the violation, if any.
   static func difference(in world: World<RingNode>) -> String? {
     let nodes = world.members.map(\.node)
     for key in 0..<(nodes.map(\.cells.count).max() ?? 0) {

@@ -1,17 +1,18 @@
-/// How a trial came out.
+/// The result of one simulation run.
 struct SimulationResult: Equatable, Sendable {
-  /// What is broken, and how it shows; nil if all is as promised.
+  /// A description of the violated property; nil if all properties held.
   var broken: String?
   var history: ClientHistory
   var traceHash: UInt64
   var eventCount: Int
-  /// What happened on the way, by name: a batch of trials in which nothing ever did proves nothing.
+  /// The names of notable events in the run. They show whether a batch of runs exercised anything
+  /// interesting.
   var occurrences: [String]
 }
 
 extension Schedule {
-  /// Plays it.
-  /// - Parameter receive: if given, the run is recorded for it.
+  /// Runs the schedule.
+  /// - Parameter receive: if not nil, receives a recording of the run.
   func run(recording receive: ((Recording) -> Void)? = nil) -> SimulationResult {
     switch subject.replication {
     case .quorum: RingSimulation.run(self, recording: receive)
@@ -19,7 +20,7 @@ extension Schedule {
     }
   }
 
-  /// The schedule that a seed draws.
+  /// Generates a random schedule from a seed.
   static func drawn(
     _ subject: SimulationSubject, seed: UInt64, nodeCount: Int = 5,
     duration: Tick = 3 * Ticks.second

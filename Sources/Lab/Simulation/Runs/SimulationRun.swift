@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Clients that use a cluster while faults happen to it.
+/// Runs clients against a cluster while faults are injected.
 ///
 ///     schedule ─► faults ─┐
-///     workload ─► clients ┴─► World ─► answers ─► ClientHistory ─► checkers
+///     workload ─► clients ┴─► World ─► responses ─► ClientHistory ─► checkers
 ///
-/// What clients do is drawn from a stream of its own: the same clients ask the same of two
-/// clusters, as long as they are answered at the same time.
+/// Client behavior has its own random stream, so two clusters receive the same requests as long as
+/// they respond at the same times.
 struct SimulationRun<Node: NodeLogic>: Sendable {
   private struct Client: Sendable {
     var process: Int
-    /// What it waits for.
+    /// The index of the operation that the client is waiting for.
     var operation: Int?
   }
 
@@ -20,18 +20,18 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   private let steps: [Schedule.Step]
   private var clients: [Client]
   private var processCount: Int
-  /// By the number of the request.
+  /// The open operations, by request number.
   private var operations: [Int: Int] = [:]
   private var operationCount = 0
-  /// Values are written once, and grow.
+  /// The last value written. Values increase, so each is unique.
   private var lastValue = 0
-  /// Clients ask nothing after this.
+  /// The time after which clients send no new requests.
   var lastCall = Tick.max
   private var recorder: Recorder<Node>?
   /// The client of each recorded operation, by the operation's index.
   private var recordedClients: [Int: Int] = [:]
 
-  /// - Parameter world: not started yet.
+  /// - Parameter world: a world that has not been started.
   init(_ world: World<Node>, _ workload: Workload, _ steps: [Schedule.Step] = []) {
     (self.world, self.workload, self.steps) = (world, workload, steps)
     clients = (0..<workload.clientCount).map { Client(process: $0) }
@@ -41,7 +41,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     }
   }
 
-  /// Starts the nodes; clients begin after a while.
+  /// Starts the nodes, and schedules the clients to start after `delay`.
   mutating func start(clientsAfter delay: Tick = 0) {
     world.start()
     for client in clients.indices {
@@ -72,16 +72,16 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return recording
   }
 
-  /// Has a node begin what it is there for, as no client does: nobody waits for an answer.
+  /// Sends a node a no-op request that triggers its protocol. No client waits for the response.
   mutating func begin(at node: Int) {
     world.step(node) { node, effects in
       node.take(ClientRequest(number: 0, command: .nothing), &effects)
     }
   }
 
-  /// Runs up to a moment.
-  /// - Parameter inspect: looks at a node behind its step, and says what is broken.
-  /// - Returns: what was broken first; nil if nothing was.
+  /// Runs the simulation until `end`.
+  /// - Parameter inspect: checks a node after each of its steps, and returns a violation or nil.
+  /// - Returns: the first violation; nil if there was none.
   mutating func run(
     until end: Tick, _ inspect: (World<Node>, _ node: Int) -> String? = { _, _ in nil }
   ) -> String? {
@@ -100,7 +100,8 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return nil
   }
 
-  /// Mends everything, and lets it settle on a quiet day.
+  /// Heals all faults, restarts all nodes, and runs on a low-latency network so that the cluster
+  /// can converge.
   mutating func settle(
     for duration: Tick, _ inspect: (World<Node>, _ node: Int) -> String? = { _, _ in nil }
   ) -> String? {
@@ -114,7 +115,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return run(until: world.now + duration, inspect)
   }
 
-  /// Who is woken: a client that asks, one that gives up, or a fault.
+  /// Handles a timer. Its number selects a client's next request, a client's timeout, or a fault.
   private mutating func wake(_ number: Int, _ inspect: (World<Node>, Int) -> String?) -> String? {
     if number < clients.count {
       ask(number)
@@ -161,7 +162,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return .read(key: key)
   }
 
-  /// One node comes or goes, or several at once.
+  /// Generates a random membership change of up to three nodes.
   private mutating func drawChange() -> MembershipChange {
     var change = MembershipChange()
     for _ in 0..<1 + world.random.clients.below(3) {
@@ -188,7 +189,8 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     }
   }
 
-  /// No answer has come in time. The same deadline may be that of an operation that is over.
+  /// Abandons a client's operation if it has timed out. The timer may belong to an operation that
+  /// has already completed.
   private mutating func giveUp(_ client: Int) {
     guard let operation = clients[client].operation,
       world.now - history.operations[operation].callTime >= workload.patience
@@ -211,7 +213,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     }
   }
 
-  /// An answer that comes late is to a client that is gone. Requests are numbered as operations
-  /// are.
+  /// Whether a response belongs to the client's current operation. Request numbers are operation
+  /// indexes plus one.
   private func isCurrent(_ request: Int, of operation: Int) -> Bool { request == operation + 1 }
 }

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// What a trial is of: a protocol, and a fault of its programmer, if one is wanted.
+/// The system under test: a replication protocol and an optional injected defect.
 struct SimulationSubject: Equatable, Sendable, CustomStringConvertible {
   enum Replication: String, CaseIterable, Sendable {
     case raft
-    /// Leader and followers that differ in when a write is acknowledged.
+    /// Leader-follower replication. The three modes differ in when a write is acknowledged.
     case asynchronous = "async"
     case semiSynchronous = "semi"
     case synchronous = "sync"
-    /// A ring without a leader; two of three replicas answer reads and writes.
+    /// Leaderless replication with N = 3 and R = W = 2.
     case quorum
 
     var summary: String {
@@ -33,14 +33,14 @@ struct SimulationSubject: Equatable, Sendable, CustomStringConvertible {
 
   var description: String { replication.rawValue + (defect.map { " \($0)" } ?? "") }
 
-  /// The defects that a protocol can have.
+  /// The names of the defects that can be injected into a protocol.
   static func defects(of replication: Replication) -> [String] {
     replication == .quorum
       ? RingSimulation.Defect.allCases.map(\.rawValue)
       : RaftOptions.Defect.allCases.map(\.rawValue)
   }
 
-  /// Reads `raft`, `quorum small-quorum`.
+  /// Parses a protocol and an optional defect, such as `raft` or `quorum small-quorum`.
   init(parsing text: Substring) throws(EngineError) {
     let words = text.split(separator: " ").map(String.init)
     let names = Replication.allCases.map(\.rawValue)

@@ -1,13 +1,13 @@
-/// What clients of a trial do.
+/// The behavior of the clients in a simulation run.
 struct Workload: Equatable, Sendable {
   enum Place: Equatable, Sendable {
-    /// Each client asks a node of its own.
+    /// Each client sticks to one node.
     case ownNode
-    /// Whichever comes first: what a client without a session does.
+    /// Each request goes to a random node, as with a client that has no sticky session.
     case anyNode
-    /// All ask one.
+    /// All clients use the given node.
     case node(Int)
-    /// Each client asks one of some nodes that stand before the others.
+    /// Each client sticks to one of the given front-end nodes.
     case front(Range<Int>)
     /// Writes go to one node, reads to any of the others.
     case writesAt(Int)
@@ -16,13 +16,13 @@ struct Workload: Equatable, Sendable {
   var clientCount: Int
   var keyCount = 2
   var place = Place.ownNode
-  /// Between an answer and the next question.
+  /// A client's think time between a response and its next request.
   var pause = Latency.uniform(5 * Ticks.millisecond, 40 * Ticks.millisecond)
-  /// When a client gives up.
+  /// How long a client waits for a response.
   var patience = Ticks.second
   var operationCountMax = 200
   var writeShare = 0.4
   var swapShare = 0.1
-  /// Requests that other nodes take part, of all.
+  /// The fraction of requests that are membership changes.
   var changeShare = 0.0
 }

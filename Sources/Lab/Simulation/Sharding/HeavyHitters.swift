@@ -1,8 +1,8 @@
-/// Finds the commonest of many keys with a few counters: when all are taken, a new key gets the
-/// place of the rarest, and its count.
+/// Finds the most frequent keys with a fixed number of counters (the Space-Saving algorithm). When
+/// all counters are in use, a new key replaces the least frequent one and inherits its count.
 ///
-/// So no count is too low, and none is too high by more than the number of keys that came, divided
-/// by that of the counters.
+/// A count is never too low, and is too high by at most the stream length divided by the number of
+/// counters.
 ///
 /// **Source:** A. Metwally, D. Agrawal, A. El Abbadi, "Efficient Computation of Frequent and Top-k
 /// Elements in Data Streams", 2005.
@@ -22,12 +22,12 @@ package struct HeavyHitters<Key: Comparable & Sendable>: Sendable {
     }
   }
 
-  /// The commonest first.
+  /// Up to `count` keys, most frequent first.
   func keys(_ count: Int) -> [Key] {
     counters.sorted { ($1.count, $0.key) < ($0.count, $1.key) }.prefix(count).map(\.key)
   }
 
-  /// The commonest, and how often it came; nil before the first.
+  /// The most frequent key and its estimated count; nil if no key has been recorded.
   package var first: (key: Key, count: Int)? {
     counters.min { ($1.count, $0.key) < ($0.count, $1.key) }
   }

@@ -1,24 +1,25 @@
 import EngineAPI
 
-/// A part of the keys moves from one shard to another, while clients go on.
+/// Live migration of a key range from one shard to another while clients keep writing.
 ///
-///     n1  source ── image ──► target     staging: what clients write meanwhile is in its log
+///     n1  source ── image ──► target     copy: concurrent writes go to the source's log
 ///                ── tail ───►
-///     n3  directory ── fence ──► source  cut-over: it takes no more requests
-///                   ── take ───► target  once that has the end of the log
-///     n4  n5  fronts: they know who has the keys, as of some time ago
+///     n3  directory ── fence ──► source  cutover: the source stops accepting requests
+///                   ── take ───► target  the target takes over once it has the whole log
+///     n4  n5  fronts: route requests by a cached, possibly stale owner
 ///
-/// Each change has an epoch, and a shard answers only those who know its own. Any node may lose
-/// power at any step: the directory says again what is due until it is done.
+/// Each change of ownership has an epoch, and a shard serves only requests that carry its current
+/// epoch. Any node may crash at any step, so the directory repeats its current command until the
+/// step completes.
 ///
-/// **Source:** S. Das et al., "Albatross", 2011, for the copy and the caught log; C. Gray, D.
-/// Cheriton, "Leases", 1989, for who may answer.
+/// **Source:** S. Das et al., "Albatross", 2011, for the copy and log catch-up; C. Gray, D.
+/// Cheriton, "Leases", 1989, for ownership.
 struct MoveNode: NodeLogic {
   typealias Changes = Effects<Message, Record>
 
   static let (source, target, directory) = (0, 1, 2)
   static let fronts = 3..<5
-  /// How soon the directory says again what is due.
+  /// The interval at which the directory repeats its current command and fronts refresh the owner.
   private static let interval = 20 * Ticks.millisecond
 
   enum Phase: Int, Equatable, Sendable { case idle, copying, fencing, moved }
@@ -26,14 +27,14 @@ struct MoveNode: NodeLogic {
   enum Message: Equatable, Sendable {
     case ask(Int, Command, epoch: Int)
     case answer(Int, Answer)
-    /// Not done: somebody else has the keys.
+    /// The request was not executed, because this shard does not own the keys in that epoch.
     case elsewhere(Int)
     case whoHas
     case has(node: Int, epoch: Int)
     case copy
     case image(Registers, count: Int)
     case tail([Command], after: Int)
-    /// The target has so many commands.
+    /// The number of commands that the target has stored.
     case stored(Int)
     case caughtUp
     case fence(epoch: Int)
@@ -54,30 +55,31 @@ struct MoveNode: NodeLogic {
   }
 
   let id: Int
-  /// False: the directory forgets to tell the source.
+  /// Whether the directory fences the source at cutover. False is an injected defect.
   let fences: Bool
-  /// What the image takes on its way.
+  /// The time that it takes to transfer the image.
   let copyingTime: Tick
 
-  // Of a shard.
+  // Shard state.
   private(set) var registers = Registers()
-  /// Commands so far, those of an image too.
+  /// The number of writes applied, including those in the image.
   private(set) var count = 0
   private var log: [Command] = []
-  /// Nil while it takes no requests.
+  /// The epoch in which this shard owns the keys; nil while it accepts no requests.
   private(set) var epoch: Int?
   private var hasImage = false
 
-  // Of the directory.
+  // Directory state.
   private(set) var phase = Phase.idle
 
-  // Of a front.
+  // Front state.
   private var known = (node: MoveNode.source, epoch: 1)
   private var waiting: [Waiting] = []
 
   private struct Waiting: Equatable, Sendable {
     var request: ClientRequest
-    /// The shard has said that it has not done it: somebody else may.
+    /// Whether the shard rejected the request without executing it, so that it can be retried at
+    /// the new owner.
     var isRefused = false
   }
 
@@ -112,7 +114,7 @@ struct MoveNode: NodeLogic {
     return registers.apply(command)
   }
 
-  // Fronts.
+  // Front role.
 
   mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
     if id == Self.directory { return set(.copying, &effects) }
@@ -129,7 +131,7 @@ struct MoveNode: NodeLogic {
     }
   }
 
-  // The directory.
+  // Directory role.
 
   private mutating func set(_ phase: Phase, _ effects: inout Changes) {
     guard phase.rawValue > self.phase.rawValue else { return }
@@ -146,7 +148,7 @@ struct MoveNode: NodeLogic {
     }
   }
 
-  // All of them.
+  // Message handling for all roles.
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     switch message {
@@ -208,7 +210,7 @@ struct MoveNode: NodeLogic {
         effects.write(.fenced(epoch: epoch))
       }
       effects.send(.fenced(count: count), to: Self.directory)
-      // What the target lacks yet.
+      // Send the log tail that the target may still be missing.
       effects.send(.tail(log, after: count - log.count), to: Self.target)
     case .fenced(let count):
       effects.send(.take(epoch: fences ? 2 : 1, count: count), to: Self.target)

@@ -10,7 +10,8 @@ extension Figure {
   ///   - subject: the family, optionally followed by a colon and a detail.
   ///   - columns: the headings of the records' cells. The first cell is the LSN.
   ///   - notes: lines under the records.
-  ///   - flushLabel: what `\flush` does to this log, for its key; nil if it has no effect on it.
+  ///   - flushLabel: describes the effect of `\flush` on this log, for the key hint; nil if it has
+  ///     none.
   public static func log(
     subject: String, facts: [String], segmentFile: String, segmentSizeBytes: Int,
     undurableSizeBytes: Int, columns: [FigureTable.Heading], records: [LogRecord],
@@ -23,7 +24,7 @@ extension Figure {
       text: ByteText.size(segmentSizeBytes) + pending, role: .good)
     var rows = records.map { logRow($0, in: segmentFile) }
     let durableCount = records.count(where: \.isDurable)
-    // With older records left out, the last fsync may be further back than the first row.
+    // If older records are omitted, the last fsync may precede the first row.
     let label = durableCount > 0 ? "fsynced up to here" : "not fsynced yet"
     rows.insert(.divider(label, role: durableCount > 0 ? .good : .warning), at: durableCount)
     let onDisk = FigureTable.Heading(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How a log segment looks on disk. Integers are little-endian.
+/// The on-disk format of a WAL segment. Integers are little-endian.
 ///
 /// A segment is a file `<prefix>-<base LSN, 16 hexadecimal digits>`:
 ///
@@ -16,16 +16,17 @@ import EngineAPI
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
-/// | 0 | 4 | CRC32C of the LSN (8 bytes) and of all that follows here |
-/// | 4 | 4 | size of the payload; 2^31 in a mark, which has none |
-/// | 8 | 4 | how many bytes before this record were not known to be durable when it was written, at most 2^32 − 1 |
+/// | 0 | 4 | CRC32C of the LSN (8 bytes) and the rest of the record |
+/// | 4 | 4 | payload size; 2^31 for a sync marker, which has no payload |
+/// | 8 | 4 | number of preceding bytes that were unsynced when the record was written, at most 2^32 − 1 |
 /// | 12 | … | payload |
 ///
-/// The third field tells a torn tail from damage: where a record is unreadable but a later one says
-/// that it was durable, the disk lost something that it had promised to keep.
+/// The third field distinguishes a torn tail from corruption: if a record is unreadable but a later
+/// record shows that it had been synced, the disk has lost durable data.
 ///
-/// Beside the segments lie `<prefix>-spare` (`WriteAheadLog+Recycling`) and
-/// `<prefix>-reaches-<LSN>`, an empty file: the log held at least so much when it was last closed.
+/// Two other files accompany the segments: `<prefix>-spare` (see `WriteAheadLog+Recycling`), and
+/// the empty file `<prefix>-reaches-<LSN>`, whose name records the end of the log at the last clean
+/// close.
 ///
 /// **Source:** ARIES (Mohan et al., 1992) for LSNs as positions; LevelDB's log_format.md for the
 /// framing.
@@ -34,16 +35,16 @@ enum LogFormat {
   static let version: UInt32 = 1
   static let segmentHeaderSize = 24
   static let recordHeaderSize = 12
-  /// No record is larger: what reads as larger is damage.
+  /// The largest valid payload size. A larger size field indicates corruption.
   static let payloadSizeMax = 1 << 30
-  /// In the place of a size: the record is a mark (``WriteAheadLog/mark()``) without payload.
+  /// The value of the size field in a sync marker (``WriteAheadLog/mark()``), which has no payload.
   static let markSize: UInt32 = 1 << 31
 
   static func fileName(prefix: String, base: UInt64) -> String {
     prefix + "-" + zeroPadded(base, width: 16, radix: 16)
   }
 
-  /// The base LSN in a segment's name; nil if it is no segment of that prefix.
+  /// Parses the base LSN from a segment's file name; nil if the file is not a segment of this log.
   static func base(ofFile name: String, prefix: String) -> UInt64? {
     guard name.hasPrefix(prefix + "-"), name.utf8.count == prefix.utf8.count + 17 else {
       return nil
@@ -51,21 +52,21 @@ enum LogFormat {
     return UInt64(name.dropFirst(prefix.count + 1), radix: 16)
   }
 
-  /// The name of the segment that is kept to be used again.
+  /// The file name of the spare segment, which is kept for recycling.
   static func spareName(prefix: String) -> String { prefix + "-spare" }
 
-  /// The name of the file that says how far the log reached when it was last closed. It is empty:
-  /// a name changes in one step.
+  /// The name of the file that records the log's end LSN at the last clean close. The LSN is stored
+  /// in the name of an empty file because a rename is atomic.
   static func reachName(prefix: String, lsn: UInt64) -> String {
     fileName(prefix: prefix + "-reaches", base: lsn)
   }
 
-  /// The LSN in a name of ``reachName(prefix:lsn:)``; nil if it is none of that prefix.
+  /// Parses the LSN from a name built by ``closeMarkerName(prefix:lsn:)``; nil for any other name.
   static func reach(ofFile name: String, prefix: String) -> UInt64? {
     base(ofFile: name, prefix: prefix + "-reaches")
   }
 
-  /// Whether a file belongs to the log of a prefix.
+  /// Whether a file belongs to the log with the given file name prefix.
   static func isFile(_ name: String, ofLog prefix: String) -> Bool {
     base(ofFile: name, prefix: prefix) != nil || name == spareName(prefix: prefix)
       || reach(ofFile: name, prefix: prefix) != nil
@@ -80,7 +81,8 @@ enum LogFormat {
     return bytes
   }
 
-  /// - Returns: what is wrong with a header; nil if it is that of a segment with this base.
+  /// - Returns: the reason that the header is invalid for a segment with this base LSN, or nil if
+  ///   it is valid.
   static func fault(inSegmentHeader bytes: [UInt8], base: UInt64) -> String? {
     if bytes.count < segmentHeaderSize { return "the segment's header is truncated" }
     if bytes != segmentHeader(base: base) {
@@ -89,7 +91,7 @@ enum LogFormat {
     return nil
   }
 
-  /// The version of a header that is whole and of a later release; nil for any other.
+  /// The format version of an intact header that a newer release wrote; nil for any other header.
   static func laterVersion(inSegmentHeader bytes: [UInt8], base: UInt64) -> Int? {
     guard bytes.count == segmentHeaderSize else { return nil }
     let found = bytes[16..<20].reversed().reduce(0) { $0 << 8 | UInt32($1) }
@@ -101,7 +103,7 @@ enum LogFormat {
     CRC32C.checksum(body, after: checksum(lsn: lsn))
   }
 
-  /// The same for a record that is not put together yet.
+  /// Computes a record's checksum from its fields, before the record is encoded.
   static func checksum(
     lsn: UInt64, size: UInt32, undurable: UInt32, payload: UnsafeRawBufferPointer
   ) -> UInt32 {
@@ -109,7 +111,7 @@ enum LogFormat {
     return CRC32C.checksum(payload, after: withUnsafeBytes(of: head) { CRC32C.checksum($0) })
   }
 
-  /// The part of a record's checksum that is its place.
+  /// The checksum of the LSN alone, which seeds a record's checksum and ties it to its position.
   static func checksum(lsn: UInt64) -> UInt32 {
     withUnsafeBytes(of: lsn.littleEndian) { CRC32C.checksum($0) }
   }

@@ -1,20 +1,21 @@
 import EngineAPI
 
-/// Reads the records of one segment in order, and says how it ends.
+/// Reads the records of one segment in order, and detects a torn or corrupt tail.
 struct LogReader {
-  /// How the records of a segment end.
+  /// The state of a segment after its last readable record.
   enum End: Equatable {
-    /// With the last byte of the file, or with zeros to its end.
+    /// The last record is followed by the end of the file, or only by zeros.
     case whole
-    /// A record is cut off or unreadable, and nothing says that it had been durable.
+    /// A torn tail: a record is truncated or unreadable, and no later record shows that it was
+    /// synced.
     case torn(offset: Int, reason: String)
-    /// A record is unreadable although a later one says that it was durable.
+    /// Corruption: a record is unreadable although a later record shows that it was synced.
     case damaged(offset: Int, reason: String)
   }
 
-  /// Segments are read in pieces of this size, so that a large log is replayed in flat memory.
+  /// Segments are read in chunks of this size, so replaying a large log needs constant memory.
   static let windowSizeBytes = 1 << 20
-  /// How far behind an unreadable record a later one is looked for at every byte.
+  /// How far past an unreadable record the byte-by-byte search for a valid record extends.
   static let searchSizeBytesMax = 16 << 20
 
   let file: any DiskFile
@@ -30,8 +31,8 @@ struct LogReader {
     sizeBytes = try onDisk { () throws(DiskError) in try file.sizeBytes }
   }
 
-  /// Reads a part of a segment.
-  /// - Parameter range: from where a record begins to where one ends.
+  /// Creates a reader for a range of LSNs within a segment.
+  /// - Parameter range: must start and end on record boundaries.
   init(file: any DiskFile, base: UInt64, range: Range<UInt64>) throws(StorageError) {
     self.file = file
     self.base = base
@@ -44,7 +45,7 @@ struct LogReader {
 
   private func lsn(at place: Int) -> UInt64 { base + UInt64(place - LogFormat.segmentHeaderSize) }
 
-  /// The next record; nil at the end, or where a record can't be read. Marks are passed over.
+  /// Returns the next record, skipping sync markers; nil at the end or at an unreadable record.
   mutating func next() throws(StorageError) -> (lsn: UInt64, payload: [UInt8])? {
     while case .record(let header) = try record(at: offset) {
       let found = lsn
@@ -55,8 +56,8 @@ struct LogReader {
     return nil
   }
 
-  /// What kind of end ``next()`` came to.
-  /// - Complexity: that of reading what is behind it.
+  /// Classifies the tail of the segment after ``next()`` has returned nil.
+  /// - Complexity: may read the rest of the file.
   mutating func end() throws(StorageError) -> End {
     guard offset < sizeBytes else { return .whole }
     guard case .unreadable(let reason) = try record(at: offset) else { return .whole }
@@ -67,7 +68,7 @@ struct LogReader {
       ? .damaged(offset: offset, reason: reason) : .torn(offset: offset, reason: reason)
   }
 
-  /// Whether there are only zeros from a place to the end of the file.
+  /// Whether the file contains only zeros from `start` to its end.
   private mutating func isBlank(from start: Int) throws(StorageError) -> Bool {
     var place = start
     while place < sizeBytes {
@@ -80,8 +81,8 @@ struct LogReader {
     return true
   }
 
-  /// Whether the records behind the unreadable one, found by the size that it gives itself, say
-  /// that it was durable.
+  /// Whether a later record shows that the unreadable record was synced. Later records are located
+  /// by trusting the unreadable record's size field.
   private mutating func isVouchedForByNext() throws(StorageError) -> Bool {
     guard offset + LogFormat.recordHeaderSize <= sizeBytes else { return false }
     try fill(from: offset, count: LogFormat.recordHeaderSize)
@@ -95,7 +96,8 @@ struct LogReader {
     return false
   }
 
-  /// As ``isVouchedForByNext()``, where the size can't be believed: a record may begin at any byte.
+  /// Like ``isSyncProvenByNextRecords()``, but tries every byte offset because the size field may
+  /// be corrupt.
   private func isVouchedForNearby() throws(StorageError) -> Bool {
     let count = min(sizeBytes - offset, Self.searchSizeBytesMax)
     let bytes = try onDisk { () throws(DiskError) in try file.read(at: offset, count: count) }
@@ -144,7 +146,7 @@ struct LogReader {
     return .record(header)
   }
 
-  /// Makes the window hold `count` bytes from `place`.
+  /// Ensures that the window holds the `count` bytes that start at `position`.
   private mutating func fill(from place: Int, count: Int) throws(StorageError) {
     if place >= windowStart, place + count <= windowStart + window.count { return }
     let wanted = min(max(count, Self.windowSizeBytes), sizeBytes - place)
@@ -157,10 +159,10 @@ struct LogReader {
   }
 }
 
-/// The twelve bytes in front of a record's payload, as they are: nothing in them is checked.
+/// The 12-byte header that precedes a record's payload, decoded but not validated.
 struct RecordHeader {
   let checksum: UInt32
-  /// Of the payload; 0 for a mark.
+  /// The payload size in bytes; 0 for a sync marker.
   let size: Int
   let undurable: Int
   let isMark: Bool

@@ -1,19 +1,19 @@
 import EngineAPI
 
 extension LogRecovery.Cut {
-  /// What was thrown away, and why.
+  /// A sentence that reports how much of the log was truncated, and why.
   public var words: String {
     "\(counted(sizeBytes, "byte")) of \(file) \(agreeing(sizeBytes, "was", "were")) "
       + "truncated at offset \(offset): \(reason)"
   }
 }
 
-/// What `\crash` shows of a family that keeps nothing but a log.
+/// The recovery report that `\crash` shows for an engine that persists only a log.
 extension LogRecovery: Snapshot {
-  /// Seen once: what was torn is gone.
+  /// Whether the log had a torn tail. Recovery truncates the tail, so this is reported only once.
   public var claim: Claim? { Claim(tailSummary, .observation) }
 
-  /// Whether the log had a torn tail, in the words of every engine's recovery report.
+  /// Whether the log had a torn tail, phrased for use in every engine's recovery report.
   public var tailSummary: String { cut?.words ?? "no torn records were found" }
 
   /// How much was replayed, for the heading of a recovery report.
@@ -21,7 +21,7 @@ extension LogRecovery: Snapshot {
     [counted(recordCount, "record"), "\(sizeBytes) B", counted(segmentCount, "segment")]
   }
 
-  /// What there was, and whether its end was whole.
+  /// Draws the recovery report: how much was replayed, and whether the tail was torn.
   public func figure() -> Figure {
     .panel(
       Figure.Panel(title: "recovery", subject: "log", facts: facts, body: .text(""), claim: claim))

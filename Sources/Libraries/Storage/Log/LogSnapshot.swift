@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// A write-ahead log at one moment: what `\view wal` draws.
+/// The state of a write-ahead log, as `\view wal` draws it.
 public struct LogSnapshot: Snapshot {
-  /// One record of the log.
+  /// One WAL record, as the view lists it.
   public struct RecordState: Equatable, Sendable {
     public var lsn: UInt64
     public var sizeBytes: Int
-    /// What the owner says of it.
+    /// A description of the record, supplied by the log's owner.
     public var words: String
     public var isDurable: Bool
     public var isWritten: Bool
@@ -20,12 +20,12 @@ public struct LogSnapshot: Snapshot {
   public var endLSN: UInt64
   public var unsyncedRecordCount: Int
   public var syncCount: Int
-  /// How writes are made durable, in a word: `sync=group`.
+  /// A short label for the sync policy, such as `sync=group`.
   public var policy: String
   /// The newest records, oldest first.
   public var records: [RecordState]
   public var olderRecordCount: Int
-  /// What the last opening cut off, and why; nil if the log was whole.
+  /// Describes the torn tail that the last recovery truncated; nil if the log was intact.
   public var cut: String?
 
   public func figure() -> Figure {
@@ -57,11 +57,11 @@ public struct LogSnapshot: Snapshot {
 }
 
 extension WriteAheadLog {
-  /// The newest records of the current segment.
+  /// Builds a view of the newest records in the current segment.
   /// - Parameters:
-  ///   - countMax: how many.
-  ///   - cut: what opening the log threw away.
-  ///   - words: what the owner says of a payload.
+  ///   - countMax: the maximum number of records.
+  ///   - cut: the torn tail that recovery truncated.
+  ///   - describe: returns the description of a payload.
   /// - Throws: `.device` if the segment can't be read.
   public func snapshot(
     subject: String, policy: String, countMax: Int, cut: LogRecovery.Cut? = nil,
@@ -79,7 +79,7 @@ extension WriteAheadLog {
   private static let largeRecordSizeBytes = 16 << 10
 
   /// The newest records of the current segment, oldest first.
-  /// - Parameter words: describes a payload.
+  /// - Parameter describe: returns the description of a payload.
   /// - Complexity: O(`countMax`), whatever the size of the log.
   public func newestRecords(_ countMax: Int, words: ([UInt8]) -> String) throws(StorageError)
     -> [LogSnapshot.RecordState]
@@ -111,7 +111,7 @@ extension WriteAheadLog {
 }
 
 extension LSMTree {
-  /// The tree's own log; nil if the owner keeps it.
+  /// Builds a view of the LSM tree's WAL; nil if the tree's owner manages the log.
   public func logSnapshot(
     subject: String, countMax: Int = 8, keyText: KeyText? = nil
   ) throws(StorageError) -> LogSnapshot? {
@@ -129,7 +129,7 @@ extension LSMTree {
 }
 
 extension BatchReader {
-  /// What a batch does, in a line.
+  /// A one-line summary of a write batch: its first entry and the number of others.
   static func words(_ payload: [UInt8], _ write: KeyText) -> String {
     payload.withUnsafeBytes { bytes in
       var batch = BatchReader(bytes)

@@ -1,10 +1,10 @@
-/// Where the newest records of a log stand: what views show. One is added with every record, so it
-/// is no more than an array that is written round and round.
+/// A ring buffer of the LSNs and sizes of a log's newest records, for views. It is updated on every
+/// append, so it is a plain fixed-size array.
 public struct RecordRing: Sendable {
-  /// A record that was appended.
+  /// The position and size of an appended record.
   public struct Entry: Sendable {
     public var lsn: UInt64 = 0
-    /// With the log's own header.
+    /// The record size, including its header.
     public var sizeBytes = 0
   }
 
@@ -13,13 +13,13 @@ public struct RecordRing: Sendable {
   private var entries = [Entry](repeating: Entry(), count: countMax)
   private var count = 0
 
-  /// Adds a record, and forgets the oldest.
+  /// Adds a record, overwriting the oldest one if the ring is full.
   mutating func append(lsn: UInt64, sizeBytes: Int) {
     entries[count % Self.countMax] = Entry(lsn: lsn, sizeBytes: sizeBytes)
     count += 1
   }
 
-  /// Forgets what has been taken out of the log again.
+  /// Removes the records at or after `lsn`, after the log has rolled them back.
   mutating func removeAll(from lsn: UInt64) {
     while count > 0, entries[(count - 1) % Self.countMax].lsn >= lsn {
       entries[(count - 1) % Self.countMax] = Entry()
@@ -27,10 +27,10 @@ public struct RecordRing: Sendable {
     }
   }
 
-  /// The newest record that is still there.
+  /// The newest record in the ring.
   public var last: Entry? { newest(1).first }
 
-  /// The newest, oldest first.
+  /// Returns up to `wanted` of the newest records, oldest first.
   public func newest(_ wanted: Int) -> [Entry] {
     (max(0, count - min(wanted, Self.countMax))..<count).map { entries[$0 % Self.countMax] }
       .filter { $0.sizeBytes > 0 }

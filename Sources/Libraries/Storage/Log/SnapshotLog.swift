@@ -1,34 +1,35 @@
 import EngineAPI
 
-/// What a ``SnapshotLog`` keeps: all of it is in memory, and changes by records.
+/// An in-memory store that a ``SnapshotLog`` persists. Every change to it is a log record.
 public protocol LoggedStore: AnyObject {
-  /// Takes in a record of the log, or a chunk of a snapshot.
+  /// Applies a log record or a chunk of a snapshot.
   func apply(record: [UInt8]) throws(RecordFault)
-  /// Hands over everything, in the order in which it can be taken in again.
+  /// Writes the entire store as records, in an order that ``apply(record:)`` can replay.
   func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError)
-  /// How much there is: `3 nodes`.
+  /// A summary of the store's size, such as `3 nodes`.
   var contents: String { get }
-  /// What a record did, in a few words.
+  /// A short description of a record, for views.
   static func words(of record: [UInt8]) -> String
 }
 
-/// A store on its disk: a snapshot, and a log of what was committed since.
+/// Persists an in-memory store as a snapshot plus a WAL of the commits since that snapshot.
 ///
-///     snapshot-<LSN>   everything there was at that LSN
-///     log-<LSN>        a record for each commit since
+///     snapshot-<LSN>   the entire store as of that LSN
+///     log-<LSN>        one record per later commit
 ///
-/// A commit is durable before it is answered. If the disk refuses it, its record is cut off again.
+/// A commit is synced before it is acknowledged. If the disk fails, the record is rolled back.
 public final class SnapshotLog {
   private let log: WriteAheadLog
-  /// What opening found.
+  /// The report of the recovery that ran when the log was opened.
   public let recovery: SnapshotLogRecovery
   private let format: CheckpointFormat
   private let store: any LoggedStore
 
-  /// Reads what is on the disk into a store.
+  /// Recovers a store by loading the newest snapshot and replaying the log.
   /// - Parameters:
-  ///   - subject: whose log it is, for views.
-  ///   - segmentSizeBytesMax: the log is shortened when it is as long as this, and as the snapshot.
+  ///   - subject: the name of the log's owner, for views.
+  ///   - segmentSizeBytesMax: a checkpoint is due once the log exceeds both this size and the size
+  ///     of the last snapshot.
   public init(
     _ format: CheckpointFormat, of store: any LoggedStore, on disk: any Disk, subject: String,
     segmentSizeBytesMax: Int
@@ -54,7 +55,7 @@ public final class SnapshotLog {
     self.recovery = recovery
   }
 
-  /// Makes a record durable.
+  /// Appends a record and syncs the log. If the sync fails, the record is rolled back.
   public func commit(_ record: [UInt8]) throws(StorageError) {
     log.append(record)
     do throws(StorageError) { try log.sync() } catch {
@@ -65,17 +66,17 @@ public final class SnapshotLog {
 
   public var needsCheckpoint: Bool { log.isCheckpointDue }
 
-  /// Puts everything into a snapshot and begins the log behind it.
+  /// Writes a snapshot of the entire store and starts a new log segment after it.
   public func checkpoint() throws(StorageError) {
     try log.checkpoint(format, contents: store.write)
   }
 }
 
-/// What an engine asks of its log.
+/// Log operations that implement an engine's requirements.
 extension SnapshotLog {
   public var exposure: Exposure { log.exposure }
 
-  /// Hands all records to the system, without waiting for the disk.
+  /// Writes buffered records to the operating system without syncing.
   public func settle() throws(EngineError) {
     do throws(StorageError) { try log.write() } catch { throw error.engineError }
   }
@@ -84,8 +85,8 @@ extension SnapshotLog {
     do throws(StorageError) { try log.close() } catch { throw error.engineError }
   }
 
-  /// The log as it is now, for a view.
-  /// - Parameter policy: when records are made durable: `sync=every commit`.
+  /// Builds a view of the log's current state.
+  /// - Parameter policy: a label for the sync policy, such as `sync=every commit`.
   public func snapshot(policy: String) throws(EngineError) -> LogSnapshot {
     do throws(StorageError) {
       return try log.snapshot(

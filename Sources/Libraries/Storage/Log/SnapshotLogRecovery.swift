@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// What opening a ``SnapshotLog`` found.
+/// The recovery report of a ``SnapshotLog``.
 public struct SnapshotLogRecovery: Snapshot {
-  /// Records that are shown.
+  /// The maximum number of replayed records that the report lists.
   static let shownCountMax = 8
 
-  /// The family.
+  /// The name of the engine that owns the log.
   public let subject: String
-  /// What the snapshot held; nil if there was none.
+  /// A summary of the snapshot's contents; nil if there was no snapshot.
   public internal(set) var snapshotContents: String?
-  /// What there is now.
+  /// A summary of the store's contents after replay.
   public internal(set) var contents = ""
   public internal(set) var log = LogRecovery()
-  /// The newest.
+  /// The newest replayed records.
   public internal(set) var records: [Record] = []
 
-  /// A record, and what it did.
+  /// The LSN and description of a replayed record.
   public struct Record: Equatable, Sendable {
     public var lsn: UInt64
     public var words: String

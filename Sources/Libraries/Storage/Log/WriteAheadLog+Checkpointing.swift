@@ -19,12 +19,12 @@ public struct LogPolicy: Sendable {
   }
 }
 
-/// Recovery, periodic syncs and checkpoints, as the engines share them.
+/// Recovery, periodic syncs and checkpoints, shared by the engines.
 extension WriteAheadLog {
   /// Opens a log and replays the records that follow a checkpoint.
   /// - Parameters:
   ///   - now: when the first sync interval starts.
-  ///   - redo: receives each record. A `RecordFault` is reported as corruption of the log.
+  ///   - redo: receives each record. A `RecordError` is reported as corruption of the log.
   public static func recover(
     on disk: any Disk, prefix: String, after checkpoint: Checkpoint?, policy: LogPolicy,
     now: Int64 = 0, redo: (LSN, [UInt8]) throws -> Void
@@ -98,7 +98,8 @@ extension WriteAheadLog {
 }
 
 extension StorageError {
-  /// Classifies an error of a replay: a disk error stays as it is, and any other is corruption.
+  /// Classifies a replay error: a disk error is passed through, and any other error means
+  /// corruption.
   init(replaying error: any Error, _ damage: (_ offset: Int, _ reason: String) -> StorageError) {
     switch error {
     case let error as StorageError: self = error

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Going on after a write that the disk refused for want of room.
+/// Recovery from a write that failed because the disk was full.
 extension WriteAheadLog {
-  /// Clears what a failed ``write()`` left in the file, so that no crash can make records of it.
-  /// The buffer stays as it is: written again when there is room, or shortened by
+  /// Truncates the partial data of a failed ``write()``, so that crash recovery cannot replay it.
+  /// The buffer is unchanged: write it again when space is available, or shorten it with
   /// ``removeBuffered(from:)``.
   public func clearFailedWrite() throws(StorageError) {
     try onDisk { () throws(DiskError) in
@@ -14,7 +14,7 @@ extension WriteAheadLog {
 }
 
 extension StorageError {
-  /// A write was refused because the disk is full; all is as it was before.
+  /// Whether a write failed because the disk is full, in which case nothing has changed.
   public var isOutOfSpace: Bool {
     if case .device(let error) = self {
       error.code == .full && error.operation == .write

@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// Reading what has been written, for whoever follows the log.
+/// Reading of durable records, for consumers that tail the log.
 extension WriteAheadLog {
-  /// A record, and where the next one stands.
+  /// A record's payload with its start and end LSNs.
   public struct Entry {
     public var lsn: LSN
     public var endLSN: LSN
     public var payload: [UInt8]
   }
 
-  /// Visits every durable record from a place on, in order, whatever segment it is in.
-  /// - Parameter start: where a record begins or ends.
-  /// - Throws: `.damaged` if records from there on are not there any more, or can't be read.
+  /// Visits every durable record from `start` onward in LSN order, across segments.
+  /// - Parameter start: must be a record boundary.
+  /// - Throws: `.damaged` if any of those records has been removed or is unreadable.
   public func visitDurable(
     from start: LSN, _ visit: (Entry) throws(StorageError) -> Void
   ) throws(StorageError) {
@@ -44,7 +44,7 @@ extension WriteAheadLog {
     return (base, try onDisk { () throws(DiskError) in try disk.open(name, create: false) })
   }
 
-  /// Where the segment behind one begins: segments are contiguous.
+  /// The end LSN of a segment. Segments are contiguous, so this is the base LSN of the next one.
   private func end(ofSegment base: LSN) throws(StorageError) -> LSN {
     try Self.segmentBases(on: disk, prefix: prefix).first { $0 > base } ?? segmentBase
   }

@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// What opening a log found.
+/// Statistics from the recovery of a log.
 public struct LogRecovery: Equatable, Sendable {
   public var recordCount = 0
   public var segmentCount = 0
-  /// Bytes of records that were read.
+  /// The total size of the replayed records.
   public var sizeBytes = 0
-  /// The torn tail that was cut off.
+  /// The torn tail that recovery truncated, if any.
   public var cut: Cut?
 
   public init() {}
 
-  /// A torn tail: where it began, and how much was thrown away.
+  /// A truncated torn tail: its position, its size and the reason that it was unreadable.
   public struct Cut: Equatable, Sendable {
     public var file: String
     public var offset: Int
@@ -21,13 +21,13 @@ public struct LogRecovery: Equatable, Sendable {
 }
 
 extension WriteAheadLog {
-  /// Opens a log, reading every record from `lsn` on; makes an empty one if there is none.
+  /// Opens a log and replays every record from `lsn` onward. Creates an empty log if none exists.
   ///
-  /// A torn tail is cut off at the last whole record, and told. Anything else that can't be read is
-  /// refused, and so is a log that ends before the place that it had reached when it was closed.
+  /// A torn tail is truncated after the last intact record and reported. Any other unreadable data
+  /// is an error, as is a log that is shorter than it was at the last clean close.
   /// - Parameters:
-  ///   - lsn: where the owner's snapshot ends; 0 without one. A segment begins there.
-  ///   - visit: gets each record in order. What it gets is durable.
+  ///   - lsn: the LSN of the owner's snapshot, or 0 if there is none. A segment starts at this LSN.
+  ///   - visit: receives each record in order. Records are synced before they are visited.
   public static func open(
     on disk: any Disk, prefix: String, from lsn: LSN,
     visit: (LSN, [UInt8]) throws(StorageError) -> Void
@@ -38,7 +38,7 @@ extension WriteAheadLog {
   }
 }
 
-/// One reading of a log's segments.
+/// One recovery pass over a log's segments.
 private struct LogOpening {
   private typealias LSN = WriteAheadLog.LSN
 
@@ -46,7 +46,7 @@ private struct LogOpening {
   private let prefix: String
   /// The base LSNs of the segments, ascending.
   private let bases: [LSN]
-  /// The log held at least so much when it was last closed.
+  /// The end LSN at the last clean close. The log must not end before it.
   private let reach: LSN
   private(set) var recovery = LogRecovery()
 
@@ -71,7 +71,7 @@ private struct LogOpening {
         file: LogFormat.fileName(prefix: prefix, base: lsn), offset: 0,
         reason: "the log begins at \(first), but the snapshot ends at \(lsn): a segment is missing")
     }
-    // The last process may have ended before it had synced the names that were found just now.
+    // The previous process may have crashed before it synced the directory.
     try onDisk { () throws(DiskError) in try disk.syncNames() }
     var log = try readSegment(first, visit)
     while let next = bases.first(where: { $0 >= log.endLSN && $0 > log.segmentBase }) {
@@ -98,8 +98,8 @@ private struct LogOpening {
       throw .later(file: name, format: version)
     }
     if let fault = LogFormat.fault(inSegmentHeader: header, base: base) {
-      // Only the newest segment can have been cut off while it was being made: it holds nothing
-      // yet.
+      // Only the newest segment can have a header torn by a crash during its creation. It has no
+      // records yet.
       guard base == bases.last, header.count < LogFormat.segmentHeaderSize || Self.isBlank(header)
       else { throw .damaged(file: name, offset: 0, reason: fault) }
       try checkReach(base, file: name, offset: 0)
@@ -107,7 +107,8 @@ private struct LogOpening {
         file: name, offset: 0, sizeBytes: header.count, reason: fault)
       return try create(base)
     }
-    // Nor may it have synced the records; what the owner makes of them must not outlast them.
+    // The previous process may not have synced these records. Sync them before the owner persists
+    // state derived from them.
     try onDisk { () throws(DiskError) in try file.sync() }
     var reader = try LogReader(file: file, base: base)
     recovery.segmentCount += 1
@@ -127,10 +128,10 @@ private struct LogOpening {
     return log
   }
 
-  /// The segment that follows one; nil if that is the last.
+  /// The base LSN of the next segment; nil if the given segment is the last.
   ///
-  /// Where beginning a segment failed, one without records may be left, and the segment before it
-  /// was written on.
+  /// A failed segment switch can leave an empty segment while writing continues in the previous
+  /// one. Such segments are skipped.
   private func segment(after base: LSN, endingAt end: LSN) throws(StorageError) -> LSN? {
     for next in bases where next > base {
       if next >= end { return next }
@@ -171,7 +172,8 @@ private struct LogOpening {
     }
   }
 
-  /// Refuses a log whose end is missing, before anything is written behind what is left.
+  /// Throws if the log is shorter than at the last clean close, before new records can hide the
+  /// loss.
   private func checkReach(_ end: LSN, file: String, offset: Int) throws(StorageError) {
     guard end < reach else { return }
     let note = LogFormat.reachName(prefix: prefix, lsn: reach)

@@ -1,19 +1,18 @@
 import EngineAPI
 
-/// Making segments and putting them away.
+/// Creation, removal and recycling of WAL segments.
 ///
-/// One segment that is no longer needed is kept under the name `<prefix>-spare`. It becomes the
-/// next one after zeros were written over it: appending to it then changes neither the size of the
-/// file nor where it lies, so a sync has only the records to write. Behind the last record of a
-/// segment there is therefore the end of the file, or zeros to the end. Where the disk is full, the
-/// spare makes room.
+/// One obsolete segment is kept as `<prefix>-spare`. It is zero-filled and reused as the next
+/// segment. Appending to it changes neither the file's size nor its block allocation, so a sync
+/// writes only the records. The last record of a segment is therefore followed by the end of the
+/// file or by zeros. If the disk is full, the spare is deleted to free space.
 ///
 /// **Source:** PostgreSQL's manual, 30.5 "WAL Internals", on segments that are renamed and reused.
 extension WriteAheadLog {
-  /// Larger segments are removed and not kept.
+  /// Segments larger than this are deleted instead of recycled.
   static let spareSizeBytesMax = 16 << 20
 
-  /// Does something that takes room on the disk; if that is full, once more without the spare.
+  /// Runs `work`. If the disk is full, deletes the spare segment and retries once.
   public func makingRoom<Result>(
     _ work: () throws(StorageError) -> Result
   ) throws(StorageError) -> Result {
@@ -23,19 +22,19 @@ extension WriteAheadLog {
     }
   }
 
-  /// - Returns: whether there was a spare, and it is gone.
+  /// - Returns: whether a spare segment existed and was removed.
   func removeSpare() -> Bool {
     do throws(DiskError) {
       try disk.remove(LogFormat.spareName(prefix: prefix))
       try disk.syncNames()
       return true
     } catch {
-      // What to tell is that the disk is full.
+      // The caller reports the original disk-full error instead of this one.
       return false
     }
   }
 
-  /// Removes the segments that end at or before an LSN, but for one that is kept to be used again.
+  /// Removes the segments that end at or before `lsn`, keeping one as the spare for recycling.
   public func removeSegments(before lsn: LSN) throws(StorageError) {
     let bases = try Self.segmentBases(on: disk, prefix: prefix)
     var isAnyRemoved = false

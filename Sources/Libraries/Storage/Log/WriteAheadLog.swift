@@ -1,46 +1,47 @@
 import EngineAPI
 
-/// An append-only log of records, each durable before what it describes is acknowledged.
+/// A write-ahead log (WAL): an append-only sequence of records, each of which is made durable
+/// before the change that it describes is acknowledged.
 ///
 ///     append ─► buffer ──write──► segment file ──sync──► stable storage
 ///               │                 │                      │
 ///               endLSN            writtenLSN             durableLSN
 ///
-/// An LSN is the position of a record in the whole log, counted in bytes of records. Segments are
-/// cut where the owner says (at a checkpoint), and used again once a snapshot holds what they
-/// describe (`WriteAheadLog+Recycling`). Marks (``mark()``) are the log's own and not shown to the
-/// owner.
+/// A log sequence number (LSN) is a record's byte position in the whole log, not counting segment
+/// headers. The owner starts a new segment at each checkpoint, and a segment is recycled once a
+/// snapshot covers its records (see `WriteAheadLog+Recycling`). Sync markers (``mark()``) are
+/// internal and are never returned to the owner.
 ///
 /// Invariants:
 /// 1. `durableLSN <= writtenLSN <= endLSN`.
 /// 2. The segments are contiguous: each begins at the LSN where the one before it ends.
-/// 3. After a failed write or sync nothing beyond `durableLSN` is promised; the owner rolls back,
-///    or retries.
+/// 3. After a failed write or sync, nothing beyond `durableLSN` is guaranteed; the owner must roll
+///    back or retry.
 ///
-/// Group commit is the owner's: any number of records may be appended before one ``write()`` and
-/// ``sync()``. Format: ``LogFormat``.
+/// The owner implements group commit by appending any number of records before one ``write()`` and
+/// ``sync()``. See ``LogFormat`` for the file format.
 public final class WriteAheadLog {
-  /// A position in the log, in bytes of records since it began.
+  /// A log sequence number: a byte position in the log, not counting segment headers.
   public typealias LSN = UInt64
 
-  /// What a record takes besides its payload.
+  /// The size of the header that precedes each record's payload.
   public static let recordHeaderSizeBytes = LogFormat.recordHeaderSize
 
   let disk: any Disk
   let prefix: String
   var file: any DiskFile
-  /// The current segment.
+  /// The file name of the current segment.
   public internal(set) var fileName: String
   /// The LSN of the first record of the current segment.
   public internal(set) var segmentBase: LSN
-  /// Records from here on are in the buffer only.
+  /// Records at or after this LSN are only in the buffer.
   public private(set) var writtenLSN: LSN
-  /// Records before this survive a power cut.
+  /// Records before this LSN have been synced and survive a power failure.
   public private(set) var durableLSN: LSN
-  /// No write ever reached beyond this.
+  /// The highest LSN that any write, even a failed one, has tried to reach.
   private var highestLSN: LSN
   private var buffer: [UInt8] = []
-  /// How many records are not durable yet.
+  /// The number of records that have not been synced yet.
   public private(set) var unsyncedRecordCount = 0
   public private(set) var syncCount = 0
   /// Whether the disk refused the last ``write()``.
@@ -69,28 +70,28 @@ public final class WriteAheadLog {
     highestLSN = end
   }
 
-  /// Where the next record will stand.
+  /// The LSN that the next record will get.
   public var endLSN: LSN { writtenLSN + LSN(buffer.count) }
 
-  /// Bytes that a power cut would lose now.
+  /// The number of bytes that a power failure would lose.
   public var unsyncedSizeBytes: Int { Int(endLSN - durableLSN) }
 
-  /// Bytes of records in the current segment, the buffered ones too.
+  /// The total size of the records in the current segment, including buffered ones.
   public var segmentSizeBytes: Int { Int(endLSN - segmentBase) }
 
   public var bufferedSizeBytes: Int { buffer.count }
 
-  /// What a power cut would lose now.
+  /// The records that a power failure would lose.
   public var exposure: Exposure {
     Exposure(recordCount: unsyncedRecordCount, sizeBytes: unsyncedSizeBytes)
   }
 
   /// Adds a record to the buffer.
-  /// - Returns: its LSN.
+  /// - Returns: the record's LSN.
   @discardableResult
   public func append(_ payload: [UInt8]) -> LSN { payload.withUnsafeBufferPointer { append($0) } }
 
-  /// The same for bytes that lie anywhere.
+  /// Adds a record to the buffer, copying the payload from a pointer, and returns its LSN.
   @discardableResult
   public func append(_ payload: UnsafeBufferPointer<UInt8>) -> LSN {
     precondition(payload.count <= LogFormat.payloadSizeMax, "a record has at most 1 GiB")
@@ -115,8 +116,8 @@ public final class WriteAheadLog {
     return lsn
   }
 
-  /// Hands the buffer to the disk. After an error the buffer is as before and the call can be
-  /// repeated.
+  /// Writes the buffer to the segment file without syncing. On error the buffer is unchanged, so
+  /// the call can be retried.
   public func write() throws(StorageError) {
     guard !buffer.isEmpty else { return }
     highestLSN = max(highestLSN, endLSN)
@@ -142,9 +143,8 @@ public final class WriteAheadLog {
     syncCount += 1
   }
 
-  /// Takes back the newest record, which must still be in the buffer: what a failed ``write()``
-  /// leaves to do.
-  /// - Parameter lsn: of that record.
+  /// Removes the newest record, which must still be in the buffer. Used after a failed ``write()``.
+  /// - Parameter lsn: the LSN of that record.
   public func removeBuffered(from lsn: LSN) {
     precondition(lsn >= writtenLSN && lsn <= endLSN, "the record is not in the buffer")
     guard lsn < endLSN else { return }
@@ -155,9 +155,9 @@ public final class WriteAheadLog {
     segmentRecordCount -= 1
   }
 
-  /// Syncs, and puts a record without payload behind all others. It tells whoever opens the log
-  /// that they were durable, so that damage to the last of them is told from a write that a power
-  /// cut tore.
+  /// Syncs the log, then appends a sync marker: an empty record that proves that all earlier
+  /// records were durable. Recovery can then distinguish corruption of the last record from a torn
+  /// write.
   public func mark() throws(StorageError) {
     try sync()
     guard endLSN > segmentBase else { return }
@@ -165,8 +165,8 @@ public final class WriteAheadLog {
     try write()
   }
 
-  /// Makes everything durable and notes how far the log reaches: if a later opening finds less, the
-  /// end of the log is missing. The log may be used on.
+  /// Syncs the log and records its end LSN, so that the next recovery can detect a missing tail.
+  /// The log remains usable.
   public func close() throws(StorageError) {
     try sync()
     let reached = try onDisk { () throws(DiskError) in
@@ -184,9 +184,9 @@ public final class WriteAheadLog {
     }
   }
 
-  /// Leaves the current segment as it is, which a failed sync may have made unreadable, and begins
-  /// another. The owner must have made sure that nothing before ``endLSN`` is needed any more.
-  /// - Parameter position: the other begins there or later.
+  /// Starts a new segment without touching the current one, which a failed sync may have left
+  /// unreadable. The owner must ensure that no record before ``endLSN`` is still needed.
+  /// - Parameter position: a lower bound for the new segment's base LSN.
   public func abandonSegment(beyond position: LSN = 0) throws(StorageError) {
     let base = nextBase(beyond: position)
     (file, fileName) = try Self.createSegment(on: disk, prefix: prefix, base: base)
@@ -198,15 +198,15 @@ public final class WriteAheadLog {
     segmentRecordCount = 0
   }
 
-  /// Where the segment begins that ``abandonSegment(beyond:)`` would make: behind all that the file
-  /// may hold.
+  /// The base LSN that ``abandonSegment(beyond:)`` would choose: past any data that the current
+  /// file may contain.
   public func nextBase(beyond position: LSN = 0) -> LSN {
     max(endLSN, highestLSN, position) + 1
   }
 
-  /// Takes back every record that is not durable, from the file too.
+  /// Discards all unsynced records, and truncates the file to match.
   ///
-  /// What a failed write left behind could otherwise be read as records after a later, shorter one.
+  /// Otherwise the remains of a failed write could be read as records after a later, shorter write.
   public func rollBackToDurable() throws(StorageError) {
     buffer.removeAll(keepingCapacity: true)
     writtenLSN = durableLSN
@@ -240,9 +240,9 @@ public final class WriteAheadLog {
     segmentRecordCount = 0
   }
 
-  /// The payload of a record of the current segment, for views; nil if it is not there (any more),
-  /// or can't be read.
-  /// - Parameter size: of the record with its header.
+  /// Reads the payload of a record in the current segment, for views; nil if the record is missing
+  /// or unreadable.
+  /// - Parameter size: the record size, including its header.
   public func payload(at lsn: LSN, sizeBytes size: Int) -> [UInt8]? {
     try? readPayload(at: lsn, sizeBytes: size)
   }

@@ -1,9 +1,9 @@
-/// Memory that only grows and is freed as a whole. What it hands out never moves.
+/// An arena allocator. Allocations never move, and are all freed together.
 ///
-/// Chunks double from 4 KiB up to a size of choice: thousands of arenas that hold next to nothing
-/// take next to nothing.
+/// The chunk size doubles from 4 KiB up to a configurable limit, so thousands of nearly empty
+/// arenas use little memory.
 ///
-/// A plain value without an owner: whoever made it frees it.
+/// Manually managed: the creator must call ``free()``.
 struct Arena {
   private var chunks: [UnsafeMutableRawPointer] = []
   private var next: UnsafeMutableRawPointer
@@ -11,10 +11,10 @@ struct Arena {
   private static let firstChunkSizeBytes = 4 << 10
   private let chunkSizeBytesMax: Int
   private var chunkSizeBytes: Int
-  /// What the chunks take.
+  /// The total size of all chunks.
   private(set) var sizeBytes = 0
 
-  /// - Parameter chunkSizeBytesMax: what a chunk takes, once there are some.
+  /// - Parameter chunkSizeBytesMax: the size at which chunks stop doubling.
   init(chunkSizeBytesMax: Int) {
     self.chunkSizeBytesMax = chunkSizeBytesMax
     chunkSizeBytes = min(Self.firstChunkSizeBytes, chunkSizeBytesMax)
@@ -28,7 +28,7 @@ struct Arena {
     for chunk in chunks { chunk.deallocate() }
   }
 
-  /// Eight-byte aligned memory.
+  /// Allocates `size` bytes with 8-byte alignment.
   @inline(__always)
   mutating func allocate(_ size: Int) -> UnsafeMutableRawPointer {
     let rounded = (size &+ 7) & ~7

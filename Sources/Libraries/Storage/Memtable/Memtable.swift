@@ -1,40 +1,41 @@
-/// The newest entries of a tree, in memory, in order: what the log would bring back.
+/// The sorted in-memory buffer of an LSM tree's newest entries. After a crash it is rebuilt from
+/// the WAL.
 ///
 ///     insert ─► arena   │trailer│sizes│key│value│  …   entries never move
 ///                 ▲
 ///     B+tree      └── leaves of up to 64 (first 8 key bytes, pointer), linked both ways
 ///
-/// Entries are ordered by key bytes, and those of one key newest first. Range deletes are kept
-/// beside.
+/// Entries are ordered by key bytes, then newest first. Range tombstones are stored separately.
 ///
 /// Invariants:
-/// 1. All leaves are at one depth; every node but the root and the last leaf has 1 ... 64 entries.
+/// 1. All leaves are at the same depth; every node except the root and the last leaf has 1 ... 64
+///    entries.
 /// 2. Entries ascend within a leaf and from leaf to leaf; no two have the same key and sequence
 ///    number.
-/// 3. Every entry of child `i` is before separator `i`, and not before separator `i − 1`.
-/// 4. ``sizeBytes`` is the sum of what entries take in the arena, range deletes included.
+/// 3. Every entry of child `i` is less than separator `i`, and at least separator `i − 1`.
+/// 4. ``sizeBytes`` is the total arena size of the entries, plus the size of the range tombstones.
 ///
-/// **Source:** LevelDB's memtable. **Differs:** a B+tree in place of a skip list: measured here on
-/// a million random keys, an insert takes 235 ns against 1087 and a lookup 211 ns against 1620.
+/// **Source:** LevelDB's memtable. **Differs:** uses a B+tree instead of a skip list. With a
+/// million random keys, an insert was measured at 235 ns versus 1087 ns, and a lookup at 211 ns
+/// versus 1620 ns.
 final class Memtable {
-  /// A chunk is this part of the size at which the memtable is flushed.
+  /// The arena's chunk size is the memtable's flush threshold divided by this number.
   private static let chunkPart = 16
 
   let tree: UnsafeMutablePointer<MemtableTree>
   private(set) var rangeTombstones = RangeTombstones()
   private(set) var sizeBytes = 0
-  /// Sequence numbers of the first and last entry; 0 if there is none.
+  /// The sequence numbers of the first and last entries; 0 if the memtable is empty.
   private(set) var firstSequence: UInt64 = 0
   private(set) var lastSequence: UInt64 = 0
-  /// Entries that delete: tombstones of either merge rule, range deletes.
+  /// The number of point tombstones (under either merge rule) and range tombstones.
   private(set) var tombstoneCount = 0
-  /// Of cells: see ``TableProperties/timestampMax``.
+  /// The lowest cell timestamp; see ``TableProperties/timestampMax``.
   private(set) var timestampMin = Int64.max
   private var lastTimestamp = Int64.min
-  /// No cell from this sequence number on has a lower timestamp than an earlier one of them.
+  /// Cell timestamps are nondecreasing from this sequence number onward.
   private(set) var ascendingSequence: UInt64 = .max
-  /// How many entries were overwritten by another in the same memtable is only known when it is
-  /// flushed.
+  /// Creates an empty memtable that will be flushed at `sizeBytesMax`.
   init(sizeBytesMax: Int) {
     let chunk = min(max(sizeBytesMax / Self.chunkPart, 16 << 10), 1 << 20)
     tree = .allocate(capacity: 1)
@@ -50,13 +51,13 @@ final class Memtable {
   var entryCount: Int { tree.pointee.count + rangeTombstones.count }
   var isEmpty: Bool { entryCount == 0 }
 
-  /// Adds an entry; its sequence number is higher than all before it.
+  /// Adds an entry, whose sequence number must be higher than all earlier ones.
   @inline(__always)
   func insert(
     key: UnsafeRawBufferPointer, sequence: UInt64, kind: EntryKind, value: UnsafeRawBufferPointer,
     isTombstone: Bool
   ) {
-    // Empty buffers may have no address; the tree wants one and reads nothing there.
+    // An empty buffer may have no address. The tree needs a non-nil pointer but never reads it.
     let anywhere = UnsafeRawPointer(tree)
     tree.pointee.insert(
       key: key.baseAddress ?? anywhere, keyCount: key.count,
@@ -65,18 +66,18 @@ final class Memtable {
     count(sequence, sizeBytes: key.count &+ value.count, isTombstone)
   }
 
-  /// Adds a range delete.
-  /// - Parameter retention: says which older ones are still needed.
+  /// Adds a range tombstone.
+  /// - Parameter retention: determines which older range tombstones are still needed.
   func insert(_ tombstone: RangeTombstone, keeping retention: RetentionRule) {
     count(tombstone.sequence, sizeBytes: tombstone.start.count + tombstone.end.count, true)
     rangeTombstones.insert(tombstone, keeping: retention)
   }
 
-  /// Keeps the lowest timestamp of the cells, for deciding what a purged tombstone could still
-  /// hide.
+  /// Tracks the lowest cell timestamp, which compaction uses to decide whether a tombstone may
+  /// still shadow data here.
   func note(timestamp: Int64) { timestampMin = min(timestampMin, timestamp) }
 
-  /// Notes the timestamp of a cell that is about to be inserted.
+  /// Records the timestamp of a cell that is about to be inserted.
   func note(timestamp: Int64, sequence: UInt64) {
     note(timestamp: timestamp)
     if timestamp < lastTimestamp || ascendingSequence == .max { ascendingSequence = sequence }
@@ -91,7 +92,7 @@ final class Memtable {
     if isTombstone { tombstoneCount &+= 1 }
   }
 
-  /// The smallest and largest key, range deletes left out; nil if there is none.
+  /// The smallest and largest keys, ignoring range tombstones; nil if there are no point entries.
   var keyBounds: (smallest: [UInt8], largest: [UInt8])? {
     let first = tree.pointee.firstLeaf
     let last = tree.pointee.lastLeaf
@@ -99,7 +100,7 @@ final class Memtable {
     return (first.entries[0].keyBytes, last.entries[last.count - 1].keyBytes)
   }
 
-  /// - Returns: the first broken invariant in words; nil if all hold.
+  /// - Returns: a description of the first violated invariant, or nil if all hold.
   func checkInvariants() -> String? { tree.pointee.checkInvariants() }
 }
 

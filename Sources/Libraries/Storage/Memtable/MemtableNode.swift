@@ -1,12 +1,12 @@
-/// A node of the memtable's tree, in raw memory. Leaves have no children, inner nodes no
-/// neighbours.
+/// A node of the memtable's B+tree, in raw memory. Only leaves have sibling links, and only inner
+/// nodes have children.
 ///
-///      0  count          entries of a leaf, separators of an inner node
-///      8  previous       the leaf before, 0 if none
-///     16  next           the leaf after, 0 if none
-///     64  prefixes       64 × 8   first bytes of the keys, so that a search touches few lines
-///    576  entries        64 × 8   pointers to ``MemtableEntry``, ascending
-///   1088  children       65 × 8   inner nodes only: child i holds what is before entry i
+///        0  count          entries in a leaf, separators in an inner node
+///        8  previous       the previous leaf, 0 if none
+///       16  next           the next leaf, 0 if none
+///       64  prefixes       64 × 8   key prefixes, so that a search touches few cache lines
+///      576  entries        64 × 8   pointers to ``MemtableEntry``, ascending
+///     1088  children       65 × 8   inner nodes only: child i holds entries less than entry i
 struct MemtableNode: Equatable {
   static let entryCountMax = 64
   static let leafSizeBytes = 1088
@@ -21,7 +21,7 @@ struct MemtableNode: Equatable {
     self.base = base
   }
 
-  /// Makes memory an empty node.
+  /// Initializes the memory at `base` as an empty node.
   init(clearing base: UnsafeMutableRawPointer) {
     self.base = base
     base.initializeMemory(as: UInt64.self, repeating: 0, count: 8)
@@ -58,7 +58,7 @@ struct MemtableNode: Equatable {
     @inline(__always) get { (base + 1088).assumingMemoryBound(to: MemtableNode.self) }
   }
 
-  /// The first place whose entry is not before a target: `0 ... count`.
+  /// The index of the first entry at or after `target`, in `0 ... count`.
   @inline(__always)
   func lowerBound(_ target: MemtableTarget) -> Int {
     var low = 0
@@ -75,7 +75,7 @@ struct MemtableNode: Equatable {
     return low
   }
 
-  /// Puts an entry at a place; there must be room.
+  /// Inserts an entry at `index`. The node must not be full.
   func insert(_ entry: MemtableEntry, prefix: UInt64, at index: Int) {
     let moved = count - index
     (prefixes + index + 1).update(from: prefixes + index, count: moved)
@@ -85,14 +85,14 @@ struct MemtableNode: Equatable {
     count += 1
   }
 
-  /// Puts a separator and the child after it; there must be room.
+  /// Inserts a separator and its right child. The node must not be full.
   func insert(_ entry: MemtableEntry, prefix: UInt64, child: MemtableNode, at index: Int) {
     (children + index + 2).update(from: children + index + 1, count: count - index)
     children[index + 1] = child
     insert(entry, prefix: prefix, at: index)
   }
 
-  /// Moves what is from a place on to an empty node.
+  /// Moves the entries from `index` onward to an empty node.
   func moveTail(from index: Int, to other: MemtableNode) {
     let moved = count - index
     other.prefixes.update(from: prefixes + index, count: moved)
@@ -102,7 +102,7 @@ struct MemtableNode: Equatable {
   }
 }
 
-/// An entry in the arena:
+/// The layout of a memtable entry in the arena:
 ///
 ///      0  trailer      sequence number and kind
 ///      8  key size     4 bytes
@@ -125,7 +125,7 @@ struct MemtableEntry {
     @inline(__always) get { base + Self.headerSizeBytes + keyCount }
   }
 
-  /// Whether it comes before a target whose prefix is the same.
+  /// Whether this entry sorts before `target`, given that their key prefixes are equal.
   @inline(__always)
   func isBefore(_ target: MemtableTarget) -> Bool {
     let order = compareBytes(key, keyCount, target.key, target.keyCount)
@@ -133,7 +133,7 @@ struct MemtableEntry {
   }
 }
 
-/// What a search looks for: the place of a key and trailer.
+/// The target of a seek: a key and a trailer, like LevelDB's internal key.
 struct MemtableTarget {
   let key: UnsafeRawPointer
   let keyCount: Int

@@ -1,5 +1,5 @@
 extension MemtableTree {
-  /// - Returns: the first broken invariant in words; nil if all hold.
+  /// - Returns: a description of the first violated invariant, or nil if all hold.
   func checkInvariants() -> String? {
     if let complaint = checkLeaves() { return complaint }
     return check(root, level: height, from: nil, to: nil)

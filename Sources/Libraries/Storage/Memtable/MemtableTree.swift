@@ -1,16 +1,16 @@
-/// The tree of a memtable: a B+tree that only grows, its nodes and entries in one arena.
+/// The memtable's insert-only B+tree. Its nodes and entries share one arena.
 ///
-/// A node is split on the way down when it is full, so that a split never has to go back up. A leaf
-/// that is full at the right end of the tree is not halved but followed by an empty one: ascending
-/// inserts fill leaves.
+/// Full nodes are split on the way down, so a split never propagates upward. When appending to the
+/// rightmost leaf, the split starts a new leaf instead of halving the old one, so ascending inserts
+/// keep leaves full.
 struct MemtableTree {
   private var arena: Arena
   private(set) var root: MemtableNode
-  /// Inner levels above the leaves.
+  /// The number of inner levels above the leaves.
   private(set) var height = 0
   private(set) var firstLeaf: MemtableNode
   private(set) var count = 0
-  /// Changes with every insert: cursors look their place up again.
+  /// Incremented by every insert, so that cursors can detect that they must seek again.
   private(set) var generation = 0
 
   init(chunkSizeBytesMax: Int) {
@@ -21,7 +21,7 @@ struct MemtableTree {
 
   func free() { arena.free() }
 
-  /// Adds an entry; none may have the same key and trailer.
+  /// Adds an entry. No existing entry may have the same key and trailer.
   mutating func insert(
     key: UnsafeRawPointer, keyCount: Int, trailer: UInt64, value: UnsafeRawPointer, valueCount: Int
   ) {
@@ -40,8 +40,8 @@ struct MemtableTree {
     generation &+= 1
   }
 
-  /// The leaf and place of the first entry not before a target; the place may be behind the leaf's
-  /// last.
+  /// The leaf and index of the first entry at or after `target`. The index may be past the end of
+  /// the leaf.
   @inline(__always)
   func seek(_ target: MemtableTarget) -> (leaf: MemtableNode, index: Int) {
     var node = root
@@ -59,7 +59,7 @@ struct MemtableTree {
     return node
   }
 
-  /// Separator i is the first entry of child i + 1: equal keys are to the right of it.
+  /// Separator i is the first entry of child i + 1, so an equal key belongs to the right child.
   @inline(__always)
   private func childIndex(in node: MemtableNode, _ target: MemtableTarget) -> Int {
     let index = node.lowerBound(target)
@@ -115,7 +115,8 @@ struct MemtableTree {
       node.next == nil
       && (node.prefixes[last] < target.prefix
         || node.prefixes[last] == target.prefix && node.entries[last].isBefore(target))
-    // The last entry goes along, so that the new leaf has a first entry to be its separator.
+    // An append also moves the last entry, so that the new leaf has an entry to use as its
+    // separator.
     node.moveTail(from: isAppend ? last : half, to: right)
     right.next = node.next
     right.previous = node

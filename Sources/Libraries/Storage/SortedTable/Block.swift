@@ -1,17 +1,19 @@
-/// A data block in memory, checked and uncompressed.
+/// An SSTable data block in memory, verified and decompressed.
 final class Block {
   let base: UnsafeMutableRawPointer
   let sizeBytes: Int
-  /// Where entries end and restart points begin.
+  /// The offset at which the entries end and the restart array begins.
   let entriesEnd: Int
   let restartCount: Int
-  /// The place in the cache that keeps it, -1 if none; the cache's own.
+  /// The block's slot in the cache's clock ring, or -1 if it is not cached. Managed by
+  /// ``BlockCache``.
   var cacheSlot = -1
-  /// Whether it was used since the cache's hand last passed; the cache's own.
+  /// The clock algorithm's reference bit: set if the block was used since the hand last passed.
+  /// Managed by ``BlockCache``.
   var isReferenced = false
 
-  /// Takes a block's bytes over by copying them.
-  /// - Returns: nil if the restart points are impossible.
+  /// Creates a block from a copy of `bytes`.
+  /// - Returns: nil if the restart array is invalid.
   init?(copying bytes: UnsafeRawBufferPointer) {
     guard let source = bytes.baseAddress, bytes.count >= 8 else { return nil }
     let count = loadLittleEndian32(source, bytes.count - 4)

@@ -1,23 +1,23 @@
-/// Packs entries into a data block.
+/// Builds a data block with prefix-compressed keys.
 ///
 /// | size | field |
 /// | --- | --- |
 /// | … | entries |
-/// | 4 × n | offsets of the entries whose keys are stored whole (restart points), ascending, the first 0 |
+/// | 4 × n | restart points: ascending offsets of the entries that store their full key, starting with 0 |
 /// | 4 | n |
 ///
 /// An entry:
 ///
 /// | size | field |
 /// | --- | --- |
-/// | varint | how many bytes of the key it shares with the key before; 0 at restart points |
-/// | varint | how many bytes of the key follow |
+/// | varint | key bytes shared with the previous key; 0 at restart points |
+/// | varint | unshared key bytes |
 /// | varint | size of the value |
 /// | 8 | trailer: sequence number · 256 + kind (``EntryKind``) |
-/// | … | rest of the key |
+/// | … | unshared key suffix |
 /// | … | value |
 ///
-/// A plain value without an owner: whoever made it frees it.
+/// Manually managed: the creator must call ``free()``.
 struct BlockBuilder {
   private(set) var buffer = RawBuffer(capacity: 8 << 10)
   private var restarts: [UInt32] = []
@@ -33,7 +33,7 @@ struct BlockBuilder {
     lastKey.free()
   }
 
-  /// What the block would take if it was finished now.
+  /// The size that the block would have if it were finished now.
   var sizeBytes: Int { buffer.count &+ 4 &* restarts.count &+ 4 }
 
   var isEmpty: Bool { entryCount == 0 }
@@ -67,7 +67,7 @@ struct BlockBuilder {
     entryCount &+= 1
   }
 
-  /// Closes the block; ``buffer`` holds it until ``removeAll()``.
+  /// Appends the restart array. ``buffer`` holds the finished block until ``removeAll()``.
   mutating func finish() {
     for restart in restarts { buffer.append(fixed32: restart) }
     buffer.append(fixed32: UInt32(restarts.count))

@@ -1,13 +1,14 @@
-/// Keeps blocks of all tables of a tree in memory, up to a number of bytes.
+/// A size-limited cache of data blocks, shared by all SSTables of an LSM tree, with clock eviction.
 ///
-///     table ── slot per block ──► Block ◄── ring ◄── hand: clears marks, evicts what has none
+///     table ── slot per block ──► Block ◄── ring ◄── hand: clears reference bits, evicts
 ///
-/// A table finds its cached blocks by index, without hashing; the ring only decides what goes.
+/// A table finds its cached blocks by index, without hashing. The ring is used only for eviction.
 ///
 /// Invariants:
-/// 1. ``sizeBytes`` is the sum of the blocks in the ring, at most ``sizeBytesMax`` after each
-///    insert.
-/// 2. A block in the ring is in its table's slot, and knows its place in the ring.
+/// 1. ``sizeBytes`` is the total size of the blocks in the ring, and at most ``sizeBytesMax`` after
+///    each insert.
+/// 2. Every block in the ring is also in its table's slot, and its `cacheSlot` is its index in the
+///    ring.
 ///
 /// **Source:** Corbató, "A Paging Experiment with the Multics System", 1968 (clock).
 final class BlockCache {
@@ -23,7 +24,7 @@ final class BlockCache {
 
   init(sizeBytesMax: Int) { self.sizeBytesMax = sizeBytesMax }
 
-  /// Keeps a block, putting it into its table's slot, and evicts others if there is no room.
+  /// Caches a block and stores it in its table's slot, evicting other blocks to make space.
   func insert(_ block: Block, home: Home) {
     guard block.sizeBytes <= sizeBytesMax else { return }
     while sizeBytes + block.sizeBytes > sizeBytesMax { evictOne() }
@@ -39,7 +40,7 @@ final class BlockCache {
     }
   }
 
-  /// Forgets a block whose table goes away.
+  /// Removes a block from the cache when its table is released.
   func remove(_ block: Block) {
     guard block.cacheSlot >= 0, let (_, home) = ring[block.cacheSlot] else { return }
     drop(block, home)

@@ -1,12 +1,12 @@
-/// Moves over the entries of one block. Every size it reads is checked against the block's end.
+/// An iterator over the entries of one data block. Every decoded size is bounds-checked.
 ///
-/// A plain value without an owner: whoever made it frees it. Functions answer false where the block
-/// is damaged.
+/// Manually managed: the creator must call ``free()``. Positioning methods return false if the
+/// block is corrupt.
 struct BlockCursor {
   private(set) var block: Block?
   private var base: UnsafeRawPointer
   private var entriesEnd = 0
-  /// Where the current entry begins; `entriesEnd` behind the last.
+  /// The offset of the current entry; `entriesEnd` if the cursor is past the last entry.
   private(set) var offset = 0
   private var nextOffset = 0
   private(set) var key: UnsafeMutableRawPointer
@@ -26,7 +26,7 @@ struct BlockCursor {
   var isValid: Bool { @inline(__always) get { offset < entriesEnd } }
   var value: UnsafeRawPointer { @inline(__always) get { base + valueOffset } }
 
-  /// Stands before the first entry of a block.
+  /// Positions the cursor before the first entry of a block.
   mutating func open(_ newBlock: Block) {
     block = newBlock
     base = UnsafeRawPointer(newBlock.base)
@@ -63,7 +63,7 @@ struct BlockCursor {
     return true
   }
 
-  /// Goes to the entry before; to none (not valid) from the first.
+  /// Moves to the previous entry. From the first entry, the cursor becomes invalid.
   mutating func previous() -> Bool {
     guard let block else { return false }
     let target = offset
@@ -81,7 +81,7 @@ struct BlockCursor {
     return nextOffset == target
   }
 
-  /// Goes to the first entry not before a key and trailer; behind the last if there is none.
+  /// Seeks to the first entry at or after `target`, or past the last entry if there is none.
   mutating func seek(_ target: MemtableTarget) -> Bool {
     guard let block else { return false }
     var low = 0
@@ -107,7 +107,7 @@ struct BlockCursor {
     return next()
   }
 
-  /// Whether the entry at a restart point comes before a target; nil if it is damaged.
+  /// Whether the entry at a restart point sorts before `target`; nil if the entry is corrupt.
   @inline(__always)
   private func isRestart(_ start: Int, before target: MemtableTarget) -> Bool? {
     var place = start
@@ -144,7 +144,7 @@ struct BlockCursor {
     keyCapacity = 2 * size
   }
 
-  /// A size of at most 2^35; nil if it is cut off or larger.
+  /// Decodes a varint of at most 2^35; nil if it is truncated or too large.
   @inline(__always)
   private func varint(_ place: inout Int) -> Int? {
     guard place < entriesEnd else { return nil }

@@ -1,21 +1,23 @@
 import EngineAPI
 
-/// Says of a key that it is certainly not in a table, or may be.
+/// A cache-line-blocked Bloom filter: a key is either definitely absent from a table or possibly
+/// present.
 ///
-/// All bits of one key lie in one line of 512 bits, so a question costs one cache miss. In a table:
+/// All bits of a key are in one 512-bit line, so a lookup costs one cache miss. The format in an
+/// SSTable:
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
-/// | 0 | 4 | how many lines |
-/// | 4 | 1 | how many bits per key are set |
+/// | 0 | 4 | number of lines |
+/// | 4 | 1 | number of probes (bits set per key) |
 /// | 5 | 64 × lines | bits, lowest first |
 ///
-/// A key of hash `h` belongs to line `(h >> 32) · lines >> 32`; its bits are the top nine of `h mod
-/// 2^32` multiplied again and again by 0x9E3779B9.
+/// A key with hash `h` maps to line `(h >> 32) · lines >> 32`. Each probe uses the top nine bits of
+/// `h mod 2^32`, which is multiplied by 0x9E3779B9 between probes.
 ///
 /// **Source:** Putze, Sanders & Singler, "Cache-, Hash- and Space-Efficient Bloom Filters", 2007;
-/// RocksDB's FastLocalBloom. Of the keys that are not there a plain filter of 10 bits per key lets
-/// 0.8 % through, this 1 %.
+/// RocksDB's FastLocalBloom. At 10 bits per key, the false positive rate is 1 %, versus 0.8 % for a
+/// standard Bloom filter.
 struct BloomFilter: Sendable {
   static let lineBitCount = 512
   static let headerSizeBytes = 5
@@ -26,7 +28,7 @@ struct BloomFilter: Sendable {
   let probeCount: Int
   private(set) var bytes: [UInt8]
 
-  /// A filter over the hashes of keys.
+  /// Builds a filter from key hashes.
   init(hashes: [UInt64], bitsPerKey: Int) {
     probeCount = Self.probeCount(bitsPerKey: bitsPerKey)
     lineCount = max(1, (hashes.count * bitsPerKey + Self.lineBitCount - 1) / Self.lineBitCount)
@@ -45,7 +47,7 @@ struct BloomFilter: Sendable {
     }
   }
 
-  /// Reads a filter; nil if it is not one.
+  /// Decodes a serialized filter; nil if it is malformed.
   init?(_ part: UnsafeRawBufferPointer) {
     guard let base = part.baseAddress, part.count > Self.headerSizeBytes else { return nil }
     lineCount = loadLittleEndian32(base, 0)
@@ -80,7 +82,7 @@ struct BloomFilter: Sendable {
     }
   }
 
-  /// The bits asked for a key: where they are in the filter and whether they are set.
+  /// The position and value of each bit that a lookup of `hash` probes.
   func probes(_ hash: UInt64) -> [(bit: Int, isSet: Bool)] {
     let line = Self.line(of: hash, lineCount) * Self.lineBitCount
     var bits = UInt32(truncatingIfNeeded: hash)
@@ -93,8 +95,8 @@ struct BloomFilter: Sendable {
 
   var setBitCount: Int { bytes.reduce(0) { $0 + $1.nonzeroBitCount } }
 
-  /// What part of the keys that are not there a filter lets through: the mean over lines, whose
-  /// numbers of keys are distributed as Poisson's.
+  /// The expected false positive rate, averaged over lines whose key counts follow a Poisson
+  /// distribution.
   static func expectedFalsePositiveRate(bitsPerKey: Double, probeCount: Int) -> Double {
     let keysPerLine = Double(lineBitCount) / bitsPerKey
     var weight = Math.exp(-keysPerLine)

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// What the bloom filters say of one key: what `\view bloom KEY` draws.
+/// The result of probing each SSTable's Bloom filter for one key, as `\view bloom KEY` draws it.
 public struct BloomSnapshot: Snapshot {
-  /// One bit that is asked for.
+  /// One probed bit of a filter.
   public struct Probe: Equatable, Sendable {
-    /// Its place in the filter.
+    /// The bit's position in the filter.
     public var bit: Int
     public var isSet: Bool
   }
 
-  /// What the filter of one table says.
+  /// One SSTable's filter and its probes for the key.
   public struct FilterState: Equatable, Sendable {
     public var table: UInt64
     public var level: Int
@@ -17,25 +17,26 @@ public struct BloomSnapshot: Snapshot {
     public var bitsPerKey: Double
     public var filledFraction: Double
     public var probes: [Probe]
-    /// Whether the key, or the range that begins with it, meets the key range of the table; else
-    /// nobody asks.
+    /// Whether the key, or the range that starts at it, overlaps the table's key range. If not, a
+    /// read skips the filter.
     public var isInRange: Bool
 
-    /// What the filter answers.
+    /// Whether the key may be in the table: true if all probed bits are set.
     public var mayContain: Bool { probes.allSatisfy(\.isSet) }
   }
 
   public var key: String
   public var filters: [FilterState]
-  /// Measured since the tree was opened.
+  /// Counts of filter outcomes since the tree was opened.
   public var negatives: Int
   public var truePositives: Int
   public var falsePositives: Int
   public var expectedFalsePositiveRate: Double
-  /// Nil if there is no family that shows it.
+  /// Identifies this view in the engine that owns the tree, for key hints and claims; nil if there
+  /// is no such engine.
   public var place: ViewPlace?
 
-  /// Of the lookups of keys that were not in a table, the part that its filter let pass.
+  /// The fraction of lookups for absent keys that a filter failed to reject.
   public var measuredFalsePositiveRate: Double? {
     let absent = negatives + falsePositives
     return absent == 0 ? nil : Double(falsePositives) / Double(absent)
@@ -105,7 +106,7 @@ public struct BloomSnapshot: Snapshot {
 }
 
 extension BloomFilter {
-  /// What part of the keys that are not there it lets through.
+  /// The false positive rate, estimated from the fraction of bits set in each line.
   var falsePositiveRate: Double {
     let lineSize = Self.lineBitCount / 8
     let rates = stride(from: 0, to: bytes.count, by: lineSize).map { start in
@@ -117,11 +118,11 @@ extension BloomFilter {
 }
 
 extension LSMTree {
-  /// What the filter of each table says of a key.
+  /// Builds a view of each SSTable's Bloom filter probes for a key.
   /// - Parameters:
-  ///   - end: of the keys that are looked for from the key on, all with what the filters know in
-  ///     common; nil for the key alone.
-  ///   - place: where the owner shows it.
+  ///   - end: the end of a range scan from `key`, whose keys all share the filter's prefix; nil for
+  ///     a point lookup.
+  ///   - target: identifies the view in the engine that owns the tree.
   public func bloomSnapshot(
     _ key: [UInt8], to end: [UInt8]? = nil, place: ViewPlace? = nil, keyText: KeyText? = nil
   ) -> BloomSnapshot {
@@ -152,13 +153,13 @@ extension LSMTree {
       probeCount: BloomFilter.probeCount(bitsPerKey: bloomBitsPerKey))
   }
 
-  /// A table without a filter lets every key pass.
+  /// Probes one table's filter. A table without a filter may contain any key.
   private func state(
     of table: SortedTable, level: Int, _ key: [UInt8], isInRange: Bool
   ) -> BloomSnapshot.FilterState {
     let size = table.properties.filterPrefixSizeBytes
     let probes = key.prefix(size > 0 ? size : key.count).withUnsafeBytes { bytes in
-      // An empty slice has no address; nothing of it is read.
+      // An empty slice has no address. The substitute pointer is never read.
       let base = bytes.baseAddress ?? UnsafeRawPointer(pointReader)
       return table.filter?.probes(BloomFilter.hash(base, bytes.count)) ?? []
     }

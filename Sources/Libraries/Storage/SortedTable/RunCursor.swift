@@ -1,9 +1,8 @@
-/// Moves over the entries of one table, or of tables that follow each other without overlap, both
-/// ways.
+/// A bidirectional iterator over one SSTable, or over a sorted run of non-overlapping SSTables.
 ///
-/// A plain value without an owner: whoever made it frees it. After an error it stands nowhere.
+/// Manually managed: the creator must call ``free()``. After an error the cursor is invalid.
 struct RunCursor {
-  /// In key order; empty where ``open(_:)`` is used.
+  /// The tables of the run, in key order. Empty if the cursor is used only with ``seek(_:in:)``.
   let tables: [SortedTable]
   private var tableIndex = 0
   private(set) var table: SortedTable?
@@ -27,7 +26,7 @@ struct RunCursor {
     table = nil
   }
 
-  /// Goes to a key and trailer, or what follows, in one table that is not of the run.
+  /// Seeks to the first entry at or after `target` in a single table outside the run.
   mutating func seek(
     _ target: MemtableTarget, in table: SortedTable
   ) throws(StorageError) {
@@ -69,7 +68,7 @@ struct RunCursor {
     if !entries.isValid { try enterPreviousBlock() }
   }
 
-  /// - Returns: false, standing nowhere, if there is no such table.
+  /// - Returns: false, leaving the cursor invalid, if `index` is out of range.
   private mutating func openTable(_ index: Int) -> Bool {
     guard index >= 0, index < tables.count else {
       close()
@@ -84,7 +83,7 @@ struct RunCursor {
   private mutating func seekInTable(
     _ table: SortedTable, _ target: MemtableTarget
   ) throws(StorageError) {
-    // The versions of one key may go on in the next block.
+    // The versions of one key may continue in the next block.
     for index in table.index.blockIndex(for: target)..<table.index.count {
       try enter(index)
       guard entries.seek(target) else { throw damage() }

@@ -1,6 +1,6 @@
 extension SortedTable {
-  /// Reads all blocks and compares them with index, filter and properties.
-  /// - Returns: the first broken invariant in words; nil if all hold.
+  /// Reads all data blocks and checks them against the index, filter and properties.
+  /// - Returns: a description of the first violated invariant, or nil if all hold.
   func checkInvariants() throws(StorageError) -> String? {
     var cursor = RunCursor([self], meter: ReadMeter(), fillsCache: false)
     defer { cursor.free() }

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// A table on disk, open for reading: an ordered file of entries that never changes.
+/// An SSTable that is open for reading: an immutable file of sorted entries.
 ///
 ///     file    [block][block]…[filter][range deletes][index][properties][footer]
 ///     memory  filter, range deletes, index, properties; blocks on demand, through the cache
 ///
 /// Invariants:
-/// 1. Keys ascend, and of one key sequence numbers descend.
-/// 2. The separator of a block is not before its last key and not after the next block's first.
+/// 1. Keys ascend, and the sequence numbers of each key descend.
+/// 2. A block's separator is at least its last key and at most the next block's first key.
 /// 3. Every key's hash is in the filter.
-/// 4. Counts, bounds and sequence range of the properties are those of the entries.
+/// 4. The counts, key bounds and sequence range in the properties match the entries.
 ///
 /// Format: ``TableFormat``.
 final class SortedTable {
@@ -20,15 +20,16 @@ final class SortedTable {
   let index: TableIndex
   let filter: BloomFilter?
   let rangeTombstones: RangeTombstones
-  /// Where data blocks end.
+  /// The file offset at which the data blocks end.
   let dataEnd: Int
   let parts: TableParts
   let file: any DiskFile
   private let cache: BlockCache
   private let slots: UnsafeMutablePointer<Block?>
 
-  /// Opens a table that is complete.
-  /// - Throws: `.damaged` if any part but the data blocks is not what was written.
+  /// Opens a finished SSTable and loads its metadata.
+  /// - Throws: `.damaged` if the footer or a metadata block is corrupt. Data blocks are not checked
+  ///   here.
   init(
     on disk: any Disk, name: String, number: UInt64, cache: BlockCache
   ) throws(StorageError) {
@@ -86,30 +87,30 @@ final class SortedTable {
   /// Whether a block is in the cache, for views.
   func isCached(_ index: Int) -> Bool { slots[index] != nil }
 
-  /// Whether the filter lets a key pass; true without one.
+  /// Whether the Bloom filter allows that the key is present; true if the table has no filter.
   func mayContain(hash: UInt64) -> Bool { filter?.mayContain(hash) ?? true }
 
-  /// As the error of damage in a data block.
+  /// Builds the error for a corrupt data block.
   func damage(block index: Int, _ reason: String) -> StorageError {
     .damaged(file: fileName, offset: self.index.handles[index].offset, reason: reason)
   }
 }
 
-/// Where the parts of a table are.
+/// The handles of an SSTable's metadata blocks.
 struct TableParts: Equatable {
   var filter: BlockHandle
   var rangeTombstones: BlockHandle
   var index: BlockHandle
   var properties: BlockHandle
 
-  /// Where data blocks end: the first of the other parts.
+  /// The end of the data blocks, which is the offset of the first metadata block.
   var dataEnd: Int {
     if !filter.isNone { return filter.offset }
     return rangeTombstones.isNone ? index.offset : rangeTombstones.offset
   }
 }
 
-/// Counts what reads of a tree, or of one iterator, cost.
+/// Holds the read statistics of a tree or of one iterator.
 final class ReadMeter {
   let counters: UnsafeMutablePointer<ReadCounters>
 

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Writes a table, entry by entry in order. The other side of ``SortedTable``; format:
-/// ``TableFormat``.
+/// Writes an SSTable from entries added in sorted order. ``SortedTable`` reads the result, and
+/// ``TableFormat`` defines the format.
 ///
-/// What is finished goes to the disk in large pieces. The file is no table before ``finish(at:)``
-/// has returned.
+/// Finished blocks are buffered and written in large chunks. The file is not a valid table until
+/// ``finish(at:)`` returns.
 final class SortedTableBuilder {
   struct Settings {
     var blockSizeBytes: Int
     var restartInterval: Int
     var bloomBitsPerKey: Int
-    /// 0 for whole keys.
+    /// The length of the key prefix that the Bloom filter hashes; 0 for whole keys.
     var filterPrefixSizeBytes: Int
     var compressesBlocks: Bool
     var mergeRule: MergeRule
@@ -29,7 +29,7 @@ final class SortedTableBuilder {
     }
   }
 
-  /// Written to the disk when so much is together.
+  /// Buffered blocks are written to disk once they reach this size.
   static let writeSizeBytes = 256 << 10
 
   let number: UInt64
@@ -52,10 +52,10 @@ final class SortedTableBuilder {
     state.deallocate()
   }
 
-  /// What the file takes so far, about.
+  /// The approximate file size so far.
   var sizeBytes: Int { state.pointee.sizeBytes }
 
-  /// Adds an entry, after all before it in key order and, of one key, newest first.
+  /// Adds an entry. Entries must be added in key order, and newest first within a key.
   @inline(__always)
   func add(
     _ key: UnsafeRawPointer, _ keyCount: Int, trailer: UInt64, _ value: UnsafeRawPointer,
@@ -65,11 +65,11 @@ final class SortedTableBuilder {
     if state.pointee.pending.count >= Self.writeSizeBytes { try writePending() }
   }
 
-  /// Adds a range delete; those of a table are added in the order of ``RangeTombstones``.
+  /// Adds a range tombstone. They must be added in the order that ``RangeTombstones`` defines.
   func add(_ tombstone: RangeTombstone) { rangeTombstones.append(tombstone) }
 
-  /// Completes the file and makes it durable (its name is the caller's).
-  /// - Returns: what is in it, and its size.
+  /// Writes the metadata blocks and footer, and syncs the file. The caller must sync the directory.
+  /// - Returns: the table's properties and file size.
   func finish(
     at timeMilliseconds: Int64
   ) throws(StorageError) -> (properties: TableProperties, sizeBytes: Int) {

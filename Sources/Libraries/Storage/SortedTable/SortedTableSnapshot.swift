@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A sorted table, and one of its blocks down to the bytes: what `\view sstable` draws.
+/// An SSTable, optionally with the raw bytes of one block, as `\view sstable` draws it.
 public struct SortedTableSnapshot: Snapshot {
   /// One data block of the table.
   public struct BlockState: Equatable, Sendable {
@@ -11,7 +11,7 @@ public struct SortedTableSnapshot: Snapshot {
     public var isCached: Bool
   }
 
-  /// One entry of the block that was asked for.
+  /// One entry of the selected block.
   public struct EntryState: Equatable, Sendable {
     public var offset: Int
     public var key: String
@@ -29,20 +29,21 @@ public struct SortedTableSnapshot: Snapshot {
   public var smallest: String
   public var largest: String
   public var filterSizeBytes: Int
-  /// The part of the lookups of keys that are not there which its filter lets read a block.
+  /// The false positive rate of the table's Bloom filter.
   public var falsePositiveRate: Double
   public var blocks: [BlockState]
-  /// The block that was asked for.
+  /// The index of the selected block, if any.
   public var block: Int?
   public var entries: [EntryState]
-  /// The first bytes of that block as they lie in the file.
+  /// The first bytes of the selected block, split into fields.
   public var page: [BytePage.Field]
-  /// Nil if there is no family that shows it.
+  /// Identifies this view in the engine that owns the tree, for key hints and claims; nil if there
+  /// is no such engine.
   public var place: ViewPlace?
 
   private static let rowCountMax = 10
   private static let entryCountMax = 6
-  /// Entries whose bytes are shown.
+  /// The maximum number of entries whose raw bytes are shown.
   static let openEntryCountMax = 2
 
   public func figure() -> Figure {
@@ -125,8 +126,8 @@ public struct SortedTableSnapshot: Snapshot {
 }
 
 extension LSMTree {
-  /// A table, and one of its blocks if asked for; nil if there is no such table or block.
-  /// - Throws: `.damaged` if the block is.
+  /// Builds a view of an SSTable and, optionally, one of its blocks; nil if either does not exist.
+  /// - Throws: `.damaged` if the block is corrupt.
   public func tableSnapshot(
     _ number: UInt64, block: Int? = nil, place: ViewPlace? = nil, keyText: KeyText? = nil
   ) throws(StorageError) -> SortedTableSnapshot? {
@@ -140,7 +141,7 @@ extension LSMTree {
     return nil
   }
 
-  /// The numbers of all tables, by level, as views name them.
+  /// The file numbers of all SSTables by level, as used in views.
   public var tableNumbers: [[UInt64]] { version.levels.map { $0.map(\.number) } }
 }
 
@@ -190,7 +191,7 @@ extension SortedTable {
     guard isSound else { throw damage(block: place, "an entry of a block is not readable") }
   }
 
-  /// The bytes of one entry, cut into fields.
+  /// Splits the bytes of one entry into labeled fields.
   private func fields(
     _ cursor: BlockCursor, _ block: Block, _ key: [UInt8], _ value: UnsafeRawBufferPointer,
     _ write: KeyText

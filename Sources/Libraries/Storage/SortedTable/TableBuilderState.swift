@@ -1,12 +1,12 @@
-/// What a ``SortedTableBuilder`` has gathered: the block that is open, parts not yet written, index
-/// and filter.
+/// The state of a ``SortedTableBuilder``: the current data block, unwritten blocks, and the index
+/// and filter data.
 ///
-/// A plain value without an owner: whoever made it frees it.
+/// Manually managed: the creator must call ``free()``.
 struct TableBuilderState {
   private let number: UInt64
   private let settings: SortedTableBuilder.Settings
   private var block: BlockBuilder
-  /// Finished parts that are not on the disk yet.
+  /// Finished blocks that have not been written to disk yet.
   private(set) var pending = RawBuffer(capacity: SortedTableBuilder.writeSizeBytes + (64 << 10))
   private(set) var writtenSizeBytes = 0
   private var scratch = RawBuffer(capacity: 1 << 10)
@@ -60,7 +60,7 @@ struct TableBuilderState {
     note(UInt8(truncatingIfNeeded: trailer), value, valueCount)
   }
 
-  /// Keeps account of tombstones and times.
+  /// Updates the tombstone count and timestamp bounds in the table's properties.
   @inline(__always)
   private mutating func note(_ kind: UInt8, _ value: UnsafeRawPointer, _ valueCount: Int) {
     if settings.mergeRule == .cell {
@@ -94,8 +94,8 @@ struct TableBuilderState {
     if hashes.last != hash { hashes.append(hash) }
   }
 
-  /// Closes the open block.
-  /// - Parameter next: the key that the next block begins with; nil if there is none.
+  /// Finishes the current data block and adds its index entry.
+  /// - Parameter next: the first key of the next block; nil for the last block.
   mutating func finishBlock(separatedFrom next: UnsafeRawBufferPointer?) {
     guard !block.isEmpty else { return }
     if next == nil { properties.largest = Array(block.last) }
@@ -114,8 +114,8 @@ struct TableBuilderState {
     block.removeAll()
   }
 
-  /// A short key not before `last` and before `next`: how many bytes of `last`, and whether the
-  /// last of them is raised by one.
+  /// Finds a short separator in `last ..< next`, like LevelDB's `FindShortestSeparator`. Returns
+  /// the length of a prefix of `last`, and whether to increment its final byte.
   private static func separatorSize(
     _ last: UnsafeRawBufferPointer, _ next: UnsafeRawBufferPointer?
   ) -> (size: Int, isRaised: Bool) {
@@ -128,7 +128,7 @@ struct TableBuilderState {
     return (common + 1, true)
   }
 
-  /// Adds a part with its trailer to what is to be written.
+  /// Appends a block and its trailer to the pending output.
   mutating func append(_ part: UnsafeRawBufferPointer, compresses: Bool = false) -> BlockHandle {
     let offset = writtenSizeBytes + pending.count
     let start = pending.count

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How a sorted table looks on disk. Integers are little-endian, varints as in `Varint`.
+/// The on-disk format of an SSTable. Integers are little-endian; see `Varint` for varints.
 ///
 /// A file `<name>-<number, 8 digits>.table` is written once, in this order, and never changed:
 ///
@@ -13,15 +13,15 @@ import EngineAPI
 /// | properties | ``TableProperties`` |
 /// | footer | 64 bytes |
 ///
-/// A separator is a key not before the last of its block and, if the next block begins with another
-/// key, before it. A range delete is: size of start, start, sequence number (8), size of value,
-/// value (``RangeTombstone``).
+/// A separator is at least the last key of its block, and less than the next block's first key
+/// unless the two keys are equal. A range delete (``RangeTombstone``) is encoded as: start key
+/// size, start key, sequence number (8 bytes), value size, value.
 ///
-/// Behind each part but the footer:
+/// Every part except the footer is followed by a trailer:
 ///
 /// | offset | size | field |
 /// | --- | --- | --- |
-/// | 0 | 1 | how the part is compressed: 0 not, 1 LZ4 with the size before in front (4 bytes) |
+/// | 0 | 1 | compression type: 0 for none, 1 for LZ4 preceded by the uncompressed size (4 bytes) |
 /// | 1 | 4 | CRC32C of the table's number and the part's offset (8 bytes each), the part as stored, and byte 0 |
 ///
 /// The footer:
@@ -36,15 +36,15 @@ import EngineAPI
 /// | 52 | 4 | CRC32C of the table's number (8 bytes) and bytes 0 ..< 52 |
 /// | 56 | 8 | `LOUPESST` |
 ///
-/// **Source:** LevelDB's table_format.md. **Differs:** checksums cover where a block belongs, so
-/// that a block or file that is sound but in another's place is found too; sequence numbers are not
-/// compressed away.
+/// **Source:** LevelDB's table_format.md. **Differs:** checksums also cover the table number and
+/// block offset, which detects an intact but misplaced block or file; compaction does not zero out
+/// sequence numbers.
 enum TableFormat {
   static let magic = Array("LOUPESST".utf8)
   static let version: UInt32 = 1
   static let footerSizeBytes = 64
   static let trailerSizeBytes = 5
-  /// No part is larger: what reads as larger is damage.
+  /// The largest valid block size. A larger size indicates corruption.
   static let partSizeBytesMax = 1 << 30
 
   static let uncompressed: UInt8 = 0
@@ -54,7 +54,7 @@ enum TableFormat {
     "\(name)-\(zeroPadded(number, width: 8)).table"
   }
 
-  /// The number in a table's file name; nil if it is no table of that tree.
+  /// Parses the file number from an SSTable's name; nil if the file is not a table of that tree.
   static func number(ofFile file: String, name: String) -> UInt64? {
     guard file.hasPrefix(name + "-"), file.hasSuffix(".table") else { return nil }
     let digits = file.utf8.dropFirst(name.utf8.count + 1).dropLast(6)
@@ -76,7 +76,7 @@ enum TableFormat {
   }
 }
 
-/// Where a part of a table is, without its trailer.
+/// The offset and size of a block in an SSTable, excluding its trailer.
 struct BlockHandle: Equatable, Sendable {
   var offset: Int
   var size: Int
@@ -84,6 +84,6 @@ struct BlockHandle: Equatable, Sendable {
   static let none = BlockHandle(offset: 0, size: 0)
 
   var isNone: Bool { size == 0 }
-  /// Where the next part begins.
+  /// The offset just past the block's trailer.
   var end: Int { offset + size + TableFormat.trailerSizeBytes }
 }

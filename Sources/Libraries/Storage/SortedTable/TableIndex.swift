@@ -1,18 +1,18 @@
-/// Where the blocks of a table are, and which of them a key is in. All in memory.
+/// The in-memory index of an SSTable, which maps keys to data blocks.
 final class TableIndex {
   let count: Int
   private(set) var handles: [BlockHandle] = []
   private let prefixes: UnsafeMutablePointer<UInt64>
-  /// Separators one after the other, and where each begins.
+  /// The concatenated separator keys. `starts` holds the offset of each.
   private var separators = RawBuffer(capacity: 1 << 10)
   private var starts: [Int] = [0]
 
-  /// Reads an index.
-  /// - Parameter dataEnd: where data blocks end; none may reach beyond, and they must follow each
-  ///   other.
-  /// - Returns: nil if it is not one.
+  /// Decodes an index block.
+  /// - Parameter dataEnd: the end of the data blocks, which must be contiguous and must not extend
+  ///   past it.
+  /// - Returns: nil if the index is malformed.
   init?(_ part: UnsafeRawBufferPointer, count: Int, dataEnd: Int) {
-    // A block takes at least three bytes of the index.
+    // Each index entry is at least three bytes long.
     guard count >= 0, count <= part.count / 3 else { return nil }
     self.count = count
     prefixes = .allocate(capacity: max(1, count))
@@ -44,7 +44,8 @@ final class TableIndex {
       start: separators.base + starts[index], count: starts[index + 1] - starts[index])
   }
 
-  /// The first block that may hold a key or one after it; ``count`` if none may.
+  /// The index of the first block that may contain keys at or after `target`; ``count`` if there is
+  /// none.
   func blockIndex(for target: MemtableTarget) -> Int {
     var low = 0
     var high = count

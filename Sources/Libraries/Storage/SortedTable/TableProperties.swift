@@ -1,62 +1,63 @@
-/// What is known of a table without reading its entries.
+/// An SSTable's metadata, available without reading its data blocks.
 ///
-/// On disk a part of its own (``TableFormat``), varints unless said otherwise: entry, tombstone,
-/// range delete and block count; lowest and highest sequence number; lowest and highest timestamp
-/// and lowest deletion time (8 bytes each); sizes of all keys and all values; time of making (8
-/// bytes); merge rule (1 byte); bytes of a key in the filter, 0 for all; whether ``largest`` is
-/// excluded (1 byte); smallest and largest key, each behind its size.
+/// Stored in its own block (see ``TableFormat``). The fields are varints unless noted: entry,
+/// tombstone, range tombstone and block counts; lowest and highest sequence number; lowest and
+/// highest timestamp and lowest deletion time (8 bytes each); total key size and total value size;
+/// creation time (8 bytes); merge rule (1 byte); filter prefix size, 0 for whole keys; whether
+/// ``largest`` is exclusive (1 byte); smallest and largest key, each length-prefixed.
 public struct TableProperties: Equatable, Sendable {
-  /// Entries, range deletes left out.
+  /// The number of entries, not counting range tombstones.
   public var entryCount = 0
-  /// Entries that delete: of kind delete, or tombstone cells.
+  /// The number of point tombstones: delete entries and tombstone cells.
   public var tombstoneCount = 0
   public var rangeTombstoneCount = 0
   public var blockCount = 0
   public var sequenceMin = UInt64.max
   public var sequenceMax: UInt64 = 0
-  /// Of the cells; meaningless under ``MergeRule/newest``.
+  /// The range of cell timestamps; unused under ``MergeRule/newest``.
   public var timestampMin = Int64.max
   public var timestampMax = Int64.min
-  /// When the oldest tombstone or the first expiring entry is due, ms since 1970; `.max` if there
-  /// is none.
+  /// The earliest deletion time of a tombstone or expiry time of an entry, in milliseconds since
+  /// 1970; `.max` if there is none.
   public var deletionTimeMin = Int64.max
   public var keySizeBytes = 0
   public var valueSizeBytes = 0
-  /// ms since 1970.
+  /// The table's creation time, in milliseconds since 1970.
   public var createdAtMilliseconds: Int64 = 0
   public var mergeRule = MergeRule.newest
-  /// Bytes of a key that the filter knows; 0 for all.
+  /// The length of the key prefix that the Bloom filter hashes; 0 for whole keys.
   public var filterPrefixSizeBytes = 0
-  /// The first key that the table may hold or delete.
+  /// The smallest key that the table may contain or delete.
   public var smallest: [UInt8] = []
-  /// The last such key …
+  /// The upper bound of the keys that the table may contain or delete.
   public var largest: [UInt8] = []
-  /// … unless it is only the end of a range delete.
+  /// Whether ``largest`` is an exclusive bound, because it is only the end key of a range
+  /// tombstone.
   public var isLargestExcluded = false
 
   public init() {}
 
-  /// Whether the table may hold or delete a key.
+  /// Whether `key` is within the table's key range.
   func covers(_ key: UnsafeRawBufferPointer) -> Bool {
     guard smallest.withUnsafeBytes({ compareBytes($0, key) }) <= 0 else { return false }
     let order = largest.withUnsafeBytes { compareBytes(key, $0) }
     return isLargestExcluded ? order < 0 : order <= 0
   }
 
-  /// Whether all of it is before a key.
+  /// Whether the table's entire key range sorts before `key`.
   @inline(__always)
   func isBefore(_ key: UnsafeRawBufferPointer) -> Bool {
     let order = largest.withUnsafeBytes { compareBytes($0, key) }
     return isLargestExcluded ? order <= 0 : order < 0
   }
 
-  /// Whether two tables may hold or delete the same key.
+  /// Whether the key ranges of the two tables overlap.
   public func overlaps(_ other: TableProperties) -> Bool {
     !other.smallest.withUnsafeBytes { isBefore($0) }
       && !smallest.withUnsafeBytes { other.isBefore($0) }
   }
 
-  /// Whether it may hold a key of `lower ..< upper`; nil is no bound.
+  /// Whether the table's key range overlaps `lower ..< upper`. A nil bound is unbounded.
   func overlaps(from lower: [UInt8]?, to upper: [UInt8]?) -> Bool {
     if let lower, lower.withUnsafeBytes({ isBefore($0) }) { return false }
     if let upper, compareBytes(smallest, upper) >= 0 { return false }
@@ -82,7 +83,7 @@ public struct TableProperties: Equatable, Sendable {
     buffer.appendSized(largest)
   }
 
-  /// Reads what ``write(to:)`` wrote; nil if it is not that.
+  /// Decodes the output of ``write(to:)``; nil if it is malformed.
   init?(_ reader: inout ByteReader) {
     guard let entries = reader.size(atMost: .max), let tombstones = reader.size(atMost: entries),
       let ranges = reader.size(atMost: .max), let blocks = reader.size(atMost: .max),

@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// Reads and checks the parts of a table. Nothing it reads is believed before its checksum is
-/// right.
+/// Reads an SSTable's footer and blocks, verifying each checksum before decoding.
 struct TableReader {
   let file: any DiskFile
   let fileName: String
@@ -113,7 +112,7 @@ struct TableReader {
     return index
   }
 
-  /// A data block, checked and uncompressed.
+  /// Reads, verifies and decompresses a data block.
   func readBlock(_ handle: BlockHandle) throws(StorageError) -> Block {
     let stored = try readStored(handle)
     let block: Block?
@@ -130,7 +129,7 @@ struct TableReader {
     return block
   }
 
-  /// A part other than a data block.
+  /// Reads, verifies and decompresses a metadata block.
   func readPart(_ handle: BlockHandle) throws(StorageError) -> [UInt8] {
     var stored = try readStored(handle)
     if stored[handle.size] == TableFormat.lz4 { return try decompressed(stored, handle) }
@@ -148,7 +147,7 @@ struct TableReader {
     return bytes
   }
 
-  /// A part as it is stored, with its trailer, after its checksum was found right.
+  /// Reads a block as stored, including its trailer, and verifies its checksum.
   func readStored(_ handle: BlockHandle) throws(StorageError) -> [UInt8] {
     let bytes = try read(at: handle.offset, count: handle.size + TableFormat.trailerSizeBytes)
     let isSound = bytes.withUnsafeBytes { all in

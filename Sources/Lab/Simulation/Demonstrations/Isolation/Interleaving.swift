@@ -1,16 +1,16 @@
-/// Transactions whose steps take turns, made so that one anomaly comes out where nothing prevents
-/// it.
+/// A schedule of interleaved transactions that produces one anomaly unless the isolation level
+/// prevents it.
 ///
-/// | step | does |
+/// | step | action |
 /// | --- | --- |
-/// | `A+1` | session A appends a new element to the list of row 1; makes the row if it is not there |
+/// | `A+1` | session A appends a new element to the list in row 1, inserting the row if necessary |
 /// | `A?1` | reads row 1 |
-/// | `A?` | asks for all rows that hold something: also those count that are not there |
+/// | `A?` | predicate read of all nonempty rows, which also observes the absence of the others |
 /// | `A.` | commits |
 /// | `A-` | rolls back |
 ///
-/// **Source:** the schedules of M. Kleppmann's Hermitage, with lists in place of numbers: lists
-/// tell in which order they were written.
+/// **Source:** the schedules of M. Kleppmann's Hermitage, with lists instead of numbers, because a
+/// list reveals the order of its writes.
 struct Interleaving: Equatable, Sendable {
   enum Step: Equatable, Sendable {
     case append(row: Int)
@@ -20,16 +20,16 @@ struct Interleaving: Equatable, Sendable {
     case rollBack
   }
 
-  /// What tells that the anomaly is there, in the words of ``Histories``.
+  /// How the anomaly is detected in the results of ``HistoryChecker``.
   enum Sign: Equatable, Sendable {
-    /// One of these was found.
+    /// The checker reports one of these anomalies.
     case anomaly([String])
-    /// Some order is broken even where each read stands for itself.
+    /// The checker reports any anomaly even when each read is treated as a separate transaction.
     case anyBetweenReads
   }
 
   var name: String
-  /// What happens, for somebody who does not know the name.
+  /// A plain description of the anomaly, for readers who do not know its name.
   var summary: String
   var text: String
   var sign: Sign

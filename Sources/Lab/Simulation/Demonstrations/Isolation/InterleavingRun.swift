@@ -1,19 +1,19 @@
 import ConsistencyCheckers
 import EngineAPI
 
-/// Plays an interleaving with sessions of a sql database, and takes down what they saw.
+/// Runs an interleaving in sessions of an sql database, and records the history that they observe.
 ///
-/// A statement that has to wait holds up its session and nobody else. One that fails ends its
-/// transaction: what is left of it is not done.
+/// A blocked statement delays only its own session. A failed statement aborts its transaction,
+/// whose remaining steps are skipped.
 struct InterleavingRun {
   private struct Client {
     var session: any Session
     var isWaiting = false
-    /// Steps that were due while it waited.
+    /// Steps deferred while the session was blocked.
     var held: [Interleaving.Step] = []
     var running: Interleaving.Step?
     var steps: [ListTransactions.Step] = []
-    /// An element that is in no list yet, as its statement has not ended.
+    /// The element that the running statement is appending.
     var element = 0
     var start = 0
     var end: (moment: Int, outcome: ListTransactions.Outcome)?
@@ -27,7 +27,7 @@ struct InterleavingRun {
   private var elementCount = 0
   private var moment = 0
 
-  /// - Parameter level: as it is written behind `ISOLATION LEVEL`.
+  /// - Parameter level: the level's name in SQL, as written after `ISOLATION LEVEL`.
   init(_ family: Family, level: String, seed: UInt64) throws(EngineError) {
     engine = try family.open(
       Environment(
@@ -40,8 +40,8 @@ struct InterleavingRun {
     ] { _ = try session.execute(statement) }
   }
 
-  /// - Returns: what is wrong with what came of it, as far as this interleaving asks; nil if
-  ///   nothing is.
+  /// - Returns: the name of the anomaly that the interleaving tests for, if it occurred; otherwise
+  ///   nil.
   mutating func play(_ interleaving: Interleaving) throws(EngineError) -> String? {
     let steps = interleaving.steps
     for number in 0...(steps.map(\.session).max() ?? 0) { try begin("s\(number)") }
@@ -50,7 +50,7 @@ struct InterleavingRun {
       throw EngineError(
         "isolation", .conflict, "\(interleaving.name): session \(left + 1) still waits")
     }
-    // Somebody who comes last tells in which order the lists were written.
+    // A final reader observes the order in which the elements were appended.
     try begin("last")
     for step in [Interleaving.Step.readAll, .commit] { try take(step, clients.count - 1) }
     let found = history(readsStandAlone: interleaving.sign == .anyBetweenReads).anomalies
@@ -59,7 +59,7 @@ struct InterleavingRun {
     }
     switch interleaving.sign {
     case .anomaly(let names): return found.first(where: names.contains)
-    // Time is told by the order of each client alone.
+    // Ignore real-time anomalies, because only session order is meaningful here.
     case .anyBetweenReads: return found.first { !$0.hasSuffix("-realtime") }
     }
   }
@@ -72,7 +72,7 @@ struct InterleavingRun {
     clients.append(client)
   }
 
-  // Steps.
+  // Running steps.
 
   private mutating func take(_ step: Interleaving.Step, _ client: Int) throws(EngineError) {
     guard clients[client].end == nil else { return }
@@ -93,7 +93,7 @@ struct InterleavingRun {
     try takeEvents()
   }
 
-  /// Who has waited goes on.
+  /// Resumes the sessions whose blocked statements have finished.
   private mutating func takeEvents() throws(EngineError) {
     for case .finished(let wait) in engine.events.take() {
       guard let client = clients.firstIndex(where: { $0.session.name == wait.session }) else {
@@ -131,7 +131,7 @@ struct InterleavingRun {
     switch result {
     case .success(let value): outcome = value
     case .failure(let error):
-      // What it was refused for is told by its class; anything else is a fault of this program.
+      // A conflict aborts the transaction. Any other error indicates a bug.
       guard error.category == .conflict else { throw error }
       clients[client].end = (moment, .aborted)
       if step != .commit { _ = try clients[client].session.execute("ROLLBACK;") }
@@ -143,7 +143,7 @@ struct InterleavingRun {
     case .read(let row):
       clients[client].steps.append(.read(key: row, try lists(in: outcome)[row] ?? []))
     case .readAll:
-      // A row that does not fit holds nothing, and so does one that is not there.
+      // Record a row that is absent or does not match the predicate as an empty list.
       let lists = try lists(in: outcome)
       clients[client].steps += (1...Self.rowCount).map { .read(key: $0, lists[$0] ?? []) }
     case .commit: clients[client].end = (moment, .committed)
@@ -165,9 +165,10 @@ struct InterleavingRun {
     return lists
   }
 
-  // What came of it.
+  // Building the history.
 
-  /// - Parameter readsStandAlone: each read is a transaction of its own, in its client's order.
+  /// - Parameter splitsReads: treat each read of a read-only transaction as its own transaction, in
+  ///   session order.
   private func history(readsStandAlone: Bool) -> ListTransactions {
     var history = ListTransactions()
     for (number, client) in clients.enumerated() {
