@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// What was taken for granted about a file, in words, with the option for another opinion.
+/// Describes the settings that were inferred for a file, each with the option that overrides it.
 struct Assumptions {
-  /// Of columns that are nearly of a type, so many are told.
+  /// The maximum number of columns reported as text because of a few outlier cells.
   private static let oddCountMax = 3
-  /// What a row of totals begins with.
+  /// Words that mark a row of totals, in several languages.
   private static let totalWords: Set<String> = [
     "gesamt", "insgesamt", "soma", "somme", "sum", "suma", "summe", "totaal", "total", "totale",
     "totals",
   ]
 
   private(set) var all: [Assumption] = []
-  /// Lines that are for people, and rows all the same.
+  /// Lines already reported as probably not data, such as totals or units.
   private var oddLines: Set<Int> = []
 
-  /// - Parameter last: the last row.
+  /// - Parameter last: the file's last row, which may hold totals.
   init(
     _ file: TableFile, _ columns: [ColumnSurvey], _ rows: RowStream, _ names: [String],
     last: Record
@@ -50,7 +50,7 @@ struct Assumptions {
     }
   }
 
-  /// For a file of whole documents.
+  /// Creates the report for a file of whole documents.
   init(_ file: TableFile, _ reader: JSONDocumentReader, _ encoding: TextEncoding) {
     add(reader.values, encoding, file)
     if let line = reader.wrappedLine {
@@ -198,7 +198,7 @@ struct Assumptions {
     add("line \(last.line) is a row, not a total", "omit \(last.line)")
   }
 
-  /// A line that keeps several columns from their type: units below the names, as a rule.
+  /// Reports a line that forces several columns to text, typically a row of units below the header.
   private mutating func addOddLines(_ file: TableFile, _ columns: [ColumnSurvey]) {
     let lines = columns.filter { column in
       column.readings.map { ColumnReading($0, file.preference).type != .text } ?? false
@@ -209,7 +209,7 @@ struct Assumptions {
     add("\(count) columns are text because of line \(line)", "omit \(line)")
   }
 
-  /// A column that is text because of few cells is worth a word.
+  /// Reports columns that are text only because of a few cells.
   private mutating func addOdd(_ file: TableFile, _ columns: [ColumnSurvey]) {
     var count = 0
     for (index, column) in columns.enumerated() where count < Self.oddCountMax {

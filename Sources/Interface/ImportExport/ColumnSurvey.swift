@@ -1,43 +1,44 @@
 import EngineAPI
 
-/// What all cells of a column have in common.
+/// Accumulates the evidence for a column's type over all of its cells.
 struct ColumnSurvey {
-  /// Fewer cells than one in so many that are unlike all others are worth a word.
+  /// Outliers are reported if at most one cell in this many is an outlier.
   private static let oddShare = 10
   private static let amountSampleCount = 100
 
   private(set) var valueCount = 0
-  /// Of the cells that agree with each other; nil before the first.
+  /// The types that fit all cells except the outliers; nil before the first value.
   private(set) var readings: TypeCandidates?
-  /// What texts might mean, were they no texts.
+  /// The types that the cells would have if they were not explicitly marked as text.
   private(set) var textReadings: TypeCandidates?
-  /// The first cell whose digits can be read in two ways.
+  /// The first cell that can be parsed in two ways, as a number or as a date.
   private(set) var ambiguous: String?
   private var oddCount = 0
-  /// The first cell that is unlike those before it, or is text and nothing else.
+  /// The first outlier: a cell that can only be text, or shares no type with the earlier cells.
   private(set) var odd: (line: Int, text: String)?
-  /// All such cells have the same text, so it probably stands for a missing value.
+  /// Whether all outliers have the same text, which then probably marks a missing value.
   private var hasOneOddText = true
-  /// All such cells are amounts, such as `$5`. The first ``amountSampleCount`` are checked.
+  /// Whether all outliers are amounts, such as `$5`. The first ``amountSampleCount`` are checked.
   private(set) var hasOnlyOddAmounts = true
   /// The first ``MissingValueWord``, and whether it was written without quotes.
   private(set) var placeholder: (text: String, isBare: Bool)?
-  /// Placeholders are values, which makes the column text.
+  /// Whether placeholders count as values instead of NULL, which makes the column text.
   var keepsPlaceholders = false
-  /// An array or an object was there: only then numbers and texts may be JSON.
+  /// Whether a cell is JSON and nothing else, such as an array. Only then can the column be JSON.
   private var hasStructure = false
   private var hasNested = false
-  /// With nothing but texts an empty one is a text, too, even if all others say dates.
+  /// Whether a cell is an explicit empty string. If all cells are strings, the column then stays
+  /// text even if the others are dates.
   private var hasEmptyText = false
   private var hasOnlyTexts = true
-  /// Truth values are told by both, so that a column of `f` alone stays text.
+  /// The boolean words seen. Both are required, so that a column of only `f` stays text.
   private var words: (hasTrue: Bool, hasFalse: Bool) = (false, false)
 
   mutating func add(_ record: Record, _ index: Int, _ classifier: inout CellClassifier) {
     let form = record.form(index)
     guard form != .missing else { return }
     valueCount += 1
-    // An empty text is no value where the others are no texts.
+    // An empty string counts as NULL unless the column is text.
     if form == .text, record[index].isEmpty {
       hasEmptyText = true
       return
@@ -66,7 +67,7 @@ struct ColumnSurvey {
       ambiguous = record.text(index)
     }
     let common = readings?.intersection(own) ?? own
-    // `tight` alone is no meaning.
+    // `tight` and `narrow` are only qualifiers, not types.
     if common.subtracting([.tight, .narrow]).isEmpty {
       oddCount += 1
       if odd == nil { odd = (record.line, String(record.text(index).prefix(30))) }
@@ -79,7 +80,7 @@ struct ColumnSurvey {
     }
   }
 
-  /// What all cells may mean; empty if that is nothing but text, nil if there are none.
+  /// The types that fit every cell; empty if only text does, and nil if there are no values.
   var commonReadings: TypeCandidates? {
     guard valueCount > 0 else { return nil }
     let isText =
@@ -95,10 +96,10 @@ struct ColumnSurvey {
     return result
   }
 
-  /// The line of the only cell that is unlike the others; nil if there is none, or more than one.
+  /// The line of the column's only outlier; nil unless there is exactly one.
   var oddLine: Int? { oddCount == 1 && valueCount > 2 ? odd?.line : nil }
 
-  /// What the column would be but for a few cells; nil if there are none, or many.
+  /// The column's types if its few outliers are ignored; nil if there are none or too many.
   var nearlyReadings: TypeCandidates? {
     let areFew = oddCount * Self.oddShare <= valueCount || hasOneOddText && valueCount > 2
     return oddCount > 0 && areFew ? readings : nil

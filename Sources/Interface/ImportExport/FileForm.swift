@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Tells what a file is by its first bytes: names are often wrong.
+/// Detects a file's format from its first bytes, because file names are often wrong.
 enum FileForm {
   private static let refusals: [(start: [UInt8], what: String, hint: String)] = [
     (
@@ -23,7 +23,7 @@ enum FileForm {
     }
   }
 
-  /// - Throws: `import` for what is no table, and for an empty file.
+  /// - Throws: `import` if the file is empty or is not in a tabular format.
   static func form(of file: SourceFile) throws(EngineError) -> ImportOptions.Form {
     if file.archive != nil { return .workbook }
     let (head, ending) = (file.head, file.fileExtension)
@@ -33,7 +33,7 @@ enum FileForm {
     var marks = text.prefix(2).makeIterator()
     guard let first = marks.next() else {
       if isNamedJSON { return .json }
-      // There are scripts without a letter of ASCII.
+      // Text in a non-Latin script may have no ASCII characters at all.
       if head.dropFirst(3).contains(where: { $0 >= 0x80 }) { return .delimited }
       throw .file("the file is empty")
     }

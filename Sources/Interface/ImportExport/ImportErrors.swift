@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// What can be wrong with a file, or with what is said about it.
+/// Errors in an imported file or in its import options.
 extension EngineError {
   static let importCode = "import"
 
-  /// Something in a line of the file; who knows the file's name puts it in front.
+  /// An error at a line of the file. The caller prepends the file name with ``inFile(_:)``.
   static func file(line: Int, _ message: String, hint: String? = nil) -> EngineError {
     EngineError(importCode, .syntax, "line \(line): \(message)", hint: hint)
   }
@@ -17,7 +17,7 @@ extension EngineError {
     EngineError("usage", .usage, message, hint: hint)
   }
 
-  /// The error with the file's name, if it is about one.
+  /// Prefixes an import error with the file name. Other errors are returned unchanged.
   func inFile(_ name: String) -> EngineError {
     guard code == Self.importCode else { return self }
     var error = self

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// What is said about a file, where what it looks like would mislead.
+/// User overrides for the settings that are inferred from a file.
 ///
 /// Each option is a word and a value, as `\import` takes them: `separator ; header no`.
 public struct ImportOptions: Equatable, Sendable {
-  /// An option for help and completion.
+  /// An option's name, syntax and summary, for help and completion.
   public struct Option: Sendable {
     public var name: String
     public var syntax: String
@@ -39,14 +39,14 @@ public struct ImportOptions: Equatable, Sendable {
       summary: "the file format, overriding the extension"),
   ]
 
-  /// What kind of file it is.
+  /// The file format.
   public enum Form: String, CaseIterable, Sendable {
     case delimited = "csv"
     case json
     case workbook = "xlsx"
   }
 
-  /// What stands between cells, if anything does.
+  /// The field separator; `none` for a file with a single column.
   public enum Separator: Equatable, Sendable {
     case byte(UInt8)
     case none
@@ -59,15 +59,15 @@ public struct ImportOptions: Equatable, Sendable {
   public var omittedLines: Set<Int> = []
   public var encoding: TextEncoding?
   public var hasDecimalComma: Bool?
-  /// The day comes first; nil to look.
+  /// Whether dates are written day first; nil to infer it.
   public var startsWithDay: Bool?
   public var types: [TableShape.Column] = []
   public var nullWords: [String] = []
   public var sheet: String?
   public var form: Form?
-  /// Empty for none.
+  /// The JSON member that holds the rows; empty for none, nil to infer it.
   public var rowsMember: String?
-  /// Empty for none.
+  /// The name of the key column; empty for none, nil to infer it.
   public var key: String?
   /// The names of the options that were given.
   public private(set) var names: [String] = []
@@ -91,8 +91,8 @@ public struct ImportOptions: Equatable, Sendable {
     return column.contains(" ") ? "types '\(value)'" : "types \(value)"
   }
 
-  /// Reads the words behind a file's name.
-  /// - Throws: `usage` for what is no option, with the nearest one.
+  /// Parses the options that follow the file name.
+  /// - Throws: `usage` for an unknown option, with the closest match as a hint.
   public init(parsing words: ArraySlice<String>) throws(EngineError) {
     var rest = words
     while let name = rest.popFirst() {
@@ -107,7 +107,7 @@ public struct ImportOptions: Equatable, Sendable {
       }
       try set(option, value)
       if !names.contains(option.name) { names.append(option.name) }
-      // `types a=text b=date` reads as people type it.
+      // Also accept a list separated by spaces: `types a=text b=date`.
       while option.name == "types", let more = rest.first, more.contains("=") {
         rest = rest.dropFirst()
         try set(option, more)

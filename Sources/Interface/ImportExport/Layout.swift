@@ -1,30 +1,30 @@
 import EngineAPI
 
-/// Where in a file its table is: what stands above it, and which row has the names.
+/// The position of the table in a file: the title rows to skip, and the header row.
 ///
 ///     Sales 2024        ┐ skipped
 ///                       ┘
 ///     name;amount         header
 ///     Ann;12,50           rows
 struct Layout: Equatable {
-  /// Rows above the header, or above the data if there is none.
+  /// The number of rows above the header, or above the data if there is no header.
   var skippedCount = 0
   var hasHeader = false
-  /// As they stand in the header; empty where there is nothing.
+  /// The column names as written in the header; empty for an unnamed column.
   var names: [String] = []
-  /// In cells.
+  /// The number of columns.
   var width = 0
-  /// Columns whose name is in quotes that it does not need: then those around their cells mean that
-  /// they are texts.
+  /// Columns whose names are quoted unnecessarily, which signals that their quoted cells are
+  /// strings.
   var textColumns: [Int] = []
-  /// The line of the header.
+  /// The header's line number.
   var headerLine = 0
-  /// The names are valid UTF-8.
+  /// Whether the header is valid UTF-8.
   var isValid = true
 
   init() {}
 
-  /// Looks at the first rows of a file.
+  /// Infers the layout from the first rows of a file.
   init(_ sample: [Record], _ options: ImportOptions) {
     skippedCount = options.skippedCount ?? Self.titleCount(sample, options)
     let table = sample.dropFirst(skippedCount)
@@ -38,18 +38,18 @@ struct Layout: Equatable {
       names = (0..<width).map { Self.name(first.text($0)) }
       textColumns = (0..<width).filter { first.form($0) == .text }
     }
-    // A few longer rows are mistakes; most of them mean columns without a name.
+    // A few overlong rows are errors, but if most rows are longer, there are unnamed columns.
     let longer = rest.map(\.filledCount).filter { $0 > width }
     if !hasHeader || longer.count * 2 > rest.count { width = max(width, longer.max() ?? 0) }
     names += repeatElement("", count: width - names.count)
   }
 
-  /// A name is one line.
+  /// Collapses the whitespace in a column name, so that it fits on one line.
   private static func name(_ text: String) -> String {
     text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  /// Rows with a title, a date, an empty line: they have fewer values than the table.
+  /// Counts the leading title, date and blank rows, which have fewer values than the table's rows.
   private static func titleCount(_ sample: [Record], _ options: ImportOptions) -> Int {
     let blankCount = sample.prefix(while: \.isBlank).count
     let usual = DialectGuess.mostCommon(sample.filter { !$0.isBlank }.map(\.valueCount))
@@ -58,7 +58,7 @@ struct Layout: Equatable {
       record.valueCount <= 1 || usual >= 4 && record.valueCount * 2 <= usual
     }
     var count = sample.prefix(while: isTitle).count
-    // What is above an empty line and has fewer values is no part of the table either.
+    // Also skip short rows that are followed by a blank line.
     let head = sample.prefix(20)
     if let gap = head.lastIndex(where: \.isBlank), gap >= count,
       head[count..<gap].allSatisfy({ $0.valueCount < usual })
@@ -66,15 +66,15 @@ struct Layout: Equatable {
       count = gap + 1
     }
     guard count < sample.count else { return blankCount }
-    // The first rows of data may have few values, too.
+    // Leading data rows can be sparse too, so require a blank line or a header after the title.
     let hasGap = sample[blankCount..<count].contains(where: \.isBlank)
     let rest = sample[(count + 1)...].filter { !$0.isBlank }
     let isNamed = options.hasHeader ?? isHeader(sample[count], over: rest)
     return hasGap || isNamed ? count : blankCount
   }
 
-  /// Whether a row names the columns: it does if a cell can't be one of those below, or if all its
-  /// cells are words.
+  /// Whether a row is a header: either all of its cells are text, or one differs in type from the
+  /// cells below it.
   private static func isHeader(_ first: Record, over rest: [Record]) -> Bool {
     var classifier = CellClassifier()
     var hasValue = false
@@ -91,7 +91,7 @@ struct Layout: Equatable {
       }
     }
     guard hasValue else { return true }
-    // `country;2023;2024` over numbers that are no years.
+    // Recognize a header of years, such as `country;2023;2024`, above numbers that are not years.
     guard years.count > 1, first.valueCount > years.count else { return false }
     let step = years[1].year - years[0].year
     return step != 0 && zip(years, years.dropFirst()).allSatisfy { $1.year - $0.year == step }

@@ -1,27 +1,29 @@
-/// One row of a file as it is read: cells back to back in a buffer that the next row takes over.
+/// One row of a file. Its cells are stored contiguously in a buffer that is reused for the next
+/// row.
 struct Record {
-  /// What is known of a cell besides its text.
+  /// How a cell was written, which constrains its type.
   enum Form: UInt8 {
-    /// No value: nothing between two separators, or a word that says so.
+    /// An empty field, or a word for NULL.
     case missing
-    /// As it stands in the file. It may be anything.
+    /// Unquoted text, which may have any type.
     case plain
-    /// In quotes, as it had to be for what is in it.
+    /// Quoted because its contents required it, so it may have any type.
     case quoted
-    /// Text by intention: quoted where no quotes were needed, or a string of JSON.
+    /// Explicitly a string: quoted unnecessarily, or a JSON string.
     case text
-    /// A number, a date or a truth value as programs write it.
+    /// A number, date or boolean in machine-readable format.
     case value
-    /// An array or an object.
+    /// A JSON array or object.
     case json
   }
 
   private(set) var bytes: [UInt8] = []
   private var ends: [Int] = []
   private var forms: [Form] = []
-  /// The line that the row begins in, from 1; of a worksheet, the row.
+  /// The 1-based line on which the row starts, or the row number in a worksheet.
   var line = 0
-  /// A word says that there is no value: then the row is one, even if it has nothing else.
+  /// Whether a cell has an explicit word for NULL, so the row is not blank even if it has no
+  /// values.
   private var saysMissing = false
 
   var count: Int { ends.count }
@@ -32,7 +34,7 @@ struct Record {
 
   func form(_ index: Int) -> Form { index < forms.count ? forms[index] : .missing }
 
-  /// How many cells there are up to the last that has a value.
+  /// The number of cells up to and including the last one that has a value.
   var filledCount: Int { (forms.lastIndex { $0 != .missing } ?? -1) + 1 }
 
   var valueCount: Int { forms.count { $0 != .missing } }
@@ -47,13 +49,13 @@ struct Record {
     self.line = line
   }
 
-  // A cell is written piece by piece, and then ended.
+  // Appends bytes to the current cell, until `endCell` finishes it.
 
   mutating func append(_ piece: ArraySlice<UInt8>) { bytes.append(contentsOf: piece) }
 
   mutating func append(_ byte: UInt8) { bytes.append(byte) }
 
-  /// Changes the bytes of the cell that is being written.
+  /// Modifies the bytes of the current cell.
   mutating func changeCell(_ change: (inout [UInt8]) -> Void) {
     var cell = Array(bytes[(ends.last ?? 0)...])
     change(&cell)
@@ -61,7 +63,7 @@ struct Record {
     bytes += cell
   }
 
-  /// What has been written of the present cell.
+  /// The bytes appended to the current cell so far.
   var openCell: ArraySlice<UInt8> { bytes[(ends.last ?? 0)...] }
 
   mutating func dropBlanksAtEnd() {
@@ -80,23 +82,23 @@ struct Record {
     endCell(form)
   }
 
-  /// Ends a cell with a word that stands for no value.
+  /// Ends the current cell as an explicit NULL.
   mutating func endMissing() {
     saysMissing = true
     endCell(.missing)
   }
 
-  /// Adds cells without a value until there are so many.
+  /// Pads the row with missing cells until it has `count` cells.
   mutating func fill(to count: Int) {
     while ends.count < count { endCell(.missing) }
   }
 
-  /// Takes quoted cells of some columns for texts.
+  /// Treats the quoted cells of the given columns as strings.
   mutating func takeQuotesForTexts(in columns: [Int]) {
     for column in columns where form(column) == .quoted { forms[column] = .text }
   }
 
-  /// Takes the value from cells that say one of some words.
+  /// Marks the cells that equal one of `words` as NULL.
   mutating func forget(_ words: [[UInt8]]) {
     for index in forms.indices where words.contains(where: { self[index].elementsEqual($0) }) {
       forms[index] = .missing

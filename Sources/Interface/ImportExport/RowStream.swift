@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// The rows of a file's table, from the first under its header to the last.
+/// Iterates over the data rows of a file, starting below its header.
 ///
-/// Rows without a value are left out; shorter ones are filled up.
+/// Blank rows are skipped, and short rows are padded.
 struct RowStream {
-  /// What reads the file, by its kind.
+  /// The reader for the file's format.
   enum Reader {
     case delimited(DelimitedReader)
     case json(JSONReader)
@@ -29,7 +29,7 @@ struct RowStream {
   private var leftCount: Int
   private var pollCountdown = 0
   private(set) var blankCount = 0
-  /// The first row that has fewer cells than the table.
+  /// The line of the first row that has fewer cells than the table.
   private(set) var shortLine: Int?
 
   init(_ reader: Reader, _ layout: Layout, _ options: ImportOptions, _ budget: StatementBudget) {
@@ -46,7 +46,7 @@ struct RowStream {
       if pollCountdown == 0 { try budget.checkLimits() }
       pollCountdown = (pollCountdown + 1) & 1023
       guard try reader.next(&record) else {
-        // Ctrl-C ends the input, too.
+        // Ctrl-C also looks like the end of the input, so check for an interrupt.
         try budget.checkLimits()
         return false
       }

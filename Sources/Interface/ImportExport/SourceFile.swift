@@ -23,7 +23,7 @@ public final class SourceFile {
   private(set) var contentName: String
   /// The first bytes of the contents.
   private(set) var head: [UInt8] = []
-  /// The contents, if they are a ZIP archive with several files, as a workbook is.
+  /// The archive, if the contents are a ZIP file with several entries, such as a workbook.
   private(set) var archive: ZipArchive?
 
   /// - Throws: `import` if the file is compressed in a way that is not supported.

@@ -2,8 +2,8 @@ import DataFormats
 import EngineAPI
 
 extension TableFile {
-  /// Reads every row to see what the columns are.
-  /// - Returns: a line that is not in the encoding that was taken for granted; nil if all are.
+  /// Reads every row to infer the columns.
+  /// - Returns: the first line that is invalid in the assumed encoding; nil if all are valid.
   func survey(_ findsKey: Bool) throws(EngineError) -> Int? {
     guard layout.isValid else { return layout.headerLine }
     var rows = try stream()
@@ -40,13 +40,13 @@ extension TableFile {
     return nil
   }
 
-  /// The columns' names, as far as they are known.
+  /// The column names known so far.
   private func names(in rows: RowStream) -> [String] {
     if case .json(let reader) = rows.reader { return reader.names }
     return layout.names
   }
 
-  /// Decides what the columns are.
+  /// Determines the columns' names and types from the survey.
   private func settle(
     _ columns: [ColumnSurvey], _ rows: RowStream, _ keys: KeySurvey?, last: Record
   ) throws(EngineError) {
@@ -73,7 +73,7 @@ extension TableFile {
     assumptions = Assumptions(self, kept, rows, names, last: last).all
   }
 
-  /// What some columns prove holds for those that leave it open.
+  /// Applies the decimal mark and date order found in unambiguous columns to the ambiguous ones.
   private func settlePreference() {
     let known = readings.compactMap { $0 }
     let hasComma = known.contains { $0.contains(.comma) && !$0.contains(.point) }
@@ -114,12 +114,12 @@ extension TableFile {
   }
 }
 
-/// Names for columns: each has one, and no two the same.
+/// Generates unique, nonempty column names.
 enum ColumnNames {
-  /// As long as PostgreSQL's.
+  /// PostgreSQL's maximum identifier length.
   static let sizeBytesMax = 63
 
-  /// - Parameter names: as they are in the file, with the column's place there.
+  /// - Parameter names: the names in the file, each with its column position.
   static func unique(_ names: [(name: String, place: Int)]) -> [String] {
     var used: Set<String> = []
     var lastNumbers: [String: Int] = [:]
@@ -127,7 +127,7 @@ enum ColumnNames {
       let short = shortened(name, to: sizeBytesMax)
       let wanted = short.isEmpty ? "column\(place + 1)" : short
       var result = wanted
-      // Families that know no capitals take `Id` and `id` for the same.
+      // Case-insensitive databases treat `Id` and `id` as the same name.
       let key = wanted.lowercased()
       var number = lastNumbers[key] ?? 1
       defer { lastNumbers[key] = number }
@@ -147,17 +147,17 @@ enum ColumnNames {
   }
 }
 
-/// Whether the values of one column tell all rows apart.
+/// Checks whether one column's values are unique, so that it can serve as the key.
 struct KeySurvey {
   private static let likelyNames = ["id", "_id", "key", "uuid", "guid", "code", "nr", "number"]
 
-  /// The column's place in the file; nil for none.
+  /// The position of the candidate column in the file; nil if there is none.
   private let index: Int?
   private let isWished: Bool
   private var seen: Set<UInt64> = []
   private var isUnique = true
 
-  /// - Parameter wish: a column's name; empty for none, nil to look.
+  /// - Parameter requested: the key column's name; empty for no key, nil to infer it.
   init(_ names: [String], _ wish: String?) throws(EngineError) {
     isWished = wish != nil
     let lower = names.map { $0.lowercased() }

@@ -1,17 +1,17 @@
 import DataFormats
 import EngineAPI
 
-/// A file, looked at as a table.
+/// A file interpreted as a table, with inferred column types.
 ///
-///     bytes ─► encoding ─► separator, header ─► every row: what its cells may mean ─► types
-///                                                          │ again, when they are wanted
+///     bytes ─► encoding ─► separator, header ─► every row: each cell's candidates ─► types
+///                                                          │ second pass, on demand
 ///                                                          └─► TableRows ─► a family's statements
 ///
-/// The file is read twice, and never held: first to see what its columns are, then for its rows.
-/// So a column has the type that all its cells have, and memory stays flat however long the file
-/// is. Of a workbook, which can't be read from its beginning, the packed bytes are held.
+/// The file is streamed twice: first to infer the columns, and then to read the rows. Each column's
+/// type therefore fits all of its cells, and memory use is independent of the file's size. A
+/// workbook cannot be read sequentially, so its compressed bytes are held in memory.
 public final class TableFile {
-  /// How the file is read the second time.
+  /// The detected format, with the settings needed to read the file again.
   enum Way {
     case delimited(Dialect, TextEncoding)
     case json(names: [String], member: String?, TextEncoding)
@@ -24,25 +24,25 @@ public final class TableFile {
   let options: ImportOptions
   var way = Way.json(names: [], member: nil, .utf8)
   var layout = Layout()
-  /// Of the columns that are kept: their places in the file, and how they are read.
+  /// For each imported column, its position in the file and its candidate types.
   var places: [Int] = []
   var readings: [TypeCandidates?] = []
-  /// What cells may mean but for those that are unlike most.
+  /// Each column's candidate types if outlier cells are ignored.
   var looseReadings: [TypeCandidates?] = []
   var preference = ColumnReading.Preference()
-  /// What the table is; its name is the file's unless another was said.
+  /// The table's name and columns. The name comes from the file unless an option overrides it.
   public internal(set) var shape: TableShape
   public internal(set) var rowCount = 0
-  /// Of all cells.
+  /// The total size of all cells.
   public internal(set) var sizeBytes = 0
   public internal(set) var assumptions: [Assumption] = []
   var name: String { source.name }
 
-  /// Looks at a whole file.
+  /// Scans a whole file to infer its format and columns.
   /// - Parameters:
-  ///   - findsKey: looks for a column whose values tell the rows apart, which takes some memory.
+  ///   - findsKey: searches for a column with unique values, which takes extra memory.
   ///   - keepsDocuments: reads JSON objects whole, unless an option refers to columns.
-  /// - Throws: `import` for what can't be read, with the line; `interrupted`.
+  /// - Throws: `import`, with the line number, for malformed input; `interrupted`.
   public init(
     _ source: SourceFile, _ options: ImportOptions, findsKey: Bool, keepsDocuments: Bool = false
   ) throws(EngineError) {
@@ -61,7 +61,7 @@ public final class TableFile {
     path.split(separator: "/").last?.split(separator: ".").first.map(String.init) ?? "imported"
   }
 
-  /// `data/My Sales (2024).csv` → `my_sales_2024`
+  /// Derives a table name from a path: `data/My Sales (2024).csv` → `my_sales_2024`.
   static func tableName(of path: String) -> String {
     let words = stem(of: path).split { !$0.isLetter && !$0.isNumber }.map { $0.lowercased() }
     let name = words.joined(separator: "_")
@@ -69,7 +69,7 @@ public final class TableFile {
     return first.isNumber ? "t_\(name)" : name
   }
 
-  // Looking.
+  // MARK: - Analysis
 
   private func look(_ findsKey: Bool, keepsDocuments: Bool) throws(EngineError) {
     let form = if let given = options.form { given } else { try FileForm.form(of: source) }
@@ -107,7 +107,7 @@ public final class TableFile {
   private func look(at workbook: Workbook, _ findsKey: Bool) throws(EngineError) {
     var sheet = try workbook.sheet(named: options.sheet)
     var sample = try Self.sample(of: sheet, workbook)
-    // The first sheet may be a cover.
+    // The first sheet may be a cover page, so search for one that contains a table.
     if options.sheet == nil, !Self.isTable(sample) {
       for other in workbook.sheets where !other.isHidden {
         let rows = try Self.sample(of: other, workbook)
@@ -141,7 +141,7 @@ public final class TableFile {
     DecodedInput(try source.open(), as: encoding)
   }
 
-  /// The rows from the first on.
+  /// Opens a new stream at the first data row.
   func stream() throws(EngineError) -> RowStream {
     let reader: RowStream.Reader =
       switch way {
@@ -158,10 +158,11 @@ public final class TableFile {
     return RowStream(reader, layout, options, source.budget)
   }
 
-  // Rows.
+  // MARK: - Rows
 
-  /// The rows, with cells in the text form of some types.
-  /// - Parameter types: of each column; those of ``shape`` unless the target has others.
+  /// Returns the rows, with each cell converted to the text format of its column's type.
+  /// - Parameter types: the type of each column; those of ``shape`` unless the target table
+  ///   differs.
   public func rows(as types: [ValueType]) throws(EngineError) -> TableRows {
     var columns: [ColumnReading] = []
     for (index, type) in types.enumerated() {

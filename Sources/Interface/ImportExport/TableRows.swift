@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// The rows of a file, with cells in the text form of their types.
+/// The rows of a file, with each cell converted to the text format of its column's type.
 public final class TableRows: RowSource {
   private static let batchSizeBytes = 256 << 10
   private static let batchRowCount = 1024
@@ -10,7 +10,7 @@ public final class TableRows: RowSource {
 
   public let columns: [Column]
   public private(set) var tag: String?
-  /// The lines of the file that the last batch is from.
+  /// The range of file lines that the last batch came from.
   public private(set) var lines = 0...0
   /// The values that were changed so far: one example for each kind of change.
   public private(set) var assumptions: [Assumption] = []

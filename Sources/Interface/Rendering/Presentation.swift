@@ -1,35 +1,35 @@
-/// How results are written, by the name that `\format` and `--format` take.
+/// The format of results, named as in `\format` and `--format`.
 public enum OutputFormat: String, CaseIterable, Sendable {
   case aligned, box, vertical, json, jsonl, csv, tsv, markdown, html, insert, graph
 }
 
-/// What a renderer must know of the place where its text is read.
+/// The output format and the properties of the destination, as a renderer needs them.
 public struct Presentation: Sendable {
   public var format: OutputFormat
-  /// A person reads: results may be cut (and say so), coloured and framed.
+  /// Whether the output is a terminal, where results may be truncated (with a notice), colored and
+  /// framed.
   public var isTerminal: Bool
-  /// Of the terminal, in columns.
+  /// The terminal's width, in columns.
   public var width: Int
-  /// Of the terminal, in rows.
+  /// The terminal's height, in rows.
   public var height: Int
   public var palette: ResultPalette
-  /// The locale can't show more than ASCII.
+  /// Whether the locale supports only ASCII.
   public var usesASCII: Bool
-  /// The table that `insert` names.
+  /// The table name that the `insert` format uses.
   public var insertTable: String
-  /// On a terminal: how many lines a table or a list may take, with its frame; nil for all.
+  /// The maximum height of a table or list on a terminal, including its frame; nil for no limit.
   public var linesShownMax: Int?
-  /// A person types at a prompt, and `\last` shows again what was cut.
+  /// Whether the session is interactive, so that `\last` can show truncated output again.
   public var hasPrompt = false
-  /// `\o` sends results to a file, which gets the exact bytes of the data.
+  /// Whether `\o` redirects results to a file, which gets the exact bytes of the data.
   public var isRedirected = false
   private var chosenNullText: String?
-  /// ``width`` is that of a real window.
+  /// Whether ``width`` is that of a real window.
   private var fitsWindow = false
 
-  /// What stands for NULL. Unless it has been set, it follows the format: `\N` in tsv, nothing in
-  /// csv (where an empty text is `""`), `NULL` elsewhere. Formats with a NULL of their own don't
-  /// ask.
+  /// The text for NULL. The default depends on the format: `\N` in tsv, empty in csv (where an
+  /// empty string is `""`), and `NULL` elsewhere. Formats with their own null ignore it.
   public var nullText: String {
     get {
       if let chosenNullText { return chosenNullText }
@@ -42,7 +42,7 @@ public struct Presentation: Sendable {
     set { chosenNullText = newValue }
   }
 
-  /// - Parameter nullText: nil to follow the format.
+  /// - Parameter nullText: nil for the format's default.
   public init(
     format: OutputFormat = .tsv, isTerminal: Bool = false, width: Int = 80, height: Int = 24,
     palette: ResultPalette = .none, usesASCII: Bool = false, nullText: String? = nil,
@@ -59,7 +59,7 @@ public struct Presentation: Sendable {
     chosenNullText = nullText
   }
 
-  /// Fits answers into a window: the statement and the next prompt stay in sight.
+  /// Limits results to a window's size, so that the statement and the next prompt stay visible.
   public mutating func fit(width: Int, height: Int) {
     self.width = width
     self.height = height
@@ -71,12 +71,12 @@ public struct Presentation: Sendable {
   /// to quote and mark them in 80 columns.
   public var figureWidth: Int { fitsWindow ? width : min(width, 78) }
 
-  /// However low the window is, so many lines are shown.
+  /// The minimum number of lines shown, however short the window is.
   private static let linesShownMin = 10
 
-  /// What marks the place where text was cut off.
+  /// The marker for truncated text.
   var ellipsis: String { usesASCII ? "~" : "…" }
 
-  /// The palette that applies: colour is for terminals.
+  /// The effective palette, which has no colors unless the output is a terminal.
   var activePalette: ResultPalette { isTerminal ? palette : .none }
 }

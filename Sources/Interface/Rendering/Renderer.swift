@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Turns outcomes, pushes, errors and figures into text. Pure: what is written depends on nothing
-/// but the presentation and the value.
+/// Renders outcomes, pushes, errors and figures as text. The output depends only on the
+/// presentation and the value.
 ///
-/// One decision per outcome (the kind, then the format), then a plain loop. The commonest outcome
-/// of a script, a status reply, costs two writes of bytes that exist already.
+/// It dispatches once per outcome, on the kind and then the format, and then runs a plain loop. A
+/// status reply, the most common outcome in scripts, costs two writes of existing bytes.
 public final class Renderer {
   let presentation: Presentation
   let palette: ResultPalette
-  /// Ends the writing of long answers; whoever set it says what became of them.
+  /// Stops the rendering of a long result. The code that sets the flag reports the interruption.
   let interrupt: InterruptFlag
-  /// The room in which the last short reply was put together.
+  /// A reusable buffer for formatting short replies.
   var spareBytes: [UInt8]?
   static let spareSizeBytesMax = 4096
 
@@ -20,8 +20,8 @@ public final class Renderer {
     palette = presentation.activePalette
   }
 
-  /// Writes what a statement answered.
-  /// - Throws: what the source of a streamed result throws; rows before it have been written.
+  /// Writes the result of a statement.
+  /// - Throws: any error from a streamed result. The rows before the error have been written.
   public func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
     switch outcome {
     case .reply(let reply): render(reply, to: output)
@@ -46,7 +46,7 @@ public final class Renderer {
     }
   }
 
-  /// Writes what a session was sent without asking.
+  /// Writes a push message, which a session received without a request.
   public func render(_ push: Push, to output: any TextOutput) {
     switch push {
     case .reply(let reply): render(reply, to: output)
@@ -54,12 +54,12 @@ public final class Renderer {
     }
   }
 
-  /// Writes an error, with the place in the statement where it has one.
+  /// Writes an error, with its position in the statement if it has one.
   public func render(_ error: EngineError, in statement: String, to output: any TextOutput) {
     output.write(text(of: error, in: statement))
   }
 
-  /// A figure as lines, none wider than the presentation's width and none with trailing blanks.
+  /// Renders a figure as lines that fit the presentation's width and have no trailing spaces.
   public func lines(of figure: Figure) -> [String] {
     figureLines(figure).map { $0.text(palette: palette) }
   }

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// The colours of results. Colour only repeats what a glyph or a word says.
+/// The colors of results. Color only reinforces what a symbol or a word already shows.
 public enum ResultPalette: String, CaseIterable, Sendable {
-  /// No escape sequence at all: `NO_COLOR`, pipes, files.
+  /// No escape sequences, for `NO_COLOR`, pipes and files.
   case none
-  /// Readable on any background: bold, faint, and the sixteen standard colors.
+  /// A palette that is readable on any background: bold, faint, and the 16 standard colors.
   case neutral
   case dark
   case light
 
-  /// The parameters of the SGR sequence for a role; empty where the role is not coloured.
+  /// The SGR parameters of a role; empty if the role has no color.
   func parameters(of role: Figure.Role) -> String {
     switch (self, role) {
     case (.none, _), (_, .plain): ""
@@ -53,7 +53,7 @@ public enum ResultPalette: String, CaseIterable, Sendable {
     }
   }
 
-  /// A text in a role's colour; the text itself where there is none.
+  /// Wraps a text in a role's color, or returns it unchanged if the role has none.
   public func painted(_ text: String, as role: Figure.Role) -> String {
     let parameters = parameters(of: role)
     return parameters.isEmpty || text.isEmpty ? text : "\u{1B}[\(parameters)m\(text)\u{1B}[0m"

@@ -11,7 +11,7 @@ package struct ClientStatement: Sendable {
   private static let labelLengthMax = 160
 
   private let content: Content
-  /// Its beginning, on one line.
+  /// The start of the statement on a single line, for display.
   package let label: String
 
   package init(_ text: [UInt8], _ parameters: Parameters = .none) {
@@ -42,7 +42,7 @@ package struct ClientStatement: Sendable {
     if case .text(_, let parameters) = content { parameters } else { .none }
   }
 
-  /// The same with another text.
+  /// Returns a copy with different text. Words and requests are returned unchanged.
   package func replacingText(with new: [UInt8]) -> ClientStatement {
     guard case .text(_, let parameters) = content else { return self }
     return ClientStatement(new, parameters)
@@ -65,7 +65,7 @@ package struct ClientStatement: Sendable {
     }
   }
 
-  /// Its words, as far as they are short; those of a text are what blanks part.
+  /// The leading words of the statement, truncated. Text is split at whitespace.
   package var words: [String] {
     switch content {
     case .text(let text, _):
@@ -76,9 +76,9 @@ package struct ClientStatement: Sendable {
   }
 }
 
-// On the disk.
+// MARK: - Serialization
 extension ClientStatement {
-  /// What ``init(json:)`` reads.
+  /// The serialized form, which ``init(json:)`` decodes.
   var json: JSON {
     switch content {
     case .words, .request: return .array(allWords.map { .string(Base64.text(of: $0)) })
@@ -93,7 +93,7 @@ extension ClientStatement {
     }
   }
 
-  /// - Returns: nil for anything else.
+  /// - Returns: nil if `json` is not a serialized statement.
   init?(json: JSON) {
     if case .array(let words) = json {
       self.init(words: words.compactMap { $0.stringValue.flatMap { Base64.bytes(of: $0) } })

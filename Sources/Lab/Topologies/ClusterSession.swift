@@ -1,16 +1,16 @@
 import EngineAPI
 import Simulation
 
-/// What can be done to a cluster: faults, and steps of time.
+/// Commands that control a cluster: fault injection and advancing time.
 public enum ClusterCommand {
-  /// The session that takes them: like any other statements they are recorded, so they can be taken
-  /// back.
+  /// The session that runs cluster commands. They are journaled like any other statement, so they
+  /// can be undone.
   public static let sessionName = "cluster"
 
   /// The longest duration that `\advance` takes.
   package static let advanceMax = 3600 * Ticks.second
 
-  /// The session that a client has where it names no node: `main` for `@n2`, `B` for `B@n2`.
+  /// The session name without its node suffix: `main` for `@n2`, `B` for `B@n2`.
   package static func client(of session: String) -> String {
     let name = session.prefix { $0 != "@" }
     return name.isEmpty ? "main" : String(name)
@@ -35,21 +35,21 @@ public enum ClusterCommand {
     ]
 }
 
-/// An engine on several nodes.
+/// An engine that runs on several simulated nodes.
 protocol ClusterEngine: Engine {
   var nodeCount: Int { get }
-  /// Faults and writes so far.
+  /// The number of faults and writes so far.
   var changes: Int { get set }
   func apply(_ fault: Fault) throws(EngineError)
-  /// Lets the cluster live for some time.
-  /// - Parameter countMax: stops when so many things have happened.
-  /// - Returns: what happened.
-  /// - Throws: `interrupted`; then nothing has happened.
+  /// Advances the simulation by `duration`.
+  /// - Parameter countMax: the number of events after which to stop early.
+  /// - Returns: the trace of the events.
+  /// - Throws: `interrupted`, in which case the cluster is unchanged.
   func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line]
-  /// Takes in another node.
-  /// - Returns: its number, from 0.
+  /// Adds a node to the cluster.
+  /// - Returns: the new node's zero-based number.
   func join() throws(EngineError) -> Int
-  /// Lets a node go for good.
+  /// Removes a node permanently.
   func leave(_ node: Int) throws(EngineError)
   var nodes: any Snapshot { get }
 }
@@ -117,7 +117,7 @@ final class ClusterSession: Session {
 
   private func join(_ words: ArraySlice<Substring>) throws(EngineError) -> Outcome {
     guard words.isEmpty else { throw .cluster("usage: \\join") }
-    // Whatever comes of it, something has happened.
+    // Count the change first, because even a failed join alters the cluster.
     engine.changes += 1
     _ = try engine.join()
     return .view(name: "nodes", engine.nodes)
@@ -162,7 +162,7 @@ final class ClusterSession: Session {
     return .view(name: "splits", SplitsSnapshot(cluster))
   }
 
-  /// `stop n1 when decided`.
+  /// Arms a crash during two-phase commit, as in `stop n1 when decided`.
   private func set(_ words: [Substring]) throws(EngineError) -> Outcome {
     let moments = CommitTrap.Moment.allCases.map(\.rawValue)
     guard let moment = CommitTrap.Moment(rawValue: String(words[3])) else {

@@ -7,7 +7,7 @@ package struct ClusterTime {
   package static let silence = "no events to report"
 
   package var now: Tick
-  /// The cluster runs Raft, whose timeouts are too short to follow in real time.
+  /// Whether the cluster runs Raft, whose timeouts are too short to follow in real time.
   package var isRaft = false
   /// How long until the next timer or message is due; only with Raft.
   package var untilEvent: Tick?

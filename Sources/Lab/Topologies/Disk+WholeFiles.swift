@@ -22,8 +22,8 @@ extension Disk {
     }
   }
 
-  /// The files whose names start with a prefix, under their names without it. Unlike ``image()``,
-  /// this has no size limit: a saved cluster must open however large it has grown.
+  /// The files whose names start with a prefix, keyed by name without the prefix. Unlike
+  /// ``image()``, this has no size limit: a saved cluster must open however large it has grown.
   package func contents(withPrefix prefix: String = "") throws(DiskError) -> DiskImage {
     let whole = try? image()
     var contents = DiskImage()

@@ -102,7 +102,7 @@ package final class FolderDisk: Disk {
 private final class SyncState {
   var syncedSizeBytes = 0
   var isNameSynced = true
-  /// Nothing has been written since the last sync.
+  /// Whether the file has no writes since its last sync.
   var isSynced = true
 }
 

@@ -23,7 +23,7 @@ package struct ServedCluster {
   package private(set) var addresses: [NodeAddress] = []
   /// Whether all writes go to one node at a time.
   package private(set) var hasSinglePrimary = false
-  /// That node; nil during a failover.
+  /// The primary node; nil during a failover.
   package private(set) var primary: Int?
   package let followsClock: Bool
   /// The words of its `\topology` command, if its nodes have ports.

@@ -7,16 +7,16 @@ public struct Topology: Equatable, Sendable {
     case raft, replicas, quorum, cluster, sharded
   }
 
-  /// When a write is acknowledged, among `replicas`.
+  /// When the `replicas` topology acknowledges a write.
   package enum Mode: String, CaseIterable, Sendable {
     case asynchronous = "async"
     case semiSynchronous = "semi"
     case synchronous = "sync"
-    /// More than half of the nodes have it.
+    /// Acknowledged once more than half of the nodes have the write.
     case majority
   }
 
-  /// What may be typed, for completion.
+  /// The keywords and settings offered by tab completion.
   public static let words =
     Kind.allCases.map(\.rawValue) + ["standalone"] + Mode.allCases.map(\.rawValue)
     + ["nodes=3", "nodes=5", "by=", "range=", "list="]
@@ -25,25 +25,25 @@ public struct Topology: Equatable, Sendable {
   private static let nodeCounts = 1...9
 
   var kind: Kind
-  /// Nil as the family's system does by itself.
+  /// The acknowledgment mode; nil for the default of the family's real system.
   var mode: Mode?
   package var nodeCount = 3
-  /// Of `quorum` and `cluster`.
+  /// The token ring settings of the `quorum` and `cluster` topologies.
   var ring = RingSettings()
 
   /// The settings that only a family's ``ClusterSupport`` can check, sorted.
   private var familySettings: [String] = []
 
-  /// Of shards: by what rows are spread.
+  /// How the `sharded` topology partitions rows.
   var sharding = Sharding()
 
-  /// The words that it was parsed from.
+  /// The words that the topology was parsed from.
   public private(set) var settings: [String]
 
-  /// The name under which it stands beside the family itself.
+  /// The name that distinguishes this topology from the standalone family.
   public var name: String { kind.rawValue }
 
-  /// Reads `raft nodes=5`, `replicas sync`.
+  /// Parses settings such as `raft nodes=5` or `replicas sync`.
   /// - Throws: `usage`.
   public init(parsing words: [String]) throws(EngineError) {
     guard let name = words.first, let kind = Kind(rawValue: name) else {
@@ -99,7 +99,7 @@ public struct Topology: Equatable, Sendable {
 
   func mode(for replication: ReplicationSupport) -> Mode { mode ?? replication.defaultMode }
 
-  /// In a few words: `replicas, sync`.
+  /// A short description, such as `replicas, sync`.
   func summary(for family: Family) -> String {
     switch kind {
     case .raft: return "raft"
@@ -126,7 +126,7 @@ public struct Topology: Equatable, Sendable {
     return options
   }
 
-  /// The same family on several nodes.
+  /// Returns a version of `family` that runs on this topology.
   /// - Parameter families: all available families, for the hint in the error.
   /// - Throws: `unsupported` if the family does not support this topology.
   public func replicating(_ family: Family, among families: [Family] = []) throws(EngineError)
@@ -199,6 +199,6 @@ public struct Topology: Equatable, Sendable {
     return support
   }
 
-  /// Whether an engine is one on several nodes.
+  /// Whether an engine runs on several nodes.
   public static func isReplicated(_ engine: any Engine) -> Bool { engine is any ClusterEngine }
 }

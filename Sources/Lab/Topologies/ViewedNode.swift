@@ -30,7 +30,7 @@ struct ViewedNode {
   var disk: (any Disk)?
 }
 
-/// What the workbench needs in order to show and test the views of one node.
+/// Helpers that the workbench uses to show and test the views of one node.
 package enum NodeViews {
   /// `n2` if the last argument is `@n2`. Other words that start with `@` can be keys.
   package static func nodeName(in arguments: [String]) -> String? {

@@ -23,7 +23,7 @@ struct WallClockFollower {
     lastMilliseconds = time.map { lastMilliseconds ?? $0.nowMilliseconds }
   }
 
-  /// How far the caller must now advance the world; nil if no time has passed.
+  /// The duration by which the caller must now advance the world; nil if no time has passed.
   mutating func takePassedTime(on time: any TimeSource) -> Tick? {
     guard let last = lastMilliseconds else { return nil }
     lastMilliseconds = time.nowMilliseconds

@@ -7,7 +7,7 @@ import EngineAPI
 /// trims spaces around unquoted cells, recognizes the words for NULL, normalizes line ends and
 /// records how each cell was quoted.
 final class DelimitedReader {
-  /// A quote that is closed no sooner was opened by mistake.
+  /// The maximum cell size. A longer quoted cell is assumed to have an unbalanced quote.
   static let cellSizeBytesMax = 64 << 20
   private static let pieceSizeBytes = 64 << 10
   private static let quote = UInt8(ascii: "\"")
@@ -22,7 +22,7 @@ final class DelimitedReader {
   private var end = 0
   private var line = 1
   private var isFirst = true
-  /// Cells with a value but without quotes.
+  /// The number of nonempty cells without quotes.
   private(set) var unquotedCount = 0
   private(set) var quotedCount = 0
 
@@ -34,8 +34,8 @@ final class DelimitedReader {
     buffer = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
   }
 
-  /// Goes to the next row, which may be a blank line.
-  /// - Returns: false at the end.
+  /// Reads the next row, which may be a blank line.
+  /// - Returns: false at the end of the file.
   func next(_ record: inout Record) throws(EngineError) -> Bool {
     if isFirst, dialect.hasSeparatorLine { _ = try readRow(&record) }
     isFirst = false
@@ -58,7 +58,7 @@ final class DelimitedReader {
     }
   }
 
-  /// - Returns: whether the row is over.
+  /// - Returns: whether the cell was the last of its row.
   private func readCell(_ record: inout Record) throws(EngineError) -> Bool {
     while let byte = peek(), byte == 0x20 { place += 1 }
     let field = try nextField()
@@ -84,12 +84,12 @@ final class DelimitedReader {
       return true
     }
     place += 1
-    // A separator at the very end has an empty cell behind it.
+    // A separator at the end of the file is followed by an empty cell.
     if peek() == nil { record.endCell(.missing) }
     return peek() == nil
   }
 
-  /// Whether a cell is a word of databases for no value.
+  /// Whether a cell is `\N` or `NULL`, as databases write a null.
   private static func isMissing(_ cell: ArraySlice<UInt8>) -> Bool {
     cell.count == 2 && cell.elementsEqual("\\N".utf8)
       || cell.count == 4 && cell.elementsEqual("NULL".utf8)
@@ -142,7 +142,7 @@ final class DelimitedReader {
     if buffer[place - 1] == 13, peek() == 10 { place += 1 }
   }
 
-  /// The next byte, read from the file if need be.
+  /// Returns the next byte without consuming it, and refills the buffer if necessary.
   private func peek() -> UInt8? {
     if place == end { fill() }
     return place < end ? buffer[place] : nil

@@ -1,20 +1,21 @@
-/// How a file of separated cells is written.
+/// The formatting conventions of a delimited file, such as CSV or TSV.
 struct Dialect: Equatable {
-  /// What a line ends with. Quoted line breaks become line feeds, unless they differ from it.
+  /// The line terminator. Line breaks inside quotes are normalized to LF, unless the file uses LF.
   enum LineEnd { case lineFeed, carriageReturn, both }
 
-  /// Between cells; nil if each line is one cell.
+  /// The field separator; nil if each line is a single cell.
   var separator: UInt8? = UInt8(ascii: ",")
-  /// The first line is `sep=;`, which is for Excel.
+  /// Whether the first line is Excel's `sep=;` directive.
   var hasSeparatorLine = false
-  /// All cells are in quotes, so quotes tell nothing.
+  /// Whether every cell is quoted, so that quotes say nothing about a cell's type.
   var quotesEverything = false
-  /// `\t`, `\n` and `\\` are written so, as PostgreSQL and MySQL do it; then there are no quotes.
+  /// Whether the file uses the escapes `\t`, `\n` and `\\` instead of quotes, as PostgreSQL and
+  /// MySQL do.
   var hasBackslashes = false
   var lineEnd = LineEnd.lineFeed
 
-  /// Separators that are looked for; of two that fit equally well, the first: commas are also in
-  /// numbers.
+  /// The separators to try, in order of preference. The comma is last, because numbers also contain
+  /// it.
   static let candidates: [UInt8] = Array("\t;|,".utf8)
 
   static func name(of separator: UInt8?) -> String {

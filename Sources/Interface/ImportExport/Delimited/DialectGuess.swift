@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finds out how a file of separated cells is written, from its beginning.
+/// Infers the dialect of a delimited file from a sample of its beginning.
 ///
 /// The separator is the one that gives the most rows the same number of cells.
 struct DialectGuess {
@@ -11,7 +11,7 @@ struct DialectGuess {
   static let recordCountMax = 1000
 
   var dialect = Dialect()
-  /// The rows of the sample as the dialect reads them; the last one is left out if it was cut.
+  /// The sample's rows, parsed with the dialect. A truncated last row is omitted.
   var records: [Record] = []
 
   /// - Parameter open: opens the file's text at its beginning.
@@ -36,7 +36,7 @@ struct DialectGuess {
     }
   }
 
-  /// - Parameter isCut: the file continues after the sample.
+  /// - Parameter isTruncated: whether the file continues after the sample.
   private mutating func findSeparator(_ sample: [UInt8], _ isCut: Bool, _ options: ImportOptions) {
     dialect = Dialect()
     dialect.lineEnd = Self.lineEnd(of: sample)
@@ -58,7 +58,7 @@ struct DialectGuess {
     }
   }
 
-  /// `sep=;` tells Excel what separates cells.
+  /// Parses Excel's `sep=;` directive, which declares the separator.
   private mutating func readSeparatorLine(_ sample: [UInt8]) -> UInt8? {
     let line = sample.prefix(16).prefix { $0 != 10 && $0 != 13 }.filter { $0 != 34 }
     guard line.count == 5, line.starts(with: "sep=".utf8) else { return nil }
@@ -79,7 +79,7 @@ struct DialectGuess {
     let reader = DelimitedReader(MemoryInput(sample), dialect)
     var records: [Record] = []
     var record = Record()
-    // An open quote ends the sample; reading the file tells of it.
+    // An unterminated quote ends the sample. The error is reported when the file is read.
     var isAtEnd = false
     while !isAtEnd, records.count < recordCountMax, let isRow = try? reader.next(&record) {
       if isRow { records.append(record) } else { isAtEnd = true }
@@ -103,15 +103,15 @@ struct DialectGuess {
     return best?.separator
   }
 
-  /// The number that comes most often, the largest of several; 0 if there is none.
+  /// The most frequent number, or the largest one on a tie; 0 if there are none.
   static func mostCommon(_ numbers: [Int]) -> Int {
     var counts: [Int: Int] = [:]
     for number in numbers { counts[number, default: 0] += 1 }
     return counts.max { ($0.value, $0.key) < ($1.value, $1.key) }?.key ?? 0
   }
 
-  /// Whether backslashes are written as databases do it: no quotes, no backslash that means
-  /// nothing, and one at least that can't be part of a path.
+  /// Whether the file uses a database's backslash escapes: it has no quotes, no invalid escapes,
+  /// and at least one escape that cannot be part of a path.
   private static func hasBackslashes(_ source: any InputSource, _ budget: StatementBudget)
     throws(EngineError) -> Bool
   {

@@ -13,7 +13,7 @@ final class JSONElements {
   private var place = 0
   private var end = 0
   private var lineFeedCount = 0
-  /// Where the last value begins, from 1.
+  /// The 1-based line on which the last value starts.
   private(set) var line = 1
   private(set) var isInArray = false
   private(set) var firstCommentLine: Int?
@@ -27,7 +27,7 @@ final class JSONElements {
     buffer = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
   }
 
-  /// The next value's text; nil at the end.
+  /// Returns the text of the next value; nil at the end of the input.
   func next() throws(EngineError) -> [UInt8]? {
     guard !isDone else { return nil }
     try skipBlanks()
@@ -58,7 +58,7 @@ final class JSONElements {
     return try readValue()
   }
 
-  /// Nothing but blanks follows.
+  /// Whether only whitespace remains.
   func isAtEnd() throws(EngineError) -> Bool {
     try skipBlanks()
     return peek() == nil
@@ -93,7 +93,7 @@ final class JSONElements {
         continue
       case UInt8(ascii: "/"), UInt8(ascii: "#"):
         if depth == 0 { return value }
-        // The line feeds stay, so that a syntax error gets the right line.
+        // Keep the line feeds, so that a syntax error reports the right line.
         let before = lineFeedCount
         try skipComment()
         value += [0x20] + repeatElement(10, count: lineFeedCount - before)

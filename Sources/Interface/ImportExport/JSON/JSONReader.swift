@@ -1,23 +1,24 @@
 import EngineAPI
 
-/// Reads rows of JSON: an array of objects, objects one after the other (JSON Lines), or one.
+/// Reads rows from JSON: an array of objects, a sequence of objects (JSON Lines), or a single
+/// object.
 ///
 ///     [{"id": 1, "name": "Ann"},          id  name  tags
 ///      {"id": 2, "tags": ["a"]}]    ──►   1   Ann
 ///                                         2         ["a"]
 ///
-/// Columns are the members' names in the order in which they first come. What is no object is a
-/// column `value`. Memory holds one element.
+/// The columns are the member names in order of first appearance. A value that is not an object
+/// goes into the column `value`. Only one element is held in memory at a time.
 final class JSONReader {
   static let valueName = "value"
-  /// Each row takes the room of all columns.
+  /// The column limit, needed because every row has a cell for every column.
   private static let columnCountMax = 4096
 
   let values: JSONValues
   private(set) var names: [String] = []
   private var indexes: [String: Int] = [:]
 
-  /// - Parameter names: those that are known already.
+  /// - Parameter names: the column names that an earlier pass found.
   init(_ source: any InputSource, names: [String] = [], rowsMember: String?) {
     values = JSONValues(source, rowsMember: rowsMember, areDocuments: false)
     for name in names { _ = index(of: name) }
@@ -45,7 +46,7 @@ final class JSONReader {
       record.add(value)
       return record.fill(to: names.count)
     }
-    // Mostly the members come in the order of the columns.
+    // Members usually appear in column order, so try that before the hash lookup.
     var places = [Int](repeating: -1, count: names.count)
     for (offset, member) in members.enumerated() {
       let isExpected = offset < names.count && names[offset] == member.name

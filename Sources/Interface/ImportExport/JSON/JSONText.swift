@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Cells that are JSON.
+/// Recognizes cells that contain JSON.
 enum JSONText {
   static func readings(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
     (try? JSON(parsing: Array(cell))) == nil ? [] : .json
@@ -19,7 +19,7 @@ enum JSONText {
 }
 
 extension Record {
-  /// Adds a value of JSON as a cell.
+  /// Appends a JSON value as a cell.
   mutating func add(_ value: JSON) {
     switch value {
     case .null: endMissing()

@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// What the bytes beyond ASCII of a text are, where it is not all UTF-8: a few damaged characters,
-/// letters of western Europe, or those of another script.
+/// Statistics on the non-ASCII bytes of text that is not valid UTF-8. They distinguish damaged
+/// UTF-8, Western European letters, and other scripts.
 struct ByteEvidence {
-  /// Characters in UTF-8, and bytes that are part of none.
+  /// The number of valid multibyte UTF-8 characters, and of invalid sequences.
   private(set) var validCount = 0
   private(set) var invalidCount = 0
   private(set) var firstInvalidLine = 0
-  /// Bytes that hardly come in windows-1252.
+  /// The number of bytes that are implausible in windows-1252.
   private var strangeCount = 0
-  /// In words with letters beyond ASCII: those, and the others.
+  /// The number of non-ASCII and ASCII letters in the words that have a non-ASCII letter.
   private var highLetterCount = 0
   private var lowLetterCount = 0
 
   private var line = 1
   private var leftCount = 0
   private var word = (high: 0, low: 0)
-  /// Of bytes from A1 on, one behind the other: how many are letters of Latin 1, and how many not.
+  /// The number of Latin-1 letters and non-letters in the current run of bytes from 0xA1 up.
   private var run = (letters: 0, others: 0)
 
   init(_ source: any InputSource, _ budget: StatementBudget) throws(EngineError) {
@@ -29,10 +29,10 @@ struct ByteEvidence {
     }
   }
 
-  /// The text is UTF-8 but for some bytes.
+  /// Whether the text is UTF-8 apart from a few invalid bytes.
   var isDamagedUTF8: Bool { validCount > invalidCount }
 
-  /// Words in western Europe have few letters beyond ASCII.
+  /// Whether the text is in a non-Latin script. Western European words have few non-ASCII letters.
   var isOtherScript: Bool {
     strangeCount > 0 || highLetterCount >= 6 && highLetterCount > lowLetterCount
   }
@@ -65,7 +65,7 @@ struct ByteEvidence {
 
   private mutating func addLetter(_ byte: UInt8) {
     if [0x81, 0x83, 0x8D, 0x8F, 0x90, 0x9D].contains(byte) { strangeCount += 1 }
-    // Chinese and Korean characters are two such bytes each.
+    // A Chinese or Korean character is a pair of bytes from 0xA1 up.
     if byte >= 0xC0 {
       run.letters += 1
     } else if byte >= 0xA1 {
@@ -74,7 +74,7 @@ struct ByteEvidence {
       run = (0, 0)
     }
     if run.letters > 0, run.others > 0, run.letters + run.others >= 4 { strangeCount += 1 }
-    // Who tries letters out types ÄÖÜäöüß.
+    // Ignore ÄÖÜäöüß, which test data often contains in a row.
     if [0xC4, 0xD6, 0xDC, 0xDF, 0xE4, 0xF6, 0xFC].contains(byte) { return }
     if byte >= 0xC0 {
       word.high += 1

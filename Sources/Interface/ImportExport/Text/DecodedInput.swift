@@ -1,44 +1,43 @@
 import EngineAPI
 
-/// The text of a source in UTF-8, whatever a byte order mark at its beginning, or who reads it,
-/// says it is in.
+/// Transcodes a source to UTF-8, from the encoding given by the caller or by a byte order mark.
 ///
-/// | first bytes | what follows |
+/// | first bytes | handling |
 /// | --- | --- |
-/// | `EF BB BF` | UTF-8: only the mark is left out |
+/// | `EF BB BF` | UTF-8: the mark is stripped |
 /// | `FF FE` or `FE FF` | UTF-16: decoded |
-/// | `FF FE 00 00` or `00 00 FE FF` | UTF-32: refused |
-/// | a zero among the first two | UTF-16 without a mark, or no text at all: refused unless said |
-/// | of a file: CR, and no LF | lines that end in CR alone: each becomes LF |
+/// | `FF FE 00 00` or `00 00 FE FF` | UTF-32: rejected |
+/// | a zero among the first two | UTF-16 without a mark, or binary: rejected unless specified |
+/// | in a file: CR but no LF | CR line endings: each becomes LF |
 ///
-/// Everything else passes as it is: bytes are the business of the families, and keys of `kv` may
-/// hold any.
+/// Other input passes through unchanged, because each family interprets its own bytes and `kv` keys
+/// may be binary.
 ///
 /// **Source:** The Unicode Standard, 23.8 "Specials", on U+FEFF.
 public final class DecodedInput: InputSource {
   private enum Encoding {
     case unknown, bytes, windows
-    /// Lines end as on a Macintosh of old: CR alone.
+    /// Lines end in CR alone, as on classic Mac OS.
     case carriageReturns
     case utf16(isBigEndian: Bool)
     case refused
   }
 
-  /// The longest mark.
+  /// The size of the longest byte order mark.
   private static let markSizeMax = 4
   private static let pieceSizeBytes = 64 << 10
 
   private let source: any InputSource
-  /// What the text is in; nil if its beginning tells.
+  /// The encoding that the caller specified; nil to detect it from the first bytes.
   private let given: TextEncoding?
   private var encoding = Encoding.unknown
   private var refusal: EngineError?
-  /// Read, but not decoded yet.
+  /// Bytes that have been read but not decoded yet.
   private var raw: [UInt8] = []
-  /// Decoded, but not taken yet.
+  /// Decoded bytes that the caller has not consumed yet.
   private var decoded: ArraySlice<UInt8> = []
 
-  /// - Parameter encoding: what the text is known to be in; a mark at its beginning is left out.
+  /// - Parameter encoding: the source's encoding, if known. A leading byte order mark is stripped.
   public init(_ source: any InputSource, as encoding: TextEncoding? = nil) {
     self.source = source
     given = encoding
@@ -56,7 +55,7 @@ public final class DecodedInput: InputSource {
     if case .unknown = encoding, let given {
       begin(given)
     } else if case .unknown = encoding {
-      // Nearly every text begins with a letter: it is read to where it is wanted.
+      // Fast path: most input has no byte order mark, so read directly into the caller's buffer.
       let count = source.read(into: buffer)
       if count == 0 { return 0 }
       if ![0xEF, 0xFE, 0xFF, 0].contains(buffer[0]), count == 1 || buffer[1] != 0 {
@@ -106,8 +105,8 @@ public final class DecodedInput: InputSource {
     return taken.count
   }
 
-  /// Reads on behind what is there.
-  /// - Returns: false at the end.
+  /// Appends another chunk from the source to `raw`.
+  /// - Returns: false at the end of the input.
   private func readMore() -> Bool {
     let piece = [UInt8](unsafeUninitializedCapacity: Self.pieceSizeBytes) { buffer, count in
       count = source.read(into: UnsafeMutableRawBufferPointer(buffer))
@@ -116,7 +115,7 @@ public final class DecodedInput: InputSource {
     return !piece.isEmpty
   }
 
-  /// Begins to read what is known to be in an encoding.
+  /// Starts decoding in a known encoding.
   private func begin(_ given: TextEncoding) {
     while raw.count < Self.markSizeMax, readMore() {}
     switch given {
@@ -140,8 +139,8 @@ public final class DecodedInput: InputSource {
     decoded = text[...]
   }
 
-  /// Reads until it is known whether there is a mark: from a person who has typed one letter no
-  /// further byte is awaited.
+  /// Reads only as far as needed to detect a byte order mark, so that interactive input does not
+  /// block.
   private func readMark() {
     while raw.count < Self.markSizeMax, mayBeMark, readMore() {}
     switch (raw.first, raw.dropFirst().first) {
@@ -178,7 +177,7 @@ public final class DecodedInput: InputSource {
       hint: "Convert the file with iconv -f UTF-16LE -t UTF-8.")
   }
 
-  /// Decodes all whole characters of what was read.
+  /// Decodes all complete UTF-16 characters in `raw`.
   private func decode(_ isBigEndian: Bool) {
     var text: [UInt8] = []
     var offset = 0

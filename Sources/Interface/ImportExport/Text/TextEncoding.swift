@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// How the characters of a text are written as bytes.
+/// A character encoding that imported files can use.
 public enum TextEncoding: String, CaseIterable, Sendable {
   case utf8 = "utf-8"
   case utf16LittleEndian = "utf-16le"
   case utf16BigEndian = "utf-16be"
-  /// Latin 1 with more letters where that has control characters.
+  /// Latin-1 with additional characters in place of its C1 control codes.
   case windows1252 = "windows-1252"
 
-  /// As people call it: `latin1`, `ISO-8859-1`, `UTF8`.
-  /// - Throws: `usage` for a name that is not known.
+  /// Looks up an encoding by a common name, such as `latin1`, `ISO-8859-1` or `UTF8`.
+  /// - Throws: `usage` for an unknown name.
   public static func named(_ name: String) throws(EngineError) -> TextEncoding {
     switch name.lowercased().filter({ $0.isLetter || $0.isNumber }) {
     case "utf8": return .utf8
@@ -22,9 +22,9 @@ public enum TextEncoding: String, CaseIterable, Sendable {
     }
   }
 
-  /// What the first bytes of a text tell of it. Texts are mostly ASCII: in UTF-16 every other byte
-  /// is zero then.
-  /// - Returns: nil if they tell nothing, as those of UTF-8 without a mark.
+  /// Detects the encoding from a byte order mark, or from the alternating zero bytes of mostly
+  /// ASCII text in UTF-16.
+  /// - Returns: nil if the bytes are inconclusive, as for UTF-8 without a mark.
   static func told(by head: ArraySlice<UInt8>) -> TextEncoding? {
     if head.starts(with: [0xEF, 0xBB, 0xBF]) { return .utf8 }
     if head.starts(with: [0xFF, 0xFE]) { return .utf16LittleEndian }
@@ -37,8 +37,8 @@ public enum TextEncoding: String, CaseIterable, Sendable {
     return nil
   }
 
-  /// What windows-1252 has for the bytes from 0x80 to 0x9F; five of them mean nothing and stay what
-  /// Latin 1 has.
+  /// The code points of the windows-1252 bytes 0x80 to 0x9F. The five unassigned bytes keep their
+  /// Latin-1 values.
   ///
   /// **Source:** WHATWG, Encoding Standard, index windows-1252.
   private static let windowsScalars: [UInt32] = [
@@ -47,7 +47,7 @@ public enum TextEncoding: String, CaseIterable, Sendable {
     0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0x9D, 0x017E, 0x0178,
   ]
 
-  /// Appends a byte of windows-1252 as UTF-8.
+  /// Appends a windows-1252 byte as UTF-8.
   static func append(windows byte: UInt8, to text: inout [UInt8]) {
     guard byte >= 0x80 else { return text.append(byte) }
     let value = byte < 0xA0 ? windowsScalars[Int(byte) - 0x80] : UInt32(byte)

@@ -1,19 +1,20 @@
 import EngineAPI
 
-/// How the cells of a column are read.
+/// Converts the cells of a column, given its type, decimal mark and date order.
 struct ColumnReading: Equatable {
   var type: ValueType
   var hasComma = false
   var order = DateOrder.yearFirst
 
-  /// What is assumed where the cells leave it open.
+  /// The conventions to assume for ambiguous cells.
   struct Preference: Equatable {
-    /// nil as the cells look.
+    /// Whether the decimal mark is a comma; nil to infer it from the cells.
     var hasComma: Bool?
-    /// It was said, so digits may be grouped as those of phone numbers are.
+    /// Whether the user specified the decimal mark, which allows digit groups that resemble phone
+    /// numbers.
     var isSaid = false
     var startsWithDay = true
-    /// A comma in `1,234` stands before decimals.
+    /// Whether the separator is a semicolon, which suggests that `1,234` has a decimal comma.
     var hasSemicolons = false
   }
 
@@ -23,8 +24,8 @@ struct ColumnReading: Equatable {
     self.order = order
   }
 
-  /// The narrowest type that all cells have.
-  /// - Parameter readings: nil if no cell has a value.
+  /// Chooses the narrowest type that fits all cells.
+  /// - Parameter candidates: nil if no cell has a value.
   init(_ readings: TypeCandidates?, _ preference: Preference) {
     guard let readings else {
       self.init(.text)
@@ -62,16 +63,16 @@ struct ColumnReading: Equatable {
     }
   }
 
-  /// Whether a comma stands before decimals.
+  /// Whether a column's decimal mark is a comma.
   static func hasComma(_ readings: TypeCandidates, _ preference: Preference) -> Bool {
     guard readings.contains(.comma) else { return false }
     guard readings.contains(.point) else { return true }
     guard isAmbiguousNumber(readings) else { return false }
-    // `1,234` in a file whose cells are separated by semicolons, because commas are taken.
+    // A file that uses semicolons probably does so because `1,234` has a decimal comma.
     return preference.hasComma ?? (preference.hasSemicolons && readings.contains(.wholePoint))
   }
 
-  /// `1.234` may be more than a thousand, or little more than one.
+  /// Whether the decimal mark is ambiguous: `1.234` may be 1234 or a little over 1.
   static func isAmbiguousNumber(_ readings: TypeCandidates) -> Bool {
     readings.contains([.point, .comma]) && !readings.contains([.wholePoint, .wholeComma])
   }
@@ -81,8 +82,8 @@ struct ColumnReading: Equatable {
       || !readings.contains(.stampYMD) && readings.contains([.stampDMY, .stampMDY])
   }
 
-  /// Appends a cell in the text form of the type.
-  /// - Returns: false if the cell is nothing of the kind.
+  /// Appends a cell in the canonical text format of the column's type.
+  /// - Returns: false if the cell is not a valid value of that type.
   func convert(_ cell: ArraySlice<UInt8>, _ form: Record.Form, into output: inout [UInt8]) -> Bool {
     switch type {
     case .text: output.append(contentsOf: cell)

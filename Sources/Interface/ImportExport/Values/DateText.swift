@@ -1,15 +1,15 @@
 import DateTime
 import EngineAPI
 
-/// Dates and times as people and programs write them.
+/// Parses dates and times in common human and machine formats.
 ///
 ///     2024-12-31   31.12.2024   12/31/2024   31 Dec 2024   Dec 31, 2024
 ///     …T10:30:00Z  … 10:30      … 10:30 PM   … 10:30:00.5 +01:00
 enum DateText {
   enum Kind { case date, time, timestamp, instant }
 
-  /// Reads a text and appends it in the form of ISO 8601, with a blank between date and time.
-  /// - Returns: nil if it is none; then what was appended means nothing.
+  /// Parses a date or time and appends it in ISO 8601 format, with a space between date and time.
+  /// - Returns: nil if the text is not a date or time; the appended bytes are then invalid.
   static func kind(_ text: ArraySlice<UInt8>, _ order: DateOrder, into output: inout [UInt8])
     -> Kind?
   {
@@ -32,13 +32,13 @@ enum DateText {
     return scanner.readOffset(into: &output) && scanner.isAtEnd ? .instant : nil
   }
 
-  /// Whether the first three letters are a month's.
+  /// Whether the text starts with the first three letters of an English month name.
   static func startsWithMonth(_ text: ArraySlice<UInt8>) -> Bool {
     guard text.count >= 3, text[text.startIndex] >= 65 else { return false }
     return monthCodes.contains(code(of: text))
   }
 
-  /// Three letters as a number, small or capital.
+  /// Packs the first three letters into an integer, ignoring case.
   private static func code(of text: ArraySlice<UInt8>) -> UInt32 {
     text.prefix(3).reduce(0) { $0 << 8 | UInt32($1 | 0x20) }
   }
@@ -63,7 +63,7 @@ extension DateScanner {
     return (value, offset - start)
   }
 
-  // Dates.
+  // MARK: - Dates
 
   fileprivate mutating func readDate(_ order: DateOrder) -> CivilDate? {
     if let month = readMonth() {
@@ -106,7 +106,7 @@ extension DateScanner {
     guard order != .yearFirst, first.count <= 2, third.count == 4 || third.count == 2 else {
       return nil
     }
-    // 1.2.10 is a chapter or a version.
+    // Reject text such as 1.2.10, which is a section or version number.
     let isPadded = first.count == 2 && second.count == 2
     if third.count == 2, mark != UInt8(ascii: "/"), !isPadded { return nil }
     if order == .dayFirst {
@@ -118,12 +118,12 @@ extension DateScanner {
 
   private func valid(_ day: CivilDate) -> CivilDate? { day.year > 0 && day.isValid ? day : nil }
 
-  /// **Source:** POSIX, `strptime`, `%y`: 69 to 99 are of the last century.
+  /// **Source:** POSIX, `strptime`, `%y`: the years 69 to 99 are in the 20th century.
   private func full(_ year: (value: Int, count: Int)) -> Int {
     year.count == 4 ? year.value : year.value + (year.value < 69 ? 2000 : 1900)
   }
 
-  /// An English month, in full or by its first three letters.
+  /// Parses an English month name, in full or abbreviated to three letters.
   private mutating func readMonth() -> Int? {
     guard !isAtDigit, DateText.startsWithMonth(rest) else { return nil }
     let letters = rest.prefix { $0 | 0x20 >= 97 && $0 | 0x20 <= 122 }
@@ -140,7 +140,7 @@ extension DateScanner {
     return index + 1
   }
 
-  // Times.
+  // MARK: - Times
 
   fileprivate mutating func readTime(into output: inout [UInt8]) -> Bool {
     guard var time = ISO8601([.singleDigitHour, .decimalComma]).time(&self)?.resolved() else {
@@ -165,7 +165,7 @@ extension DateScanner {
     return true
   }
 
-  /// `Z`, `+01`, `+0100`, `-05:30`, ` UTC`.
+  /// Parses a UTC offset: `Z`, `+01`, `+0100`, `-05:30`, ` UTC`.
   fileprivate mutating func readOffset(into output: inout [UInt8]) -> Bool {
     skipBlank()
     output.append(UInt8(ascii: isAt("-") ? "-" : "+"))

@@ -1,18 +1,19 @@
-/// A number as people and programs write it: `-12`, `1.234,56`, `1 234.5`, `1'000`, `2.5e-3`.
+/// Parses numbers in common human and machine formats: `-12`, `1.234,56`, `1 234.5`, `1'000`,
+/// `2.5e-3`.
 ///
-/// What begins with a zero that means nothing, or with a plus, is no number but a code or a phone
-/// number.
+/// Text with a redundant leading zero or a leading plus is treated as a code or phone number
+/// instead.
 struct NumberText {
-  /// There is nothing behind the decimal mark.
+  /// Whether the number has no fractional part.
   var isWhole = true
   /// See ``TypeCandidates/tight``.
   var isTight = true
   var hasExponent = false
 
-  /// Reads a text and appends the number as SQL and JSON have it.
-  /// - Parameter hasComma: a comma stands before decimals, and points may group digits; otherwise
-  ///   it is the other way round.
-  /// - Returns: nil if it is no number; then what was appended means nothing.
+  /// Parses a number and appends it in the syntax of SQL and JSON.
+  /// - Parameter hasComma: whether the decimal mark is a comma and points group digits, instead of
+  ///   the reverse.
+  /// - Returns: nil if the text is not a number; the appended bytes are then invalid.
   init?(_ text: ArraySlice<UInt8>, hasComma: Bool, into output: inout [UInt8]) {
     var rest = text
     if rest.first == UInt8(ascii: "-") {
@@ -65,8 +66,8 @@ struct NumberText {
     }
   }
 
-  /// Reads digits up to the decimal mark, with marks between groups of three.
-  /// - Returns: how many digits; nil if they are no number's.
+  /// Parses the integer part, which may have thousands separators.
+  /// - Returns: the number of digits; nil if the integer part is malformed.
   private mutating func readWhole(
     _ rest: inout ArraySlice<UInt8>, _ decimalMark: UInt8, into output: inout [UInt8]
   ) -> Int? {
@@ -90,11 +91,12 @@ struct NumberText {
     return count
   }
 
-  /// What groups digits: a comma, a point, a blank, an apostrophe, or one of their kin.
+  /// The thousands separator at the start of `text`: a comma, point, space, apostrophe, or a
+  /// Unicode variant.
   private static func groupMark(_ text: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
     switch text.first {
     case UInt8(ascii: ","), UInt8(ascii: "."), UInt8(ascii: "'"), 0x20: text.prefix(1)
-    // No-break spaces, wide and narrow, and the typographic apostrophe.
+    // The no-break space, the narrow no-break space, and the typographic apostrophe.
     case 0xC2 where text.dropFirst().first == 0xA0: text.prefix(2)
     case 0xE2 where text.starts(with: [0xE2, 0x80, 0xAF]): text.prefix(3)
     case 0xE2 where text.starts(with: [0xE2, 0x80, 0x99]): text.prefix(3)

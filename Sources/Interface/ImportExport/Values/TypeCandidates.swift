@@ -1,5 +1,5 @@
-/// What a cell may mean. A column may mean what all its cells may: so types come from every row,
-/// and no order of rows changes them.
+/// The set of types that a cell could have. A column's set is the intersection over all of its
+/// cells, so every row counts and row order does not matter.
 ///
 ///     12      point comma wholePoint wholeComma …
 ///     1.234   point comma            wholeComma …      1.234 or 1234
@@ -9,26 +9,26 @@
 struct TypeCandidates: OptionSet, Equatable {
   let rawValue: UInt32
 
-  /// A number, if a point stands before decimals; and one without them.
+  /// A number if the decimal mark is a point. `wholePoint` adds that it is an integer.
   static let point = TypeCandidates(rawValue: 1 << 0)
   static let wholePoint = TypeCandidates(rawValue: 1 << 1)
-  /// The same if a comma does.
+  /// A number if the decimal mark is a comma. `wholeComma` adds that it is an integer.
   static let comma = TypeCandidates(rawValue: 1 << 2)
   static let wholeComma = TypeCandidates(rawValue: 1 << 3)
-  /// A whole number of 64 bits.
+  /// An integer that fits in 64 bits.
   static let narrow = TypeCandidates(rawValue: 1 << 4)
-  /// Its digits are not grouped as those of phone numbers, addresses and versions are.
+  /// A number whose digits are not grouped like those of a phone number, IP address or version.
   static let tight = TypeCandidates(rawValue: 1 << 5)
   /// A number that may have an exponent.
   static let real = TypeCandidates(rawValue: 1 << 6)
   static let trueFalse = TypeCandidates(rawValue: 1 << 7)
   static let tf = TypeCandidates(rawValue: 1 << 8)
   static let yesNo = TypeCandidates(rawValue: 1 << 9)
-  /// Dates by the order of year, month and day.
+  /// A date in year-month-day, day-month-year or month-day-year order.
   static let ymd = TypeCandidates(rawValue: 1 << 10)
   static let dmy = TypeCandidates(rawValue: 1 << 11)
   static let mdy = TypeCandidates(rawValue: 1 << 12)
-  /// Dates that may have a time of day.
+  /// A date with an optional time of day, in the same three orders.
   static let stampYMD = TypeCandidates(rawValue: 1 << 13)
   static let stampDMY = TypeCandidates(rawValue: 1 << 14)
   static let stampMDY = TypeCandidates(rawValue: 1 << 15)
@@ -41,11 +41,11 @@ struct TypeCandidates: OptionSet, Equatable {
     .point, .comma, .wholePoint, .wholeComma, .narrow, .tight, .real, .json,
   ]
   static let dates: TypeCandidates = [.ymd, .dmy, .mdy]
-  /// Those that take nothing from a text that they are read from.
+  /// The types to which a string can be converted without losing information.
   static let exact: TypeCandidates = [.ymd, .stampYMD, .instant]
 }
 
-/// In which order a date is written; the year has two or four digits unless it comes first.
+/// The order of a date's fields. The year may have two digits unless it comes first.
 enum DateOrder: String, CaseIterable, Sendable {
   case yearFirst = "ymd"
   case dayFirst = "dmy"
@@ -68,9 +68,9 @@ enum DateOrder: String, CaseIterable, Sendable {
   }
 }
 
-/// Finds what cells may mean.
+/// Determines the candidate types of cells.
 struct CellClassifier {
-  /// Longer texts are no numbers and no dates.
+  /// Longer cells are never numbers or dates.
   private static let sizeBytesMax = 64
   private var scratch: [UInt8] = []
 
@@ -86,7 +86,8 @@ struct CellClassifier {
     }
   }
 
-  /// Whether a text can be a date and still say the same: `2024-12-31`, with a whole time or none.
+  /// Whether a string can become a date without changing: `2024-12-31`, optionally with a full
+  /// time.
   private static func isExact(_ cell: ArraySlice<UInt8>) -> Bool {
     let hyphen = UInt8(ascii: "-")
     return (cell.count == 10 || cell.count >= 19) && cell[cell.startIndex + 4] == hyphen
@@ -112,7 +113,8 @@ struct CellClassifier {
     return numbers.isEmpty ? dateReadings(of: cell) : numbers
   }
 
-  /// `12.50`, as most decimals are, where the point can't be one between thousands.
+  /// Whether a cell is a simple decimal such as `12.50`, whose point cannot be a thousands
+  /// separator.
   private static func isPlainDecimal(_ cell: ArraySlice<UInt8>) -> Bool {
     guard let point = cell.firstIndex(of: UInt8(ascii: ".")) else { return false }
     let whole = cell[..<point]
@@ -155,7 +157,7 @@ struct CellClassifier {
     return result
   }
 
-  /// Whether a double holds a number with an exponent, and not infinity or zero in its place.
+  /// Whether a number with an exponent fits a double without overflow or underflow.
   private static func isInRange(_ number: [UInt8]) -> Bool {
     guard let letter = number.firstIndex(of: UInt8(ascii: "e")) else { return true }
     let value = Double(String(decoding: number, as: UTF8.self)) ?? .infinity
@@ -181,7 +183,7 @@ struct CellClassifier {
 }
 
 extension Int64 {
-  /// The number that digits spell, with a minus or not; nil if there are too many of them.
+  /// Parses optionally negative digits; nil on overflow.
   init?(text: [UInt8]) {
     guard text.count <= 20, let value = Int64(String(decoding: text, as: UTF8.self)) else {
       return nil

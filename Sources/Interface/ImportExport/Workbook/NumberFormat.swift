@@ -1,15 +1,15 @@
 import DateTime
 import EngineAPI
 
-/// What the number format of a cell makes of its number: whether people see a date there.
+/// The class of a cell's number format, which determines whether its number is displayed as a date.
 ///
 /// **Source:** ECMA-376, part 1, 18.8.30 "numFmt".
 enum NumberFormat: Equatable {
   case number
   case date(hasDay: Bool, hasTime: Bool)
-  /// Hours beyond a day's.
+  /// An elapsed time, whose hours can exceed 24.
   case duration
-  /// Zeros in front up to so many digits: postcodes.
+  /// Zero-padded to this many digits, as for postal codes.
   case padded(Int)
   /// Marks a number, date or time that an export wrote as text because a cell would change it.
   case valueAsText
@@ -17,7 +17,7 @@ enum NumberFormat: Equatable {
   /// Displays like `General`.
   static let valueAsTextCode = "General;\\-General;General;@"
 
-  /// Formats that every spreadsheet knows by their number.
+  /// Classifies a built-in format by its ID.
   init(builtIn id: Int) {
     switch id {
     case 14...17, 27...31, 36, 50...54, 57, 58: self = .date(hasDay: true, hasTime: false)
@@ -28,7 +28,7 @@ enum NumberFormat: Equatable {
     }
   }
 
-  /// A format that is written out: `dd.mm.yyyy hh:mm`, `#,##0.00 "kg"`, `00000`.
+  /// Classifies a custom format code, such as `dd.mm.yyyy hh:mm`, `#,##0.00 "kg"` or `00000`.
   init(code: String) {
     var letters = ""
     var isQuoted = false
@@ -73,28 +73,28 @@ enum NumberFormat: Equatable {
   }
 }
 
-/// Numbers of days as the dates that they stand for.
+/// Converts between spreadsheet serial day numbers and dates.
 enum SerialDate {
   private static let millisecondsPerDay = 86_400_000
 
-  /// The text of a moment.
+  /// Formats a serial number as a date, time or duration.
   /// - Parameters:
-  ///   - serial: days since the end of 1899, as spreadsheets count.
-  ///   - startsIn1904: the workbook counts from the beginning of 1904.
-  /// - Returns: nil if it is no moment that a spreadsheet shows.
+  ///   - serial: the number of days since the end of 1899.
+  ///   - startsIn1904: whether the workbook uses the 1904 date system instead.
+  /// - Returns: nil if the number is outside the range of spreadsheet dates.
   static func text(_ serial: Double, _ format: NumberFormat, startsIn1904: Bool) -> String? {
     guard serial >= 0, serial < 2_958_466 else { return nil }
     let total = Int((serial * Double(millisecondsPerDay)).rounded())
     let (days, rest) = total.quotientAndRemainder(dividingBy: millisecondsPerDay)
     guard case .date(let hasDay, _) = format else { return duration(total) }
     if !hasDay, days == 0 { return time(rest) }
-    // 1900 was no leap year, but spreadsheets count its 29th of February.
+    // Spreadsheets count February 29, 1900, although 1900 was not a leap year.
     let shift = startsIn1904 ? 1462 : days < 60 ? 1 : 0
     let date = dayText(days + shift)
     return rest == 0 ? date : "\(date) \(time(rest))"
   }
 
-  /// The serial number of a date in ISO 8601; nil before March 1900.
+  /// The serial number of a date; nil before March 1900.
   static func serial(year: Int, month: Int, day: Int) -> Int? {
     let serial = CivilDate(year: year, month: month, day: day).daysSince1970 + unixEpochSerial
     return serial > 60 ? serial : nil

@@ -19,7 +19,7 @@ struct PackageParts {
   }
 
   private let archive: ZipArchive
-  /// By normalized name.
+  /// The archive's entries, by normalized name.
   private let entries: [String: ZipArchive.Entry]
 
   init(_ archive: ZipArchive) {

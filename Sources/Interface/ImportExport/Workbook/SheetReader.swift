@@ -3,16 +3,16 @@ import EngineAPI
 
 /// Reads the rows of a worksheet.
 ///
-/// A number is a date where its format shows one, and a text with zeros in front where the format
-/// puts them there. Of a formula its last result is read; an error is no value.
+/// A number becomes a date or zero-padded text if its format displays it that way. A formula yields
+/// its cached result, and an error yields NULL.
 final class SheetReader {
-  /// As many columns as Excel has.
+  /// Excel's column limit.
   static let columnCountMax = 16_384
 
   private let workbook: Workbook
   private let xml: XMLReader
   private var lastRow = 0
-  /// The row that comes after a blank one, which was read already.
+  /// A row that was read ahead and is returned after the blank row that precedes it.
   private var held: Record?
   /// The first cell with an error, such as `#DIV/0!`.
   private(set) var firstError: (line: Int, text: String)?
@@ -27,7 +27,7 @@ final class SheetReader {
     self.xml = xml
   }
 
-  /// Goes to the next row. Rows that the file leaves out are one blank row.
+  /// Reads the next row. A run of rows that the file omits is returned as one blank row.
   func next(_ record: inout Record) throws(EngineError) -> Bool {
     if let held {
       record = held
@@ -66,7 +66,7 @@ final class SheetReader {
     }
   }
 
-  /// The column of a place such as `AB12`, from 0.
+  /// The zero-based column of a cell reference such as `AB12`.
   private static func column(_ place: [UInt8]) -> Int? {
     var column = 0
     for byte in place.prefix(4) where byte >= 65 && byte <= 90 {
@@ -103,7 +103,7 @@ final class SheetReader {
     throws(EngineError)
   {
     switch String(decoding: type, as: UTF8.self) {
-    // An empty text is written out only by who means it.
+    // An empty inline string is deliberate, so it is text instead of NULL.
     case "inlineStr" where value.isEmpty: record.endCell(.text)
     case _ where value.isEmpty: record.endCell(.missing)
     case "s":
@@ -146,7 +146,7 @@ final class SheetReader {
     record.add(Self.shortened(text).utf8, .value)
   }
 
-  /// Spreadsheets write 17 digits, and so 1.1 as 1.1000000000000001.
+  /// Shortens the 17 digits that spreadsheets write, such as 1.1000000000000001 for 1.1.
   private static func shortened(_ text: String) -> String {
     let digitCount = text.utf8.count { $0 &- 48 < 10 }
     let isDouble = digitCount > 15 && digitCount < 18 && text.contains(".")

@@ -1,10 +1,10 @@
 import DataFormats
 import EngineAPI
 
-/// An Excel workbook: what its sheets share.
+/// An Excel workbook: its list of sheets, and the data that they share.
 ///
-/// The main part names the sheets. The shared strings hold each text once, and the styles say which
-/// numbers are dates.
+/// The main part lists the sheets. The shared string table stores each string once, and the styles
+/// determine which numbers are dates.
 ///
 /// **Source:** ECMA-376, part 1, 18 "SpreadsheetML".
 struct Workbook {
@@ -14,14 +14,14 @@ struct Workbook {
     var isHidden: Bool
   }
 
-  /// As many rows as a sheet of Excel has.
+  /// Excel's row limit.
   static let rowCountMax = 1_048_576
 
   let parts: PackageParts
   private(set) var sheets: [Sheet] = []
   private(set) var startsIn1904 = false
   private(set) var strings = SharedStrings()
-  /// By the number of a cell's style.
+  /// The number format of each cell style, by style index.
   private(set) var formats: [NumberFormat] = []
 
   init(_ archive: ZipArchive) throws(EngineError) {
@@ -72,7 +72,7 @@ struct Workbook {
     }
   }
 
-  /// The sheet of a name, or the first that can be seen.
+  /// The sheet with the given name; for nil, the first visible sheet.
   func sheet(named name: String?) throws(EngineError) -> Sheet {
     let lower = name?.lowercased()
     let found =
@@ -104,7 +104,7 @@ struct Workbook {
   }
 }
 
-/// The texts of a workbook, back to back.
+/// The workbook's shared string table, stored contiguously.
 struct SharedStrings {
   private var bytes: [UInt8] = []
   private var ends: [Int] = []
@@ -124,7 +124,7 @@ struct SharedStrings {
     return bytes[(index == 0 ? 0 : ends[index - 1])..<ends[index]]
   }
 
-  /// Joins the texts of an element; how a word is pronounced is none of them.
+  /// Concatenates the text runs of an element, skipping phonetic hints (`rPh`).
   static func readText(_ xml: XMLReader, until name: StaticString, into output: inout [UInt8])
     throws(EngineError)
   {
@@ -141,8 +141,7 @@ struct SharedStrings {
     }
   }
 
-  /// The character that a text begins with, if it is written `_x000D_`, as those are that XML can't
-  /// hold.
+  /// Decodes a leading escape such as `_x000D_`, used for characters that XML cannot represent.
   static func escape(at text: ArraySlice<UInt8>) -> Unicode.Scalar? {
     let code = text.prefix(7)
     guard code.count == 7, code.starts(with: "_x".utf8), code.last == UInt8(ascii: "_") else {

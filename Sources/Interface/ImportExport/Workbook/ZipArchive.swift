@@ -1,11 +1,11 @@
 import Compression
 import EngineAPI
 
-/// A ZIP file that is in memory: names, and what is packed under them.
+/// A ZIP archive held in memory.
 ///
-///     entry │ entry │ … │ directory: a record an entry │ end: where the directory is
+///     entry │ entry │ … │ central directory: one record per entry │ end record: directory offset
 ///
-/// **Source:** PKWARE, APPNOTE.TXT 6.3. Not read: entries in several files, and encrypted ones.
+/// **Source:** PKWARE, APPNOTE.TXT 6.3. Split archives and encrypted entries are not supported.
 struct ZipArchive {
   struct Entry {
     var name: String
@@ -50,7 +50,7 @@ struct ZipArchive {
       method: number(place + 10, 2), checksum: UInt32(number(place + 16, 4)),
       packedSizeBytes: number(place + 20, 4), headerOffset: number(place + 42, 4),
       isEncrypted: number(place + 8, 2) & 1 == 1)
-    // Sizes that need more than 32 bits stand in an extra field of kind 1, in a fixed order.
+    // Sizes over 32 bits are stored in a fixed order in the ZIP64 extra field, whose ID is 1.
     var field = nameEnd
     let fieldsEnd = min(bytes.count, nameEnd + number(place + 30, 2))
     while field + 4 <= fieldsEnd {
@@ -68,7 +68,7 @@ struct ZipArchive {
     return entry
   }
 
-  /// A number of so many bytes, the lowest first; -1 if it would lie outside.
+  /// Reads a little-endian integer of `size` bytes; -1 if it is out of bounds.
   private func number(_ place: Int, _ size: Int) -> Int {
     guard place >= 0, place <= bytes.count - size else { return -1 }
     var value: UInt64 = 0

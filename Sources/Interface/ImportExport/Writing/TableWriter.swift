@@ -1,17 +1,17 @@
 import DataFormats
 import EngineAPI
 
-/// Writes rows so that ``TableFile`` reads the same from them.
+/// Writes rows in a format from which ``TableFile`` reads back the same values.
 public protocol TableWriter: AnyObject {
-  /// - Throws: `limit` where the form has no room for the columns.
+  /// - Throws: `limit` if the format cannot hold this many columns.
   func begin(_ columns: [Column]) throws(EngineError)
-  /// - Throws: `limit` where the form has no room for the rows, or for one of their values.
+  /// - Throws: `limit` if the format cannot hold this many rows, or one of their values.
   func write(_ batch: RowBatch) throws(EngineError)
-  /// Writes what comes after the rows.
+  /// Writes the trailer that follows the rows.
   func end()
 }
 
-/// What a column's cells are to a reader, by the name of their type.
+/// The category of a column's values, derived from its type name.
 enum CellKind {
   case text, number, boolean, moment, other
 
@@ -27,11 +27,10 @@ enum CellKind {
   }
 }
 
-/// Writes separated cells.
+/// Writes delimited text, such as CSV or TSV.
 ///
-/// A text that looks like something else, a number or a date, stands in quotes, which tell the
-/// reader that it is a text. Where it would have them anyhow, its column's name has them, too. An
-/// empty text is `""`, and NULL is an empty field.
+/// A string that looks like a number or a date is quoted to mark it as text. If it needs quotes
+/// anyway, its column's name is quoted too. An empty string is `""`, and NULL is an empty field.
 ///
 /// Readers skip blank rows, so a row of only NULLs needs a mark. That is `""` in a column of
 /// numbers, booleans or times, where it cannot be text. Without such a column, it is `NULL`.
@@ -69,7 +68,7 @@ public final class DelimitedWriter: TableWriter {
     kinds = columns.map(CellKind.init)
   }
 
-  /// Writes the names, which depend on the first rows.
+  /// Writes the header, whose quoting depends on the first batch of rows.
   private func writeHeader(over batch: RowBatch?) {
     hasBegun = true
     guard hasHeader else { return }
@@ -85,7 +84,7 @@ public final class DelimitedWriter: TableWriter {
     endLine()
   }
 
-  /// Whether a text of a column is something else but for its quotes, which it needs anyhow.
+  /// Whether a column has a string that looks like another type and needs quotes anyway.
   private func isMistakable(_ batch: RowBatch, _ column: Int) -> Bool {
     for row in 0..<batch.rowCount {
       if let cell = batch.cell(row: row, column: column), needsQuotes(cell), looksOtherwise(cell) {
@@ -167,7 +166,7 @@ public final class DelimitedWriter: TableWriter {
   private func looksOtherwise(_ cell: ArraySlice<UInt8>) -> Bool {
     !classifier.readings(of: cell).isEmpty || cell.elementsEqual("NULL".utf8)
       || cell.elementsEqual("\\N".utf8)
-      // Between tabs databases write `\\` for a backslash, and no quotes.
+      // In tab-separated files, databases escape a backslash as `\\` and use no quotes.
       || separator == 9 && cell.contains(UInt8(ascii: "\\"))
   }
 }

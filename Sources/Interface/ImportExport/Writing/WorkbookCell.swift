@@ -9,7 +9,7 @@ import EngineAPI
 ///
 /// **Source:** ECMA-376, part 1, 18.17 and 22.9.2.19; "Excel specifications and limits".
 struct WorkbookCell {
-  /// In UTF-16 code units.
+  /// The maximum length of a cell's text, in UTF-16 code units.
   static let textLengthMax = 32_767
   private static let digitCountMax = 15
 
@@ -103,8 +103,9 @@ struct WorkbookCell {
     return DecimalDigits.fitsDouble(text[...]) ? text : nil
   }
 
-  /// A date, a time or both as days since the end of 1899. Nil for what a spreadsheet cannot hold:
-  /// a time zone, a fraction of a millisecond, 24:00, or a date before March 1900 or after 9999.
+  /// A date, a time or both as days since the end of 1899. Nil for values that a spreadsheet cannot
+  /// hold: a time zone, a fraction of a millisecond, 24:00, or a date before March 1900 or after
+  /// 9999.
   private static func serial(of cell: ArraySlice<UInt8>) -> (String, Style)? {
     var text: [UInt8] = []
     guard let kind = DateText.kind(cell, .yearFirst, into: &text), kind != .instant else {

@@ -4,8 +4,8 @@ import EngineAPI
 
 /// Writes rows as an Excel workbook with one sheet.
 ///
-/// Texts are texts there, whatever they look like: `00123` keeps its zeros and `=1+1` is no
-/// formula. The sheet is packed while it is written, so memory stays flat.
+/// Strings are always stored as text: `00123` keeps its zeros and `=1+1` is not a formula. The
+/// sheet is compressed as it is written, so memory use is constant.
 ///
 /// **Source:** ECMA-376, part 1; PKWARE, APPNOTE.TXT, 4.3.9 "data descriptor".
 public final class WorkbookWriter: TableWriter {
@@ -32,7 +32,7 @@ public final class WorkbookWriter: TableWriter {
   private var isExact: [Bool] = []
   private var cells = WorkbookCell()
   private var rowNumber = 0
-  // Of the part that is being written.
+  // The compression state of the part that is being written.
   private var compressor = Compressor(.deflate)
   private var checksum = CRC32()
   private var sizeBytes = 0
@@ -45,7 +45,7 @@ public final class WorkbookWriter: TableWriter {
     self.sheet = sheet ?? "Sheet1"
   }
 
-  /// What a user should know about how the values were written.
+  /// Notices about values that were written in a different form.
   public var notices: [String] {
     func values(_ count: Int) -> String { counted(count, "value") }
     var notices: [String] = []
@@ -121,7 +121,7 @@ public final class WorkbookWriter: TableWriter {
     writeDirectory()
   }
 
-  // Cells.
+  // MARK: - Cells
 
   private func write(_ batch: RowBatch, _ kinds: [CellKind]) throws(EngineError) {
     var text: [UInt8] = []
@@ -147,18 +147,18 @@ public final class WorkbookWriter: TableWriter {
     add(text)
   }
 
-  /// `A`, `Z`, `AA`
+  /// The letters of a zero-based column: `A`, `Z`, `AA`.
   private static func letters(of column: Int) -> String {
     let last = String(UnicodeScalar(UInt8(65 + column % 26)))
     return column < 26 ? last : letters(of: column / 26 - 1) + last
   }
 
-  // Parts.
+  // MARK: - Package parts
 
   private func beginPart(_ name: String) {
     (compressor, checksum, sizeBytes) = (Compressor(.deflate), CRC32(), 0)
     partOffset = offset
-    // Sizes follow behind the data (bit 3), names are UTF-8 (bit 11).
+    // Flags: the sizes follow the data (bit 3), and names are UTF-8 (bit 11).
     write([(0x0403_4B50, 4), (20, 2), (0x0808, 2), (8, 2), (0, 2), (0x21, 2)])
     write([(0, 4), (0, 4), (0, 4), (name.utf8.count, 2), (0, 2)])
     write(Array(name.utf8))
@@ -199,7 +199,7 @@ public final class WorkbookWriter: TableWriter {
     offset += bytes.count
   }
 
-  /// Numbers of so many bytes each, the lowest first.
+  /// Writes little-endian integers of the given sizes.
   private func write(_ numbers: [(value: Int, sizeBytes: Int)]) {
     write(
       numbers.flatMap { number in

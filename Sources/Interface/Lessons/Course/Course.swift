@@ -1,7 +1,7 @@
 import EngineAPI
 import Shell
 
-/// The lessons of a folder, in the order in which they build on each other.
+/// The lessons of a folder, sorted by their prerequisites.
 struct Course {
   /// Lessons that share a `part:`.
   struct Part: Equatable {
@@ -12,11 +12,12 @@ struct Course {
     var lessons: [Int]
   }
 
-  /// Separates this course's saved progress from that of other courses. Empty for the built-in one.
+  /// The prefix that separates this course's saved progress from that of others; empty for the
+  /// built-in one.
   let progressPrefix: String
   private(set) var lessons: [Lesson] = []
   private(set) var parts: [Part] = []
-  /// The errors of files that were left out.
+  /// The errors of lesson files that were skipped.
   private(set) var problems: [String] = []
 
   static func lessonPaths(in folder: String, from files: any FileStore) -> [String] {

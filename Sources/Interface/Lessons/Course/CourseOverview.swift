@@ -12,7 +12,7 @@ struct CourseOverview {
 
   private func isDone(_ index: Int) -> Bool { entry(index).isDone(course.lessons[index]) }
 
-  /// The first unfinished lesson among some.
+  /// The first unfinished lesson among `indexes`.
   func next(among indexes: [Int]) -> Int? { indexes.first { !isDone($0) } }
 
   // MARK: - Lists

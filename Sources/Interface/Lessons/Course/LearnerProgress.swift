@@ -13,12 +13,12 @@ struct LearnerProgress {
   struct Entry: Equatable {
     var step = 0
     var doneSteps: Set<Int> = []
-    /// The numbers of exercises.
+    /// The numbers of the exercises that were passed.
     var passed: Set<Int> = []
     var revealed: Set<Int> = []
-    /// From 1.
+    /// The lesson's variant, numbered from 1.
     var variant = 1
-    /// Stays set if the lesson later gains steps.
+    /// Whether the lesson was completed. It stays set if the lesson later gains steps.
     var isCompleted = false
 
     func isDone(_ lesson: Lesson) -> Bool {

@@ -5,7 +5,7 @@ import Workbench
 
 /// `loupe learn` and `\learn`: lists a course, plays its lessons and saves the learner's progress.
 public final class Tutor {
-  /// What is shown while no lesson is playing.
+  /// The list that is shown while no lesson is playing.
   private enum Listing: Equatable {
     case parts
     /// Indexes into the course's lessons.
@@ -19,20 +19,20 @@ public final class Tutor {
   private var progress: LearnerProgress
   private var listing = Listing.parts
   private var player: LessonPlayer?
-  /// Nil while a lesson that was named by its path is playing.
+  /// The course of the current lesson; nil if the lesson was opened by its path.
   private var playedCourse: Course?
   /// The lesson that ended last. Enter continues after it, even if exercises were skipped.
   private var lastEnded: Int?
   /// Selects the variant of a lesson that has several; nil to take them in order.
   public var seed: UInt64?
-  /// The learner has left.
+  /// Whether the learner has quit.
   public private(set) var isOver = false
 
   private var overview: CourseOverview { CourseOverview(course: course, progress: progress) }
 
   /// - Parameters:
   ///   - lessons: the files of the built-in course. Paths that a user types are read from the
-  ///     recipe's files.
+  ///     configuration's files.
   ///   - folder: the course's folder in `lessons`.
   ///   - progressPath: the file for the learner's progress; nil to save none.
   /// - Throws: if that file exists and cannot be read.
@@ -128,7 +128,7 @@ public final class Tutor {
     try progress.note(player.progress, for: player.lesson, in: playedCourse)
   }
 
-  /// Takes a typed line. Errors are shown on the page.
+  /// Handles a typed line. Errors are shown on the page.
   public func receive(_ text: String) {
     do throws(EngineError) {
       if LearnerCommand(text) == .quit {
@@ -252,12 +252,13 @@ public final class Tutor {
       ?? "You have completed the course. Enter quits"
   }
 
-  /// Whether a text is for the tutor, so that Enter need not wait for the end of a statement.
+  /// Whether the text is a tutor command, which Enter submits without waiting for a statement
+  /// terminator.
   public func isCommand(_ text: String) -> Bool {
     player?.isCommand(text) ?? true
   }
 
-  /// Follows a change of the terminal's size.
+  /// Adapts to a new terminal size.
   public func resize(width: Int, rowsMax: Int?) {
     page.width = width
     page.rowsMax = rowsMax

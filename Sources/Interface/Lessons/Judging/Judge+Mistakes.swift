@@ -7,7 +7,8 @@ extension Judge {
     let earlier = attempt.dropLast().filter { !$0.input.isInspection }
     let typed = (earlier + attempt.suffix(1)).map(\.input.canonicalText)
     let matches = exercise.wrongAnswers.filter { answer in
-      // Earlier statements, such as BEGIN, can make the same ones right. Earlier queries cannot.
+      // Earlier statements, such as BEGIN, can make a wrong answer correct, but earlier queries
+      // cannot.
       let compared = exercise.queries.isEmpty ? typed : typed.suffix(answer.inputs.count)
       return compared == answer.inputs.map(\.canonicalText)
     }
@@ -50,7 +51,8 @@ extension Judge {
     return all
   }
 
-  /// What the first group of checks and the queries see. Running every group would be too slow.
+  /// The output of the first group of checks and of the queries. Running every group would be too
+  /// slow.
   private func findings(on stage: LessonSandbox, last: Input?) throws(EngineError) -> Findings {
     var findings: Findings = []
     if let group = exercise.checkGroups.first {

@@ -39,7 +39,7 @@ extension Judge {
 }
 
 extension Exercise.Query {
-  /// The rows to compare, without what depends on their position or on a number's scale.
+  /// The rows to compare, normalized to ignore row positions and numeric scale.
   fileprivate func rows(_ output: [String]) -> [String] {
     output.resultRows.filter { only?.matches($0) != false }.map { row in
       let words = row.trimmingSuffix { $0 == "," }.split(separator: " ")

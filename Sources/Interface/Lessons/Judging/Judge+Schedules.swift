@@ -1,9 +1,9 @@
 import EngineAPI
 
 /// `survives` exercises: the learner's statements are replayed with a crash after each one, or with
-/// a rival client before each one.
+/// a competing client before each one.
 extension Judge {
-  /// The number of replayed statements grows with the square of this.
+  /// The longest attempt that is replayed. The total work is quadratic in its length.
   private static let statementCountMax = 40
 
   func brokenSchedule(of attempt: [TypedStatement]) throws(EngineError) -> Verdict? {
@@ -45,7 +45,7 @@ extension Exercise.Survival {
     var schedule = kind == .crash ? inputs[...point] + disturbance : Array(inputs[..<point])
     for input in schedule { _ = copy.run(input) }
     guard kind == .rival else { return schedule }
-    // The rival goes first whenever it is not waiting for a lock.
+    // The competing client goes first whenever it is not waiting for a lock.
     var clients = [
       (disturbance.isEmpty ? Self.twin(of: inputs) : disturbance)[...], inputs[point...],
     ]

@@ -17,7 +17,7 @@ final class Judge {
   private var solved: LessonSandbox?
   private var initialOutputs: [Int: [LessonSandbox.Answer]] = [:]
   var wrongFindings: [Findings] = []
-  /// What the checks see partway through a right answer.
+  /// The checks' output at intermediate stages of a correct answer.
   var promisingFindings: [Findings]?
   var expectedRows: [Int: [String]] = [:]
 
@@ -26,7 +26,7 @@ final class Judge {
     start = try stage.copied()
   }
 
-  /// - Parameter stage: the state that the attempt has left.
+  /// - Parameter stage: the sandbox's state after the attempt.
   func verdict(on attempt: [TypedStatement], leaving stage: LessonSandbox) throws(EngineError)
     -> Verdict
   {
@@ -51,7 +51,7 @@ final class Judge {
     return try brokenSchedule(of: kept) ?? .passed
   }
 
-  /// The state that the solution leaves. Nothing runs on it.
+  /// The sandbox's state after the solution. Nothing runs on it.
   func solvedState() throws(EngineError) -> LessonSandbox {
     if let solved { return solved }
     let state = try start.copied()
@@ -67,7 +67,7 @@ final class Judge {
   // MARK: - The learner's own statements
 
   private func prohibition(in attempt: [TypedStatement]) -> Verdict? {
-    // A query leaves nothing behind, so earlier tries do not count against it.
+    // Queries have no side effects, so earlier attempts do not count against a query exercise.
     let isQuery = !exercise.queries.isEmpty
     for typed in (isQuery ? attempt.suffix(1) : attempt[...]) where !typed.hasFailed {
       let found = exercise.prohibitions.first { $0.statement.matches(typed.input.text) }

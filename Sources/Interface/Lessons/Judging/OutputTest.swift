@@ -8,7 +8,7 @@ enum OutputTest: Equatable, Sendable {
   case line(String, isPresent: Bool)
   case match(TextPattern, isPresent: Bool)
   case unchanged
-  /// Checkers' verdicts whose line contains this text are all "held".
+  /// Every checker verdict whose line contains this text must be "held".
   case holds(String)
 
   /// - Parameter initial: the output when the exercise began.

@@ -49,7 +49,7 @@ struct Input: Equatable, Sendable {
 
   var isCommand: Bool { text.hasPrefix("\\") }
 
-  /// Whether it is a command that only displays state.
+  /// Whether the input is a command that only displays state.
   var isInspection: Bool {
     let names = [
       "view", "why", "prove", "help", "watch", "nodes", "panes", "last", "format", "timing", "x",

@@ -4,7 +4,7 @@ struct Exercise: Equatable, Sendable {
   /// A statement, and the tests of its output.
   struct Check: Equatable, Sendable {
     var input: Input
-    /// What the check expects, in a sentence for the learner.
+    /// A sentence that describes the expected result to the learner.
     var want: String?
     var tests: [OutputTest] = []
   }
@@ -23,7 +23,8 @@ struct Exercise: Equatable, Sendable {
     enum Kind: String { case crash, rival }
 
     var kind: Kind
-    /// If a rival has none, it sends the learner's own statements.
+    /// The statements that disturb the attempt. If empty, a competing client sends the learner's
+    /// own.
     var disturbance: [Input]
     var invariant: [Check]
   }
@@ -49,14 +50,14 @@ struct Exercise: Equatable, Sendable {
   }
 
   var text: String
-  /// Its position among the lesson's exercises, from 1.
+  /// The exercise's position in its lesson, from 1.
   var number: Int
   var line: Int
   /// The learner is expected to investigate first, so an unchanged verdict is not repeated.
   var isQuiet = false
-  /// These run in order on one copy of the learner's state.
+  /// Checks that run in order on one copy of the learner's state.
   var checks: [Check] = []
-  /// Each group runs on a copy of its own.
+  /// Groups of checks that each run on a separate copy.
   var isolatedChecks: [[Check]] = []
   var queries: [Query] = []
   var survivals: [Survival] = []

@@ -1,7 +1,7 @@
 /// A lesson: one Markdown file that serves as a web page, a tutorial in the terminal, and a test.
 ///
 ///     Lesson ─┬─ step 0, the introduction ── prose, setup
-///             ├─ step 1 ── prose, prediction, dialogue, exercise, prose, exercise
+///             ├─ step 1 ── prose, prediction, transcript, exercise, prose, exercise
 ///             └─ the closing page ── Recap, In the real system, Further reading
 ///
 /// `steps[0]` is the text above the first `## `, so a step's number is its index.
@@ -9,14 +9,14 @@ public struct Lesson: Equatable, Sendable {
   /// The name for `loupe learn NAME`.
   public var name = ""
   public var title = ""
-  /// The terms that find it in `loupe learn TOPIC`, with the main one first.
+  /// The terms by which `loupe learn TOPIC` finds the lesson, with the main one first.
   var topics: [String] = []
   /// The title of the part of the course that lists it; empty if there is none.
   var part = ""
   var families: [String] = []
   var minutes = 0
   var seed: UInt64 = 0
-  /// The names of the lessons that come before it.
+  /// The names of the prerequisite lessons.
   var needs: [String] = []
   var steps: [Step] = []
   /// The steps of each variant, which differ only in their parts. Empty if there is only one.
@@ -32,7 +32,7 @@ public struct Lesson: Equatable, Sendable {
     (Int(seed % UInt64(variantCount)) + variantCount - 1) % variantCount + 1
   }
 
-  /// - Parameter number: from 1.
+  /// - Parameter number: the variant's number, from 1.
   func variant(_ number: Int) -> Lesson {
     var lesson = self
     if variantSteps.indices.contains(number - 1) { lesson.steps = variantSteps[number - 1] }

@@ -3,11 +3,11 @@ import Rendering
 import Shell
 
 extension LessonRunner {
-  /// Plays a lesson from its beginning to its end, and shows what a learner would see who solves
-  /// everything at once.
+  /// Plays a whole lesson and prints the transcript of a learner who solves every exercise on the
+  /// first try.
   /// - Parameters:
-  ///   - castPath: of a file that gets the session with its times, for players of asciicasts.
-  ///   - sleep: waits, where the transcript is to come as fast as somebody would type it.
+  ///   - castPath: the file in which to record the timed session, in asciicast format.
+  ///   - sleep: if given, paces the output at typing speed.
   public func transcribe(
     _ path: String, castPath: String? = nil, sleep: ((_ milliseconds: Int) -> Void)? = nil
   ) -> ExitStatus {
@@ -54,7 +54,7 @@ extension LessonRunner {
     return isAsMarked ? .ok : .statementFailed
   }
 
-  /// - Returns: whether those statements failed, and no others, that are to.
+  /// - Returns: whether exactly the statements that are marked to fail did so.
   private func perform(
     _ dialogue: ConsoleBlock, on stage: LessonSandbox, _ recital: TranscriptPlayer
   )

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Writes a lesson's transcript: at once, or as fast as somebody would type it and others can read.
+/// Writes a lesson's transcript, either all at once or paced for typing and reading.
 ///
-/// | what | takes |
+/// | event | delay |
 /// | --- | --- |
-/// | a character that is typed | 40 ms |
-/// | an answer, to be read | 600 ms, and 150 ms a line, 4 s at most |
+/// | typing a character | 40 ms |
+/// | reading the output | 600 ms plus 150 ms per line, at most 4 s |
 final class TranscriptPlayer {
   private let output: any TextOutput
-  /// Takes everything down with its time; nil if nothing does.
+  /// The timed recording of the output; nil if the session is not recorded.
   private var recording: Recording?
-  /// Waits, where somebody watches.
+  /// Paces the output for a live viewer; nil to write it without delays.
   private let sleep: ((_ milliseconds: Int) -> Void)?
 
   init(to output: any TextOutput, recording: Recording?, sleep: ((_ milliseconds: Int) -> Void)?) {
@@ -36,7 +36,7 @@ final class TranscriptPlayer {
     write(title + "\n")
   }
 
-  /// Shows prompts, and what is typed at them.
+  /// Shows prompts and simulates typing the input after them.
   func type(_ lines: [String]) {
     guard recording != nil || sleep != nil else {
       return write(lines.map { $0 + "\n" }.joined())
@@ -58,11 +58,11 @@ final class TranscriptPlayer {
     pause(milliseconds: min(4000, 600 + 150 * lines.count))
   }
 
-  /// The recording as a file; nil if there is none.
+  /// The contents of the asciicast file; nil if the session is not recorded.
   var recordedText: String? { recording?.text }
 }
 
-/// A terminal session with its times, in asciicast's format 2: a header, then an event a line.
+/// A timed terminal session in asciicast v2 format: a header, and then one event per line.
 ///
 /// **Source:** asciinema, "asciicast v2".
 struct Recording {
@@ -85,7 +85,7 @@ struct Recording {
     )
   }
 
-  /// A place that players can go to.
+  /// Adds a marker that asciicast players can jump to.
   mutating func mark(_ label: String) { add("m", label) }
 
   private mutating func add(_ kind: String, _ data: String) {

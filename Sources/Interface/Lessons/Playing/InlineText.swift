@@ -1,8 +1,8 @@
 import EngineAPI
 import Rendering
 
-/// A paragraph of Markdown as words. Code and emphasis are colored instead of marked, and a link
-/// shows where it leads.
+/// A paragraph of Markdown, split into words. Code and emphasis are shown in color instead of with
+/// markup, and links show their targets.
 struct InlineText {
   private typealias Piece = (text: String, role: Figure.Role)
 
@@ -69,7 +69,8 @@ struct InlineText {
     }
   }
 
-  /// Removes a marked span from the start of a text. Asterisks next to a space are not marks.
+  /// Removes a delimited span from the start of a text. Asterisks next to a space are not
+  /// delimiters.
   private static func take(from text: inout Substring, between mark: String) -> Substring? {
     guard text.hasPrefix(mark), let end = text.dropFirst(mark.count).firstRange(of: mark) else {
       return nil

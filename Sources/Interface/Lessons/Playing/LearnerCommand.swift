@@ -2,9 +2,9 @@
 /// unfinished statement, so that a learner cannot get stuck in one.
 enum LearnerCommand: Equatable {
   case hint, check, solution, reset, back, skip, help, quit
-  /// The list of steps, or one of them.
+  /// Lists the steps, or goes to the given one.
   case steps(Int?)
-  /// The next variant, or one of them.
+  /// Switches to the next variant, or to the given one.
   case variant(Int?)
 
   static let names = ["hint", "solution", "reset", "back", "steps", "skip", "quit"]

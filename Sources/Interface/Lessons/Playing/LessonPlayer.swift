@@ -10,7 +10,7 @@ import Shell
 ///
 /// It does not use the terminal, so a pipe or a test can also play a lesson.
 final class LessonPlayer {
-  /// What the player is waiting for.
+  /// The point at which the player is waiting for the learner.
   enum Stop {
     case dialogue(ConsoleBlock)
     case prediction(Prediction)
@@ -24,7 +24,7 @@ final class LessonPlayer {
     var statements: [TypedStatement] = []
     var hintCount = 0
     var lastVerdict: Verdict?
-    /// Enter has been pressed, and the learner was told that it does not continue.
+    /// Whether the learner has pressed Enter and was reminded that the exercise is unsolved.
     var isReminded = false
 
     var exercise: Exercise { judge.exercise }
@@ -38,7 +38,7 @@ final class LessonPlayer {
   private(set) var partIndex = 0
   var stop = Stop.endOfStep
   var progress: LearnerProgress.Entry
-  /// The learner has gone past the last step.
+  /// Whether the learner has finished the last step.
   private(set) var isOver = false
 
   var stepNumber: Int { progress.step }
@@ -130,7 +130,7 @@ final class LessonPlayer {
     try stage.go(to: first)
   }
 
-  /// Shows a paragraph.
+  /// Shows a paragraph of Markdown.
   func say(_ text: String) { page.show(Prose([text], in: presentation).lines + [""]) }
 
   func painted(_ text: String, _ role: Figure.Role) -> String {
@@ -202,7 +202,7 @@ final class LessonPlayer {
   private func play(_ dialogue: ConsoleBlock) {
     var isAsMarked = true
     for input in dialogue.inputs {
-      // Otherwise learners take the error for a fault of the lesson.
+      // Announce the error, or learners may take it for a bug in the lesson.
       if input.mustFail { page.show([painted("The next statement is expected to fail.", .dim)]) }
       page.show(input.lines.map { painted($0, .accent) })
       let answer = stage.run(input)

@@ -2,17 +2,17 @@ import EngineAPI
 import Rendering
 import Shell
 
-/// What a learner looks at: text that stops before it scrolls away unread.
+/// The learner's screen: a pager that pauses before unread text scrolls away.
 public final class Page {
   private let output: any TextOutput
-  /// Empties the screen; nothing where there is none.
+  /// Clears the screen; does nothing if the output is not a terminal.
   private let clear: () -> Void
-  /// Text that waits for a key.
+  /// Lines that are held back until the next key press.
   private var waiting: ArraySlice<String> = []
   private var rowsShown = 0
-  /// What comes next needs no blank line before it.
+  /// Whether the output ends with a blank line, so that the next block needs no separator.
   private(set) var endsWithBlank = true
-  /// How many rows may be written between two keys; nil where nothing scrolls away.
+  /// The number of rows that may be written between key presses; nil disables paging.
   public var rowsMax: Int?
   public var width: Int
   /// The text since the page began, for a screen that opens in the middle of a step.
@@ -29,10 +29,10 @@ public final class Page {
     self.clear = clear
   }
 
-  /// There is more to read before anything else.
+  /// Whether lines are still held back for the learner to read.
   var hasMore: Bool { !waiting.isEmpty }
 
-  /// Begins with an empty screen.
+  /// Clears the screen and starts a new page.
   func begin() {
     (waiting, shownLines) = ([], [])
     rowsShown = 0
@@ -45,8 +45,8 @@ public final class Page {
     pour()
   }
 
-  /// A key was pressed: what is on the screen has been read.
-  /// - Parameter isTyped: there is a line more on it.
+  /// Shows more lines after a key press, which marks the screen as read.
+  /// - Parameter isTyped: whether the learner typed a line, which is now on the screen.
   func goOn(isTyped: Bool) {
     rowsShown = 0
     if isTyped { endsWithBlank = false }
@@ -57,7 +57,7 @@ public final class Page {
     while let line = waiting.first {
       let rows = rows(of: line)
       if let rowsMax, rowsShown > 0, rowsShown + rows > rowsMax {
-        // Blank lines at the end are not worth a key.
+        // Do not wait for a key if only blank lines remain.
         if waiting.allSatisfy(\.isEmpty) { waiting = [] }
         return
       }

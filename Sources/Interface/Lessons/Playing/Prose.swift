@@ -3,7 +3,7 @@ import Rendering
 
 /// Renders Markdown for a terminal: wrapped paragraphs, headings, lists, quotes and tables.
 struct Prose {
-  /// Longer lines are hard to read.
+  /// The maximum line width, for readability.
   private static let widthMax = 80
 
   private let width: Int

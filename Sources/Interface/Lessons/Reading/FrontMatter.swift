@@ -7,7 +7,7 @@ struct FrontMatter {
   ]
 
   private(set) var values: [(key: String, value: String, line: Int)] = []
-  /// The number of lines that it takes, with both marks; 0 if there is none.
+  /// The number of lines including both `---` delimiters; 0 if there is no front matter.
   private(set) var lineCount = 0
   private(set) var mistakes: [LessonMistakes.Mistake] = []
 
@@ -32,14 +32,14 @@ struct FrontMatter {
 
   func text(_ key: String) -> String? { values.first { $0.key == key }?.value }
 
-  /// A text that must be there.
+  /// The value of a required key. Records a mistake if it is missing.
   mutating func required(_ key: String) -> String {
     if let text = text(key), !text.isEmpty { return text }
     note("the front matter needs the key '\(key)'", at: 1)
     return ""
   }
 
-  /// `[kv, sql]`, or one name without brackets.
+  /// The value of a list key: `[kv, sql]`, or a single name without brackets.
   func list(_ key: String) -> [String] {
     let text = text(key) ?? ""
     let inner = text.hasPrefix("[") && text.hasSuffix("]") ? text.dropFirst().dropLast() : text[...]
@@ -64,7 +64,7 @@ struct FrontMatter {
 }
 
 extension StringProtocol {
-  /// Without blanks at the end.
+  /// The text without trailing whitespace.
   var trimmedRight: String {
     lastIndex { !$0.isWhitespace }.map { String(self[...$0]) } ?? ""
   }

@@ -2,13 +2,13 @@ import EngineAPI
 import Shell
 
 extension Lesson {
-  /// Whether a text is a lesson: it begins with front matter, and that has `lesson:`.
+  /// Whether a text is a lesson, that is, starts with front matter that has the key `lesson:`.
   public static func isLesson(_ text: String) -> Bool {
     FrontMatter(LessonParser.lines(of: text).map(\.trimmedRight)).isLesson
   }
 
-  /// Reads a lesson's text.
-  /// - Throws: every mistake with its line.
+  /// Parses the text of a lesson.
+  /// - Throws: all mistakes, with their line numbers.
   public init(parsing text: String, path: String) throws(LessonMistakes) {
     var parser = LessonParser(text, path: path)
     self = try parser.parse()
@@ -31,7 +31,7 @@ extension Lesson {
     }
   }
 
-  /// Reads a lesson's file.
+  /// Reads and parses a lesson file.
   /// - Returns: the lesson and its text.
   static func open(_ path: String, from files: any FileStore) throws(EngineError)
     -> (lesson: Lesson, text: String)

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// What is wrong with a lesson's file, each with its line.
+/// The errors in a lesson file, each with its line number.
 public struct LessonMistakes: Error, Equatable {
   struct Mistake: Equatable {
-    /// From 1.
+    /// The 1-based line number.
     var line: Int
     var message: String
   }
@@ -11,11 +11,11 @@ public struct LessonMistakes: Error, Equatable {
   var path: String
   var mistakes: [Mistake]
 
-  /// A line for each: `shop.lesson.md:12: an exercise needs a solution`.
+  /// One line per error: `shop.lesson.md:12: an exercise needs a solution`.
   public var description: String {
     mistakes.map { "\(path):\($0.line): \($0.message)" }.joined(separator: "\n")
   }
 
-  /// As an error that a prompt shows.
+  /// The mistakes as a single error, for display at the prompt.
   public var error: EngineError { EngineError("lesson", .syntax, description) }
 }

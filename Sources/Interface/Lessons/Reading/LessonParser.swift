@@ -6,7 +6,7 @@ import EngineAPI
 ///     # …            the introduction
 ///     ## 1. …        a step
 ///     ## Recap       the closing page
-///     ```console     a dialogue
+///     ```console     a transcript
 ///     <!-- word …    setup, view, predict, variant, or a block of an exercise
 ///     - [ ] …        an exercise
 ///     <details>      a hint, or the solution
@@ -21,7 +21,7 @@ struct LessonParser {
   let lines: [String]
   private(set) var lesson: Lesson
   private var mistakes: [LessonMistakes.Mistake] = []
-  /// Of the line that is read next, from 0.
+  /// The zero-based index of the next line to read.
   private var index = 0
   /// The variant that is being read, from 1.
   private let variant: Int
@@ -106,7 +106,7 @@ struct LessonParser {
     mistakes.append(.init(line: index + 1, message: message))
   }
 
-  // Parts.
+  // MARK: - Parts
 
   private mutating func append(_ part: Step.Part) {
     lesson.steps[lesson.steps.count - 1].parts.append(part)
@@ -196,7 +196,7 @@ struct LessonParser {
     }
   }
 
-  // Exercises.
+  // MARK: - Exercises
 
   private mutating func readExercise() {
     let start = index

@@ -25,13 +25,13 @@ enum PromptLine: Equatable {
     }
   }
 
-  /// `family[/session][@node]`.
+  /// Whether a text has the form `family[/session][@node]`.
   private static func isAddress(_ text: Substring) -> Bool {
     guard let first = text.first, first.isLowercase else { return false }
     return text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "/@_-.".contains($0)) }
   }
 
-  /// An answer as it stands on a page: one that looks like a prompt is moved to the right.
+  /// Escapes an output line for a lesson file by indenting it if it looks like a prompt.
   static func escaped(_ answer: String) -> String {
     PromptLine(answer) == .answer ? answer : " \(answer)"
   }

@@ -1,33 +1,33 @@
-/// An answer as a page has it, compared with one that was given.
+/// The expected output in a lesson, as a pattern to match against the actual output.
 ///
-///     ...       alone on its line: any lines, or none
-///     [..]      anything within a line
-///     <name>    anything, and the same wherever it recurs
+///     ...       on a line of its own: zero or more lines
+///     [..]      any text within a line
+///     <name>    any text, which must be the same wherever the name recurs
 ///
-/// All else must be equal, but for blanks at the ends of lines.
+/// Everything else must match exactly, except for trailing whitespace.
 struct ExpectedAnswer {
   typealias Captures = LinePattern.Captures
 
-  /// Lines that stand together. Between two of these, `...` takes as few lines as it can.
+  /// The runs of consecutive lines between `...` wildcards, which match as few lines as possible.
   private let blocks: [[LinePattern]]
 
-  /// - Parameter readsRanges: `{1..10}` stands for a number in that range.
+  /// - Parameter readsRanges: whether `{1..10}` matches any number in that range.
   init(_ lines: [String], readsRanges: Bool = false) {
     blocks = lines.split(separator: "...", omittingEmptySubsequences: false).map {
       $0.map { LinePattern($0, readsRanges: readsRanges) }
     }
   }
 
-  /// Whether some of it stands for more than itself.
+  /// Whether the pattern contains wildcards.
   var hasElisions: Bool { blocks.count > 1 || blocks.joined().contains(where: \.hasElisions) }
 
-  /// Compares line by line.
-  /// - Returns: whether the answer is as expected; then names have what they stood for.
+  /// Matches the lines in order.
+  /// - Returns: whether the output matches, in which case `captures` has the values of the names.
   func matches(_ answer: [String], _ captures: inout Captures) -> Bool {
     var rest = answer[...]
     for (index, block) in blocks.enumerated() {
       let end = rest.count - block.count
-      // The first block stands at the beginning, and the last at the end.
+      // The first block is anchored at the start, and the last block at the end.
       let (earliest, latest) = (index == blocks.count - 1 ? end : 0, index == 0 ? 0 : end)
       guard end >= 0, earliest <= latest else { return false }
       let place = Self.find(block, in: rest, at: earliest...latest, &captures)
@@ -37,7 +37,8 @@ struct ExpectedAnswer {
     return true
   }
 
-  /// Compares lines in any order: each expected one takes the first that is left.
+  /// Matches the lines in any order. Each pattern consumes the first remaining line that it
+  /// matches.
   func matchesInAnyOrder(_ answer: [String], _ captures: inout Captures) -> Bool {
     var rest = answer
     for pattern in blocks.joined() {
@@ -49,7 +50,7 @@ struct ExpectedAnswer {
     return rest.isEmpty || blocks.count > 1
   }
 
-  /// The first of some places at which lines are as a block has them.
+  /// The first of `offsets` at which a block matches.
   private static func find(
     _ block: [LinePattern], in lines: ArraySlice<String>, at places: ClosedRange<Int>,
     _ captures: inout Captures

@@ -1,12 +1,12 @@
 import EngineAPI
 import Shell
 
-/// The files of a lesson, which may come from anyone and runs some statements unseen. It can read
-/// its own folder and nothing else. What it writes goes to a scratch folder in memory, where it can
-/// be read back under the same name.
+/// The sandboxed file system of a lesson, which is untrusted and runs some statements invisibly.
+/// The lesson can read only its own folder. Its writes go to an in-memory scratch folder, from
+/// which they can be read back under the same name.
 final class LessonFiles: FileStore {
   private let files: any FileStore
-  /// Of the lesson, with a `/` at its end.
+  /// The lesson's folder, with a trailing `/`.
   private let folder: String
   private var scratch: [String: TextBuffer] = [:]
   private var lastWritten: String?
@@ -45,7 +45,7 @@ final class LessonFiles: FileStore {
     return buffer
   }
 
-  /// The name of the file that was written last since this was last asked.
+  /// The name of the file that was written most recently since the last call.
   func takeWritten() -> String? {
     defer { lastWritten = nil }
     return lastWritten

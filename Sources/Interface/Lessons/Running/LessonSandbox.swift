@@ -12,7 +12,7 @@ final class LessonSandbox {
     var hasFailed: Bool
   }
 
-  /// So wide that no value is cut off before a check sees it.
+  /// A width large enough that no value is truncated before a check sees it.
   private static let checkWidth = 2000
 
   let console: Console
@@ -98,7 +98,7 @@ final class LessonSandbox {
     return Answer(lines: Self.lines(of: output.take()), hasFailed: status != .ok)
   }
 
-  /// Runs all of a dialogue.
+  /// Runs every statement of a console block.
   /// - Returns: the first statement that did not succeed or fail as marked, with its output.
   func run(_ dialogue: ConsoleBlock) -> (input: Input, answer: Answer)? {
     var surprise: (Input, Answer)?

@@ -1,23 +1,23 @@
-/// A line of an expected answer, in which some parts stand for others.
+/// One line of expected output, which may contain wildcards.
 ///
 ///     took [..] ms, <count> rows          "took " ([..] " ms, ") (<count> " rows")
 ///
-/// A part takes as little as it can and is never looked at again, the last one takes what is left.
-/// So a comparison takes no longer than the line is long, times the longest text in the pattern.
+/// Each wildcard matches as little as possible without backtracking, and the last one matches the
+/// rest. Matching takes O(line length × longest literal) time.
 struct LinePattern: Equatable {
-  /// What names have stood for so far, in the whole lesson.
+  /// The values captured by named wildcards so far, over the whole lesson.
   typealias Captures = [String: [UInt8]]
 
-  /// Something to be found out, and the text behind it.
+  /// A wildcard and the literal text that follows it.
   private struct Part: Equatable {
-    /// Nil for `[..]`.
+    /// The wildcard's name; nil for `[..]`.
     var name: String?
-    /// Set for `{1..10}`.
+    /// The allowed range of a numeric wildcard such as `{1..10}`.
     var range: ClosedRange<Double>?
     var text: [UInt8] = []
   }
 
-  /// What the line begins with.
+  /// The literal text before the first wildcard.
   private var start: [UInt8] = []
   private var parts: [Part] = []
 
@@ -40,10 +40,10 @@ struct LinePattern: Equatable {
     }
   }
 
-  /// Whether it stands for more than itself.
   var hasElisions: Bool { !parts.isEmpty }
 
-  /// - Parameter captures: gets what names stand for; of no use if the line does not match.
+  /// - Parameter captures: receives the values of named wildcards; invalid if the line does not
+  ///   match.
   func matches(_ line: String, _ captures: inout Captures) -> Bool {
     var rest = Array(line.utf8)[...]
     guard rest.starts(with: start) else { return false }
@@ -75,7 +75,7 @@ struct LinePattern: Equatable {
 
   private static func isNumeric(_ byte: UInt8) -> Bool { "-0123456789".utf8.contains(byte) }
 
-  /// `{1..10}`, `{..10}` or `{1..}`, and its length.
+  /// Parses a leading `{1..10}`, `{..10}` or `{1..}`, and returns it with its length.
   private static func range(at text: ArraySlice<UInt8>) -> (ClosedRange<Double>, Int)? {
     guard text.first == UInt8(ascii: "{"), let end = text.firstIndex(of: UInt8(ascii: "}")) else {
       return nil
@@ -88,7 +88,7 @@ struct LinePattern: Equatable {
     return (low...high, end - text.startIndex + 1)
   }
 
-  /// A name in `<` and `>`, of small letters, digits and `-`.
+  /// Parses a leading `<name>`, made of lowercase letters, digits and `-`.
   private static func name(at text: ArraySlice<UInt8>) -> String? {
     guard text.first == UInt8(ascii: "<") else { return nil }
     let name = text.dropFirst().prefix { byte in

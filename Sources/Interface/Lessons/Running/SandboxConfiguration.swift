@@ -2,15 +2,15 @@ import EngineAPI
 import Rendering
 import Shell
 
-/// What the program supplies to every lesson's sandbox.
+/// The settings that the program supplies to every lesson's sandbox.
 public struct SandboxConfiguration {
   var families: [Family]
   var budget: StatementBudget
   var callDepthMax: Int
   var files: any FileStore
-  /// How answers are written. Tests and pages have that of a plain terminal, 80 columns wide.
+  /// The output format. Tests and lesson pages use a plain terminal that is 80 columns wide.
   var presentation: Presentation
-  /// For `\help TERM` and `loupe learn TERM`.
+  /// Supplies the glossary for `\help TERM` and `loupe learn TERM`.
   public var glossary: () -> Glossary = { Glossary(markdown: "") }
 
   public init(
@@ -24,6 +24,6 @@ public struct SandboxConfiguration {
     self.presentation = presentation
   }
 
-  /// How answers stand on a lesson's page.
+  /// The output format of the transcripts in lesson files.
   public static var page: Presentation { Presentation(format: .aligned, isTerminal: true) }
 }

@@ -3,11 +3,11 @@ import EngineAPI
 /// A statement that a learner typed, and its result.
 struct TypedStatement: Equatable {
   var input: Input
-  /// Without colors or watched views.
+  /// The statement's output, without colors or watched views.
   var output: [String] = []
   var hasFailed = false
 
-  /// Whether it restored an earlier state, which may precede the lesson's hidden setup.
+  /// Whether the statement restored an earlier state, which may precede the lesson's hidden setup.
   var turnsBackTime: Bool {
     let name = input.text.dropFirst().prefix(while: \.isLetter)
     return input.isCommand && !hasFailed && ["undo", "rewind", "back", "reset"].contains(name)
@@ -15,10 +15,10 @@ struct TypedStatement: Equatable {
 }
 
 extension [TypedStatement] {
-  /// The last one that is not a backslash command.
+  /// The last statement that is not a backslash command.
   var lastStatement: Input? { last { !$0.input.isCommand }?.input }
 
-  /// Without each `\undo` and the statement that it reports having reversed.
+  /// The statements without each `\undo` and the statement that it reversed.
   var withoutUndone: [TypedStatement] {
     reduce(into: []) { kept, typed in
       let reports = typed.input.text.hasPrefix("\\undo") ? typed.output : []

@@ -1,7 +1,7 @@
 import EngineAPI
 import Shell
 
-/// `loupe test` and `loupe run` for lessons: files in, text and a status out.
+/// Implements `loupe test` and `loupe run` for lesson files.
 public struct LessonRunner {
   let recipe: SandboxConfiguration
   let output: any TextOutput
@@ -13,7 +13,7 @@ public struct LessonRunner {
     self.errors = errors
   }
 
-  // Tests.
+  // MARK: - Tests
 
   /// The options of `loupe test`.
   public struct Options: Equatable, Sendable {
@@ -52,7 +52,7 @@ public struct LessonRunner {
     }
   }
 
-  /// Tests lessons and prints each mismatch. A folder stands for the lessons in it.
+  /// Tests lessons and prints each mismatch. A folder path expands to the lessons in it.
   public func test(_ paths: [String], _ options: Options = Options()) -> ExitStatus {
     var counts = Counts()
     var testReport = TestReport()

@@ -10,9 +10,9 @@ import EngineAPI
 /// | A right answer, the solution | Passes |
 struct LessonTest {
   struct Mismatch {
-    /// From 0, the introduction.
+    /// The step number, where 0 is the introduction.
     var step: Int
-    /// From 1.
+    /// The 1-based line number in the lesson file.
     var line: Int
     var message: String
     var diff: [String] = []
@@ -22,7 +22,7 @@ struct LessonTest {
 
   /// Output that replaces lines of the file.
   struct Rewrite {
-    /// From 0.
+    /// The zero-based range of the lines to replace.
     var range: Range<Int>
     var lines: [String]
   }

@@ -1,7 +1,6 @@
 import DataFormats
 
-/// What came of testing lessons, for programs that read JUnit's XML: a suite a lesson, a case a
-/// step.
+/// Lesson test results in JUnit XML, with one suite per lesson and one test case per step.
 struct TestReport {
   private var suites = ""
 

@@ -1,6 +1,6 @@
-/// What a page expects and what was answered, as `diff -u` would write it.
+/// Compares expected and actual output in the format of `diff -u`.
 enum UnifiedDiff {
-  /// - Parameter line: of the first expected line in its file, from 1.
+  /// - Parameter line: the 1-based line number of the first expected line in its file.
   static func lines(
     from expected: [String], to given: [String], path: String, line: Int
   ) -> [String] {
@@ -38,7 +38,7 @@ enum UnifiedDiff {
     return result
   }
 
-  /// An empty piece stands behind the line before it.
+  /// Formats a hunk range. By convention, an empty range names the preceding line.
   private static func place(_ line: Int, _ count: Int) -> String {
     "\(count == 0 ? line - 1 : line),\(count)"
   }

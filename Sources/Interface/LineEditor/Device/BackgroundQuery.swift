@@ -4,25 +4,25 @@
   import Darwin
 #endif
 
-/// Asks a terminal for the colour of its background.
+/// Queries a terminal for its background color.
 ///
-/// Two questions are sent: for the colour (OSC 11), and for what kind of terminal it is (DA1),
-/// which all terminals answer. The second answer says that no first one will come, so most
-/// terminals that do not know the first question cost no waiting.
+/// It sends two queries: OSC 11 for the color, and then DA1 for the device attributes, which every
+/// terminal supports. The DA1 response shows that no color will follow, so most terminals without
+/// OSC 11 cause no timeout.
 ///
 /// **Source:** xterm's ctlseqs, "Operating System Commands".
 enum BackgroundQuery {
   static let timeoutMilliseconds = 50
 
   struct Answer: Equatable {
-    /// Nil without an answer.
+    /// The background; nil if the terminal did not report it.
     var background: Palette.Background?
-    /// What was typed meanwhile.
+    /// Keystrokes that arrived during the query.
     var typed: [UInt8]
   }
 
-  /// Asks, and waits up to ``timeoutMilliseconds``. An answer that comes later is dropped by the
-  /// decoder of the keys.
+  /// Sends the queries and waits up to ``timeoutMilliseconds``. ``InputDecoder`` discards a late
+  /// response.
   static func ask(input: Int32, output: Int32) -> Answer {
     var saved = termios()
     guard tcgetattr(input, &saved) == 0 else { return Answer(background: nil, typed: []) }
@@ -41,13 +41,13 @@ enum BackgroundQuery {
     return parse(received)
   }
 
-  /// Whether the answer to the second question is there.
+  /// Whether the DA1 response has arrived.
   private static func isAnswered(_ bytes: [UInt8]) -> Bool {
     guard let start = find("\u{1B}[?", in: bytes) else { return false }
     return bytes[start...].contains(UInt8(ascii: "c"))
   }
 
-  /// Takes the answers out of what was received.
+  /// Separates the terminal's responses from the user's keystrokes.
   static func parse(_ bytes: [UInt8]) -> Answer {
     var typed = bytes
     var background: Palette.Background?
@@ -65,7 +65,7 @@ enum BackgroundQuery {
     return Answer(background: background, typed: typed)
   }
 
-  /// How bright `…rgb:ffff/ffff/dddd…` is.
+  /// The luminance of a color response such as `…rgb:ffff/ffff/dddd…`.
   /// - Returns: 0 (black) to 1 (white).
   private static func luminance(_ answer: String) -> Double? {
     guard let colon = answer.utf8.firstIndex(of: UInt8(ascii: ":")) else { return nil }

@@ -4,11 +4,11 @@
   import Darwin
 #endif
 
-/// How large a terminal is, in cells.
+/// The size of a terminal, in character cells.
 public struct TerminalSize: Equatable, Sendable {
-  /// Cells in a row.
+  /// The width in cells.
   public var columns: Int
-  /// Rows of the screen.
+  /// The height in cells.
   public var rows: Int
 
   /// - Parameters:
@@ -21,13 +21,13 @@ public struct TerminalSize: Equatable, Sendable {
   }
 }
 
-/// Questions to the operating system about terminals, and plain reading and writing.
+/// Wrappers for the system calls that query, read and write terminals.
 public enum TerminalDevice {
   /// Whether a file descriptor is a terminal.
   public static func isTerminal(_ descriptor: Int32) -> Bool { isatty(descriptor) == 1 }
 
   /// The size of a terminal.
-  /// - Returns: nil if the descriptor is no terminal, or one that does not know its size.
+  /// - Returns: nil if the descriptor is not a terminal, or reports no size.
   public static func size(of descriptor: Int32) -> TerminalSize? {
     var window = winsize()
     guard ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0, window.ws_col > 0, window.ws_row > 0
@@ -35,11 +35,11 @@ public enum TerminalDevice {
     return TerminalSize(columns: Int(window.ws_col), rows: Int(window.ws_row))
   }
 
-  /// How a wait ended.
+  /// The reason why a wait ended.
   enum Readiness { case input, signal, timeout }
 
-  /// Waits until a byte can be read, a terminal signal has arrived, or time is up.
-  /// - Parameter milliseconds: nil to wait for ever.
+  /// Waits for input, a terminal signal or the timeout.
+  /// - Parameter milliseconds: the timeout; nil to wait indefinitely.
   static func wait(for descriptor: Int32, milliseconds: Int?) -> Readiness {
     let limit = Int32(clamping: milliseconds ?? -1)
     var polled = [
@@ -51,13 +51,13 @@ public enum TerminalDevice {
     return count == 0 ? .timeout : .input
   }
 
-  /// Reads what is there, waiting for the first byte.
-  /// - Returns: empty at the end of the input, or when the terminal is gone.
+  /// Reads the available bytes, blocking until there is at least one.
+  /// - Returns: no bytes at the end of the input, or after a hangup.
   static func read(_ descriptor: Int32, countMax: Int = 4096) -> [UInt8] {
     [UInt8](unsafeUninitializedCapacity: countMax) { buffer, count in
       var received = systemRead(descriptor, buffer.baseAddress, countMax)
       while received < 0, errno == EINTR || errno == EAGAIN {
-        // Others that share the terminal may have made it one that does not wait.
+        // Another process that shares the terminal may have made it nonblocking.
         if errno == EAGAIN {
           var polled = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
           poll(&polled, 1, -1)
@@ -68,11 +68,11 @@ public enum TerminalDevice {
     }
   }
 
-  /// Writes all bytes; what a terminal that is gone does not take is lost.
+  /// Writes all bytes and ignores errors, such as those after a hangup.
   static func write(_ bytes: [UInt8], to descriptor: Int32) { _ = writeAll(bytes, to: descriptor) }
 
   /// Writes all bytes, waiting as needed.
-  /// - Returns: whether all were taken.
+  /// - Returns: whether all bytes were written.
   static func writeAll(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
     bytes.withUnsafeBytes { buffer in
       var rest = buffer[...]
@@ -93,7 +93,7 @@ public enum TerminalDevice {
   }
 }
 
-// Inside `TerminalDevice` the names `read` and `write` are its own methods.
+// Calls the C function, which `TerminalDevice`'s own `read` and `write` methods shadow.
 private func systemRead(
   _ descriptor: Int32, _ base: UnsafeMutablePointer<UInt8>?, _ count: Int
 ) -> Int { read(descriptor, base, count) }

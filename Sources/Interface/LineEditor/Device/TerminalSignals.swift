@@ -6,9 +6,9 @@ import Synchronization
   import Darwin
 #endif
 
-/// Signals by which a terminal tells of changes: another size, back from the background.
+/// Handles the terminal signals SIGWINCH (resize) and SIGCONT (resume after a stop).
 ///
-/// The handlers only count, and write a byte into a pipe so that a wait wakes up.
+/// The handlers only increment a counter and write a byte to a self-pipe, which wakes up any wait.
 public enum TerminalSignals {
   private static let resizes = Atomic<Int>(0)
   private static let returns = Atomic<Int>(0)
@@ -17,7 +17,7 @@ public enum TerminalSignals {
   /// The modes of the terminal on standard input when ``install()`` was called.
   private static let modes = Mutex<termios?>(nil)
 
-  /// Starts to listen. Further calls do nothing.
+  /// Installs the signal handlers. Further calls do nothing.
   public static func install() {
     guard readEnd.load(ordering: .relaxed) < 0 else { return }
     var ends: [Int32] = [-1, -1]
@@ -31,7 +31,7 @@ public enum TerminalSignals {
       _ = fcntl(end, F_SETFL, O_NONBLOCK)
       _ = fcntl(end, F_SETFD, FD_CLOEXEC)
     }
-    // The counters are touched first, so that a handler never has to make them.
+    // Initialize the lazy counters now, so that a signal handler never has to.
     resizes.store(0, ordering: .relaxed)
     returns.store(0, ordering: .relaxed)
     writeEnd.store(ends[1], ordering: .relaxed)
@@ -40,24 +40,24 @@ public enum TerminalSignals {
     _ = signal(SIGCONT) { _ in TerminalSignals.count(TerminalSignals.returns) }
   }
 
-  /// Gives the terminal back as it was found, from a signal handler that ends the process. The lock
-  /// is free, as it is held only while ``install()`` runs.
+  /// Restores the original terminal modes, from a signal handler that ends the process. The lock is
+  /// free, because it is held only while ``install()`` runs.
   public static func restoreTerminal() {
     _ = modes.withLockIfAvailable { modes in
       if var modes { tcsetattr(0, TCSANOW, &modes) }
     }
   }
 
-  /// How often the size of the terminal has changed: compare with an earlier reading.
+  /// The number of terminal resizes so far. Compare it with an earlier value to detect one.
   public static var resizeCount: Int { resizes.load(ordering: .relaxed) }
 
-  /// How often the process was continued after a stop.
+  /// The number of times that the process was continued after a stop.
   public static var continuationCount: Int { returns.load(ordering: .relaxed) }
 
-  /// Readable when a signal has arrived; -1 before ``install()``.
+  /// The read end of the self-pipe, which is readable after a signal; -1 before ``install()``.
   static var descriptor: Int32 { readEnd.load(ordering: .relaxed) }
 
-  /// Empties the pipe.
+  /// Drains the self-pipe.
   static func acknowledge() {
     var bytes = [UInt8](repeating: 0, count: 64)
     let end = descriptor
@@ -65,7 +65,7 @@ public enum TerminalSignals {
     while read(end, &bytes, bytes.count) > 0 {}
   }
 
-  /// Stops the process and those that it shares the terminal with, until they are continued.
+  /// Sends SIGTSTP to the process group, as Ctrl-Z does.
   static func stopProcessGroup() { kill(0, SIGTSTP) }
 
   private static func count(_ counter: borrowing Atomic<Int>) {
@@ -73,17 +73,18 @@ public enum TerminalSignals {
     wake()
   }
 
-  /// Waits until ``wake()`` is called, a signal arrives or time is up. Needs ``install()``.
+  /// Waits for ``wake()``, a signal or the timeout. Requires ``install()``.
   /// - Parameters:
-  ///   - milliseconds: nil to wait for ever.
-  ///   - other: a descriptor that ends the wait when it can be read.
+  ///   - milliseconds: the timeout; nil to wait indefinitely.
+  ///   - other: a descriptor that also ends the wait when it becomes readable.
   public static func rest(milliseconds: Int?, or other: Int32 = -1) {
     var polled = [descriptor, other].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
     poll(&polled, 2, Int32(clamping: milliseconds ?? -1))
     if polled[0].revents != 0 { acknowledge() }
   }
 
-  /// Ends a wait for keys, now or when it begins. Any thread may call it, and signal handlers.
+  /// Interrupts the current or the next wait for input. It is safe in any thread and in signal
+  /// handlers.
   public static func wake() {
     let end = writeEnd.load(ordering: .relaxed)
     guard end >= 0 else { return }

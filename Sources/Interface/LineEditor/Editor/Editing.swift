@@ -1,31 +1,32 @@
 import EngineAPI
 
-/// What the editor knows of the statement that is being typed now.
+/// The editor's state for the statement that is being typed.
 struct Editing {
   let prompt: String
   let continuationPrompt: String
   let assistant: any LineAssistant
   let idle: IdleWork?
 
-  /// What the private key, which libedit is given in place of a sequence or a paste, stands for.
+  /// The action that the private key triggers. libedit receives that key instead of an escape
+  /// sequence or a paste.
   var pending: Pending?
-  /// libedit was given the private key a second time.
+  /// Whether the private key has already been resent to libedit.
   var isSuppliedAgain = false
-  /// Set by the command that ends the statement.
+  /// The result, set by the command that ends the statement.
   var outcome: LineEntry?
-  /// The text as the last command left it.
+  /// The buffer after the last command.
   var lastSeen = EditBuffer()
   var undo = UndoLog()
   var walk: HistoryCursor
   var search: HistorySearch?
   var fold: Fold?
-  /// Listed below the statement until the next key.
+  /// The completions that are listed below the statement until the next key.
   var completions: CompletionList?
-  /// The column that Up and Down try to keep.
+  /// The column that Up and Down try to preserve.
   var goalColumn: Int?
   var command: EditorCommand?
   var previousCommand: EditorCommand?
-  /// The next key is inserted, whatever it is.
+  /// Whether the next key is inserted literally.
   var isLiteralNext = false
 
   enum Pending {
@@ -48,7 +49,7 @@ struct Editing {
     walk = HistoryCursor(entries: entries)
   }
 
-  /// The next key is about to act.
+  /// Resets the per-key state before a key is handled.
   mutating func beginKey() {
     previousCommand = command
     command = nil
@@ -56,7 +57,7 @@ struct Editing {
   }
 }
 
-/// Knows nothing: stands in while no statement is read.
+/// A no-op assistant, used while no statement is being read.
 final class NoAssistant: LineAssistant {
   func isComplete(_ text: String) -> Bool { true }
   func tokens(in text: String) -> [Token] { [] }

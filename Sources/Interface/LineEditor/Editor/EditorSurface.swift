@@ -5,14 +5,14 @@ import Rendering
 /// While it is open, the editor lays the statement out but writes nothing to the terminal.
 public protocol EditorSurface: AnyObject {
   var isOpen: Bool { get }
-  /// The room for the statement and its completions. Asking follows a change of the window's size.
+  /// The space for the statement and its completions. Reading it picks up any window resize.
   var promptSize: TerminalSize { get }
-  /// Shows the statement as it is now.
+  /// Draws the current state of the statement.
   func show(_ prompt: PromptRows)
   /// Adds the finished statement to the transcript. Its lines are not wrapped.
   func finish(_ lines: [String])
   /// Offers a key before the editor acts on it.
   func respond(to key: ScreenKey, isLineEmpty: Bool) -> KeyResponse
-  /// Ctrl-L: the terminal's content is no longer known.
+  /// Forces a full redraw, as for Ctrl-L.
   func invalidate()
 }

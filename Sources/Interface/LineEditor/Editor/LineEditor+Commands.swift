@@ -1,8 +1,8 @@
 import CEdit
 
-/// What the commands do. Each returns what libedit is to do next.
+/// Implements the editor commands. Each returns a libedit status code, such as `CC_NORM`.
 extension LineEditor {
-  /// Does what the private key stands for.
+  /// Performs the pending action that the private key represents.
   func performPending() -> Int32 {
     guard let pending = editing.pending else { return CC_NORM }
     editing.pending = nil
@@ -18,7 +18,7 @@ extension LineEditor {
     return CC_REFRESH
   }
 
-  /// Does what the key table says of a control character.
+  /// Performs the command that is bound to a control character.
   func perform(controlKey: UInt32) -> Int32 {
     guard let scalar = Unicode.Scalar(controlKey),
       let command = KeyBinding.commandByControl[scalar]
@@ -82,14 +82,14 @@ extension LineEditor {
     }
   }
 
-  /// Applies a function to the text.
+  /// Applies an edit to the buffer.
   private func change(_ body: (inout EditBuffer) -> Void) {
     var changed = buffer
     body(&changed)
     setBuffer(changed)
   }
 
-  /// Cuts a range; cuts in a row are kept together.
+  /// Kills a range of text. Consecutive kills accumulate in the kill buffer.
   private func kill(_ range: (EditBuffer) -> Range<Int>) {
     var changed = buffer
     let taken = range(changed)
@@ -134,7 +134,7 @@ extension LineEditor {
     setBuffer(earlier)
   }
 
-  /// Takes the grey text, if it is a statement entered before.
+  /// Accepts the ghost text if it is a suggestion from the history.
   private func acceptGhost() -> Bool {
     guard let accepted = ghost(behind: buffer)?.accepted else { return false }
     change { $0.insert(accepted) }
@@ -167,7 +167,7 @@ extension LineEditor {
     setBuffer(EditBuffer(text))
   }
 
-  /// Stops the process, as Ctrl-Z does elsewhere, and goes on when it is continued.
+  /// Suspends the process for Ctrl-Z, and restores the editor when the process is continued.
   private func suspend() {
     if openSurface == nil { paintFinally() }
     setPasteMarks(false)

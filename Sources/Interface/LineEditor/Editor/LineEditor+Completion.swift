@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Tab.
+/// Tab completion.
 extension LineEditor {
   private static let indentation = "  "
 
-  /// Inserts the only candidate, or what all have in common, and lists the candidates if there are
-  /// more.
+  /// Inserts the only candidate or the candidates' common prefix, and lists them if there are
+  /// several.
   func complete() {
     var changed = buffer
     let beforeCursor = changed.scalars[changed.lineStart..<changed.cursor]
@@ -32,7 +32,7 @@ extension LineEditor {
     setBuffer(changed)
   }
 
-  /// What all texts start with.
+  /// The longest common prefix of the texts.
   static func commonPrefix(of texts: [String]) -> String {
     guard var prefix = texts.first.map({ Substring($0) }) else { return "" }
     for text in texts.dropFirst() {

@@ -6,12 +6,12 @@ import CEdit
   import Darwin
 #endif
 
-/// How libedit is told of our commands.
+/// Registers the editor's commands and key bindings with libedit.
 extension LineEditor {
-  /// Given to libedit in place of whatever ``Editing/pending`` holds. Nobody can type it.
+  /// The key sent to libedit to trigger ``EditState/pending``. It cannot be typed.
   static let privateKey: Unicode.Scalar = "\u{80}"
 
-  /// Loads `~/.editrc`, then binds what must work whatever stands there.
+  /// Loads `~/.editrc`, and then adds the bindings that it must not override.
   func bindKeys() {
     cedit_set_signal_handling(editLine, 0)
     cedit_set_reader(editLine) { editLine, character in
@@ -26,14 +26,14 @@ extension LineEditor {
     }
     loadEditrc()
     bind(Self.privateKey, to: "loupe-key")
-    // Without locale files, libedit takes é and the rest of Latin-1 for Meta keys.
+    // Without locale files, libedit treats é and the rest of Latin-1 as Meta keys.
     for byte in UInt8(0xA0)...0xFF { bind(Unicode.Scalar(byte), to: "ed-insert") }
     let usesViKeys = cedit_uses_vi_keys(editLine) != 0
     decoder.escapeIsKey = usesViKeys
     if usesViKeys {
       bindViCommandKeys()
     } else {
-      // libedit's command line reads characters behind a prompt that nobody would see.
+      // Unbind libedit's command line (Meta-X), whose prompt would be invisible.
       for key in ["\\033x", "\\033X"] {
         cedit_bind(editLine, key.wideCharacters, "ed-unassigned".wideCharacters)
       }
@@ -43,15 +43,15 @@ extension LineEditor {
     }
   }
 
-  /// Binds the control keys. Before every statement: as libedit takes the terminal it may bind keys
-  /// that the terminal's settings name, such as Ctrl-W, to commands of its own.
+  /// Binds the control keys. This runs before every statement, because libedit may rebind the
+  /// terminal's special characters, such as Ctrl-W, whenever it sets up the terminal.
   func bindControlKeys() {
     for binding in KeyBinding.all {
       for control in binding.controls { bind(control, to: "loupe-control") }
     }
   }
 
-  /// In vi's command mode only what has no other meaning there is ours.
+  /// In vi command mode, binds only the keys that have no other meaning there.
   private func bindViCommandKeys() {
     for key: Unicode.Scalar in [Self.privateKey, "\r", "\n", "\u{3}", "\u{4}", "\u{1A}", "\u{12}"] {
       let name = key == Self.privateKey ? "loupe-key" : "loupe-control"
@@ -67,13 +67,13 @@ extension LineEditor {
     cedit_bind(editLine, Self.escaped(key), name.wideCharacters)
   }
 
-  /// A key as libedit's parser of keys reads it: in octal, where it is a control character.
+  /// A key in libedit's binding syntax, as an octal escape.
   private static func escaped(_ key: Unicode.Scalar) -> [wchar_t] {
     let octal = String(key.value, radix: 8)
     return ("\\" + String(repeating: "0", count: 3 - octal.count) + octal).wideCharacters
   }
 
-  /// A text that libedit keeps a pointer to for as long as the process runs.
+  /// Copies a string to memory that is never freed, because libedit keeps the pointer.
   private static func kept(_ text: String) -> UnsafePointer<wchar_t> {
     let characters = text.wideCharacters
     let copy = UnsafeMutablePointer<wchar_t>.allocate(capacity: characters.count)
@@ -97,7 +97,7 @@ extension LineEditor {
     return Unmanaged<LineEditor>.fromOpaque(data).takeUnretainedValue()
   }
 
-  /// The text and the cursor as libedit has them.
+  /// libedit's current text and cursor.
   var buffer: EditBuffer {
     guard let line = el_wline(editLine)?.pointee, let start = line.buffer else {
       return EditBuffer()
@@ -109,7 +109,7 @@ extension LineEditor {
     return EditBuffer(scalars: scalars, cursor: min(max(0, line.cursor - start), count))
   }
 
-  /// Gives libedit another text and cursor.
+  /// Replaces libedit's text and cursor.
   func setBuffer(_ new: EditBuffer) {
     let old = buffer
     if new.scalars == old.scalars {

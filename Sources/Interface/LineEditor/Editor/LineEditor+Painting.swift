@@ -1,13 +1,13 @@
 import Rendering
 
-/// What the editor shows.
+/// Draws the editor.
 extension LineEditor {
-  /// A longer text is shown without colours.
+  /// The size above which a statement is shown without syntax highlighting.
   static let colouredSizeBytesMax = 64 << 10
-  /// The most rows of candidates.
+  /// The maximum height of the completion panel.
   static let panelRowCountMax = 10
 
-  /// Shows the statement as it is now.
+  /// Redraws the statement and its panel.
   func paint() {
     let size = openSurface?.promptSize ?? size
     var view = view(of: editing.search?.shown ?? buffer)
@@ -31,8 +31,8 @@ extension LineEditor {
         cursorRow: layout.cursorRow - top, cursorColumn: layout.cursorColumn))
   }
 
-  /// Shows the statement for good, and goes to the row below it.
-  /// - Parameter mark: what to show behind it: `^C`.
+  /// Draws the statement for the last time, and moves the cursor to the row below it.
+  /// - Parameter mark: text to show after the statement, such as `^C`.
   func paintFinally(mark: String = "") {
     var view = view(of: buffer)
     view.cursor = view.text.utf8.count
@@ -59,15 +59,14 @@ extension LineEditor {
     return view
   }
 
-  /// Grey text behind the statement.
+  /// Ghost text: a gray suggestion after the statement.
   struct Ghost {
     var shown: String
-    /// What Right inserts; nil for a hint on syntax, which is no text.
+    /// The text that the Right key inserts; nil for a syntax hint, which cannot be accepted.
     var accepted: String?
   }
 
-  /// What stands in grey behind a text: the rest of its syntax, or else of a statement entered
-  /// before.
+  /// The ghost text for a buffer: a syntax hint, or else the rest of a matching history entry.
   func ghost(behind buffer: EditBuffer) -> Ghost? {
     guard buffer.isAtEnd, !buffer.isBlank, editing.fold == nil else { return nil }
     let text = buffer.text

@@ -6,9 +6,9 @@ import CEdit
   import Darwin
 #endif
 
-/// What happens when libedit asks for the next character.
+/// Supplies input characters to libedit.
 extension LineEditor {
-  /// How long the rest of an escape sequence may take to arrive.
+  /// How long to wait for the rest of an escape sequence.
   static let sequenceTimeoutMilliseconds = 50
 
   /// The `EL_GETCFN` callback.
@@ -20,7 +20,7 @@ extension LineEditor {
     return 1
   }
 
-  /// Follows what the last command did to the text.
+  /// Updates the fold and the undo log after a command has changed the buffer.
   private func noteCommand() {
     var now = buffer
     guard now != editing.lastSeen else { return }
@@ -34,8 +34,8 @@ extension LineEditor {
   }
 
   private func nextScalar() -> Unicode.Scalar? {
-    // libedit may have taken the private key as the rest of another key: then it gets it once more.
-    // A command of its own that reads characters would take it for ever.
+    // Resend the private key if libedit consumed it as part of a key sequence, but only once,
+    // because a libedit command that reads characters would consume it forever.
     if editing.pending != nil {
       if !editing.isSuppliedAgain {
         editing.isSuppliedAgain = true
@@ -60,7 +60,7 @@ extension LineEditor {
 
   private enum Arrival { case input, timeout, end }
 
-  /// Waits for bytes, painting first and doing idle work meanwhile.
+  /// Repaints, and then waits for input while running idle work.
   private func awaitInput() -> Arrival {
     if !decoder.isPartial, TerminalDevice.wait(for: input, milliseconds: 0) != .input { paint() }
     while true {
@@ -89,7 +89,7 @@ extension LineEditor {
     }
   }
 
-  /// Hands an event on: as a character for libedit, or to the search that is going on.
+  /// Routes an event to libedit as a character, or to the active history search.
   private func deliver(_ event: InputDecoder.Event) -> Unicode.Scalar? {
     if editing.isLiteralNext, case .scalar(let scalar) = event {
       editing.isLiteralNext = false
@@ -106,7 +106,7 @@ extension LineEditor {
     }
   }
 
-  /// Leaves something to be done when libedit calls back for the private key.
+  /// Stores an action to perform when libedit calls back, and returns the private key.
   func postpone(_ pending: Editing.Pending) -> Unicode.Scalar {
     editing.pending = pending
     editing.isSuppliedAgain = false
@@ -123,14 +123,14 @@ extension LineEditor {
     let resizes = TerminalSignals.resizeCount
     if resizes != seenResizeCount {
       seenResizeCount = resizes
-      // libedit is not told before the next statement: what it would paint is thrown away, and its
-      // picture of a smaller screen would keep a cursor beyond the last row and crash.
+      // libedit is not notified until the next statement. Its output is discarded anyway, and
+      // shrinking its screen buffer now could leave its cursor out of bounds and crash.
       painter.resize(toWidth: size.columns)
       paint()
     }
   }
 
-  /// Takes the terminal back: the process was stopped, and others have used it.
+  /// Reinitializes the terminal after the process was stopped and other programs have used it.
   func resume() {
     cedit_prepare_terminal(editLine, 0)
     cedit_prepare_terminal(editLine, 1)

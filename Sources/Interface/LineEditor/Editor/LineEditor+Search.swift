@@ -1,7 +1,7 @@
-/// Ctrl-R: keys go to the search until one of them ends it.
+/// Incremental history search (Ctrl-R), which consumes keys until one ends it.
 extension LineEditor {
-  /// Acts on a key during a search.
-  /// - Returns: the private key once the search is over and its outcome waits for libedit.
+  /// Handles a key during a search.
+  /// - Returns: the private key once the search has ended and its result is pending for libedit.
   func continueSearch(_ event: InputDecoder.Event) -> Unicode.Scalar? {
     guard var search = editing.search else { return nil }
     switch event {

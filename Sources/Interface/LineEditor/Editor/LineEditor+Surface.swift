@@ -6,7 +6,7 @@ extension LineEditor {
   var openSurface: (any EditorSurface)? { surface?.isOpen == true ? surface : nil }
 
   /// Offers an event to the surface.
-  /// - Returns: nil if the event is the editor's; otherwise the key for libedit, if any.
+  /// - Returns: nil if the editor should handle the event; otherwise the key for libedit, if any.
   func offer(_ event: InputDecoder.Event) -> Unicode.Scalar?? {
     guard let surface = openSurface, let key = screenKey(for: event) else { return nil }
     switch surface.respond(to: key, isLineEmpty: buffer.scalars.isEmpty) {

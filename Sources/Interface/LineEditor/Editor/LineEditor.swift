@@ -6,24 +6,23 @@ import CEdit
   import Darwin
 #endif
 
-/// Edits statements at a terminal: libedit is the model, Swift is the view.
+/// A multiline statement editor for terminals. libedit holds the text, and Swift code draws it.
 ///
 ///     terminal ─► InputDecoder ─► libedit: key maps, text, modes ─► our commands on EditBuffer
 ///        ▲                                                                   │
 ///        └────────── Painter ◄── Layout ◄── EditorView ◄─────────────────────┘
 ///
-/// libedit asks for a character after every command (`EL_GETCFN`). If no typed byte waits then, the
-/// whole statement is painted in one `write(2)`. What libedit itself would paint goes to the null
-/// device.
+/// libedit requests a character after every command (`EL_GETCFN`). If no input is pending then, the
+/// whole statement is painted in one `write(2)`. libedit's own output goes to the null device.
 ///
 /// Invariants:
-/// 1. The terminal makes signals of Ctrl-C and Ctrl-Z only while no statement is being read.
+/// 1. Ctrl-C and Ctrl-Z generate signals only while no statement is being read.
 /// 2. libedit runs only inside ``readStatement(prompt:continuationPrompt:assistant:idle:)``.
-/// 3. One editor for a terminal, used by one thread.
+/// 3. There is one editor per terminal, used by one thread.
 ///
 /// **Source:** editline(3), libedit 3.1-20221030.
-/// **Differs from the source:** the view, undo, history walks and searches, word and line kills are
-/// ours.
+/// **Differs from the source:** drawing, undo, history navigation and search, and word and line
+/// kills are implemented here.
 public final class LineEditor: LineSource {
   let input: Int32
   let output: Int32
@@ -32,39 +31,40 @@ public final class LineEditor: LineSource {
   var decoder: InputDecoder
   var painter: Painter
   var editing: Editing
-  /// What was cut last.
+  /// The most recently killed text, which yank inserts.
   var killed: [Unicode.Scalar] = []
   /// Takes over the display while it is open.
   public weak var surface: (any EditorSurface)?
-  /// The last entry was typed by a key of the surface, so it does not belong in the history.
+  /// Whether a surface key produced the last entry, which then does not belong in the history.
   public internal(set) var isEntryFromKey = false
-  /// What was being typed when such a key ended the entry. The next entry starts with it.
+  /// The draft that was being typed when a surface key ended the entry. The next entry starts with
+  /// it.
   var keptDraft: EditBuffer?
   /// The terminal's background; unknown unless it has 256 colors and they may be used.
   public private(set) var background = Palette.Background.unknown
   var seenResizeCount = 0
   var seenContinuationCount = 0
 
-  /// libedit's picture of the screen overflows on a smaller one: lines are then read plainly.
+  /// The smallest size that libedit's screen buffer can handle. Smaller terminals get plain input.
   static let sizeMin = TerminalSize(columns: 8, rows: 3)
 
-  /// Whether the process was asked to stop what it does, by a signal and not by a key.
+  /// Whether the process was interrupted by a signal, as opposed to a key.
   let isInterrupted: () -> Bool
   private let nullFile: UnsafeMutablePointer<FILE>
   private let libeditHistory: OpaquePointer
-  /// How many of the newest entries libedit's own history commands see.
+  /// The number of recent entries available to libedit's own history commands.
   private static let libeditHistoryCount = 500
 
   /// - Parameters:
-  ///   - history: where Up, Ctrl-R and the grey text look; entries are added by `addHistory`.
-  ///   - palette: how it looks; nil to find out, which asks the terminal for its background.
+  ///   - history: the source for Up, Ctrl-R and suggestions. `addHistory` adds entries.
+  ///   - palette: the colors; nil to choose them by querying the terminal's background.
   ///   - input: the terminal to read.
   ///   - output: the terminal to write.
-  ///   - environment: what is known of the terminal.
-  ///   - isInterrupted: asked when a signal has ended the wait for a key: whether the statement is
-  ///     to be given up.
-  /// - Returns: nil where input or output is no terminal, or one that cannot move its cursor: use a
-  ///   ``PlainLineReader`` then.
+  ///   - environment: the terminal's environment variables.
+  ///   - isInterrupted: called after a signal ends the wait for a key; returns whether to abandon
+  ///     the statement.
+  /// - Returns: nil if the input or output is not a terminal with cursor movement. Use a
+  ///   ``PlainLineReader`` in that case.
   public init?(
     history: StatementHistory, palette: Palette? = nil, input: Int32 = 0, output: Int32 = 1,
     environment: TerminalEnvironment = .current, isInterrupted: @escaping () -> Bool = { false }
@@ -135,20 +135,20 @@ public final class LineEditor: LineSource {
     enterLibeditHistory(statement)
   }
 
-  /// The size of the terminal; 80 by 24 if it does not know.
+  /// The size of the terminal; 80 by 24 if it is unknown.
   var size: TerminalSize {
     TerminalDevice.size(of: output) ?? TerminalSize(columns: 80, rows: 24)
   }
 
   func write(_ bytes: [UInt8]) { TerminalDevice.write(bytes, to: output) }
 
-  /// Whether the terminal marks the start and the end of what is pasted.
+  /// Turns bracketed paste mode on or off.
   func setPasteMarks(_ isOn: Bool) { write(Array("\u{1B}[?2004\(isOn ? "h" : "l")".utf8)) }
 
-  /// libedit's own words, such as "what is a letter", need an encoding that knows more than ASCII.
+  /// Selects a UTF-8 locale, which libedit needs to classify non-ASCII characters.
   ///
-  /// The encoding is asked for by name: a program that brings along its C library crashes where it
-  /// converts a letter into one of eight bits, as the converters are those of another C library.
+  /// The code set is checked by name, because a test conversion to an 8-bit encoding crashes a
+  /// statically linked program, which would load the converters of a different C library.
   private static func chooseEncoding() {
     setlocale(LC_CTYPE, "")
     guard String(cString: nl_langinfo(nl_item(CODESET))) != "UTF-8" else { return }
@@ -178,7 +178,7 @@ public final class LineEditor: LineSource {
 }
 
 extension String {
-  /// The text as libedit takes it, with a zero at the end.
+  /// The text as a null-terminated wide string for libedit.
   var wideCharacters: [wchar_t] {
     unicodeScalars.filter { $0.value != 0 }.map { wchar_t(bitPattern: $0.value) } + [0]
   }

@@ -1,33 +1,33 @@
 import EngineAPI
 
-/// What the editor asks while a person types. Implemented by the shell.
+/// Provides syntax support to the editor while the user types. The shell implements it.
 public protocol LineAssistant: AnyObject {
-  /// Whether Enter runs the text (true) or starts a new line in it.
+  /// Whether Enter submits the text instead of starting a new line.
   func isComplete(_ text: String) -> Bool
-  /// The parts of a text that have a colour, in order and without overlap, in UTF-8 offsets.
+  /// The tokens to highlight, in order and without overlap, with UTF-8 offsets.
   func tokens(in text: String) -> [Token]
-  /// What is still to be typed after a text: shown in grey, never inserted.
+  /// A hint at the remaining syntax, which is shown in gray and never inserted.
   func hint(after text: String) -> String?
-  /// What could stand at a place.
-  /// - Parameter offset: of the cursor, in UTF-8 bytes of `text`.
+  /// The completions at the cursor.
+  /// - Parameter offset: the cursor's UTF-8 offset in `text`.
   func completions(in text: String, at offset: Int) -> CompletionList
 }
 
-/// What a person, or a file, has entered.
+/// The result of reading one statement from a user or a file.
 public enum LineEntry: Equatable, Sendable {
-  /// A whole statement, with the line feeds in it; may be blank.
+  /// A complete statement, including its line feeds. It may be blank.
   case statement(String)
-  /// Ctrl-C: what was typed is dropped.
+  /// The user pressed Ctrl-C, which discards the typed text.
   case interrupted
   /// Ctrl-D on an empty line, or the end of a file.
   case endOfInput
 }
 
-/// What to do while nobody types.
+/// Work to run while the editor waits for input.
 public struct IdleWork {
-  /// Milliseconds until ``lines`` wants to be called; nil if only a key can change anything.
+  /// The milliseconds until ``lines`` should be called; nil if nothing is scheduled.
   public var delayMilliseconds: () -> Int?
-  /// Does the work.
+  /// Runs the idle work.
   /// - Returns: lines to show above the prompt, without line ends.
   public var lines: () -> [String]
 
@@ -37,23 +37,23 @@ public struct IdleWork {
   }
 }
 
-/// Where statements come from: a person at a terminal, or a plain stream of lines.
+/// A source of statements: an interactive terminal or a plain stream of lines.
 public protocol LineSource: AnyObject {
   /// Reads one statement.
   /// - Parameters:
   ///   - prompt: plain text, without escape sequences.
-  ///   - continuationPrompt: stands before every line but the first.
-  ///   - idle: what to do while nobody types.
+  ///   - continuationPrompt: shown before every line except the first.
+  ///   - idle: work to run while waiting for input.
   func readStatement(
     prompt: String, continuationPrompt: String, assistant: any LineAssistant, idle: IdleWork?
   ) -> LineEntry
-  /// Remembers a statement that was entered.
-  /// - Parameter isSensitive: it holds a secret and must not be written to disk.
+  /// Adds a statement to the history.
+  /// - Parameter isSensitive: whether it contains a secret and must not be written to disk.
   func addHistory(_ statement: String, isSensitive: Bool)
 }
 
 extension LineSource {
-  /// Reads one statement, with nothing to do while nobody types.
+  /// Reads one statement, without idle work.
   public func readStatement(
     prompt: String, continuationPrompt: String, assistant: any LineAssistant
   ) -> LineEntry {
@@ -61,6 +61,6 @@ extension LineSource {
       prompt: prompt, continuationPrompt: continuationPrompt, assistant: assistant, idle: nil)
   }
 
-  /// Remembers a statement without secrets.
+  /// Adds a statement that contains no secrets to the history.
   public func addHistory(_ statement: String) { addHistory(statement, isSensitive: false) }
 }

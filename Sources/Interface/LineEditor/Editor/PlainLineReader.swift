@@ -11,8 +11,8 @@ public final class PlainLineReader: LineSource {
   /// - Parameters:
   ///   - input: the file descriptor to read.
   ///   - output: where to show prompts; nil to show none.
-  ///   - history: where statements are remembered; nil for scripts.
-  ///   - isInterrupted: whether Ctrl-C was pressed; asked when a signal has ended a wait at a
+  ///   - history: the history to add statements to; nil for scripts.
+  ///   - isInterrupted: whether Ctrl-C was pressed; called after a signal interrupts a wait at a
   ///     prompt.
   public init(
     input: Int32 = 0, output: Int32? = nil, history: StatementHistory? = nil,
@@ -57,7 +57,7 @@ public final class PlainLineReader: LineSource {
   }
 
   private enum Line {
-    /// Without its end.
+    /// A line without its terminator.
     case line([UInt8])
     case interrupted, end
   }

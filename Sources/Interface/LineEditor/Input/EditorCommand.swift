@@ -1,4 +1,4 @@
-/// What a key can ask of the editor.
+/// An editing command that a key can be bound to.
 enum EditorCommand: Sendable, Hashable, CaseIterable {
   case submit, insertNewline, complete
   case moveLeft, moveRight, moveWordLeft, moveWordRight

@@ -17,7 +17,7 @@ enum EditrcSequences {
     return found
   }
 
-  /// A key as editrc writes it: `^[`, `\e`, `\033` for an escape, in quotes or not.
+  /// Decodes a key in editrc notation, quoted or not, where `^[`, `\e` and `\033` mean Escape.
   private static func decoded(_ key: String) -> [UInt8] {
     let bytes = Array(key.utf8.filter { $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "'") })
     var result: [UInt8] = []

@@ -2,45 +2,46 @@ import Rendering
 
 /// Turns the bytes that a terminal sends into characters, commands and pastes.
 ///
-/// Whole escape sequences are taken out here: those in the key table become commands, all others
-/// (the focus, late answers of the terminal) vanish, so that nothing of them reaches the
-/// text. Only a lone escape and an escape before a letter go on to libedit's own key maps.
+/// Escape sequences are consumed whole. Those in the key table become commands, and all others,
+/// such as focus events and late query responses, are dropped so that they never reach the text.
+/// Only a lone Escape and Escape followed by a letter are passed to libedit's key maps.
 ///
 /// **Source:** ECMA-48 section 5.4; xterm's ctlseqs for the keys and for bracketed paste.
 struct InputDecoder {
   enum Event: Equatable, Sendable {
     case scalar(Unicode.Scalar)
     case command(EditorCommand)
-    /// Line ends are line feeds; other control characters but tabs are gone.
+    /// Pasted text, with line endings normalized to LF and other control characters except tabs
+    /// removed.
     case paste(String)
-    /// The mouse, or a key that has a meaning only on the screen.
+    /// A mouse event, or a key that only the full-screen display handles.
     case screen(ScreenKey)
   }
 
-  /// So few bytes at once may have been typed; more are a part of a paste.
+  /// The largest read that may be typed input. A larger one is part of a paste.
   static let typedByteCountMax = 8
 
-  /// Escape is a key of its own and never the start of Alt-something: vi's keys.
+  /// Whether Escape is always a key of its own and never an Alt prefix, as in vi mode.
   var escapeIsKey = false
-  /// Sequences that the person has bound in `~/.editrc`: they go on to libedit.
+  /// Sequences that the user has bound in `~/.editrc`, which are passed through to libedit.
   var passedSequences: Set<[UInt8]> = []
 
   private var bytes: [UInt8] = []
   private var start = 0
   private var ready: [Event] = []
   private var isPasting = false
-  /// Up to here the end of the paste has been looked for in vain.
+  /// The offset up to which the input has been searched for the end of the paste.
   private var searched = 0
 
-  /// What a sequence or a paste has taken so far is not complete.
+  /// Whether an escape sequence or a paste is incomplete.
   var isPartial: Bool { start < bytes.count || isPasting }
-  /// Between the two marks of a paste; its end will come, however late.
+  /// Whether a bracketed paste is in progress. No timeout applies to its end marker.
   var isInPaste: Bool { isPasting }
 
-  /// Takes what was read.
+  /// Appends bytes that were read from the terminal.
   mutating func feed(_ received: [UInt8]) {
     if isPasting, received.first == 0x03, received.count <= Self.typedByteCountMax {
-      // A paste without an end: Ctrl-C gets the person out of it.
+      // Ctrl-C aborts a paste whose end marker never arrived.
       isPasting = false
       bytes = []
       start = 0
@@ -51,12 +52,13 @@ struct InputDecoder {
     bytes.append(contentsOf: received)
   }
 
-  /// Puts an event back, to come next.
+  /// Makes an event the next one to be returned.
   mutating func pushBack(_ event: Event) { ready.insert(event, at: 0) }
 
-  /// The next event.
-  /// - Parameter isComplete: nothing more is coming soon, so what is there must do.
-  /// - Returns: nil if there is nothing, or not enough of it.
+  /// Decodes the next event.
+  /// - Parameter isComplete: whether the wait for more input has timed out, so the buffered bytes
+  ///   must be decoded as they are.
+  /// - Returns: nil if the buffer holds no complete event.
   mutating func next(isComplete: Bool = false) -> Event? {
     if !ready.isEmpty { return ready.removeFirst() }
     while start < bytes.count || isPasting {
@@ -87,7 +89,7 @@ struct InputDecoder {
     return nil
   }
 
-  /// A pasted text as it goes into the buffer.
+  /// Normalizes the line endings of pasted text, and removes control characters other than tabs.
   static func cleaned(_ bytes: ArraySlice<UInt8>) -> String {
     var kept: [UInt8] = []
     kept.reserveCapacity(bytes.count)
@@ -114,7 +116,8 @@ struct InputDecoder {
       return .scalar("\u{FFFD}")
     }
     start += taken.count
-    // The control characters beyond ASCII are never typed; one of them is the editor's private key.
+    // Drop C1 control characters. They are never typed, and one of them is the editor's private
+    // key.
     return (0x80..<0xA0).contains(scalar.value) ? nil : .scalar(scalar)
   }
 
@@ -151,7 +154,7 @@ struct InputDecoder {
   }
 
   private mutating func takeControlSequence(_ isComplete: Bool) -> Event? {
-    // The function keys of the Linux console: two brackets and a letter.
+    // The Linux console sends function keys as `ESC [ [` and a letter.
     guard start + 2 < bytes.count, bytes[start + 2] == UInt8(ascii: "[") else {
       return takeSequence(parametersFrom: start + 2, isComplete)
     }
@@ -159,7 +162,7 @@ struct InputDecoder {
     return nil
   }
 
-  /// Parameters and intermediate bytes up to a final byte.
+  /// Consumes a control sequence's parameter and intermediate bytes, up to its final byte.
   private mutating func takeSequence(parametersFrom first: Int, _ isComplete: Bool) -> Event? {
     var index = first
     while index < bytes.count, (0x20..<0x40).contains(bytes[index]) { index += 1 }
@@ -200,7 +203,7 @@ struct InputDecoder {
     }
   }
 
-  /// A string of the terminal's up to its end: an answer to a question.
+  /// Discards a control string, such as the response to a query, up to its terminator.
   private mutating func takeString(_ isComplete: Bool) -> Event? {
     var index = start + 2
     while index < bytes.count {

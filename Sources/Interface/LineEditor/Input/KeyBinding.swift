@@ -1,16 +1,16 @@
-/// What a key does: used to bind it, and to tell of it.
+/// A key binding, used both to bind the key and to document it.
 public struct KeyBinding: Sendable, Equatable {
-  /// As a person calls them: `Ctrl-A, Home`.
+  /// The keys' display names, such as `Ctrl-A, Home`.
   public let keys: String
-  /// A short name: `line-start`.
+  /// The command's short name, such as `line-start`.
   public let name: String
-  /// What it does, in a few words.
+  /// A short description of the command.
   public let summary: String
 
   let command: EditorCommand
   /// Control characters that are bound in libedit's key map.
   let controls: [Unicode.Scalar]
-  /// What terminals send for the key, starting with an escape.
+  /// The escape sequences that terminals send for the keys.
   let sequences: [String]
 
   private init(
@@ -25,7 +25,7 @@ public struct KeyBinding: Sendable, Equatable {
     self.sequences = sequences.map { "\u{1B}" + $0 }
   }
 
-  /// All bindings of our own, grouped by purpose. What is not here, libedit's own maps decide.
+  /// All of the editor's bindings, grouped by purpose. Other keys use libedit's key maps.
   public static let all: [KeyBinding] = running + moving + history + changing + screen
 
   private static let running = [
@@ -138,7 +138,7 @@ public struct KeyBinding: Sendable, Equatable {
     all.flatMap { binding in binding.controls.map { ($0, binding.command) } },
     uniquingKeysWith: { first, _ in first })
 
-  /// Commands by what terminals send.
+  /// Commands by the escape sequence that is bound to them.
   static let commandBySequence: [[UInt8]: EditorCommand] = Dictionary(
     all.flatMap { binding in binding.sequences.map { (Array($0.utf8), binding.command) } },
     uniquingKeysWith: { first, _ in first })

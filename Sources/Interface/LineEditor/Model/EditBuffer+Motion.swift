@@ -1,5 +1,5 @@
 extension EditBuffer {
-  /// The place one visible character before the cursor: a cluster of code points counts as one.
+  /// The position one grapheme cluster before the cursor.
   var previousBoundary: Int {
     guard cursor > 0 else { return 0 }
     guard scalars[cursor - 1] != "\n" else { return cursor - 1 }
@@ -7,7 +7,7 @@ extension EditBuffer {
     return cursor - (before.last?.unicodeScalars.count ?? 1)
   }
 
-  /// The place one visible character behind the cursor.
+  /// The position one grapheme cluster after the cursor.
   var nextBoundary: Int {
     guard cursor < scalars.count else { return cursor }
     guard scalars[cursor] != "\n" else { return cursor + 1 }
@@ -23,7 +23,7 @@ extension EditBuffer {
     return index
   }
 
-  /// The end of the word behind the cursor.
+  /// The end of the word after the cursor.
   var nextWord: Int {
     var index = cursor
     while index < scalars.count, !Self.isWord(scalars[index]) { index += 1 }
@@ -31,7 +31,7 @@ extension EditBuffer {
     return index
   }
 
-  /// The start of what blanks delimit before the cursor: what Ctrl-W takes.
+  /// The start of the whitespace-delimited word before the cursor, which Ctrl-W deletes.
   var previousBlankDelimited: Int {
     var index = cursor
     while index > 0, scalars[index - 1].properties.isWhitespace { index -= 1 }
@@ -39,13 +39,13 @@ extension EditBuffer {
     return index
   }
 
-  /// How many cells of its line stand before the cursor.
+  /// The cursor's column in its line, in cells.
   var cursorCells: Int { CharacterWidth.cells(of: Self.string(scalars[lineStart..<cursor])) }
 
-  /// Moves to the line before or behind, as near as it gets to a column.
+  /// Moves the cursor to the previous or next line, as close as possible to a column.
   /// - Parameters:
-  ///   - step: -1 for the line before, +1 for the line behind.
-  ///   - column: the column wished for, in cells.
+  ///   - step: -1 for the previous line, +1 for the next.
+  ///   - column: the target column, in cells.
   /// - Returns: whether there was such a line.
   mutating func moveVertically(by step: Int, column: Int) -> Bool {
     let start: Int

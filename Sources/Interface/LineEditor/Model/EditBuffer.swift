@@ -1,18 +1,18 @@
-/// The text being edited and the place of the cursor: what libedit holds, as a value.
+/// A value copy of libedit's buffer: the text and the cursor position.
 ///
 ///     S E L E C T  ⏎  1
 ///     0 1 2 3 4 5  6  7 8      cursor: 0...count
 ///
-/// Every command of ours is a function on this value; the editor copies the outcome back to
+/// Each editor command is a function on this value, and the editor copies the result back to
 /// libedit.
 ///
 /// Invariants:
 /// 1. `0 <= cursor <= scalars.count`.
 /// 2. Lines are separated by line feeds; a carriage return never occurs.
 struct EditBuffer: Equatable, Sendable {
-  /// Code points, because libedit counts them so.
+  /// The text as code points, which are libedit's unit of position.
   private(set) var scalars: [Unicode.Scalar]
-  /// In code points.
+  /// The cursor position, in code points.
   var cursor: Int
 
   init(scalars: [Unicode.Scalar] = [], cursor: Int = 0) {
@@ -21,7 +21,7 @@ struct EditBuffer: Equatable, Sendable {
     self.cursor = cursor
   }
 
-  /// A text with the cursor behind it.
+  /// Creates a buffer with the cursor at the end of `text`.
   init(_ text: String) {
     scalars = Array(text.unicodeScalars)
     cursor = scalars.count
@@ -31,7 +31,7 @@ struct EditBuffer: Equatable, Sendable {
   var isAtEnd: Bool { cursor == scalars.count }
   var isBlank: Bool { scalars.allSatisfy(\.properties.isWhitespace) }
 
-  /// The cursor's place in UTF-8 bytes.
+  /// The cursor's offset in UTF-8 bytes.
   var cursorUTF8: Int { Self.utf8Count(scalars[..<cursor]) }
 
   /// The index of the first code point of the cursor's line.
@@ -51,8 +51,8 @@ struct EditBuffer: Equatable, Sendable {
     cursor += added.count
   }
 
-  /// Takes a range out; the cursor stays where it was in the text that is left.
-  /// - Returns: what was taken.
+  /// Removes a range, and keeps the cursor at the same point in the remaining text.
+  /// - Returns: the removed text.
   @discardableResult
   mutating func remove(_ range: Range<Int>) -> [Unicode.Scalar] {
     let removed = Array(scalars[range])
@@ -65,7 +65,7 @@ struct EditBuffer: Equatable, Sendable {
     return removed
   }
 
-  /// Replaces a range given in UTF-8 bytes; the cursor goes behind the new text.
+  /// Replaces a range of UTF-8 offsets, and moves the cursor to the end of the new text.
   mutating func replace(utf8 range: Range<Int>, with text: String) {
     let start = scalarIndex(ofUTF8: range.lowerBound)
     let end = max(start, scalarIndex(ofUTF8: range.upperBound))
@@ -74,7 +74,7 @@ struct EditBuffer: Equatable, Sendable {
     insert(text)
   }
 
-  /// The code point at or behind a place in UTF-8 bytes.
+  /// The index of the first code point at or after a UTF-8 offset.
   func scalarIndex(ofUTF8 offset: Int) -> Int {
     var passed = 0
     for (index, scalar) in scalars.enumerated() {

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// A huge paste that stands in the text but is shown as a chip: `▣ pasted 62 lines, 1.1 KB`.
+/// A large paste that is displayed as a one-line label: `▣ pasted 62 lines, 1.1 KB`.
 ///
-/// The text itself is in the buffer all the time, so that Enter runs it and history keeps it whole.
+/// The full text stays in the buffer, so Enter runs it and the history stores all of it.
 struct Fold: Equatable, Sendable {
-  /// A paste of more lines than these is folded.
+  /// A paste with more lines than this is folded.
   static let lineCountMax = 40
-  /// A paste of more bytes than these is folded.
+  /// A paste with more bytes than this is folded.
   static let sizeBytesMax = 16 << 10
 
-  /// Where the hidden text stands, in code points.
+  /// The range of the hidden text, in code points.
   private(set) var range: Range<Int>
   private let hidden: [Unicode.Scalar]
   private let lineCount: Int
@@ -23,18 +23,18 @@ struct Fold: Equatable, Sendable {
     range = (buffer.cursor - hidden.count)..<buffer.cursor
   }
 
-  /// What is shown in place of the text.
+  /// The label that is displayed instead of the hidden text.
   var label: String {
     let size = EditBuffer.utf8Count(hidden[...])
     let lines = counted(lineCount, "line")
     return "▣ pasted \(lines), \(Self.sizeText(size))"
   }
 
-  /// Follows an edit elsewhere in the text, and keeps the cursor off the hidden text.
+  /// Adjusts the fold for an edit elsewhere in the text, and keeps the cursor outside the hidden
+  /// text.
   /// - Parameters:
-  ///   - old: the text before the command.
-  ///   - new: the text behind it; its cursor is moved to an edge of the hidden text if it is
-  ///     inside.
+  ///   - old: the buffer before the command.
+  ///   - new: the buffer after the command. A cursor inside the hidden text is moved to its edge.
   /// - Returns: nil when the hidden text itself was changed, so that it must be shown.
   func following(from old: EditBuffer, to new: inout EditBuffer) -> Fold? {
     var fold = self
@@ -55,7 +55,7 @@ struct Fold: Equatable, Sendable {
     return buffer.scalars[start..<(start + hidden.count)].elementsEqual(hidden)
   }
 
-  /// `812 bytes`, `1.1 KB`, `3.0 MB`.
+  /// Formats a size as `812 bytes`, `1.1 KB` or `3.0 MB`.
   static func sizeText(_ size: Int) -> String {
     if size < 1024 { return counted(size, "byte") }
     let (unit, name) = size < 1 << 20 ? (1 << 10, "KB") : (1 << 20, "MB")

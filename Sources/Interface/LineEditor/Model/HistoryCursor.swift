@@ -1,14 +1,14 @@
-/// Where a person is while walking through earlier statements with Up and Down.
+/// The current position while the user navigates the history with Up and Down.
 ///
-///     entries[0] … entries[n-1] │ what was being typed
+///     entries[0] … entries[n-1] │ the new statement
 ///      oldest        newest     │   index == n
 ///
-/// What was changed at a place is there again when the person comes back, until a statement is run.
+/// Edits to an entry are kept as drafts and restored on return, until a statement is run.
 struct HistoryCursor {
   private let entries: [String]
   private var index: Int
   private var drafts: [Int: String] = [:]
-  /// What entries must start with, during a walk by prefix.
+  /// The prefix that entries must have during a prefix search.
   private var prefix: String?
 
   init(entries: [String]) {
@@ -16,11 +16,11 @@ struct HistoryCursor {
     index = entries.count
   }
 
-  /// Goes one entry back or forth.
+  /// Moves to the previous or next entry.
   /// - Parameters:
-  ///   - step: -1 towards older entries, +1 towards newer ones.
-  ///   - text: what stands in the editor now.
-  /// - Returns: the text to show; nil at the end of the walk.
+  ///   - step: -1 for an older entry, +1 for a newer one.
+  ///   - text: the editor's current text.
+  /// - Returns: the text to show; nil at either end of the history.
   mutating func move(by step: Int, from text: String) -> String? {
     prefix = nil
     let target = index + step
@@ -28,10 +28,11 @@ struct HistoryCursor {
     return show(target, leaving: text)
   }
 
-  /// Goes to the next entry that starts as the text did when the walk began.
+  /// Moves to the next entry that has the prefix with which the search began.
   /// - Parameters:
   ///   - typed: the text before the cursor.
-  ///   - continues: the last command was of this kind too, so its prefix still holds.
+  ///   - continues: whether the last command was also a prefix search, so that its prefix still
+  ///     applies.
   mutating func moveByPrefix(step: Int, from text: String, typed: String, continues: Bool)
     -> String?
   {

@@ -6,7 +6,7 @@ import EngineAPI
   import Darwin
 #endif
 
-/// The file behind ``StatementHistory``.
+/// The file that persists a ``StatementHistory``.
 struct HistoryFile {
   let path: String
 
@@ -14,15 +14,15 @@ struct HistoryFile {
     var reason: String
   }
 
-  /// What a file holds.
+  /// The parsed contents of a history file.
   struct Lines {
-    /// Oldest first, with repetitions.
+    /// The statements, oldest first and including duplicates.
     var statements: [String]
-    /// With damaged lines.
+    /// The number of lines, including damaged ones.
     var lineCount: Int
   }
 
-  /// Reads the file; a missing one is empty.
+  /// Reads the file. A missing file counts as empty.
   func load() -> Result<Lines, Failure> {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else {
@@ -34,7 +34,7 @@ struct HistoryFile {
   }
 
   /// Appends one statement.
-  /// - Returns: why it could not be written; nil if it was.
+  /// - Returns: an error message; nil on success.
   func append(_ statement: String) -> String? {
     let descriptor: Int32
     switch openLocked(O_RDWR | O_APPEND | O_CREAT) {
@@ -42,7 +42,8 @@ struct HistoryFile {
     case .success(let opened): descriptor = opened
     }
     defer { close(descriptor) }
-    // A line that a crash has left without its end must not swallow this one.
+    // If a crash left the last line unterminated, end it first so that it does not corrupt this
+    // one.
     var last: UInt8 = 0x0A
     let size = lseek(descriptor, 0, SEEK_END)
     if size > 0 { _ = pread(descriptor, &last, 1, size - 1) }
@@ -51,8 +52,8 @@ struct HistoryFile {
   }
 
   /// Rewrites the file with fewer lines.
-  /// - Parameter choose: what to keep of the statements that are in the file by now.
-  /// - Returns: why it could not be done; nil if it was.
+  /// - Parameter choose: selects the statements to keep from the file's current contents.
+  /// - Returns: an error message; nil on success.
   func compact(_ choose: ([String]) -> [String]) -> String? {
     let descriptor: Int32
     switch openLocked(O_RDWR) {
@@ -76,7 +77,8 @@ struct HistoryFile {
     return nil
   }
 
-  /// Opens the file and locks it; another session may have replaced it in between.
+  /// Opens and locks the file, and retries if another session replaced it before the lock was
+  /// acquired.
   private func openLocked(_ flags: Int32) -> Result<Int32, Failure> {
     while true {
       let descriptor = open(path, flags | O_CLOEXEC, 0o600)
@@ -90,7 +92,7 @@ struct HistoryFile {
       if fstat(descriptor, &opened) == 0, stat(path, &named) == 0, opened.st_ino == named.st_ino,
         opened.st_dev == named.st_dev
       {
-        // A file made by hand may be readable by all.
+        // A manually created file may be readable by other users.
         if opened.st_mode & 0o077 != 0 { fchmod(descriptor, 0o600) }
         return .success(descriptor)
       }

@@ -2,24 +2,24 @@ import Core
 
 /// An incremental search through earlier statements: Ctrl-R.
 ///
-/// The newest entry that contains the query is shown while the query is typed. A query without
-/// capital letters matches them too.
+/// The newest entry that contains the query is shown as the user types. An all-lowercase query
+/// ignores case.
 struct HistorySearch {
-  /// What was in the editor when the search began: comes back when the search is given up.
+  /// The buffer from before the search, which is restored if the search is canceled.
   let original: EditBuffer
   private(set) var query = ""
-  /// The found entry; nil as long as nothing was found.
+  /// The current match; nil until an entry has matched.
   private(set) var match: Match?
-  /// The query, as it is now, was not found.
+  /// Whether the current query has no match.
   private(set) var isFailing = false
 
   private let entries: [String]
 
-  /// A found entry.
+  /// A history entry that contains the query.
   struct Match: Equatable {
     var entryIndex: Int
     var text: String
-    /// Where the query stands in it, in UTF-8 bytes.
+    /// The range of the query in `text`, in UTF-8 bytes.
     var range: Range<Int>
   }
 
@@ -28,7 +28,7 @@ struct HistorySearch {
     self.original = original
   }
 
-  /// What is shown as the statement: the found entry, or what was there before.
+  /// The buffer to display: the matching entry, or else the original.
   var shown: EditBuffer {
     guard let match else { return original }
     let buffer = EditBuffer(match.text)
@@ -36,13 +36,13 @@ struct HistorySearch {
       scalars: buffer.scalars, cursor: buffer.scalarIndex(ofUTF8: match.range.lowerBound))
   }
 
-  /// Types one more character of the query; the match moves on only if it must.
+  /// Appends to the query. The current entry stays selected if it still matches.
   mutating func append(_ text: String) {
     query += text
     find(from: match?.entryIndex ?? entries.count - 1, step: -1)
   }
 
-  /// Takes the last character of the query back, and starts from the newest entry.
+  /// Deletes the last character of the query, and searches again from the newest entry.
   mutating func removeLast() {
     guard !query.isEmpty else { return }
     query.removeLast()
@@ -50,7 +50,7 @@ struct HistorySearch {
     find(from: entries.count - 1, step: -1)
   }
 
-  /// Goes to the next older (-1) or newer (+1) entry that contains the query.
+  /// Moves to the next older (-1) or newer (+1) entry that contains the query.
   mutating func moveOn(step: Int) {
     guard let match else { return }
     find(from: match.entryIndex + step, step: step)
@@ -75,8 +75,8 @@ struct HistorySearch {
     isFailing = true
   }
 
-  /// Finds the last place of a text in another; ASCII letters may differ in case.
-  /// - Returns: UTF-8 offsets.
+  /// Finds the last occurrence of `query` in `text`, optionally ignoring ASCII case.
+  /// - Returns: its range in UTF-8 bytes.
   static func find(_ query: String, in text: String, ignoringCase: Bool) -> Range<Int>? {
     let wanted = ignoringCase ? query.utf8.map(ASCII.lowercased) : Array(query.utf8)
     let bytes = ignoringCase ? text.utf8.map(ASCII.lowercased) : Array(text.utf8)

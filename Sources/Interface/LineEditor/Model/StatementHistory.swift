@@ -1,8 +1,8 @@
 import Core
 
-/// The statements of this and earlier sessions, each once, oldest first.
+/// The statements of this and earlier sessions, oldest first and without duplicates.
 ///
-/// On disk it is a file of JSON lines that is only ever appended to, so that sessions can share it:
+/// It is stored in an append-only JSON Lines file, so that sessions can share it:
 ///
 ///     {"statement":"SELECT 1"}
 ///     {"statement":"SELECT name\nFROM t"}
@@ -10,25 +10,25 @@ import Core
 /// Invariants:
 /// 1. No statement occurs twice in ``entries``; entering one again moves it to the end.
 /// 2. A sensitive statement is in ``entries`` of this session and never in the file.
-/// 3. An entry is one `write(2)` under a lock; a damaged line costs that line only.
-/// 4. The file is readable by its owner alone.
+/// 3. Each entry is one `write(2)` under a lock, and a damaged line loses only that entry.
+/// 4. Only the file's owner can read it.
 public final class StatementHistory {
-  /// The most statements to keep if nothing else is said.
+  /// The default maximum number of statements.
   public static let limitDefault = 10_000
-  /// A longer statement is kept for this session only.
+  /// The size above which a statement is kept only for this session.
   public static let statementSizeBytesMax = 64 << 10
 
-  /// Oldest first.
+  /// The statements, oldest first.
   public private(set) var entries: [String] = []
-  /// Why the file cannot be used, in words; nil while all is well.
+  /// The last error in accessing the history file; nil if there was none.
   public private(set) var problem: String?
 
   private let limit: Int
   private let file: HistoryFile?
 
   /// - Parameters:
-  ///   - path: of the file; nil to keep everything in memory.
-  ///   - limit: the most statements to keep, `>= 1`.
+  ///   - path: the history file; nil to keep the history only in memory.
+  ///   - limit: the maximum number of statements, `>= 1`.
   public init(path: String? = nil, limit: Int = StatementHistory.limitDefault) {
     precondition(limit >= 1, "a history holds a statement")
     self.limit = limit
@@ -36,8 +36,8 @@ public final class StatementHistory {
     load()
   }
 
-  /// Remembers a statement; a blank one is nothing to remember.
-  /// - Parameter isSensitive: it holds a secret and must not be written to disk.
+  /// Adds a statement, unless it is blank.
+  /// - Parameter isSensitive: whether it contains a secret and must not be written to disk.
   /// - Complexity: O(n) in the entries.
   public func add(_ statement: String, isSensitive: Bool = false) {
     let text = Self.trimmed(statement)
@@ -62,7 +62,8 @@ public final class StatementHistory {
     }
   }
 
-  /// Keeps the last of equal statements, and of those the newest.
+  /// Removes duplicates, keeping the last occurrence of each, and returns the newest `limit`
+  /// statements.
   static func newestOfEach(_ statements: [String], limit: Int) -> [String] {
     var seen: Set<[UInt8]> = []
     var newestFirst: [String] = []
@@ -72,7 +73,7 @@ public final class StatementHistory {
     return newestFirst.reversed()
   }
 
-  /// Without blank lines and blanks around it.
+  /// The statement without leading and trailing whitespace.
   static func trimmed(_ statement: String) -> String {
     String(decoding: Array(statement.utf8).trimming { $0 <= 0x20 }, as: UTF8.self)
   }

@@ -1,17 +1,16 @@
 /// The earlier states of one statement, newest last.
 ///
-/// Letters typed one after the other are one step, so that one undo takes back a word and not a
-/// letter.
+/// Consecutively typed characters form one step, so that undo removes a word instead of a letter.
 struct UndoLog {
   static let stepCountMax = 500
-  /// Of all kept states together, in code points.
+  /// The maximum total size of all saved states, in code points.
   static let sizeMax = 1 << 20
 
   private var states: [EditBuffer] = []
   private var current = EditBuffer()
   private var size = 0
 
-  /// Notes what a command left behind.
+  /// Records the buffer's state after a command.
   mutating func note(_ buffer: EditBuffer) {
     defer { current = buffer }
     guard buffer.scalars != current.scalars, !continuesWord(buffer) else { return }
@@ -22,8 +21,8 @@ struct UndoLog {
     }
   }
 
-  /// Takes the last step back.
-  /// - Returns: the state before it; nil if there is none.
+  /// Undoes the last step.
+  /// - Returns: the previous state; nil if there is none.
   mutating func undo() -> EditBuffer? {
     guard let state = states.popLast() else { return nil }
     current = state
@@ -31,7 +30,7 @@ struct UndoLog {
     return state
   }
 
-  /// Whether one letter was typed behind another one.
+  /// Whether the edit only added one character to the current word or run of whitespace.
   private func continuesWord(_ buffer: EditBuffer) -> Bool {
     guard buffer.scalars.count == current.scalars.count + 1, buffer.cursor == current.cursor + 1,
       current.cursor > 0, !states.isEmpty

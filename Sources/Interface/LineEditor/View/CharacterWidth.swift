@@ -1,22 +1,22 @@
 import Core
 
-/// How many cells of a terminal a character takes.
+/// Computes the width of characters in terminal cells.
 ///
-/// A cluster of code points (a flag, a family of emoji joined to one picture) is one character of
-/// two cells. Terminals do not agree on such clusters, so ``isAmbiguous(_:)`` names them and the
-/// painter puts the cursor back to where it belongs behind them.
+/// A grapheme cluster such as a flag or a joined emoji is one character of two cells. Terminals
+/// disagree on such clusters, so ``isAmbiguous(_:)`` identifies them and the painter repositions
+/// the cursor after each one.
 ///
 /// **Source:** Unicode 16, EastAsianWidth.txt (W and F) and emoji-data.txt.
 enum CharacterWidth {
   static let tabStopCells = 8
 
-  /// The cells of a text on one line.
+  /// The width of a single line of text.
   static func cells(of text: String) -> Int {
     text.reduce(0) { $0 + cells(of: $1, atColumn: $0) }
   }
 
-  /// The cells of one character.
-  /// - Parameter column: where it starts, on which a tab depends.
+  /// The width of one character.
+  /// - Parameter column: the character's starting column, which determines the width of a tab.
   static func cells(of character: Character, atColumn column: Int) -> Int {
     if character == "\t" { return tabStopCells - column % tabStopCells }
     if let substitute = substitute(for: character) { return substitute.utf8.count }
@@ -28,7 +28,7 @@ enum CharacterWidth {
     return isRegionalPair(character) ? 2 : widest
   }
 
-  /// What is shown for a character that has no picture of its own: `^A`, `<200B>`.
+  /// The visible replacement for a nonprinting character, such as `^A` or `<200B>`.
   static func substitute(for character: Character) -> String? {
     guard let first = character.unicodeScalars.first else { return nil }
     switch first.value {
@@ -41,7 +41,7 @@ enum CharacterWidth {
     return "<" + String(first.value, radix: 16, uppercase: true) + ">"
   }
 
-  /// Whether terminals differ in the width they give a character.
+  /// Whether terminals disagree on a character's width.
   static func isAmbiguous(_ character: Character) -> Bool {
     var visibleCount = 0
     for scalar in character.unicodeScalars {

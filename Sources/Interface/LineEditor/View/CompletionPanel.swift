@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Lists what could be typed below the statement.
+/// Lays out the completion candidates below the statement.
 enum CompletionPanel {
   /// - Parameters:
-  ///   - width: of the screen, in cells.
-  ///   - rowCountMax: the most rows to use, `>= 1`.
-  /// - Returns: rows of at most `width` cells; the last says how many candidates are not shown.
+  ///   - width: the screen width, in cells.
+  ///   - rowCountMax: the maximum number of rows, `>= 1`.
+  /// - Returns: rows of at most `width` cells. If candidates are omitted, a last row reports that.
   static func rows(for list: CompletionList, width: Int, rowCountMax: Int) -> [[Layout.Span]] {
     let hasSummaries = list.candidates.contains { !$0.summary.isEmpty }
     let shown =
@@ -18,7 +18,7 @@ enum CompletionPanel {
     return shown.rows + [[Layout.Span(remark, .remark)]]
   }
 
-  /// One candidate a row, with its summary.
+  /// Lays out one candidate per row, with its summary.
   private static func describedRows(
     _ candidates: [CompletionList.Candidate], width: Int
   ) -> (rows: [[Layout.Span]], count: Int) {
@@ -31,7 +31,7 @@ enum CompletionPanel {
     return (rows, candidates.count)
   }
 
-  /// Names in columns, read downwards.
+  /// Lays out the names in columns, in column-major order.
   private static func columns(
     _ candidates: [CompletionList.Candidate], width: Int, rowCountMax: Int
   ) -> (rows: [[Layout.Span]], count: Int) {
@@ -51,7 +51,7 @@ enum CompletionPanel {
     text + String(repeating: " ", count: max(0, cells - CharacterWidth.cells(of: text)))
   }
 
-  /// A text of at most so many cells, ending in `…` if something is missing.
+  /// Truncates a text to `cells` cells, ending it with `…` if it was shortened.
   static func cut(_ text: String, to cells: Int) -> String {
     guard CharacterWidth.cells(of: text) > cells else { return text }
     var kept = ""

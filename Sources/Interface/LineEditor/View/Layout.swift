@@ -1,57 +1,57 @@
 import EngineAPI
 
-/// What the editor shows, before it is cut into rows.
+/// The editor's content, before it is wrapped into rows.
 struct EditorView {
   var prompt = ""
-  /// Stands before every line of the statement but the first.
+  /// The prompt before every line of the statement except the first.
   var continuationPrompt = ""
   var text = ""
-  /// In UTF-8 bytes of `text`.
+  /// The cursor's UTF-8 offset in `text`.
   var cursor = 0
-  /// In order and without overlap.
+  /// The tokens to highlight, in order and without overlap.
   var tokens: [Token] = []
-  /// Grey text behind the statement.
+  /// Gray text after the statement.
   var hint = ""
-  /// A part of the text that is shown as a chip.
+  /// A range of the text that is displayed as a label, such as a folded paste.
   var chip: (range: Range<Int>, label: String)?
-  /// The part of the text that a search found.
+  /// The range of the text that a history search matched.
   var match: Range<Int>?
-  /// Rows below the statement, each cut where the screen ends.
+  /// Rows below the statement, truncated at the screen's edge.
   var panel: [[Layout.Span]] = []
-  /// The cursor stands in the last row of the panel, behind so many cells.
+  /// If set, the cursor is in the panel's last row, at this column.
   var panelCursorColumn: Int?
 }
 
-/// A statement as rows of cells: where everything is, and nothing of how it gets there.
+/// A statement laid out as rows of cells, independent of the escape sequences that draw it.
 ///
 ///     sql> SELECT name        row 0   ends with a line feed
-///      ... FROM a_very_long   row 1   wrapped: goes on in row 2
+///      ... FROM a_very_long   row 1   wrapped: continues in row 2
 ///     _table▏                 row 2   the cursor
 ///     a_table  a_tree         row 3   the panel
 ///
 /// Invariants:
-/// 1. No row is wider than the width it was made for, unless one character is.
-/// 2. The cursor stands in one of the rows, at a column less than the width.
+/// 1. No row exceeds the layout's width, unless a single character does.
+/// 2. The cursor is in one of the rows, at a column less than the width.
 struct Layout: Equatable {
   var rows: [Row] = []
   var cursorRow = 0
-  /// In cells.
+  /// The cursor's column, in cells.
   var cursorColumn = 0
 
   struct Row: Equatable {
     var spans: [Span] = []
     var cells = 0
-    /// The next row goes on with the same line.
+    /// Whether the line continues in the next row.
     var isWrapped = false
 
-    /// The characters without their styles.
+    /// The row's text, without styles.
     var text: String { spans.map(\.text).joined() }
   }
 
   struct Span: Equatable {
     var text: String
     var style: Style
-    /// The columns of one character to which terminals give different widths; nil for other text.
+    /// The columns of a character whose width varies between terminals; nil for other text.
     var disputedColumns: Range<Int>?
 
     init(_ text: String, _ style: Style, disputedColumns: Range<Int>? = nil) {
@@ -61,8 +61,8 @@ struct Layout: Equatable {
     }
   }
 
-  /// Lays a view out for a screen.
-  /// - Parameter width: in cells, `>= 1`.
+  /// Lays out a view for a screen.
+  /// - Parameter width: the screen width in cells, `>= 1`.
   /// - Complexity: O(n) in the text.
   init(_ view: EditorView, width: Int) {
     var builder = LayoutBuilder(width: width)
@@ -75,7 +75,7 @@ struct Layout: Equatable {
   fileprivate init() {}
 }
 
-/// Cuts text into rows.
+/// Wraps text into rows.
 private struct LayoutBuilder {
   private let width: Int
   private var layout = Layout()
@@ -91,7 +91,7 @@ private struct LayoutBuilder {
     for character in text { put(character, style) }
   }
 
-  /// The statement: text, chip, cursor and hint.
+  /// Lays out the statement's text, folded paste, cursor and hint.
   mutating func put(_ view: EditorView) {
     let text = view.text
     var tokens = view.tokens[...]
@@ -107,7 +107,7 @@ private struct LayoutBuilder {
       }
       let character = text[index]
       let size = character.utf8.count
-      // A cursor between the code points of one character is shown before it.
+      // A cursor inside a grapheme cluster is shown before the cluster.
       if offset < view.cursor, view.cursor < offset + size { markCursor(before: character) }
       while let token = tokens.first, token.range.upperBound <= offset { tokens.removeFirst() }
       put(character, style(at: offset, tokens.first, view), view.continuationPrompt)
@@ -190,7 +190,7 @@ private struct LayoutBuilder {
     }
   }
 
-  /// Starts a new row if a character does not fit into this one.
+  /// Starts a new row if a character does not fit in the current one.
   private mutating func wrap(before character: Character) {
     guard row.cells > 0, character != "\n" else { return }
     let cells = character == "\t" ? 1 : CharacterWidth.cells(of: character, atColumn: row.cells)
@@ -203,7 +203,7 @@ private struct LayoutBuilder {
     markCursorHere()
   }
 
-  /// The cursor behind the last cell of a full row stands at the start of the next one.
+  /// Places the cursor at the end, or at the start of the next row if the current one is full.
   private mutating func markCursorAtEnd() {
     if row.cells >= width { flushRow(isWrapped: true) }
     markCursorHere()

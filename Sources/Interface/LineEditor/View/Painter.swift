@@ -1,30 +1,30 @@
 import EngineAPI
 
-/// Turns layouts into the bytes that bring a terminal from the last painted screen to the next.
+/// Generates the escape sequences that update a terminal from the last painted layout to a new one.
 ///
-/// One paint is one array of bytes, to be written at once: go up to the first row, write each row
-/// and erase what is right of it, erase what is below, go to the cursor. A row that fills the
-/// screen and goes on in the next is left to the terminal to wrap, so that it copies as one line.
+/// Each paint is one byte array, written at once: move up to the first row, write each row and
+/// erase to its right, erase below, and move to the cursor. The terminal itself wraps a full row
+/// that continues in the next, so that it can be copied as one line.
 ///
 /// A statement taller than the screen is shown through a window around the cursor.
 struct Painter {
   var palette: Palette
-  /// Nil while nothing of ours is on the screen.
+  /// The last painted state; nil if the editor has nothing on the screen.
   private var painted: Painted?
 
-  /// What is on the screen.
+  /// The rows and the cursor position that are on the screen.
   private struct Painted {
     var rows: [Layout.Row]
     /// The first row of the layout that is shown.
     var top: Int
-    /// In rows of the screen from the first that is ours.
+    /// The cursor's screen row, relative to the editor's first row.
     var cursorRow: Int
     var cursorColumn: Int
   }
 
   init(palette: Palette) { self.palette = palette }
 
-  /// Shows a layout in place of the last one.
+  /// Replaces the last painted layout with a new one.
   mutating func paint(_ layout: Layout, size: TerminalSize) -> [UInt8] {
     let top = windowTop(layout, height: size.rows)
     let bottom = min(layout.rows.count, top + size.rows)
@@ -44,7 +44,7 @@ struct Painter {
     return output.bytes
   }
 
-  /// Shows all rows of a layout for good, with the cursor on the row below them.
+  /// Paints all rows of a layout for the last time, and leaves the cursor on the row below them.
   mutating func finish(_ layout: Layout, size: TerminalSize) -> [UInt8] {
     var output = Output(palette: palette)
     output.text("\u{1B}[?2026h")
@@ -55,7 +55,7 @@ struct Painter {
     return output.bytes
   }
 
-  /// Takes what is ours off the screen; the cursor is then where it began.
+  /// Erases the editor's rows, and leaves the cursor where they began.
   mutating func erase() -> [UInt8] {
     var output = Output(palette: palette)
     goToStart(&output)
@@ -72,16 +72,16 @@ struct Painter {
     }.joined()
   }
 
-  /// Empties the whole screen.
+  /// Clears the whole screen.
   mutating func clearScreen() -> [UInt8] {
     painted = nil
     return Array("\u{1B}[H\u{1B}[2J".utf8)
   }
 
-  /// Forgets what is on the screen: something else has written there.
+  /// Discards the painted state, after other output has changed the screen.
   mutating func forget() { painted = nil }
 
-  /// Follows the terminal, which has laid out its rows anew for another width.
+  /// Recomputes the cursor row after the terminal has reflowed its rows to a new width.
   mutating func resize(toWidth width: Int) {
     guard var shown = painted else { return }
     var rowsAbove = 0
@@ -101,7 +101,7 @@ struct Painter {
     if let painted { output.move(painted.cursorRow, "A") }
   }
 
-  /// The first row to show: the same as before as long as the cursor can be seen.
+  /// The first row to show. The window scrolls only as far as needed to keep the cursor visible.
   private func windowTop(_ layout: Layout, height: Int) -> Int {
     let rowCount = layout.rows.count
     guard rowCount > height else { return 0 }
@@ -112,7 +112,7 @@ struct Painter {
     return max(0, min(wished, rowCount - height))
   }
 
-  /// Writes over the edges of the window how much is beyond them.
+  /// Replaces the window's edge rows with the number of rows hidden beyond them.
   private func markCuts(_ rows: inout [Layout.Row], _ layout: Layout, top: Int, bottom: Int) {
     guard rows.count >= 4 else { return }
     if top > 0 { rows[0] = Self.cutMark(top + 1, "above") }
@@ -126,7 +126,7 @@ struct Painter {
   }
 }
 
-/// Bytes for a terminal.
+/// A buffer of text and escape sequences for the terminal.
 private struct Output {
   let palette: Palette
   var bytes: [UInt8] = []
@@ -144,7 +144,7 @@ private struct Output {
     for (index, row) in rows.enumerated() {
       let isLast = index == rows.count - 1
       let isFull = row.cells >= width
-      // Erasing behind a full row would take its last cell: erase before it is written.
+      // Erasing after a full row would delete its last cell, so erase before writing it.
       if isLast && isFull { text("\u{1B}[J") }
       for span in row.spans { self.span(span) }
       if isLast {
@@ -158,7 +158,7 @@ private struct Output {
     }
   }
 
-  /// Whether the terminal itself goes on to the next row when it gets the next character.
+  /// Whether the terminal's automatic wrapping can be relied on to start the next row.
   private func canWrap(
     _ row: Layout.Row, into next: Layout.Row, isLast: Bool, width: Int
   ) -> Bool {
@@ -167,8 +167,8 @@ private struct Output {
   }
 
   private mutating func span(_ span: Layout.Span) {
-    // A character of disputed width gets blank cells without wrapping, and the text behind it a
-    // place.
+    // For a character of ambiguous width, blank its cells, draw it with wrapping off, and then
+    // reposition the cursor.
     if let columns = span.disputedColumns {
       text(String(repeating: " ", count: columns.count))
       text("\u{1B}[\(columns.lowerBound + 1)G\u{1B}[?7l")

@@ -1,25 +1,24 @@
 import EngineAPI
 
-/// The colours of the line editor.
+/// The colors of the line editor.
 ///
-/// No palette ever sets a background, and none uses plain blue or yellow, which are unreadable on
-/// one background or another.
+/// No palette sets a background color or uses plain blue or yellow, which are unreadable on some
+/// backgrounds.
 public struct Palette: Equatable, Sendable {
-  /// What is known of the terminal's background.
+  /// The brightness of the terminal's background.
   public enum Background: Equatable, Sendable {
     case light, dark, unknown
   }
 
-  /// Parameters of the escape sequence "select graphic rendition", by style.
+  /// The SGR (select graphic rendition) parameters of each style.
   private let codes: [Style: String]
 
-  /// No colour at all, as `NO_COLOR` asks. What is not the person's own text (hints, remarks) stays
-  /// faint: intensity is no colour.
+  /// The palette for `NO_COLOR`. Hints and remarks stay faint, because intensity is not a color.
   public static let colourless = Palette(codes: [
     .hint: "2", .continuationPrompt: "2", .remark: "2", .match: "7", .chip: "7", .substitute: "7",
   ])
 
-  /// Sixteen colours that can be read on any background.
+  /// A 16-color palette that is readable on any background.
   public static let neutral = Palette(codes: [
     .prompt: "1", .continuationPrompt: "2", .hint: "2", .substitute: "7", .chip: "7", .match: "7",
     .remark: "2", .failure: "31", .token(.keyword): "1", .token(.function): "36",
@@ -27,7 +26,7 @@ public struct Palette: Equatable, Sendable {
     .token(.error): "4;31",
   ])
 
-  /// For terminals of 256 colours with a dark background.
+  /// The palette for 256-color terminals with a dark background.
   public static let dark = Palette(codes: [
     .prompt: "1", .continuationPrompt: "38;5;244", .hint: "38;5;244", .substitute: "7", .chip: "7",
     .match: "7", .remark: "38;5;246", .failure: "38;5;210", .token(.keyword): "1;38;5;117",
@@ -36,7 +35,7 @@ public struct Palette: Equatable, Sendable {
     .token(.error): "4;38;5;210",
   ])
 
-  /// For terminals of 256 colours with a light background.
+  /// The palette for 256-color terminals with a light background.
   public static let light = Palette(codes: [
     .prompt: "1", .continuationPrompt: "38;5;245", .hint: "38;5;245", .substitute: "7", .chip: "7",
     .match: "7", .remark: "38;5;242", .failure: "38;5;124", .token(.keyword): "1;38;5;25",
@@ -47,10 +46,11 @@ public struct Palette: Equatable, Sendable {
 
   private init(codes: [Style: String]) { self.codes = codes }
 
-  /// The palette that suits a terminal.
+  /// Chooses the palette for a terminal.
   /// - Parameters:
-  ///   - environment: what the terminal says of itself in environment variables.
-  ///   - background: what it answered when asked; nil if it was not asked or did not answer.
+  ///   - environment: the terminal's environment variables.
+  ///   - background: the background that the terminal reported; nil if it was not queried or did
+  ///     not respond.
   public init(for environment: TerminalEnvironment, background: Background? = nil) {
     guard !environment.forbidsColour else {
       self = .colourless
@@ -64,6 +64,6 @@ public struct Palette: Equatable, Sendable {
     }
   }
 
-  /// The parameters of the escape sequence for a style; empty for plain text.
+  /// The SGR parameters of a style; empty for plain text.
   func code(for style: Style) -> String { codes[style] ?? "" }
 }

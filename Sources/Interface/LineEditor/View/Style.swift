@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// What a part of the painted screen is; the ``Palette`` knows how that looks.
+/// The role of a span of text on the screen, which a ``Palette`` maps to colors.
 enum Style: Hashable, Sendable {
   case plain, prompt, continuationPrompt, hint
   case token(Token.Kind)
-  /// What stands for a character without a picture: `^A`.
+  /// The replacement for a nonprinting character, such as `^A`.
   case substitute
-  /// What stands for a folded paste.
+  /// The label of a folded paste.
   case chip
-  /// The part of an entry that a search found.
+  /// The part of a history entry that a search matched.
   case match
-  /// Below the statement: names, remarks and what failed.
+  /// Text below the statement: completion names, remarks and failures.
   case panel, remark, failure
 }

@@ -4,15 +4,15 @@
   import Darwin
 #endif
 
-/// What environment variables say about the terminal.
+/// The environment variables that describe the terminal.
 public struct TerminalEnvironment: Equatable, Sendable {
   /// `TERM`; empty if unset.
   public var term: String
   /// `COLORTERM`; empty if unset.
   public var colorTerm: String
-  /// `COLORFGBG`: `foreground;background` as numbers of the sixteen colours.
+  /// `COLORFGBG`: `foreground;background`, as indexes into the 16 standard colors.
   public var colorFGBG: String
-  /// `NO_COLOR` is set and not empty.
+  /// Whether `NO_COLOR` is set and not empty.
   public var forbidsColour: Bool
 
   public init(
@@ -24,22 +24,22 @@ public struct TerminalEnvironment: Equatable, Sendable {
     self.forbidsColour = forbidsColour
   }
 
-  /// What this process was given.
+  /// The environment of this process.
   public static var current: TerminalEnvironment {
     TerminalEnvironment(
       term: variable("TERM"), colorTerm: variable("COLORTERM"), colorFGBG: variable("COLORFGBG"),
       forbidsColour: !variable("NO_COLOR").isEmpty)
   }
 
-  /// Whether the terminal understands cursor movement.
+  /// Whether the terminal supports cursor movement.
   public var canEdit: Bool { !term.isEmpty && term != "dumb" }
 
-  /// Whether there are 256 colours or more.
+  /// Whether the terminal supports at least 256 colors.
   public var hasManyColours: Bool {
     !colorTerm.isEmpty || term.contains("256color") || term.contains("direct")
   }
 
-  /// The background by `COLORFGBG`.
+  /// The background according to `COLORFGBG`.
   public var background: Palette.Background {
     guard let last = colorFGBG.split(separator: ";").last, let colour = Int(last) else {
       return .unknown

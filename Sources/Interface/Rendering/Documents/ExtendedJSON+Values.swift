@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Values with all their types, as JSON and back.
+/// Converts typed values to and from Extended JSON.
 extension ExtendedJSON {
-  /// Every type that JSON does not have stands in a wrapper of its own.
+  /// Encodes a value as canonical Extended JSON, with a wrapper for each type that JSON lacks.
   public static func canonical(_ value: Value) -> JSON {
     switch value {
     case .null: .null
@@ -29,7 +29,7 @@ extension ExtendedJSON {
     }
   }
 
-  /// Appends a value as relaxed Extended JSON, with blanks behind `,` and `:`.
+  /// Appends a value as relaxed Extended JSON, with a space after each `,` and `:`.
   static func write(relaxed value: Value, to output: inout [UInt8]) {
     switch value {
     case .encoded(let encoded): encoded.document.write(to: &output)
@@ -63,8 +63,7 @@ extension ExtendedJSON {
     return number.isInfinite ? (number < 0 ? "-Infinity" : "Infinity") : "\(number)"
   }
 
-  /// What canonical or relaxed Extended JSON stands for. An object that begins like a wrapper and
-  /// is none is a document.
+  /// Decodes canonical or relaxed Extended JSON. A malformed type wrapper is treated as a document.
   public static func value(of json: JSON) -> Value {
     switch json {
     case .null: return .null
@@ -120,7 +119,7 @@ extension ExtendedJSON {
 }
 
 extension Record {
-  /// The record as one object: its fields, then what it carries, as text if it is one.
+  /// The record as one object: its fields, followed by its payload, as a string if it is text.
   public var json: JSON {
     var members: [JSON.Member] = []
     members.reserveCapacity(fields.count + 1)
@@ -145,8 +144,8 @@ extension Record {
 }
 
 extension Response {
-  /// The body as JSON, null for none. What says it is JSON and is not, and every other type, is a
-  /// text.
+  /// The body as JSON; null for an empty JSON body. Invalid JSON and other content types become a
+  /// string.
   public var json: JSON {
     if body.isEmpty { return isJSON ? .null : "" }
     let text = String(decoding: body, as: UTF8.self)

@@ -1,11 +1,12 @@
 import DateTime
 import EngineAPI
 
-/// MongoDB's types inside JSON: an object with one member whose name begins with `$`.
+/// MongoDB's encoding of BSON types in JSON, as objects with one member whose name starts with `$`.
 ///
 /// **Source:** MongoDB Extended JSON v2 specification.
 public enum ExtendedJSON {
-  /// Canonical becomes relaxed: numbers and dates of our days lose their wrappers, all else stays.
+  /// Converts canonical to relaxed format: numbers are unwrapped, and dates from 1970 to 9999
+  /// become ISO 8601 strings.
   static func relaxed(_ value: JSON) -> JSON {
     switch value {
     case .array(let elements): return .array(elements.map(relaxed))
@@ -34,14 +35,14 @@ public enum ExtendedJSON {
     }
   }
 
-  /// The one member of a type wrapper.
+  /// The name and payload of a type wrapper; nil for any other value.
   static func wrapped(_ value: JSON) -> (name: String, payload: JSON)? {
     guard case .object(let members) = value, members.count == 1, members[0].name.hasPrefix("$")
     else { return nil }
     return (members[0].name, members[0].value)
   }
 
-  /// Milliseconds since 1970 of a canonical `$date`.
+  /// The Unix time in milliseconds of a canonical `$date` payload.
   static func dateMilliseconds(_ payload: JSON) -> Int64? {
     if case .number(let digits) = payload { return Int64(digits) }
     return payload["$numberLong"]?.stringValue.flatMap { Int64($0) }

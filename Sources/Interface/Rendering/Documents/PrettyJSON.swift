@@ -1,9 +1,8 @@
 import EngineAPI
 
-/// JSON over several lines, for people: two blanks a level, short arrays of plain values on one
-/// line.
+/// Pretty-prints JSON with two spaces per level. Short arrays of scalars stay on one line.
 struct PrettyJSON {
-  /// Arrays up to this width stay on their line.
+  /// The maximum width of an array that is printed on one line.
   static let inlineColumnsMax = 60
 
   let palette: ResultPalette
@@ -38,7 +37,7 @@ struct PrettyJSON {
     return TextWidth.columns(of: line) <= Self.inlineColumnsMax ? line : nil
   }
 
-  /// Written so that a terminal is not steered by it: the writer escapes controls, this all the
-  /// rest.
+  /// Formats a scalar safely for a terminal, escaping the unsafe characters that JSON leaves as
+  /// they are.
   private func scalar(_ value: JSON) -> String { VisibleText.line(value.serialized(spaced: true)) }
 }

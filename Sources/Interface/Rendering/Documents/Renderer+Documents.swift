@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension Renderer {
-  /// Writes documents: as `mongosh` does on a terminal, as relaxed Extended JSON elsewhere, one a
-  /// line.
+  /// Writes documents in `mongosh` style on a terminal, and otherwise as relaxed Extended JSON, one
+  /// per line.
   func render(_ source: any DocumentSource, to output: any TextOutput) throws(EngineError) {
     let isShell = presentation.showsShellValues
     var sink = LineSink(isShell ? output : dataOutput(output), interrupt: interrupt)
@@ -36,8 +36,8 @@ extension Renderer {
     }
   }
 
-  /// Has a source write its documents itself.
-  /// - Returns: false if it can't.
+  /// Lets the source serialize its own documents.
+  /// - Returns: false if the source does not support that.
   private func renderLines(_ source: any DocumentSource, to sink: inout LineSink)
     throws(EngineError) -> Bool
   {
@@ -56,7 +56,7 @@ extension Renderer {
     return true
   }
 
-  /// Writes one value of a family.
+  /// Writes a single typed value.
   func render(value: Value, to output: any TextOutput) {
     if presentation.showsShellValues {
       return render(value: ExtendedJSON.canonical(value), to: output)
@@ -67,7 +67,7 @@ extension Renderer {
     dataOutput(output).write(bytes)
   }
 
-  /// Writes one value; `mongosh` shows a text as it is.
+  /// Writes a single JSON value. As in `mongosh`, a string is shown without quotes.
   func render(value: JSON, to output: any TextOutput) {
     if presentation.showsShellValues {
       if case .string(let text) = value {
@@ -80,8 +80,8 @@ extension Renderer {
     }
   }
 
-  /// Writes an HTTP-like answer: status and indented body for a person, the body alone for a
-  /// program.
+  /// Writes an HTTP-style response: the status and indented body in human-readable formats, and
+  /// otherwise only the body.
   func render(_ response: Response, to output: any TextOutput) {
     guard presentation.format.isForPeople else {
       return response.isJSON
@@ -97,7 +97,7 @@ extension Renderer {
     output.write(PrettyJSON(palette: palette).text(of: response.json) + "\n")
   }
 
-  /// Writes text that is not JSON, such as a table for people, with an end of line.
+  /// Writes a body that is not JSON, such as a text table, and ends it with a newline.
   private func write(plain text: [UInt8], to output: any TextOutput) {
     let lines = VisibleText.lines(text[...])
     output.write(lines.joined(separator: "\n") + (text.last == 0x0A ? "" : "\n"))
@@ -113,16 +113,16 @@ extension Renderer {
 }
 
 extension Presentation {
-  /// Whether documents are written as in `mongosh`, which is no JSON.
+  /// Whether documents are written in `mongosh` syntax instead of JSON.
   var showsShellValues: Bool { isTerminal && format.isForPeople }
 }
 
 extension OutputFormat {
-  /// Formats that are read and not parsed.
+  /// Whether the format is meant for people instead of programs.
   var isForPeople: Bool { [.aligned, .box, .vertical, .graph].contains(self) }
 }
 
-/// The words for the status codes that a search engine answers with.
+/// The reason phrases of the HTTP status codes that the search engine returns.
 enum HTTPStatus {
   static func reason(of status: Int) -> String {
     switch status {

@@ -2,9 +2,9 @@ import DataFormats
 import DateTime
 import EngineAPI
 
-/// Values without parts, as one types them in `mongosh`.
+/// Formats scalar values in `mongosh` syntax.
 enum ShellScalar {
-  /// The text of a type wrapper: `ObjectId('…')`; nil if the object is a document.
+  /// Formats a type wrapper, such as `ObjectId('…')`; nil if the object is an ordinary document.
   static func text(of value: JSON) -> String? {
     if let expression = regularExpression(value) { return expression }
     guard let (name, payload) = ExtendedJSON.wrapped(value) else { return nil }
@@ -50,7 +50,7 @@ enum ShellScalar {
     return "Binary.createFromBase64('\(text)', \(type))"
   }
 
-  /// A text in the quotes that need no escape if possible: `'a'`, `"it's"`.
+  /// Quotes a string, preferring a quote character that needs no escaping: `'a'`, `"it's"`.
   static func quoted(_ text: String) -> String {
     let mark: Character
     if !text.contains("'") {
@@ -70,7 +70,7 @@ enum ShellScalar {
     return result + String(mark)
   }
 
-  /// A member's name: bare where it is an identifier.
+  /// Formats a member name, which is quoted unless it is an identifier.
   static func memberName(_ name: String) -> String {
     let isIdentifier = name.utf8.enumerated().allSatisfy { index, byte in
       switch byte {

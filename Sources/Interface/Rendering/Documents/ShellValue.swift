@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Documents as `mongosh` shows them.
+/// Formats documents as `mongosh` displays them.
 ///
 ///     {
 ///       _id: ObjectId('65a5…'),
@@ -8,29 +8,29 @@ import EngineAPI
 ///       tags: [ 'a', 'b' ]
 ///     }
 ///
-/// A value stands on one line if it fits into 76 columns and holds no more than two levels of
-/// others.
+/// A value is printed on one line if it fits in 76 columns and has at most two levels of nested
+/// values.
 ///
 /// **Source:** Node.js, `util.inspect` with `compact: 3`, `breakLength: 80`; mongosh's names of
 /// types.
-/// **Differs:** long arrays of short values are not laid out as a grid, and nothing is ever left
-/// out.
+/// **Differs:** long arrays of short values are not laid out as a grid, and nothing is ever
+/// truncated.
 struct ShellValue {
-  /// Lines longer than this are broken, as Node.js counts them.
+  /// The line width above which a value is split, measured as in Node.js.
   static let breakColumns = 80
-  /// So many levels may share a line.
+  /// The maximum number of nesting levels on one line.
   static let levelsOnOneLineMax = 3
 
   private let palette: ResultPalette
 
   init(palette: ResultPalette) { self.palette = palette }
 
-  /// A value, its lines after the first indented by so many columns more than the first.
+  /// Formats a value, with every line after the first indented by `indentation` columns.
   func text(of value: JSON, indentation: Int = 0) -> String {
     format(value, indentation: indentation).text
   }
 
-  /// A text, and how many levels of arrays and objects the last of its parts goes down.
+  /// Formatted text, with its width and the nesting depth of its last array or object.
   private struct Formatted {
     var text: String
     var columns: Int

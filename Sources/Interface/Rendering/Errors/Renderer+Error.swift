@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension Renderer {
-  /// An error with its place and what helps, as lines.
+  /// Formats an error with its position, detail and hint.
   ///
   ///     ERROR 42P01: relation "ordres" does not exist
   ///     LINE 2: select * from ordres
@@ -9,9 +9,9 @@ extension Renderer {
   ///     DETAIL: …
   ///     HINT: Did you mean "orders"?
   ///
-  /// Where the message begins with the code, it is a server's whole error reply, and is shown as
-  /// that server's client shows it: `(error) ERR syntax error`, off a terminal without the
-  /// `(error)`.
+  /// A message that starts with the code is a server's complete error reply, and is shown as that
+  /// server's client would show it: `(error) ERR syntax error`. The `(error)` appears only on a
+  /// terminal.
   func text(of error: EngineError, in statement: String) -> String {
     var lines: [String] = []
     if error.isWholeReply {
@@ -33,10 +33,11 @@ extension Renderer {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// Of a line that a program wrote, which may be a statement of megabytes.
+  /// The excerpt's width limit outside a terminal, where a generated statement can be megabytes
+  /// long.
   private static let excerptColumnsMax = 1000
 
-  /// The statement's line that the span begins in, and a line of carets under it.
+  /// The line of the statement in which the span starts, with a line of carets below it.
   private func excerpt(of statement: String, at span: SourceSpan) -> [String] {
     guard let place = SourcePlace(of: span, in: statement) else { return [] }
     let label = place.lineCount > 1 ? "LINE \(place.lineNumber): " : "  "
@@ -55,7 +56,7 @@ extension Renderer {
 }
 
 extension EngineError {
-  /// The message is a server's whole reply, which begins with the code.
+  /// Whether the message is a server's complete reply, which starts with the code.
   var isWholeReply: Bool {
     message == code || (!code.isEmpty && message.hasPrefix(code + " "))
   }

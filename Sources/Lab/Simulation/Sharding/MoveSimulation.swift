@@ -2,24 +2,24 @@ import EngineAPI
 
 /// A shard migration while clients write, optionally with a crash.
 struct MoveSimulation {
-  /// A node that is down for a while.
+  /// Crashes `node` at `time` and restarts it after `downTime`.
   struct Crash: Equatable, Sendable {
     var node: Int
     var time: Tick
   }
 
   struct Result {
-    /// What checkers say; nil where it holds.
+    /// The linearizability violation that the checker found; nil if there is none.
     var unordered: String?
     var lostCount = 0
-    /// Epochs in which two shards took writes.
+    /// The number of epochs in which both shards accepted writes.
     var disputedCount = 0
     var isMoved = false
-    /// From the last moment that the source answered to the first that the target could.
+    /// The unavailability window, from fencing the source until the target starts serving.
     var pause: Tick = 0
-    /// From the beginning to the fence.
+    /// The time from the start of the migration until the source is fenced.
     var copying: Tick = 0
-    /// When a node of the move did something.
+    /// The times at which a shard or the directory processed an event during the migration.
     var steps: [Tick] = []
     var recording: Recording?
   }
@@ -66,7 +66,7 @@ struct MoveSimulation {
     let (old, new) = (
       trial.world.members[MoveNode.source].disk.records, target.disk.records
     )
-    // What stood in the image, and what came behind it.
+    // The surviving writes: those in the copied image, plus those that the target logged after it.
     let imageCount = new.lazy.compactMap(\.imageCount).first ?? old.count
     let kept = Set(old.compactMap(\.command).prefix(imageCount) + new.compactMap(\.command))
     result.lostCount = trial.history.operations.count {
@@ -110,7 +110,7 @@ private struct MoveWatch {
     }
   }
 
-  /// Epochs in which both shards took writes of clients.
+  /// The number of epochs in which both shards accepted client writes.
   func disputedCount(_ world: World<MoveNode>) -> Int {
     let epochs = [MoveNode.source, MoveNode.target].map { node in
       Set(

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Draws numbers of which the first come far more often than the others: the n-th so often that its
-/// share is `1/n` of that of the first. Words, cities and celebrities are spread so.
+/// A Zipf distribution: the n-th number is drawn `1/n` times as often as the first. Word
+/// frequencies, city sizes and popularity follow this law.
 struct ZipfDistribution: Sendable {
-  /// The shares of the first numbers, summed up.
+  /// The cumulative probability of each number.
   private let sums: [Double]
 
   init(count: Int) {
@@ -15,7 +15,7 @@ struct ZipfDistribution: Sendable {
     self.sums = sums.map { $0 / sum }
   }
 
-  /// - Returns: a number from 0.
+  /// - Returns: a zero-based rank.
   /// - Complexity: O(log count).
   func draw(_ random: inout SeededRandom) -> Int {
     let point = random.unit()

@@ -6,12 +6,12 @@ struct TrueTimeCluster {
   struct Options: Sendable {
     var shardCount: Int
     var epsilon: Tick
-    /// The first shard's clock is this far ahead, and the last shard's this far behind.
+    /// The first shard's clock leads true time by this much, and the last shard's lags by as much.
     var skew: Tick
     /// The mean one-way delay of a message.
     var latency: Tick
     var usesCommitWait: Bool
-    /// The last shard's clock is this far behind instead.
+    /// If set, the lag of the last shard's clock, which overrides `skew`.
     var faultyClockLag: Tick?
   }
 

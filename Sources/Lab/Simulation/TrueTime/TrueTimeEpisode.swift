@@ -10,7 +10,7 @@ struct TrueTimeEpisode {
   }
 
   private var moments: [Moment] = []
-  /// The stretch of time that the lanes show.
+  /// The time range that the lanes show.
   private var window = 0...1
 
   init(_ options: TrueTimeCluster.Options, title: String, seed: UInt64) {

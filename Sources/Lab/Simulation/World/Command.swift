@@ -1,21 +1,21 @@
-/// What a client asks of a replicated store. Keys are numbers, values too: what is replicated
-/// decides nothing about how.
+/// A client command for a replicated store. Keys and values are plain integers, because replication
+/// does not depend on the data type.
 package enum Command: Hashable, Sendable {
-  /// What a new leader begins with.
+  /// The no-op entry that a new leader appends.
   case nothing
   case read(key: Int)
   case write(key: Int, value: Int)
   case add(key: Int, value: Int)
   case compareAndSet(key: Int, from: Int, to: Int)
-  /// What a statement did to the leader's disk, by its number.
+  /// The number of a recorded set of changes that a statement made to the leader's disk.
   case step(Int)
-  /// In words that whoever applies it understands.
+  /// Statement text, interpreted by the state machine that applies it.
   case statement(String)
   /// An entry for the state machine of a ``RaftGroup``.
   case payload([UInt8])
-  /// Other nodes take part.
+  /// A change of the cluster's membership.
   case change(MembershipChange)
-  /// The end of a change that needed two majorities.
+  /// Ends the joint consensus phase of a membership change.
   case endChange
 
   package var isRead: Bool { if case .read = self { true } else { false } }
@@ -28,22 +28,22 @@ package enum Command: Hashable, Sendable {
   }
 }
 
-/// What a client is told.
+/// The result that a client receives for a ``Command``.
 package enum Answer: Equatable, Sendable {
   case done
-  /// Nil where nothing has been written.
+  /// The value that was read; nil if the key has never been written.
   case value(Int?)
-  /// Values that nothing says the order of.
+  /// Concurrent values with no causal order between them.
   case siblings([Int])
-  /// Whether a comparison held, and so the value was set.
+  /// Whether a compare-and-set succeeded.
   case swapped(Bool)
-  /// It has not happened, and won't.
+  /// The command was rejected and will never take effect.
   case refused(String)
-  /// Not enough replicas have answered. Whether a write has happened is not known.
+  /// Too few replicas responded, so the outcome of a write is unknown.
   case unreachable(answered: Int, needed: Int)
 }
 
-/// A command on its way, with the number under which it is answered.
+/// A command with the request number that identifies its reply.
 package struct ClientRequest: Equatable, Sendable {
   package var number: Int
   var command: Command
@@ -51,10 +51,11 @@ package struct ClientRequest: Equatable, Sendable {
   package init(number: Int, command: Command) { (self.number, self.command) = (number, command) }
 }
 
-/// A store that is replicated by doing the same commands in the same order.
+/// A replicated state machine of integer registers: replicas apply the same commands in the same
+/// order.
 ///
-/// A request that was handed on from node to node may come twice, and happens once: the last of
-/// them are remembered.
+/// A forwarded request may be delivered twice. The most recent request numbers are kept so that it
+/// is applied only once.
 struct Registers: Equatable, Sendable {
   private static let rememberedCountMax = 128
 
@@ -63,7 +64,7 @@ struct Registers: Equatable, Sendable {
 
   subscript(key: Int) -> Int? { key < values.count ? values[key] : nil }
 
-  /// - Returns: nil for a request that has happened already.
+  /// - Returns: nil for a duplicate of a request that was already applied.
   mutating func apply(_ command: Command, handedOnAs request: Int) -> Answer? {
     guard !remembered.contains(request) else { return nil }
     if remembered.count == Self.rememberedCountMax { remembered.removeFirst(remembered.count / 2) }

@@ -1,17 +1,17 @@
-/// Something that is due at a moment. What it carries lies in a slot, so that sorting moves 32
-/// bytes.
+/// A scheduled simulation event. Its payload is stored in a separate slot, so the heap moves only
+/// 32 bytes per event.
 struct Event: Equatable, Sendable {
   enum Kind: UInt8, Sendable {
-    /// The slot holds a letter.
+    /// `slot` identifies an envelope to deliver.
     case letter
-    /// The slot is the number of a timer of the node.
+    /// `slot` is the number of one of the node's timers.
     case timer
-    /// The slot is a number that whoever runs the world gave.
+    /// `slot` is a tag chosen by the caller that drives the simulation.
     case wake
   }
 
   var time: Tick
-  /// Numbers all events, so that no two are alike.
+  /// A unique, increasing number that breaks ties between events with the same time.
   var sequence: Int
   var slot: Int32
   var node: Int32

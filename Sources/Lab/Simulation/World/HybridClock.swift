@@ -1,20 +1,20 @@
-/// A clock that never lets an effect come before its cause, and stays near the true time.
+/// A hybrid logical clock (HLC), which preserves causal order and stays close to physical time.
 ///
-/// It is the latest time that its node has seen, on its own clock or in a message, and a counter
-/// for what happens within that moment.
+/// It combines the highest time that its node has seen, on its own clock or in a message, with a
+/// logical counter that orders events with the same time.
 ///
 /// **Source:** S. Kulkarni et al., "Logical Physical Clocks", 2014.
 struct HybridClock: Comparable, Sendable {
   private(set) var time: Tick = 0
   private(set) var count = 0
 
-  /// Something happens here.
-  /// - Parameter now: by the node's own clock.
+  /// Advances the clock for a local event.
+  /// - Parameter now: the node's physical clock reading.
   mutating func tick(at now: Tick) {
     if now > time { (time, count) = (now, 0) } else { count += 1 }
   }
 
-  /// A message with the sender's stamp arrives.
+  /// Advances the clock past the timestamp of a received message.
   mutating func receive(_ other: HybridClock, at now: Tick) {
     let latest = max(time, other.time)
     if now > latest {

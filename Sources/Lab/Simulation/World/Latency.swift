@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// How long something takes: a distribution to draw from.
+/// A probability distribution of durations.
 package indirect enum Latency: Equatable, Sendable {
   case constant(Tick)
-  /// Every moment of a range is as likely as any other.
+  /// A uniform distribution between two bounds.
   case uniform(Tick, Tick)
   case exponential(mean: Tick)
-  /// Most are near the median, few take many times as long.
+  /// A long-tailed distribution: most samples are near the median, and a few are many times larger.
   case logNormal(median: Tick, sigma: Double)
-  /// Never below `scale`; the smaller the shape, the longer the tail.
+  /// A Pareto distribution with minimum `scale`. A smaller `shape` gives a longer tail.
   case pareto(scale: Tick, shape: Double)
-  /// The first with a probability, else the second.
+  /// Draws from the first distribution with the given probability, and otherwise from the second.
   case mixed(Double, Latency, Latency)
 
   static let zero = Latency.constant(0)
@@ -31,13 +31,13 @@ package indirect enum Latency: Equatable, Sendable {
 }
 
 extension SeededRandom {
-  /// A number from 0 up to, but not including, 1.
+  /// A uniform sample from `0..<1`.
   mutating func unit() -> Double { Double(next() >> 11) * 0x1p-53 }
 
-  /// A number of the normal distribution around 0 with a deviation of 1.
+  /// A sample from the standard normal distribution.
   ///
-  /// **Source:** G. E. P. Box, M. E. Muller, 1958. The second number that they get is not kept, so
-  /// that each draw costs the same.
+  /// **Source:** G. E. P. Box, M. E. Muller, 1958. The transform's second sample is discarded, so
+  /// every draw has the same cost.
   mutating func normal() -> Double {
     let (radius, angle) = (1 - unit(), unit())
     return (-2 * Math.log(radius)).squareRoot() * Math.cos(2 * .pi * angle)

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// A node with what belongs to its machine: disk, clock, timers.
+/// A node together with its machine's disk, clock and timers.
 package struct Member<Node: NodeLogic>: Sendable {
   package enum State: Equatable, Sendable {
     case running
-    /// It does nothing and has forgotten nothing: a long garbage collection, a suspended machine.
+    /// The node is frozen but keeps its memory, as in a long GC pause or a suspended VM.
     case paused
     case stopped
   }
@@ -15,11 +15,11 @@ package struct Member<Node: NodeLogic>: Sendable {
   var timers = Timers()
   var random: SeededRandom
   package var state = State.stopped
-  /// How often it has been started.
+  /// The number of times that the node has been started.
   package private(set) var life = 0
-  /// When each life ended.
+  /// The time at which each incarnation stopped.
   private var ends: [Tick] = []
-  /// What came while it was paused.
+  /// Messages that arrived while the node was paused.
   var held: [World<Node>.Envelope] = []
   var missedTimers: [Int] = []
 
@@ -33,8 +33,8 @@ package struct Member<Node: NodeLogic>: Sendable {
     state = .running
   }
 
-  /// Loses its memory, and what the disk had not kept.
-  /// - Returns: how many records are gone.
+  /// Stops the node and drops its timers, held messages and possibly its unsynced records.
+  /// - Returns: the number of records lost.
   mutating func end(at now: Tick, _ random: inout SeededRandom) -> Int {
     guard state != .stopped else { return 0 }
     state = .stopped
@@ -44,7 +44,7 @@ package struct Member<Node: NodeLogic>: Sendable {
     return disk.crash(at: now, &random)
   }
 
-  /// Whether what was to leave at a moment has left.
+  /// Whether the given incarnation was still running at `departure`, so that its message was sent.
   func hasSent(at departure: Tick, inLife number: Int) -> Bool {
     number == 0 || number == life && state != .stopped || ends[number - 1] >= departure
   }
@@ -55,21 +55,21 @@ package struct Member<Node: NodeLogic>: Sendable {
   }
 }
 
-/// The timers of a node. One that is set anew again and again, as that of elections is with each
-/// heartbeat, keeps the event that it has: that finds out that it is too early.
+/// A node's timers. A timer that is reset often, like the election timer on each heartbeat, keeps
+/// its scheduled event, which is rescheduled if it fires before the new deadline.
 struct Timers: Sendable {
   enum Firing: Equatable {
     case due
-    /// It has been set anew.
+    /// The timer was reset to this later deadline.
     case later(Tick)
-    /// Another event stands for it, or none does.
+    /// The event was superseded by another one, or the timer was canceled.
     case stale
   }
 
   private static let never = Tick.max
 
   private var deadlines: [Tick] = []
-  /// When the event of each timer comes.
+  /// The time of each timer's scheduled event.
   private var events: [Tick] = []
 
   /// Nil if the timer is not set.
@@ -77,8 +77,8 @@ struct Timers: Sendable {
     timer < deadlines.count && deadlines[timer] != Self.never ? deadlines[timer] : nil
   }
 
-  /// - Parameter deadline: nil for none.
-  /// - Returns: when an event is due that is not there yet; nil if none is.
+  /// - Parameter deadline: nil cancels the timer.
+  /// - Returns: the time of the event that the caller must schedule; nil if none is needed.
   mutating func set(_ timer: Int, to deadline: Tick?) -> Tick? {
     while deadlines.count <= timer {
       deadlines.append(Self.never)

@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// The links between nodes, one for each direction.
+/// A simulated network with one link per direction between each pair of nodes.
 ///
-/// Links of one node may be slower than those of others, a message may be lost or come twice, and
-/// later messages overtake earlier ones unless `keepsOrder` is set.
+/// A node's links can be slowed down, messages can be lost or duplicated, and they can be reordered
+/// unless `keepsOrder` is set.
 package struct Network: Equatable, Sendable {
   let nodeCount: Int
   package var latency: Latency
-  /// Shares of the messages, `0 ... 1`.
+  /// The fractions of messages that are lost and duplicated, in `0 ... 1`.
   package internal(set) var lossShare = 0.0
   var duplicateShare = 0.0
-  /// The data centre of each node; empty where all are in one.
+  /// The data center of each node; empty if there is only one.
   package var places: [Int] = []
-  /// What a message from one data centre to another takes besides.
+  /// The extra latency of a message between data centers.
   package var distance: Tick = 0
-  /// As a connection does: what is sent first arrives first.
+  /// Whether each link delivers messages in FIFO order, as a TCP connection does.
   package var keepsOrder = false
-  /// By `from * nodeCount + to`.
+  /// Whether each link is cut, indexed by `from * nodeCount + to`.
   private var isCut: [Bool]
   private var lastArrivals: [Tick]
-  /// What messages from and to a node take besides.
+  /// The extra latency of messages to and from each node.
   package private(set) var delays: [Tick]
 
   init(nodeCount: Int, latency: Latency) {
@@ -30,13 +30,13 @@ package struct Network: Equatable, Sendable {
     delays = [Tick](repeating: 0, count: nodeCount)
   }
 
-  /// Whether nothing goes from one node to another.
+  /// Whether the link from one node to another drops all messages.
   package func isCut(from: Int, to: Int) -> Bool { isCut[from * nodeCount + to] }
 
-  /// Cuts one direction.
+  /// Cuts a link in one direction only.
   mutating func cut(from: Int, to: Int) { isCut[from * nodeCount + to] = true }
 
-  /// Cuts all links between groups. A node that is in none keeps all of its links: it is a bridge.
+  /// Cuts all links between groups. A node in no group keeps its links and acts as a bridge.
   mutating func partition(_ groups: [[Int]]) {
     for (number, group) in groups.enumerated() {
       for other in groups[(number + 1)...] {
@@ -50,7 +50,7 @@ package struct Network: Equatable, Sendable {
     }
   }
 
-  /// Mends all links, and makes them as fast and as reliable as they were.
+  /// Restores all links and removes injected delays, message loss and duplication.
   mutating func heal() {
     for link in isCut.indices { isCut[link] = false }
     for node in delays.indices { delays[node] = 0 }
@@ -59,7 +59,7 @@ package struct Network: Equatable, Sendable {
 
   mutating func slow(_ node: Int, by delay: Tick) { delays[node] = delay }
 
-  /// When a message arrives, and when it arrives a second time; nil if it does not.
+  /// The arrival time of a message (nil if it is lost) and of its duplicate (nil if there is none).
   mutating func arrivals(
     from: Int, to: Int, departure: Tick, _ random: inout SeededRandom
   ) -> (first: Tick?, second: Tick?) {

@@ -1,8 +1,8 @@
-/// What a node takes for the time: it may be wrong, and go too fast or too slow.
+/// A node's local clock, which can have an offset and a drift relative to true time.
 package struct NodeClock: Equatable, Sendable {
   private var offset: Tick = 0
   private var driftPartsPerMillion = 0
-  /// Since when it goes at this speed.
+  /// The true time at which the current drift rate took effect.
   private var start: Tick = 0
 
   /// - Parameter now: the true time.
@@ -10,23 +10,23 @@ package struct NodeClock: Equatable, Sendable {
     now + offset + (now - start) / 1_000_000 * driftPartsPerMillion
   }
 
-  /// How long a stretch of its own time truly is.
+  /// Converts a duration on this clock to true time.
   func trueDuration(of duration: Tick) -> Tick {
     driftPartsPerMillion == 0
       ? duration
       : Int(Double(duration) * 1_000_000 / Double(1_000_000 + driftPartsPerMillion))
   }
 
-  /// Sets it forward or back.
+  /// Steps the clock forward or backward.
   mutating func jump(by duration: Tick) { offset += duration }
 
-  /// - Parameter partsPerMillion: above -1,000,000; real clocks stay within a hundred.
+  /// - Parameter partsPerMillion: must exceed -1,000,000. Real clocks drift less than 100 ppm.
   mutating func drift(partsPerMillion: Int, at now: Tick) {
     offset = reading(at: now) - now
     start = now
     driftPartsPerMillion = max(partsPerMillion, -999_999)
   }
 
-  /// How far it is from the true time.
+  /// The clock's offset from true time.
   package func error(at now: Tick) -> Tick { reading(at: now) - now }
 }

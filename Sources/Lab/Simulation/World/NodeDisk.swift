@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// A node's log on a disk that may lose power.
+/// A node's log on a simulated disk that can lose power.
 ///
 ///     records   r0 r1 r2 r3 │ r4 r5
-///                           └ synced up to here; of the rest a crash leaves a beginning
+///                           └ synced up to here; a crash keeps a prefix of the rest
 ///
-/// Each record has a checksum, so one that is torn is as good as missing, and the log ends before
-/// it. What a node says leaves it only when what it wrote before is durable
-/// (``World`` holds it back until ``busyUntil``).
+/// Records are checksummed, so a torn record counts as missing and ends the log. A node's messages
+/// are sent only after its earlier writes are durable (``World`` holds them until ``busyUntil``).
 struct NodeDisk<Record: Sendable>: Sendable {
   private(set) var records: [Record] = []
-  /// Syncs under way: when they are done, and how many records are durable then.
+  /// Syncs in progress, each with its completion time and the number of records it makes durable.
   private var syncs: [(end: Tick, count: Int)] = []
   private var syncedCount = 0
-  /// What was there before the log was last written anew, until that is durable.
+  /// The log's contents before the last rewrite, which a crash restores until the rewrite is
+  /// durable.
   private var earlier: (end: Tick, records: [Record])?
-  /// When all that was written is durable.
+  /// The time at which all writes so far become durable.
   private(set) var busyUntil: Tick = 0
-  /// How long a sync takes.
+  /// The duration of a sync.
   var latency = Latency.zero
-  /// Says that it has synced, and has not: what many a disk does with its cache.
+  /// Whether the disk acknowledges syncs without persisting the data, as many write caches do.
   var liesAboutSyncs = false
 
   mutating func append(_ more: [Record], at now: Tick, _ random: inout SeededRandom) {
@@ -27,7 +27,7 @@ struct NodeDisk<Record: Sendable>: Sendable {
     sync(at: now, &random)
   }
 
-  /// Writes the log anew, shorter, and gives it the place of the old one in one step.
+  /// Atomically replaces the log with a compacted one.
   mutating func replace(with new: [Record], at now: Tick, _ random: inout SeededRandom) {
     let before = records
     records = new
@@ -50,8 +50,8 @@ struct NodeDisk<Record: Sendable>: Sendable {
     syncs.append((busyUntil, records.count))
   }
 
-  /// Loses power. A beginning of what was not synced may have reached the disk.
-  /// - Returns: how many records are gone.
+  /// Simulates a power failure. A random prefix of the unsynced records survives.
+  /// - Returns: the number of records lost.
   mutating func crash(at now: Tick, _ random: inout SeededRandom) -> Int {
     let countBefore = records.count
     if let earlier, earlier.end > now {
@@ -67,7 +67,7 @@ struct NodeDisk<Record: Sendable>: Sendable {
     return max(0, countBefore - records.count)
   }
 
-  /// Loses everything: a new disk in an old machine.
+  /// Discards all records, as if the disk had been replaced.
   mutating func erase() {
     (records, syncs, syncedCount, earlier) = ([], [], 0, nil)
   }

@@ -1,39 +1,39 @@
 import EngineAPI
 
-/// One node of a protocol: a value that is told what happens and says what it wants done.
+/// One node of a protocol, as a state machine that receives events and emits effects.
 ///
-/// It reads no clock, draws no randomness and sends nothing by itself: all of that is in
-/// ``Effects``. So the same node runs in the simulator, under a test's hand, and behind the prompt.
+/// Its clock, randomness and I/O all go through ``Effects``, so the same node runs in the
+/// simulator, in unit tests and in the interactive shell.
 package protocol NodeLogic: Sendable {
   associatedtype Message: Sendable
-  /// What it writes to its log.
+  /// The type of the node's log records.
   associatedtype Record: Sendable
 
-  /// Begins, or begins again with what the disk has kept: memory is empty.
+  /// Starts or restarts the node with empty memory and the records that survived on disk.
   mutating func start(from records: [Record], _ effects: inout Effects<Message, Record>)
   mutating func receive(
     _ message: Message, from sender: Int, _ effects: inout Effects<Message, Record>)
-  /// A timer that it set has run out.
+  /// Handles the expiry of a timer.
   mutating func wake(_ timer: Int, _ effects: inout Effects<Message, Record>)
-  /// A client asks for something.
+  /// Handles a client request.
   mutating func take(_ request: ClientRequest, _ effects: inout Effects<Message, Record>)
 
-  /// A message in a few words.
+  /// A short description of a message, for the trace.
   static func words(for message: Message) -> String
 }
 
-/// What a node may use in one step, and what it wants done behind it.
+/// The inputs available to a node during one step, and the actions to perform after that step.
 package struct Effects<Message: Sendable, Record: Sendable>: Sendable {
   struct Outgoing: Sendable {
     var receiver: Int
     var message: Message
-    /// What it takes besides the way.
+    /// An extra delay on top of the network latency.
     var delay: Tick
   }
 
   struct TimerChange: Sendable {
     var timer: Int
-    /// By the node's own clock; nil cancels it.
+    /// The delay on the node's own clock; nil cancels the timer.
     var delay: Tick?
   }
 
@@ -42,25 +42,25 @@ package struct Effects<Message: Sendable, Record: Sendable>: Sendable {
     package var answer: Answer
   }
 
-  /// What the node's own clock says.
+  /// The reading of the node's local clock.
   var now: Tick = 0
   var random = SeededRandom(seed: 0)
-  /// Whether anybody reads what is told.
+  /// Whether remarks are recorded for the trace.
   var isTold = false
   private(set) var messages: [Outgoing] = []
   private(set) var timers: [TimerChange] = []
   private(set) var records: [Record] = []
-  /// The log is written anew with `records`.
+  /// Whether `records` replaces the log instead of being appended to it.
   private(set) var replacesLog = false
   private(set) var replies: [Reply] = []
   private(set) var remarks: [String] = []
 
-  /// Sends a message, once everything that was written before is durable.
+  /// Sends a message once all earlier writes are durable.
   mutating func send(_ message: Message, to receiver: Int, after delay: Tick = 0) {
     messages.append(Outgoing(receiver: receiver, message: message, delay: delay))
   }
 
-  /// Sets a timer, which replaces what it was set to before.
+  /// Sets a timer, replacing its previous deadline.
   mutating func setTimer(_ timer: Int, after delay: Tick) {
     timers.append(TimerChange(timer: timer, delay: delay))
   }
@@ -71,18 +71,18 @@ package struct Effects<Message: Sendable, Record: Sendable>: Sendable {
 
   mutating func write(_ record: Record) { records.append(record) }
 
-  /// Gives the whole log another content.
+  /// Replaces the contents of the whole log.
   mutating func rewriteLog(_ all: [Record]) {
     records = all
     replacesLog = true
   }
 
-  /// Answers a client, once everything that was written before is durable.
+  /// Replies to a client once all earlier writes are durable.
   mutating func reply(_ answer: Answer, to request: Int) {
     replies.append(Reply(request: request, answer: answer))
   }
 
-  /// Says what happened, for people.
+  /// Adds a human-readable remark to the trace.
   mutating func tell(_ remark: @autoclosure () -> String) {
     if isTold { remarks.append(remark()) }
   }

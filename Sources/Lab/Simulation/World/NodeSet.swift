@@ -1,4 +1,4 @@
-/// Some of at most 64 nodes.
+/// A set of up to 64 nodes, stored as a bitmask.
 package struct NodeSet: Hashable, Sendable {
   static let nodeCountMax = 64
 
@@ -10,7 +10,7 @@ package struct NodeSet: Hashable, Sendable {
     for node in nodes { insert(node) }
   }
 
-  /// The nodes from 0 up to a count.
+  /// The set of the nodes in `0..<count`.
   package init(count: Int) { self.init(0..<count) }
 
   package var isEmpty: Bool { bits == 0 }
@@ -22,7 +22,7 @@ package struct NodeSet: Hashable, Sendable {
 
   package mutating func remove(_ node: Int) { bits &= ~(1 << UInt64(node)) }
 
-  /// How many nodes are in one of two sets only.
+  /// The size of the symmetric difference of two sets.
   func distance(to other: NodeSet) -> Int { (bits ^ other.bits).nonzeroBitCount }
 
   package func union(_ other: NodeSet) -> NodeSet {
@@ -37,7 +37,7 @@ package struct NodeSet: Hashable, Sendable {
     return common
   }
 
-  /// In ascending order.
+  /// The members, in ascending order.
   package var nodes: [Int] {
     var nodes: [Int] = []
     var left = bits

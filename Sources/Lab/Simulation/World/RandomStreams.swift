@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// A generator for each concern: one more draw in one of them moves nothing in the others, which
-/// shrinking a schedule depends on.
+/// Independent random generators, one per subsystem. An extra draw from one does not affect the
+/// others, which schedule shrinking relies on.
 package struct RandomStreams: Sendable {
   package var network: SeededRandom
   var disks: SeededRandom
-  /// What clients ask for, and when.
+  /// Determines the content and timing of client requests.
   var clients: SeededRandom
 
   init(seed: UInt64) {
@@ -18,7 +18,7 @@ package struct RandomStreams: Sendable {
     SeededRandom(seed: StableHash.hash(concern, seed: seed))
   }
 
-  /// The generator of one node.
+  /// Creates the random generator of one node.
   static func node(_ number: Int, _ seed: UInt64) -> SeededRandom {
     SeededRandom(seed: StableHash.hash(UInt64(number), seed: seed ^ 0x6E6F_6465))
   }

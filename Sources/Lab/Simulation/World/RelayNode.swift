@@ -1,5 +1,5 @@
-/// A node that hands on what it gets, and does nothing else: what is left is the simulator's own
-/// work. It sets its timer anew with each message, as a follower does with that of elections.
+/// A node that only forwards messages, used to measure the simulator's overhead. It resets its
+/// timer on each message, as a follower resets its election timer.
 struct RelayNode: NodeLogic {
   let id: Int
   let nodeCount: Int
@@ -20,10 +20,10 @@ struct RelayNode: NodeLogic {
   static func words(for hop: Int) -> String { "hop \(hop)" }
 }
 
-/// Work for the simulator alone: `Benchmarks/cluster` measures it.
+/// A workload that exercises only the simulator. `Benchmarks/cluster` measures it.
 public enum SimulatorLoad {
-  /// Lets five nodes hand messages on.
-  /// - Returns: the hash of the trace, which tells two runs apart.
+  /// Relays messages among five nodes for `eventCount` events.
+  /// - Returns: the trace hash, which identifies the run.
   public static func relay(eventCount: Int, seed: UInt64) -> UInt64 {
     let nodes = (0..<5).map { RelayNode(id: $0, nodeCount: 5) }
     var world = World(

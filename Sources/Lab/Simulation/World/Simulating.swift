@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Lets a person stop whatever simulates. Worlds are made deep inside of what is shown, so they
-/// find the flag here.
+/// Lets the user interrupt a simulation. Worlds are created deep inside view code, so they read the
+/// flag from this task-local value.
 public enum Simulating {
   /// The flag of the work that is running; nil if it cannot be interrupted.
   @TaskLocal public static var interrupt: InterruptFlag?
 
-  /// Runs something that simulates.
-  /// - Throws: `interrupted`. Time flies and nothing happens in worlds from then on, so the work
-  ///   comes to an end soon; what it came to is dropped.
+  /// Runs simulation work that `interrupt` can cancel.
+  /// - Throws: `interrupted`. After an interrupt, worlds advance time without delivering events, so
+  ///   the work finishes quickly and its result is discarded.
   public static func run<Result>(
     until interrupt: InterruptFlag, _ work: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {

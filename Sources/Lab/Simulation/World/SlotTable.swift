@@ -1,10 +1,10 @@
-/// Values under numbers that are used again.
+/// Stores values in numbered slots, and reuses freed slots.
 struct SlotTable<Value> {
   private var values: [Value?] = []
   private var free: [Int32] = []
 
-  /// Keeps a value.
-  /// - Returns: its number.
+  /// Stores a value in a free slot.
+  /// - Returns: the slot number.
   mutating func insert(_ value: Value) -> Int32 {
     if let slot = free.popLast() {
       values[Int(slot)] = value
@@ -14,7 +14,7 @@ struct SlotTable<Value> {
     return Int32(values.count - 1)
   }
 
-  /// Gives a value out and its number free.
+  /// Removes and returns a value, and frees its slot.
   mutating func take(_ slot: Int32) -> Value? {
     let value = values[Int(slot)]
     values[Int(slot)] = nil

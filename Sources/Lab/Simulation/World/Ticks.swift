@@ -1,10 +1,9 @@
 import EngineAPI
 
-/// A moment of simulated time, counted from the beginning of the simulation, or a stretch of it, in
-/// nanoseconds.
+/// A duration, or a time since the start of the simulation, in nanoseconds.
 package typealias Tick = Int
 
-/// Units of simulated time, and how it is written.
+/// Units of simulated time, with formatting and parsing.
 package enum Ticks {
   package static let microsecond = 1000
   package static let millisecond = 1_000_000
@@ -23,14 +22,14 @@ package enum Ticks {
     ("m", 60 * second), ("min", 60 * second), ("h", 3600 * second),
   ]
 
-  /// For people: `2.4 ms`, `159 ms`, `10.25 s`.
+  /// Formats a time for display: `2.4 ms`, `159 ms`, `10.25 s`.
   package static func text(_ time: Tick) -> String {
     let milliseconds = inMilliseconds(time)
     if time >= second { return trimmed(milliseconds / 1000, decimals: 2) + " s" }
     return trimmed(milliseconds, decimals: time < 100 * millisecond ? 1 : 0) + " ms"
   }
 
-  /// For schedules, which must come back as they were: `1500us`.
+  /// Formats a time without rounding, so that saved schedules round-trip: `1500us`.
   package static func exactText(_ time: Tick) -> String {
     let unit = units.first { time % $0.size == 0 } ?? ("ns", 1)
     return "\(time / unit.size)\(unit.name)"

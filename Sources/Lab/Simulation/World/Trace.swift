@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// What happened in a world: a hash of everything, and, where somebody reads it, words.
+/// The record of a simulation: a hash of all events and, if tracing is enabled, a readable log.
 package struct Trace: Equatable, Sendable {
-  /// One thing that happened.
+  /// One entry of the readable log.
   package struct Line: Equatable, Sendable {
     package var time: Tick
-    /// `n1`, `n1 → n2`.
+    /// The node or link of the event: `n1`, `n1 → n2`.
     package var place: String
     package var words: String
     package var kind: Kind
@@ -16,19 +16,19 @@ package struct Trace: Equatable, Sendable {
   }
 
   package enum Kind: Equatable, Sendable {
-    /// A message arrived: how long it took.
+    /// A message was delivered. `sent` is its departure time.
     case arrival(from: Int, to: Int, sent: Tick)
-    /// It did not.
+    /// A message was lost.
     case loss(from: Int, to: Int, sent: Tick)
-    /// A node said something of itself.
+    /// A remark that a node logged.
     case remark(node: Int)
-    /// Somebody did this to the world.
+    /// An injected fault.
     case fault
   }
 
   static let lineCountMax = 10_000
 
-  /// The same for the same seed, in every process.
+  /// A hash of all events, which is the same for a given seed in every process.
   private(set) var hash: UInt64 = 0
   package private(set) var lines: [Line] = []
   package var isTold = false

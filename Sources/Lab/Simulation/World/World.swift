@@ -12,7 +12,7 @@ import EngineAPI
 /// 2. A node's messages leave it only after its earlier writes are durable.
 /// 3. A stopped node receives nothing, and its unsent messages are lost.
 package struct World<Node: NodeLogic>: Sendable {
-  /// Something on its way to a node.
+  /// A message, request or reply in transit.
   struct Envelope: Sendable {
     enum Content: Sendable {
       case message(Node.Message)
@@ -21,10 +21,10 @@ package struct World<Node: NodeLogic>: Sendable {
     }
 
     var content: Content
-    /// Nil for a client.
+    /// The sending node; nil for a client.
     var sender: Int?
     var receiver: Int
-    /// Until then the sender's disk was busy: if it went down before, this never left.
+    /// The send time, after the sender's disk has synced. An earlier crash cancels the send.
     var departure: Tick
     var senderLife: Int
   }
@@ -34,20 +34,20 @@ package struct World<Node: NodeLogic>: Sendable {
     package var sender: Int
     package var receiver: Int
     package var message: Node.Message
-    /// It may be in the future, while the sender waits for its disk.
+    /// The send time. It is in the future while the sender waits for its disk.
     package var departure: Tick
     package var arrival: Tick
   }
 
-  /// What came out of one event.
+  /// The outcome of processing one event.
   package enum StepResult: Equatable, Sendable {
-    /// A node has done something.
+    /// A node handled the event.
     case step(node: Int)
-    /// A client has an answer that was held back until the disk was done.
+    /// A reply that was waiting for a disk sync reached its client.
     case reply
-    /// The number that ``wake(at:with:)`` was given.
+    /// A wakeup fired, with the tag that was passed to ``wake(at:with:)``.
     case wake(Int)
-    /// A message was lost, or a timer had been set anew.
+    /// The event had no effect, for example a lost message or a timer that was reset.
     case nothing
   }
 
@@ -60,15 +60,15 @@ package struct World<Node: NodeLogic>: Sendable {
   package var members: [Member<Node>]
   package var random: RandomStreams
   package var trace = Trace()
-  /// What the last step of a node asked for.
+  /// The effects of the most recent node step.
   private(set) var effects = Effects<Node.Message, Node.Record>()
-  /// Messages sent from node to node.
+  /// The number of messages sent between nodes.
   private(set) var messageCount = 0
-  /// Answers that no client has taken yet.
+  /// Replies that clients have not collected yet.
   package private(set) var replies: [Effects<Node.Message, Node.Record>.Reply] = []
   private var requestCount = 0
 
-  /// - Parameter nodes: not started yet.
+  /// - Parameter nodes: the nodes, which remain stopped until they are started.
   package init(_ nodes: [Node], latency: Latency, seed: UInt64) {
     network = Network(nodeCount: nodes.count, latency: latency)
     random = RandomStreams(seed: seed)
@@ -79,18 +79,17 @@ package struct World<Node: NodeLogic>: Sendable {
 
   var nodeCount: Int { members.count }
 
-  /// Starts all nodes.
   package mutating func start() {
     for node in members.indices { start(node) }
   }
 
-  // Time.
+  // MARK: - Time
 
   /// Processes the next event.
   ///
   /// Swift specializes generic code only within its module. The attributes give `Topologies` a
   /// specialized event loop for each node type that it uses.
-  /// - Returns: nil if nothing more happens until `end`; then that is the time.
+  /// - Returns: nil if no event is due by `end`, in which case the clock advances to `end`.
   @_specialize(where Node == RaftNode) @_specialize(where Node == CommitNode)
   package mutating func next(until end: Tick) -> StepResult? {
     guard let first = events.first, first.time <= end, let event = events.removeFirst() else {
@@ -99,7 +98,7 @@ package struct World<Node: NodeLogic>: Sendable {
     }
     now = event.time
     eventCount += 1
-    // Once interrupted, no event is delivered, however many the caller goes on to schedule.
+    // After an interrupt, no events are delivered, even if the caller keeps scheduling them.
     if eventCount & 1023 == 1, Simulating.interrupt?.isSet == true {
       (events, eventCount) = (EventHeap(), eventCount - 1)
       return nil
@@ -112,12 +111,12 @@ package struct World<Node: NodeLogic>: Sendable {
     }
   }
 
-  /// Lets everything happen up to a moment.
+  /// Processes all events up to `end`.
   package mutating func run(until end: Tick) {
     while next(until: end) != nil {}
   }
 
-  /// Has ``next(until:)`` give back a number at a moment.
+  /// Schedules a wakeup, for which ``next(until:)`` returns `.wake(number)`.
   package mutating func wake(at time: Tick, with number: Int) {
     insert(.wake, node: -1, slot: Int32(number), at: time)
   }
@@ -147,10 +146,10 @@ package struct World<Node: NodeLogic>: Sendable {
     return flights
   }
 
-  // Clients.
+  // MARK: - Clients
 
-  /// Hands a request to a node.
-  /// - Returns: the number under which it is answered, if it is.
+  /// Submits a client request to a node.
+  /// - Returns: the request number, which identifies the reply if there is one.
   package mutating func ask(_ node: Int, for command: Command) -> Int {
     requestCount += 1
     let request = ClientRequest(number: requestCount, command: command)
@@ -170,9 +169,9 @@ package struct World<Node: NodeLogic>: Sendable {
     insert(.letter, node: letter.receiver, slot: letters.insert(letter), at: time)
   }
 
-  // Steps of nodes.
+  // MARK: - Node steps
 
-  /// Lets a node do something, and carries out what it asks for.
+  /// Runs `work` on a node and applies the resulting effects.
   package mutating func step(
     _ node: Int, _ work: (inout Node, inout Effects<Node.Message, Node.Record>) -> Void
   ) {
@@ -181,7 +180,7 @@ package struct World<Node: NodeLogic>: Sendable {
     finish(node)
   }
 
-  /// What the last step asked for is over.
+  /// Discards the effects of the last step.
   mutating func forgetLastStep() { effects.clear() }
 
   private mutating func begin(_ node: Int) {
@@ -237,7 +236,7 @@ package struct World<Node: NodeLogic>: Sendable {
     if let second = arrivals.second { post(letter, at: second) }
   }
 
-  // Letters and timers.
+  // MARK: - Delivery and timers
 
   private mutating func deliver(_ slot: Int32) -> StepResult {
     guard let letter = letters.take(slot) else { return .nothing }
@@ -302,9 +301,9 @@ package struct World<Node: NodeLogic>: Sendable {
     return .step(node: node)
   }
 
-  // Going down and coming up.
+  // MARK: - Starting and resuming nodes
 
-  /// Starts a node that has not been started, or went down.
+  /// Starts a stopped node from the records on its disk.
   package mutating func start(_ node: Int) {
     guard members[node].state == .stopped else { return }
     members[node].begin()
@@ -312,7 +311,7 @@ package struct World<Node: NodeLogic>: Sendable {
     step(node) { node, effects in node.start(from: records, &effects) }
   }
 
-  /// Lets a paused node go on: what it missed comes at once.
+  /// Resumes a paused node. Its missed timers and messages are delivered immediately.
   mutating func resume(_ node: Int) {
     guard members[node].state == .paused else { return }
     members[node].state = .running
@@ -321,7 +320,7 @@ package struct World<Node: NodeLogic>: Sendable {
     for letter in held { post(letter, at: now) }
   }
 
-  // Words.
+  // MARK: - Tracing
 
   package static func name(_ node: Int) -> String { "n\(node + 1)" }
 

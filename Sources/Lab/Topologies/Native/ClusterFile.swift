@@ -13,7 +13,7 @@ struct ClusterFile {
 
   var elapsed: Tick
   var nodeCount: Int
-  /// The nodes that have left, from 0.
+  /// The zero-based numbers of the nodes that have left.
   var left: [Int]
 
   /// - Returns: nil if the disk holds no cluster.
@@ -41,12 +41,13 @@ struct ClusterFile {
     { throw .device(error) }
   }
 
-  /// The files of the single engine. It removes what an unfinished cluster left behind.
+  /// The files of the standalone engine. Leftovers of an incompletely created cluster are removed.
   static func standaloneFiles(on disk: any Disk) throws(EngineError) -> DiskImage {
     try removeFiles(ofCluster: true, from: disk)
     var image: DiskImage
     do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
-    // A saved `replicas` cluster of an earlier release has the engine's files, and this list.
+    // A `replicas` cluster saved by an earlier release has this member list next to the engine's
+    // files.
     for name in [ReplicatedEngine.membersName, ReplicatedEngine.membersName + ".new"] {
       image.files[name] = nil
     }

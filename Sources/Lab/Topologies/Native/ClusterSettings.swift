@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// The words after `\topology FAMILY cluster` or `replicas`. The family gives them meaning.
+/// The settings after `\topology FAMILY cluster` or `replicas`, which the family interprets.
 package struct ClusterSettings: Equatable, Sendable {
   /// Whether the topology was named `replicas`.
   package let isReplicas: Bool

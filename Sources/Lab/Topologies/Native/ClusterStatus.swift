@@ -3,11 +3,11 @@ import EngineAPI
 /// A model's description of its nodes, for `\nodes`.
 package struct ClusterStatus {
   package struct Node {
-    /// In the real system's terms: `primary`, `standby`, `broker`.
+    /// The node's role in the real system's terms: `primary`, `standby`, `broker`.
     package var role: String
     /// Whether the role is highlighted as the one that accepts writes.
     package var isLeader: Bool
-    /// One for each of the ``ClusterStatus/headings``.
+    /// One cell for each of the ``ClusterStatus/headings``.
     package var cells: [FigureText]
     /// For programs that read the view as JSON: the term, timeline or epoch, the position of the
     /// last write, and the position up to which writes are committed or applied.
@@ -22,9 +22,9 @@ package struct ClusterStatus {
   package var configuration: String
   /// The columns after the node's name, state and role.
   package var headings: [FigureTable.Heading]
-  /// By node. Stopped nodes can be left out.
+  /// The status of each node, by node number. Stopped nodes can be omitted.
   package var nodes: [Int: Node]
-  /// What the state means for clients, as one clause.
+  /// A one-clause summary of the state's effect on clients.
   package var conclusion: String
 
   package init(

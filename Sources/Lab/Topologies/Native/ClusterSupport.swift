@@ -47,7 +47,7 @@ package protocol ClusterModel: AnyObject {
   func didApply(_ fault: Fault)
   /// Fills the disk of a node that `\join` adds. The node is started afterward.
   func prepareToJoin(_ node: Int) throws(EngineError)
-  /// Takes a node out of the protocol. The node is stopped afterward.
+  /// Removes a node from the protocol. The node is stopped afterward.
   func prepareToLeave(_ node: Int) throws(EngineError)
 
   func connect(_ client: ClusterClient) throws(EngineError) -> any ClusterConnection
@@ -59,16 +59,17 @@ package protocol ClusterModel: AnyObject {
   var primaryNode: Int? { get }
   /// A node's engine, for its views and events; nil while the node is stopped.
   func engine(of node: Int) -> (any Engine)?
-  /// All open engines of a node, which are advanced, settled and closed with it.
+  /// All open engines of a node, which are advanced, flushed and closed with it.
   func engines(of node: Int) -> [any Engine]
-  /// Runs `\checkpoint`, `\flush` or `\compact` on a running node; nil if it takes no part.
+  /// Runs `\checkpoint`, `\flush` or `\compact` on a running node; nil if the node does not
+  /// participate.
   func perform(_ task: MaintenanceTask, on node: Int) throws(EngineError) -> Outcome?
 
   /// The contents of `\nodes`.
   var status: ClusterStatus { get }
-  /// The cluster's own views, with the family's name in front. `\nodes` is the first pane.
+  /// The cluster's views, prefixed with the family's name. `\nodes` is the first pane.
   var topics: [Topic] { get }
-  /// Must change nothing.
+  /// Builds a view. It must have no side effects.
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot
 }
 
@@ -112,10 +113,10 @@ package protocol ClusterConnection: AnyObject {
   /// A session of a real engine, for finding the end of a statement, completion and `\why`. It must
   /// exist even while all nodes are down, and getting it must change nothing.
   var local: any Session { get }
-  /// Starts a statement. It must not run the network: the statement finishes in a callback, or
-  /// here, or by an error thrown here.
+  /// Starts a statement without running the network. The statement finishes in a callback,
+  /// immediately, or with an error thrown here.
   func execute(_ pending: PendingStatement) throws(EngineError)
-  /// Answers a frequent request that changes nothing, so that the undo journal need not record it.
+  /// Serves a frequent read-only request, so that the undo journal need not record it.
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome?
   func why() -> (any Snapshot)?
   func close()

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The disk of one engine on a node. It refuses writes once the engine is not the node's own.
+/// The disk of one engine on a node. It rejects writes once the engine is detached from the node.
 ///
 /// A client can still hold a session of an engine whose node has crashed or reopened its data.
 /// Closing that session must not write to the files of the node's next engine.

@@ -23,7 +23,7 @@ extension NativeCluster {
   /// Runs a client's statement in the session of a node's engine, and reads all of its rows. If the
   /// statement blocks in the engine, `done` runs when that wait ends.
   /// - Parameters:
-  ///   - statement: what to run in place of the client's own statement.
+  ///   - statement: a replacement for the client's statement.
   ///   - engine: must be the node's ``ClusterModel/engine(of:)`` if the statement can block.
   package func execute(
     _ pending: PendingStatement, as statement: ClientStatement? = nil, in session: any Session,
@@ -60,7 +60,7 @@ extension NativeCluster {
     }
   }
 
-  /// Runs the network until a condition holds. The nodes' clocks stand still. It is for
+  /// Runs the network until a condition holds, with the nodes' clocks frozen. It is for
   /// bootstrapping and for `\join` and `\leave`, and must not be used inside a statement or a job.
   /// - Returns: whether the condition holds.
   @discardableResult

@@ -130,7 +130,8 @@ package final class NativeCluster {
       seed: StableHash.hash(salt, seed: environment.seed), callDepthMax: environment.callDepthMax)
   }
 
-  /// Tells a reopened cluster from its earlier lives even if the clock and the seed are the same.
+  /// Distinguishes a reopened cluster from its earlier runs even if the clock and the seed are the
+  /// same.
   private lazy var openedSizeBytes: Int = ((try? environment.disk.names()) ?? []).reduce(0) {
     $0 + ((try? environment.disk.open($1, create: false).sizeBytes) ?? 0)
   }
@@ -174,8 +175,8 @@ package final class NativeCluster {
     do throws(DiskError) { try nodes[node].disk.crash() } catch { throw .device(error) }
   }
 
-  /// Runs a node's own work. After an error the node crashes, as a server does that cannot write
-  /// its log.
+  /// Runs a node's background work. An error crashes the node, like a server that cannot write its
+  /// log.
   @discardableResult
   package func attempt<Value>(on node: Int, _ work: () throws(EngineError) -> Value) -> Value? {
     let wasDeferred = environment.interrupt.setDeferred(true)

@@ -119,7 +119,7 @@ package final class NativeEngine: ClusterEngine {
     return shown
   }
 
-  /// Writes that are on their way get the time to reach the replicas, as in a clean shutdown.
+  /// Lets in-flight writes reach the replicas first, as in a clean shutdown.
   package func close() throws(EngineError) {
     cluster.wait(atMost: 200 * Ticks.millisecond) { false }
     for engine in engines { try engine.close() }

@@ -110,7 +110,7 @@ final class NativeSession: Session {
   }
   func whyRefused() -> (any Snapshot)? { connection.local.whyRefused() }
   var prompting: (any Prompting)? { connection.local.prompting }
-  /// It only turns files into statements, which then come here like any others.
+  /// Import only turns files into statements, which this session then runs like any others.
   var importExport: (any ImportExportSupport)? { connection.local.importExport }
   var preparing: (any Preparing)? { connection.local.preparing }
 }

@@ -5,7 +5,7 @@ import Simulation
 package final class NodeMachine: TimeSource {
   private static let generationName = "generation"
 
-  /// From 0.
+  /// The zero-based node number.
   package let id: Int
   /// All files of the node. `\stop` discards their unsynced writes.
   package let disk: FolderDisk
@@ -34,10 +34,10 @@ package final class NodeMachine: TimeSource {
     }
   }
 
-  /// Cuts off the engines that were opened so far from the disk, before another one is opened.
+  /// Disconnects all engines opened so far from the disk, before another one is opened.
   package func detachEngines() { engineEpoch += 1 }
 
-  /// What a crash would leave of ``dataDisk()``.
+  /// The contents of ``dataDisk()`` that would survive a crash.
   func dataAfterCrash() throws(EngineError) -> DiskImage {
     let prefix = "data\(try generation())-"
     do throws(DiskError) {

@@ -3,18 +3,18 @@ import Simulation
 
 /// A client's statement from its start until its result.
 ///
-/// At the prompt, the network runs until the statement finishes or ``patience`` ends. A statement
+/// At the prompt, the network runs until the statement finishes or ``timeout`` expires. A statement
 /// that is not finished by then is blocked, and its result arrives as an event. A served driver
-/// does not move time, so its statement is blocked unless it finishes within milliseconds.
+/// does not advance time, so its statement is blocked unless it finishes within milliseconds.
 package final class PendingStatement {
   package let statement: ClientStatement
   package let client: ClusterClient
   /// How long the prompt lets the cluster run for this statement. Set it to 0 for a wait that only
   /// another client or command can end.
   package var patience = 60 * Ticks.second
-  /// What a blocked statement waits for: the name of a session, or nil.
+  /// The name of the session that a blocked statement is waiting for, if any.
   package var waitsFor: String?
-  /// Runs if the client gives up the wait. The statement then gets no result.
+  /// Runs if the client cancels the wait. The statement then gets no result.
   package var onCancel: (() -> Void)?
   /// The node that has the client's connection. If it stops, the statement fails.
   package internal(set) var node: Int?

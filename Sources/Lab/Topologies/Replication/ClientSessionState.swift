@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// What clients have set, for the node that serves them next.
+/// Clients' session settings, kept so that they can be restored on another node.
 struct ClientSessionState {
-  /// How a session is taken up at another engine.
+  /// The state needed to recreate a session on another engine.
   struct Recipe: Equatable {
     var preamble: [String]
     var savedState: [UInt8] = []
-    /// It had a transaction open, which went down with its engine. The client has to hear of it.
+    /// Whether an open transaction was lost with the engine. The client must get an error for it.
     var hasLostTransaction = false
   }
 
-  /// Of sessions whose engine is gone, or that have left it.
+  /// The saved state of sessions that were moved off an engine or whose engine is gone, by name.
   var recipes: [String: Recipe] = [:]
-  /// What a client's sessions at certain nodes have begun with.
+  /// The statements that initialized each node-pinned session, such as `B@n2`.
   var beginnings: [String: [String]] = [:]
-  /// The statements that changed a client's settings, where its preamble omits them.
+  /// The statements that changed a client's settings but are not among its restore statements.
   private var settings: [String: [(name: String, text: String)]] = [:]
 
   private static let settingCountMax = 64
 
-  /// Takes note of a statement that has set something.
+  /// Records a statement that changed a setting, replacing the previous one for that setting.
   mutating func noteSetting(_ name: String, _ text: String, of client: String) {
     let others = (settings[client] ?? []).filter { $0.name != name }
     settings[client] = (others + [(name, text)]).suffix(Self.settingCountMax)
@@ -32,10 +32,10 @@ struct ClientSessionState {
   }
 }
 
-/// Sessions, on whichever node they are.
+/// Moves client sessions between nodes.
 extension ReplicatedEngine {
-  /// A client's session at a node, with all that it has set elsewhere.
-  /// - Throws: where its transaction went down with a node: once.
+  /// Returns a client's session on a node, first restoring its settings if it was on another node.
+  /// - Throws: the lost-transaction error, once, if the session's transaction died with its node.
   func place(of name: String, at node: Int) throws(EngineError) -> ReplicaMachine.Place {
     let beginning = beginning(of: name)
     if beginning != nil, beginning != clients.beginnings[name] { beginAnew(name) }
@@ -55,7 +55,7 @@ extension ReplicatedEngine {
       for statement in recipe?.preamble ?? beginning ?? [] { _ = try session.execute(statement) }
       if let state = recipe?.savedState, !state.isEmpty { try session.restore(state) }
     } catch {
-      // A follower may not know yet what was chosen.
+      // A lagging follower may not yet have the object that a setting refers to.
       session.close()
       clients.recipes[name] = recipe
       throw error
@@ -65,27 +65,27 @@ extension ReplicatedEngine {
     return ReplicaMachine.Place(session: session, running: running)
   }
 
-  /// What a client has set, for its session at a certain node; nil for its own session.
+  /// The statements that give a node-pinned session its client's settings; nil for an unpinned one.
   private func beginning(of name: String) -> [String]? {
     let client = ClusterCommand.client(of: name)
     guard client != name else { return nil }
     let settings = clients.settings(of: client)
     if let session = machines.lazy.compactMap({ $0.running?.sessions[client] }).first {
-      // In a transaction nothing is told.
+      // A session has no restore statements while it is in a transaction.
       return session.preamble.map { $0 + settings } ?? clients.beginnings[name] ?? settings
     }
     return (clients.recipes[client]?.preamble ?? []) + settings
   }
 
-  /// A client has set something: its sessions at certain nodes follow, unless they are in the
-  /// middle of something.
+  /// Closes a node-pinned session so that it reopens with its client's new settings, unless it has
+  /// an open or lost transaction.
   private func beginAnew(_ name: String) {
     let open = machines.lazy.compactMap { $0.running?.sessions[name] }.first
     let isBusy = open.map { $0.preamble == nil } ?? false
     if !isBusy, clients.recipes[name]?.hasLostTransaction != true { close(name) }
   }
 
-  /// Takes a session from the node where it is.
+  /// Saves and closes the session on any node other than `node`.
   private func takeAway(_ name: String, from node: Int) {
     for (other, machine) in machines.enumerated() where other != node {
       guard let running = machine.running,
@@ -100,7 +100,7 @@ extension ReplicatedEngine {
     if let preamble = session.preamble {
       return ClientSessionState.Recipe(preamble: preamble, savedState: session.savedState)
     }
-    // What was set before the transaction holds behind it.
+    // Roll back to recover the settings from before the transaction.
     for statement in replication.rollbackStatements {
       _ = try? session.execute(statement)
     }
@@ -110,8 +110,7 @@ extension ReplicatedEngine {
       hasLostTransaction: true)
   }
 
-  /// Lets go of a node's engine. Its sessions go on at another one, and what they waited for is
-  /// lost.
+  /// Discards a node's engine. Its sessions are saved for another engine, and their waits fail.
   func drop(_ node: Int) {
     guard let running = machines[node].running else { return }
     gatherEvents()
@@ -126,11 +125,12 @@ extension ReplicatedEngine {
     }
   }
 
-  /// Clients that listen are at a new leader as soon as there is one: they type nothing.
+  /// Reconnects subscribed clients to a new leader right away, since they may send no more
+  /// statements.
   func takeUpListeners(at leader: Int) {
     for (name, recipe) in clients.recipes.sorted(by: { $0.key < $1.key })
     where !name.contains("@") && !recipe.preamble.isEmpty && !recipe.hasLostTransaction {
-      // What fails is told with the client's next statement.
+      // Any error is reported with the client's next statement.
       _ = try? place(of: name, at: leader)
     }
   }
@@ -144,9 +144,9 @@ extension ReplicatedEngine {
     clients.beginnings[name] = nil
   }
 
-  // Events.
+  // MARK: - Events
 
-  /// Takes over what engines have to tell.
+  /// Moves pending events from the nodes' engines into `gatheredEvents`.
   func gatherEvents() {
     for machine in machines {
       guard let running = machine.running, !running.engine.events.isEmpty else { continue }
@@ -159,7 +159,7 @@ extension ReplicatedEngine {
           if !isFirst { gatheredEvents.append(wait) }
         case .pushed(let push, let session):
           if !isFirst { gatheredEvents.append(push, to: session) }
-        // How many were given up is told by one engine at a time.
+        // The count of dropped events is carried over from only one engine at a time.
         case .dropped: break
         }
       }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Something that was done to a disk.
+/// A recorded disk operation, which can be replayed on another disk.
 enum DiskOperation: Equatable, Sendable {
   case create(String)
   case write(String, [UInt8], at: Int)
@@ -18,20 +18,21 @@ enum DiskOperation: Equatable, Sendable {
   }
 }
 
-/// One step of a replicated engine: what was typed, for people, and what that did to the leader's
-/// disk, for replicas. So a family is replicated without a line of its own.
+/// The unit of replication: a statement's label, for display, and its operations on the leader's
+/// disk, which replicas replay. A family therefore needs no replication code of its own.
 struct DiskStep: Equatable, Sendable {
   var label: String
   var operations: [DiskOperation]
 
-  /// Bytes written.
+  /// The total number of bytes written.
   var sizeBytes: Int {
     operations.reduce(0) { sum, operation in
       if case .write(_, let bytes, _) = operation { sum + bytes.count } else { sum }
     }
   }
 
-  /// Does the same to another disk, which holds what the first one held before.
+  /// Replays the operations on another disk, which must match the source disk's state before the
+  /// step.
   func apply(to disk: any Disk) throws(DiskError) {
     for operation in operations {
       switch operation {
@@ -72,7 +73,7 @@ extension DiskStep {
   }
 }
 
-/// A disk that remembers what is done to it.
+/// A disk wrapper that records every operation.
 final class RecordingDisk: Disk {
   private let disk: any Disk
   private var operations: [DiskOperation] = []
@@ -83,13 +84,13 @@ final class RecordingDisk: Disk {
 
   init(_ disk: any Disk) { self.disk = disk }
 
-  /// What was done since it was asked last.
+  /// Returns and clears the operations recorded since the last call.
   func takeOperations() -> [DiskOperation] {
     defer { operations = [] }
     return operations
   }
 
-  /// Something was done since then that leaves other bytes behind.
+  /// Whether any operation since the last `takeOperations()` changed the stored data.
   var hasChanged: Bool { operations.contains(where: \.isChange) }
 
   fileprivate func note(_ operation: DiskOperation) { operations.append(operation) }
@@ -140,7 +141,7 @@ final class RecordingDisk: Disk {
 
 private final class RecordingFile: DiskFile {
   private let file: any DiskFile
-  /// Nil once it has been removed: what is written then is nobody's.
+  /// Nil after the file is removed; later writes are not recorded.
   var name: String?
   private unowned let disk: RecordingDisk
 

@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// What a node has besides its part of the protocol: a disk with what was committed, and an engine
-/// over a copy of it while somebody asks one.
+/// A node's state outside the Raft protocol: a disk with the committed data and, on demand, an
+/// engine over a copy of that disk.
 final class ReplicaMachine {
-  /// An open engine. Opening writes to the disk, so it has a copy.
+  /// An open engine. It runs on a copy of the disk, because opening an engine writes to it.
   final class Running {
     let engine: any Engine
     let disk: RecordingDisk
     let clock: StatementClock
     var sessions: [String: any Session] = [:]
-    /// Sessions whose last statement waits.
+    /// The names of the sessions that are blocked in a statement.
     var waiting: Set<String> = []
-    /// What has been done to the disk besides what statements did, as in opening it: it goes with
-    /// the next of them.
+    /// Disk operations that no statement caused, such as those of opening the engine. They are
+    /// replicated with the next write.
     var openOperations: [DiskOperation] = []
-    /// Up to where the log is in it.
+    /// The last log index that the engine reflected when it was opened.
     let index: Int
-    /// Leads this term; nil for one that is only read.
+    /// The term in which the engine serves as leader; nil for a read-only follower engine.
     let term: Int?
 
     init(
@@ -27,14 +27,14 @@ final class ReplicaMachine {
     }
   }
 
-  /// A session with the engine that it needs: that may be no node's any longer.
+  /// A session paired with its engine, which it keeps alive even after the node has discarded it.
   struct Place {
     let session: any Session
     let running: Running
   }
 
   let disk: MemoryDisk
-  /// The last entry that is in `disk`.
+  /// The index of the last log entry applied to `disk`.
   var appliedIndex = 0
   var running: Running? { didSet { viewed = nil } }
   /// The engine that views use while none is running, and the state that it was opened in.
@@ -42,6 +42,6 @@ final class ReplicaMachine {
 
   init(_ image: DiskImage) { disk = MemoryDisk(image) }
 
-  /// Whether somebody reads in a transaction that a newer engine would tear.
+  /// Whether a session has an open transaction, which replacing the engine would abort.
   var isHeld: Bool { running?.sessions.values.contains { $0.preamble == nil } ?? false }
 }

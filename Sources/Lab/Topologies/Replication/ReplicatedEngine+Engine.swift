@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// What an engine has to have.
+/// The `Engine` conformance.
 extension ReplicatedEngine {
   func openSession(named name: String) throws(EngineError) -> any Session {
     if name == ClusterCommand.sessionName { return ClusterSession(self) }
@@ -25,8 +25,7 @@ extension ReplicatedEngine {
 
   var recovery: any Snapshot { nodes }
 
-  /// No list of statements tells who is cut off from whom: the journal begins where the cluster
-  /// does.
+  /// Statements cannot restore network faults, so the undo journal starts when the cluster does.
   var preamble: [String]? { nil }
 
   var changeCount: Int? { changes }
@@ -47,7 +46,7 @@ extension ReplicatedEngine {
     return outcome
   }
 
-  // Views.
+  // MARK: - Views
 
   var topics: [Topic] {
     let (name, isRaft) = (family.name, topology.kind == .raft)
@@ -72,7 +71,7 @@ extension ReplicatedEngine {
     presentEngine?.arguments(of: topic, after: words) ?? []
   }
 
-  /// Looking changes nothing: a cluster without a leader goes on electing none meanwhile.
+  /// Views have no side effects: time does not advance, so a leaderless cluster stays leaderless.
   func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
     var arguments = arguments
     let node = try takeNode(from: &arguments)

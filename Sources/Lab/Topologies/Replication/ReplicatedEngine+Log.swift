@@ -1,16 +1,16 @@
 import EngineAPI
 import Simulation
 
-/// From the log to the disks.
+/// Applies committed log entries to the nodes' disks.
 extension ReplicatedEngine {
-  /// The number of what an entry did to a disk; nil if it did nothing.
+  /// The number of the ``DiskStep`` in a log entry; nil if the entry has none.
   func step(at index: Int, in log: RaftLog) -> Int? {
     if let entry = committed[index] { return entry.step }
     guard case .step(let number)? = log[index]?.command else { return nil }
     return number
   }
 
-  /// Does to the disks what was committed meanwhile.
+  /// Applies newly committed entries to the disks.
   func catchUp() {
     _ = world.takeReplies()
     for node in present.nodes {
@@ -30,12 +30,12 @@ extension ReplicatedEngine {
     while machine.appliedIndex < index {
       machine.appliedIndex += 1
       guard let number = committed[machine.appliedIndex]?.step else { continue }
-      // A disk in memory refuses nothing that another one took.
+      // A memory disk cannot fail an operation that succeeded on another one.
       try? steps[number]?.apply(to: machine.disk)
     }
   }
 
-  /// A disk that lacks steps whose content is gone becomes a copy of the newest one.
+  /// Copies the newest disk to a node that needs steps that have already been released.
   func bringStepwise(_ node: Int) {
     guard machines[node].appliedIndex < steps.releasedIndex else { return }
     copyDisk(to: node)
@@ -53,7 +53,8 @@ extension ReplicatedEngine {
     present.nodes.map { machines[$0] }.max { $0.appliedIndex < $1.appliedIndex }
   }
 
-  /// Lets go of an engine that does not stand where its node does.
+  /// Discards a node's engine if the node has stopped, has changed role or term, or has applied
+  /// newer entries.
   private func dropOldEngine(of node: Int) {
     let (machine, member) = (machines[node], world.members[node])
     guard let running = machine.running else { return }

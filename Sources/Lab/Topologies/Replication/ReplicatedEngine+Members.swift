@@ -1,13 +1,13 @@
 import EngineAPI
 import Simulation
 
-/// Nodes that come and go while the cluster runs.
+/// Membership changes in a running cluster.
 extension ReplicatedEngine {
   private static let presentCountMax = 9
 
   var nodeCount: Int { (present.nodes.last ?? 0) + 1 }
 
-  /// - Throws: `usage` for a name that no node has, or none any longer.
+  /// - Throws: `usage` if there is no such node or it has left.
   func node(named name: some StringProtocol) throws(EngineError) -> Int {
     let node = try Fault.node(name, nodeCount: nodeCount)
     guard present.contains(node) else { throw .cluster("\(name) has left the cluster") }
@@ -23,8 +23,8 @@ extension ReplicatedEngine {
     catchUp()
   }
 
-  /// Takes in another node: first it gets everything, and then a vote. Else the others would have
-  /// to wait for it.
+  /// Adds a node as a learner and promotes it to voter once it has caught up, so that it does not
+  /// delay commits.
   ///
   /// **Source:** D. Ongaro, "Consensus: Bridging Theory and Practice", 2014, 4.2.1.
   func join() throws(EngineError) -> Int {
@@ -54,7 +54,7 @@ extension ReplicatedEngine {
 
   private func hasLived(_ node: Int) -> Bool { world.members[node].life > 0 }
 
-  /// Lets a node go. The others need it no longer for a majority.
+  /// Removes a node from the cluster, so that it no longer counts toward a majority.
   func leave(_ node: Int) throws(EngineError) {
     guard present.contains(node) else { throw .cluster("n\(node + 1) has left the cluster") }
     guard present.count > 1 else {
@@ -65,9 +65,9 @@ extension ReplicatedEngine {
     drop(node)
     world.apply(.stop(node))
     present.remove(node)
-    // Nobody reads its disk again.
+    // Free the removed node's disk, which is never read again.
     try? machines[node].disk.restore(DiskImage())
-    // The others may have to elect one of them, and have to hear that the change is made.
+    // Wait for a leader that has the new membership, which may take an election.
     drive(until: world.now + Self.patience) {
       guard let leader = world.leader else { return false }
       return !world.members[leader].node.membership.members.contains(node)
@@ -76,7 +76,7 @@ extension ReplicatedEngine {
     try keepMembers()
   }
 
-  /// Has the nodes agree on who takes part.
+  /// Proposes a membership change and waits until it commits.
   private func change(_ change: MembershipChange) throws(EngineError) {
     let end = world.now + Self.patience
     while world.now < end {
@@ -88,7 +88,7 @@ extension ReplicatedEngine {
         if case .refused = reply.answer { reply.request == request } else { false }
       }
       guard isRefused else {
-        // A leader that leaves takes part no longer when it is told.
+        // Watch the log rather than the reply, because a leader that removes itself steps down.
         let isDone = drive(until: end) {
           committed[place.index]?.term == place.term
         }
@@ -96,7 +96,7 @@ extension ReplicatedEngine {
         if isDone { return }
         throw ReplicationErrors.unagreed()
       }
-      // A change before it, or the leader's first entry, is on its way.
+      // An earlier change, or the leader's first entry, has not committed yet. Retry.
       drive(until: world.now + 50 * Ticks.millisecond)
     }
     throw ReplicationErrors.unagreed()

@@ -1,26 +1,26 @@
 import EngineAPI
 import Simulation
 
-/// What the nodes told each other for a statement.
+/// The messages that the nodes exchanged for one statement.
 struct MessageTrace: Equatable, Sendable {
   var start: Tick = 0
   var lines: [Trace.Line] = []
 }
 
 extension ReplicatedEngine {
-  /// A client that asks whoever leads turns to so many leaders before it gives up.
+  /// The number of leaders that a client tries before it gives up.
   private static let leaderCountMax = 3
 
-  /// Where a new client is first served.
+  /// The node that initially serves a new client.
   func firstNode(for node: Int?) throws(EngineError) -> Int {
     if let node, topology.kind == .replicas, world.members[node].state == .running { return node }
     return try waitForLeader()
   }
 
-  /// Runs a statement.
+  /// Runs a statement on the node that should serve it.
   /// - Parameters:
-  ///   - node: where it was typed to; nil for the leader, whoever that is.
-  ///   - use: is told where it runs.
+  ///   - node: the node that the client is connected to; nil for the current leader.
+  ///   - use: called with the session in which the statement runs.
   func execute(
     _ statement: ClientStatement, at node: Int?, as name: String,
     _ use: (ReplicaMachine.Place) -> Void
@@ -57,8 +57,7 @@ extension ReplicatedEngine {
       let leader = try waitForLeader()
       let term = world.members[leader].node.currentTerm
       if let outcome = try execute(statement, leader: leader, as: name, use) { return outcome }
-      // Was it deposed, and is another one there? A read does no harm twice, unless it has ended a
-      // transaction.
+      // Retry if the leader was replaced. A read is safe to repeat unless it ended a transaction.
       guard let next = world.leader, next != leader || world.members[next].node.currentTerm != term,
         replication.isRetryable(statement)
       else { break }
@@ -66,7 +65,7 @@ extension ReplicatedEngine {
     throw replication.errors.uncertainRead()
   }
 
-  /// A node that doesn't lead asks the one that does, if it can.
+  /// The leader to which a follower forwards statements. Waits until one is reachable.
   private func leader(knownTo node: Int) throws(EngineError) -> Int {
     func leader() -> Int? {
       guard let leader = world.members[node].node.leader, world.members[leader].node.isLeader,
@@ -81,15 +80,16 @@ extension ReplicatedEngine {
     return leader
   }
 
-  /// Runs a statement at the leader. Its answer is held back until it is certain.
-  /// - Returns: nil for a read that may be old.
+  /// Runs a statement on the leader and withholds the result until the cluster confirms it.
+  /// - Returns: nil for a read that may be stale.
   private func execute(
     _ statement: ClientStatement, leader: Int, as name: String,
     _ use: (ReplicaMachine.Place) -> Void
   ) throws(EngineError) -> Outcome? {
     let place = try place(of: name, at: leader)
     use(place)
-    // What time has done meanwhile is no doing of this statement, and goes with the next write.
+    // Earlier background writes do not belong to this statement. They are replicated with the next
+    // write.
     try place.running.engine.settle()
     place.running.openOperations += place.running.disk.takeOperations()
     if let replicable = place.session as? any Replicable {
@@ -102,7 +102,7 @@ extension ReplicatedEngine {
       {
         return try read(statement, at: follower - 1, as: name, use)
       }
-      // What failed may have changed something all the same, as a script does that breaks off.
+      // A failed statement, such as an aborted script, may still have written data.
       _ = try replicate(statement.label, from: leader, demand(of: place.session))
       throw error
     }
@@ -110,8 +110,8 @@ extension ReplicatedEngine {
     if let setting = replication.changedSetting(statement, outcome), let text = statement.text {
       clients.noteSetting(setting, String(decoding: text, as: UTF8.self), of: name)
     }
-    // That a transaction has begun or come to nothing is logged, and concerns nobody else. The next
-    // write takes it along.
+    // Beginning or rolling back a transaction affects no other client, so its log records are
+    // replicated with the next write.
     if case .tag(let text, _) = outcome, replication.localTags.contains(text) {
       replicateFinishedWaits()
       return outcome
@@ -128,9 +128,9 @@ extension ReplicatedEngine {
     (session as? any Replicable)?.replicationDemand
   }
 
-  /// Hands to the followers what has been done to the leader's disk.
-  /// - Parameter isAboutData: something was read.
-  /// - Returns: false if nothing was done, and what was read may be old.
+  /// Replicates the leader's pending disk operations to the followers.
+  /// - Parameter isAboutData: whether the statement read data.
+  /// - Returns: false if the statement wrote nothing and its read may be stale.
   func replicate(
     _ label: String, from leader: Int, _ demand: ReplicationDemand? = nil, isAboutData: Bool = true
   ) throws(EngineError) -> Bool {
@@ -166,11 +166,11 @@ extension ReplicatedEngine {
     gatherEvents()
     guard running.waiting.count < count else { return }
     // The statements have their results already. An unconfirmed entry stays in the leader's log,
-    // and `settle()` reports a disk error.
+    // and `flushBuffers()` reports a disk error.
     _ = try? replicate("statements that waited", from: leader, isAboutData: false)
   }
 
-  /// Waits until a write is as safe as it is to be.
+  /// Waits until a write satisfies its write concern.
   private func confirm(_ place: LogPlace, at leader: Int, _ demand: ReplicationDemand?)
     throws(EngineError)
   {
@@ -204,11 +204,12 @@ extension ReplicatedEngine {
       case .majority: .majority
       case .inSync(let least): .inSync(atLeast: least)
       }
-    // What raft has answered is never lost, whatever a statement would put up with.
+    // Raft never loses an acknowledged write, so it needs a majority even if the statement requests
+    // less.
     return topology.kind == .raft ? [.majority, wanted] : [wanted]
   }
 
-  /// Runs a statement over what a follower has. If it writes, it has written to a copy.
+  /// Runs a read on a follower. A write only touches the engine's copy of the disk and is rejected.
   private func read(
     _ statement: ClientStatement, at node: Int, as name: String,
     _ use: (ReplicaMachine.Place) -> Void
@@ -242,13 +243,14 @@ extension ReplicatedEngine {
 }
 
 extension Outcome {
-  /// It answers a word to the session itself, as BEGIN and SELECT 3 are, and tells of no data.
+  /// Whether this is the result of a session command, such as BEGIN or SELECT 3, and reports no
+  /// data.
   fileprivate func isAboutSession(_ replication: ReplicationSupport) -> Bool {
     switch self {
-    // `UPDATE 0` has looked for rows.
+    // A tag with a row count, even `UPDATE 0`, implies a read.
     case .tag(let text, _): !text.contains(where: \.isNumber)
     case .reply(.status(let text)): replication.sessionStatuses.contains(text)
-    // Whoever waits is told more when there is more to tell.
+    // A blocked statement has no data yet; its result arrives later.
     case .blocked: true
     default: false
     }
@@ -256,12 +258,13 @@ extension Outcome {
 }
 
 extension ReplicationDemand {
-  /// It waits until silent followers count no longer.
+  /// Whether the write waits for the in-sync replicas, and thus until unresponsive followers drop
+  /// out.
   fileprivate var isOfBrokers: Bool { if case .inSync? = copies { true } else { false } }
 }
 
 extension DiskOperation {
-  /// It leaves other bytes behind.
+  /// Whether the operation changes stored data.
   var isChange: Bool {
     switch self {
     case .write, .truncate, .rename, .remove: true
@@ -270,8 +273,8 @@ extension DiskOperation {
   }
 }
 
-/// Rows that are made while they are read: a sequence that they draw from moves on meanwhile, and
-/// the followers have to hear of it.
+/// Streamed rows whose side effects, such as advancing a sequence, happen as they are read and must
+/// be replicated.
 private final class ReplicatedRows: RowSource {
   private let rows: any RowSource
   private let label: String

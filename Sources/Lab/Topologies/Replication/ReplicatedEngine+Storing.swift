@@ -8,11 +8,11 @@ import Simulation
 struct KeptLog: Equatable, Sendable {
   var index = 0
   var tail: [Int] = []
-  /// Why the disk refused a write. Nothing more is appended until a full copy has succeeded.
+  /// The error of a failed disk write. Nothing more is appended until a full copy has succeeded.
   var failure: DiskError?
 }
 
-/// What the environment's disk holds. Every node starts from it when the cluster is opened.
+/// Persists the cluster's data on the environment's disk, from which every node starts on open.
 ///
 ///     members   the numbers of the nodes, from 1: `[1,3,4]`; missing until one joins or leaves
 ///     …         the engine's files, with all committed and all acknowledged writes
@@ -62,7 +62,7 @@ extension ReplicatedEngine {
   /// Stores the entries that are about to be acknowledged although no majority has them yet.
   func keepAcknowledged(at leader: Int, upTo index: Int) {
     let log = world.members[leader].node.log
-    // Logs that agree in an entry agree in all before it.
+    // Raft's log matching property: logs that agree on an entry agree on all earlier entries.
     if let last = kept.tail.last, log.term(at: kept.index + kept.tail.count) != last { copyKept() }
     while kept.failure == nil, kept.index + kept.tail.count < index {
       let next = kept.index + kept.tail.count + 1
@@ -72,7 +72,7 @@ extension ReplicatedEngine {
     }
   }
 
-  /// Tries again after a disk error.
+  /// Retries persisting after a disk error.
   /// - Throws: `device` if the disk still lacks writes. They must not be acknowledged.
   func expectKept() throws(EngineError) {
     guard kept.failure != nil else { return }
@@ -88,7 +88,7 @@ extension ReplicatedEngine {
     throw error
   }
 
-  /// Replaces the environment's disk with a copy of the newest node's, in one step.
+  /// Atomically replaces the environment's disk with a copy of the newest node's.
   /// - Parameter leader: its uncommitted entries up to `index` are included.
   private func copyKept(withLogOf leader: Int? = nil, upTo index: Int = 0) {
     guard let newest = newestMachine else { return }

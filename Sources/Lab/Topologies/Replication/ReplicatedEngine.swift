@@ -17,16 +17,16 @@ import Simulation
 ///    Raft log is before a node responds, so it survives `\crash`.
 /// 4. A client's session is on one node at a time.
 final class ReplicatedEngine: ClusterEngine {
-  /// How long a client waits, in simulated time.
+  /// The client timeout, in simulated time.
   static let patience = 5 * Ticks.second
-  /// How many nodes there can ever be, with those that have left.
+  /// The maximum number of nodes over the cluster's lifetime, including those that have left.
   static let placeCount = 16
 
   let family: Family
   let replication: ReplicationSupport
   let topology: Topology
   let environment: Environment
-  /// It has a place for every node that may yet join.
+  /// The Raft simulation, with a slot for every node that may join later.
   var world: World<RaftNode>
   let machines: [ReplicaMachine]
   /// The nodes that have joined and not left.
@@ -35,14 +35,14 @@ final class ReplicatedEngine: ClusterEngine {
   var committed = CommittedLog()
   var kept = KeptLog()
   var clients = ClientSessionState()
-  /// Faults and writes.
+  /// The number of faults and writes so far.
   var changes = 0
-  /// Of the last statement: for `\view messages`.
+  /// The messages of the last statement, for `\view messages`.
   var talk = MessageTrace()
   var wallClock = WallClockFollower()
-  /// Requests of this engine's own count down, those of the world up.
+  /// The last request number. It counts down to avoid colliding with the world's, which count up.
   private var requestNumber = 0
-  /// What engines have told that are gone, or that nobody has asked yet.
+  /// Events collected from the nodes' engines, including discarded ones, and not yet delivered.
   var gatheredEvents = EventQueue()
   /// The views of the first leader's engine. They are listed while no engine is open.
   private(set) var initialTopics: [Topic] = []
@@ -60,7 +60,7 @@ final class ReplicatedEngine: ClusterEngine {
       latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
     world.trace.isTold = true
     for node in voters.nodes { world.start(node) }
-    // Somebody has to begin, and people count from one.
+    // Start an election on the first voter, so that the initial leader is the lowest-numbered node.
     world.step(voters.nodes.first ?? 0) { node, effects in
       node.startElection(isTransfer: true, &effects)
     }
@@ -69,10 +69,10 @@ final class ReplicatedEngine: ClusterEngine {
     initialTopics = try leadingEngine().running.engine.topics
   }
 
-  // Time.
+  // MARK: - Time
 
-  /// Lets things happen until a moment has come, or something is so.
-  /// - Returns: whether it is.
+  /// Runs the simulation until `end` or until the condition holds.
+  /// - Returns: whether the condition holds.
   @discardableResult
   func drive(until end: Tick, _ isSo: () -> Bool = { false }) -> Bool {
     while !isSo() {
@@ -83,7 +83,7 @@ final class ReplicatedEngine: ClusterEngine {
   }
 
   func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
-    // What is interrupted has not begun: how far it came could not be repeated.
+    // Roll back on interrupt, because replay could not reproduce the partial progress.
     let before = (world, committed)
     world.trace.forgetLines()
     let end = world.now + duration
@@ -114,7 +114,7 @@ final class ReplicatedEngine: ClusterEngine {
     replicateFinishedWaits()
   }
 
-  /// How far the cluster is ahead of the environment: elections take time, and so does waiting.
+  /// How far the cluster's time is ahead of the environment's clock, due to elections and waits.
   var leadMilliseconds: Int64 { Int64((world.now - wallClock.followed) / Ticks.millisecond) }
 
   func set(_ clock: StatementClock, of node: Int) {
@@ -123,9 +123,9 @@ final class ReplicatedEngine: ClusterEngine {
       environment.time.nowMilliseconds + leadMilliseconds + Int64(error / Ticks.millisecond)
   }
 
-  /// Has a node take a request at once: it leads, and nothing else may come between what its engine
-  /// has done and its log.
-  /// - Returns: the number under which it is answered.
+  /// Passes a request straight to the leader, so that no event can intervene between its engine's
+  /// changes and their log entry.
+  /// - Returns: the request number, which identifies the reply.
   func ask(_ node: Int, for command: Command) -> Int {
     requestNumber -= 1
     let request = ClientRequest(number: requestNumber, command: command)
@@ -134,10 +134,10 @@ final class ReplicatedEngine: ClusterEngine {
     return request.number
   }
 
-  // Engines.
+  // MARK: - Engines
 
-  /// The engine of a node, opened if need be: that of a leader over all of its log, that of a
-  /// follower over what is committed.
+  /// Returns a node's engine, opening it if necessary. A leader's engine reflects its whole log,
+  /// and a follower's only the committed entries.
   func engine(of node: Int) throws(EngineError) -> ReplicaMachine.Running {
     let machine = machines[node]
     if let running = machine.running {
@@ -173,7 +173,8 @@ final class ReplicatedEngine: ClusterEngine {
     let disk = RecordingDisk(copy)
     let clock = StatementClock(stopwatch: environment.time)
     set(clock, of: node)
-    // What one leader has drawn, the next must not draw again.
+    // Seed by term and log index, so that a new leader does not repeat its predecessor's random
+    // values.
     let place = UInt64(protocolNode.currentTerm) << 40 | UInt64(protocolNode.log.lastIndex) << 8
     let engine = try family.open(
       Environment(
@@ -187,7 +188,7 @@ final class ReplicatedEngine: ClusterEngine {
     return running
   }
 
-  /// The leader. Waits for an election, if there is one going on.
+  /// Returns the leader, waiting for an election if necessary.
   func waitForLeader() throws(EngineError) -> Int {
     drive(until: world.now + Self.patience) { world.leader != nil }
     catchUp()
@@ -201,7 +202,7 @@ final class ReplicatedEngine: ClusterEngine {
     return (leader, try engine(of: leader))
   }
 
-  /// What serves where no statement runs: views, completion.
+  /// An open engine for views and completion, preferably the leader's.
   var presentEngine: (any Engine)? {
     if let leader = world.leader, let running = machines[leader].running { return running.engine }
     return machines.lazy.compactMap(\.running).first?.engine

@@ -5,8 +5,8 @@ final class ReplicatedSession: Session {
   let name: String
   private let engine: ReplicatedEngine
   private let node: Int?
-  /// Where the last statement ran: it reads statements' ends, and says why. Its engine may be no
-  /// node's any longer.
+  /// The session that ran the last statement, used to find statement boundaries and for `\why`. Its
+  /// node may have discarded its engine.
   private var last: ReplicaMachine.Place
 
   init(_ name: String, of engine: ReplicatedEngine) throws(EngineError) {
@@ -33,7 +33,7 @@ final class ReplicatedSession: Session {
     try run(ClientStatement(request: request))
   }
 
-  /// Answers a wire protocol's lookups, such as a password check, from the session's last node.
+  /// Serves a wire protocol's lookups, such as a password check, from the session's last node.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
     try last.session.peek(words: words)
   }
@@ -63,7 +63,7 @@ final class ReplicatedSession: Session {
   }
   func whyRefused() -> (any Snapshot)? { last.session.whyRefused() }
   var prompting: (any Prompting)? { last.session.prompting }
-  /// It says which statements move data; those come here like all others.
+  /// Import and export only generate statements, which this session then runs like any others.
   var importExport: (any ImportExportSupport)? { last.session.importExport }
   var preparing: (any Preparing)? { last.session.preparing }
 }

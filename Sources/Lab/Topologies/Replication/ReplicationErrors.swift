@@ -41,10 +41,10 @@ package struct ReplicationErrors: Sendable {
       hint: "Only a leader that reaches a majority can serve this read. See \\nodes.")
   }
 
-  /// A write is not where it is to be.
+  /// The error for a write that did not satisfy its write concern.
   /// - Parameters:
-  ///   - nodeCount: how many there are.
-  ///   - inSyncCount: how many keep up with the leader, itself included.
+  ///   - nodeCount: the number of nodes in the cluster.
+  ///   - inSyncCount: the number of in-sync replicas, including the leader.
   func unconfirmed(_ demand: ReplicationDemand?, nodeCount: Int, inSyncCount: Int) -> EngineError {
     switch demand?.copies {
     case .nodes(let count)? where count > nodeCount:
@@ -99,16 +99,16 @@ package struct ReplicationErrors: Sendable {
       hint: "An election needs a majority of connected nodes. See \\nodes, \\heal and \\start.")
   }
 
-  /// Who takes part is agreed on by those who do.
+  /// The error for a membership change that no majority acknowledged.
   static func unagreed() -> EngineError {
     EngineError(
       "timeout", .conflict, "too few nodes acknowledged the membership change",
       hint: "The change needs a majority of connected nodes. See \\nodes, \\heal and \\start.")
   }
 
-  // Connections.
+  // MARK: - Connections
 
-  /// The node of a client is gone, and a transaction with it.
+  /// The error for a transaction that was lost with the client's node.
   package func lostTransaction() -> EngineError {
     EngineError(
       lostTransactionCode, .conflict,
@@ -123,16 +123,16 @@ package struct ReplicationErrors: Sendable {
       hint: "The statement may or may not have taken effect. See \\nodes.")
   }
 
-  /// The node where a client waited is gone.
+  /// The error for a blocked statement whose node was lost.
   static func lostWait() -> EngineError {
     EngineError(
       "connection", .conflict, "the connection was lost while the statement was waiting",
       hint: "Retry the statement. It will go to a running node.")
   }
 
-  // Transactions over several shards.
+  // MARK: - Cross-shard transactions
 
-  /// Not all shards have said yes.
+  /// The error for a two-phase commit in which not every shard voted yes.
   func aborted(missing: [Int]) -> EngineError {
     let names = missing.map { "n\($0 + 1)" }.joined(separator: " and ")
     return EngineError(
@@ -141,7 +141,7 @@ package struct ReplicationErrors: Sendable {
       hint: names.isEmpty ? "Retry the transaction." : "\(names) cannot be reached. See \\nodes.")
   }
 
-  /// The shard that sees a transaction through is gone.
+  /// The error for a transaction that is in doubt because its coordinator is down.
   func undecided(_ family: String, coordinator: Int) -> EngineError {
     EngineError(
       inDoubtCode, .conflict, "transaction outcome unknown (in doubt)",

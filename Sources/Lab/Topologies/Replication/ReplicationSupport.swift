@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What a cluster needs to know about a family's language and defaults.
+/// The details of a family's language and defaults that replication depends on.
 ///
 /// Replication with a leader copies disk writes, so it also works for a family that adds none.
 package struct ReplicationSupport: Sendable {
@@ -10,7 +10,7 @@ package struct ReplicationSupport: Sendable {
   package var errors = ReplicationErrors()
   /// The mode of `\topology FAMILY replicas` when the user names none.
   package var defaultMode = Topology.Mode.asynchronous
-  /// Shown in place of the mode, where each request chooses its own acknowledgment.
+  /// Text shown instead of the mode if each request chooses its own acknowledgment level.
   package var modeSummary: String?
   /// Statements that abort a session's open transaction.
   package var rollbackStatements: [String] = []
@@ -21,9 +21,9 @@ package struct ReplicationSupport: Sendable {
   package var sessionStatuses: Set<String> = []
   /// Whether a read may run again at a new leader.
   package var isRetryable: @Sendable (ClientStatement) -> Bool = { _ in true }
-  /// Recognizes a ``FollowerWait``, which the cluster answers itself.
+  /// Recognizes a ``FollowerWait``, which the cluster handles itself.
   package var followerWait: @Sendable (ClientStatement) -> FollowerWait? = { _ in nil }
-  /// The name of the setting that a statement changed, if ``Session/preamble`` omits it.
+  /// The name of the setting that a statement changed, if ``Session/restoreStatements`` omits it.
   package var changedSetting: @Sendable (ClientStatement, Outcome) -> String? = { _, _ in nil }
 
   package init() {}

@@ -1,23 +1,23 @@
 import Simulation
 
-/// What statements did to their leaders' disks, by number, until the other disks have it.
+/// Stores each statement's ``DiskStep`` by number until all disks have applied it.
 ///
-/// A node that is away for long holds nothing up: of more than `sizeBytesMax` the beginning goes,
-/// and that node gets a copy of a disk when it is back.
+/// A node that is down for long does not pin memory: beyond `sizeBytesMax` the oldest steps are
+/// released, and that node gets a full disk copy when it returns.
 struct StepStore {
-  /// What a step takes besides its bytes, about.
+  /// The approximate memory overhead of a step, in addition to its data.
   private static let stepSizeBytes = 256
-  /// So many are named yet when their content is gone.
+  /// The number of recent steps whose summaries are kept after their data is released.
   private static let nameCountMax = 64
 
   private struct Kept {
     var step: DiskStep
-    /// Where its leader put it into its log.
+    /// The step's index in its leader's log.
     var index: Int
     var sizeBytes: Int
   }
 
-  /// What people read of a step.
+  /// A step's label and size, for views.
   struct Summary: Equatable, Sendable {
     var label: String
     var sizeBytes: Int
@@ -27,17 +27,17 @@ struct StepStore {
   private var kept: [Kept] = []
   private var firstNumber = 0
   private(set) var sizeBytes = 0
-  /// The newest, the last one at the end.
+  /// Summaries of the most recent steps, oldest first.
   private var summaries: [Summary] = []
-  /// Up to here a disk can't be brought step by step.
+  /// The highest log index whose step was released. A disk that lags it needs a full copy.
   private(set) var releasedIndex = 0
 
   init(sizeBytesMax: Int = 64 << 20) { self.sizeBytesMax = sizeBytesMax }
 
   var count: Int { firstNumber + kept.count }
 
-  /// - Parameter index: where it stands in the log.
-  /// - Returns: its number.
+  /// - Parameter index: the step's log index.
+  /// - Returns: the step's number.
   mutating func append(_ step: DiskStep, at index: Int) -> Int {
     let size = step.sizeBytes + Self.stepSizeBytes
     kept.append(Kept(step: step, index: index, sizeBytes: size))
@@ -47,7 +47,7 @@ struct StepStore {
     return count - 1
   }
 
-  /// Nil for one whose content is gone.
+  /// The step with a given number; nil if it has been released.
   subscript(number: Int) -> DiskStep? {
     let place = number - firstNumber
     return kept.indices.contains(place) ? kept[place].step : nil
@@ -58,10 +58,11 @@ struct StepStore {
     return summaries.indices.contains(place) ? summaries[place] : nil
   }
 
-  /// Forgets what nobody needs, and what is too much.
+  /// Releases the steps that all disks have applied, and more committed ones if over the size
+  /// limit.
   /// - Parameters:
-  ///   - everywhere: the last entry that all disks have.
-  ///   - committed: the last entry that some disk has.
+  ///   - everywhere: the last entry that all disks have applied.
+  ///   - committed: the last entry that at least one disk has applied.
   mutating func release(everywhere: Int, committed: Int) {
     let isTooMuch = sizeBytes > sizeBytesMax
     var (releasedCount, left) = (0, sizeBytes)
@@ -80,18 +81,18 @@ struct StepStore {
   }
 }
 
-/// What the nodes have agreed on, entry by entry. Nodes forget the beginnings of their logs; here
-/// stands what somebody's disk may lack, and the last that was agreed on.
+/// The tail of the committed log. Nodes compact their own logs, so this keeps the entries that some
+/// disk may still lack, plus the most recent ones.
 struct CommittedLog {
   struct Entry: Equatable, Sendable {
     var term: Int
-    /// Nil where nothing is done to a disk.
+    /// The entry's disk step; nil if it does not change the disk.
     var step: Int?
-    /// It says who takes part.
+    /// Whether the entry is a membership change.
     var isAboutMembers = false
   }
 
-  /// So many stay for people to look at.
+  /// The minimum number of entries retained for views.
   private static let countMin = 64
 
   private var firstIndex = 1
@@ -103,18 +104,18 @@ struct CommittedLog {
     index >= firstIndex && index <= lastIndex ? entries[index - firstIndex] : nil
   }
 
-  /// Takes up what a node has just applied. Asked behind each step of a node, so none of it is
-  /// forgotten by then.
+  /// Records the entries that a node has just applied. Call it after every step of a node, before
+  /// the node can compact them away.
   mutating func note(_ node: RaftNode) {
     while lastIndex < node.lastApplied, let entry = node.log[lastIndex + 1] {
       entries.append(Entry(entry))
     }
   }
 
-  /// Forgets what all disks have.
+  /// Discards entries up to `index`, which all disks have applied.
   mutating func forget(upTo index: Int) {
     let count = min(index, lastIndex - Self.countMin) - firstIndex + 1
-    // Not one by one: each time moves all that stay.
+    // Remove entries in batches, because each removal shifts the remaining ones.
     guard count >= Self.countMin else { return }
     entries.removeFirst(count)
     firstIndex += count

@@ -1,32 +1,32 @@
 import EngineAPI
 import Simulation
 
-/// What a write waits for before it is answered.
+/// The condition that a write must meet before it is acknowledged.
 enum WriteConcern: Equatable, Sendable {
-  /// The leader has it: asynchronous replication.
+  /// Only the leader has the write: asynchronous replication.
   case leader
-  /// So many followers have it, too.
+  /// The leader and this many followers have the write.
   case followers(Int)
-  /// No failover loses it.
+  /// A majority has the write, so it survives any failover.
   case majority
   case everybody
-  /// All followers that keep up have it, and they are so many with the leader.
+  /// All in-sync replicas have the write, and there are at least this many, including the leader.
   case inSync(atLeast: Int)
 }
 
-/// An entry of the log, of which a client wants to know.
+/// Identifies a log entry that a client is waiting for.
 struct LogPlace: Equatable, Sendable {
   var index: Int
   var term: Int
 }
 
-/// Waiting for other nodes.
+/// Waits for replicas to acknowledge reads and writes.
 extension ReplicatedEngine {
-  /// A follower that has been silent for so long keeps up no longer, as with a Kafka broker whose
-  /// session ends.
+  /// A follower that is unresponsive for this long is no longer in sync, like a Kafka broker whose
+  /// session expires.
   static let silenceMax = 9 * Ticks.second
 
-  /// What a write waits for that asks for nothing itself.
+  /// The write concern of a statement that does not specify one.
   var standardConfirmation: WriteConcern {
     guard topology.kind == .replicas else { return .majority }
     return switch topology.mode(for: replication) {
@@ -64,7 +64,7 @@ extension ReplicatedEngine {
     return (leader.round - progress.round) * leader.options.heartbeatInterval < Self.silenceMax
   }
 
-  /// The nodes as they are told to engines.
+  /// The cluster's nodes as reported to engines, numbered from 1.
   func replicaPlaces(with leader: Int) -> ReplicaPlaces {
     let node = world.members[leader].node
     let all = node.membership.members.nodes
@@ -78,8 +78,8 @@ extension ReplicatedEngine {
     return places
   }
 
-  /// Waits until an entry is where a client wants it.
-  /// - Returns: whether it is, in time.
+  /// Waits until an entry satisfies all of the given write concerns.
+  /// - Returns: false on timeout.
   func wait(
     for place: LogPlace, at leader: Int, as confirmations: [WriteConcern], atMost patience: Tick
   ) -> Bool {
@@ -88,9 +88,9 @@ extension ReplicatedEngine {
     }
   }
 
-  /// Makes sure that a leader still is one, and that everything it has seen stays: else a read from
-  /// it may be old, or tell of what never was.
-  /// - Parameter mustBeNewest: false where it may be older than what another leader has.
+  /// Confirms that the node is still the leader and that its log is committed. Otherwise a read
+  /// could be stale or return writes that are later lost.
+  /// - Parameter mustBeNewest: false if the read may miss a newer leader's writes.
   func isReadCertain(at leader: Int, mustBeNewest: Bool = true) -> Bool {
     let before = world.members[leader].node
     let request = ask(leader, for: .read(key: 0))
@@ -104,7 +104,8 @@ extension ReplicatedEngine {
         }
       }
       let node = world.members[leader].node
-      // Replicas answer by themselves: then a majority has to have answered a later heartbeat.
+      // With `replicas`, nodes serve reads locally, so also require a majority to acknowledge a
+      // later heartbeat.
       let isNewest =
         topology.kind == .raft || !mustBeNewest
         || node.membership.committed(\.round) > before.round
@@ -119,7 +120,7 @@ extension ReplicatedEngine {
     let leader = try waitForLeader()
     let node = world.members[leader].node
     let place = LogPlace(index: node.log.lastIndex, term: node.currentTerm)
-    // 0 is for ever, and nobody waits that long.
+    // A timeout of 0 means forever, which is capped at 60 seconds.
     let patience = milliseconds == 0 ? 60 * Ticks.second : milliseconds * Ticks.millisecond
     _ = wait(for: place, at: leader, as: [.followers(count)], atMost: patience)
     catchUp()

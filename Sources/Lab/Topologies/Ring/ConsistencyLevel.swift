@@ -12,7 +12,7 @@ package enum ConsistencyLevel: Equatable, Sendable {
   case localOne, localQuorum
   /// A quorum in every data center.
   case eachQuorum
-  /// Dynamo's sloppy quorum: a count of nodes, where the next nodes on the ring stand in for
+  /// Dynamo's sloppy quorum: a count of nodes, where the next nodes on the ring substitute for
   /// replicas that do not respond.
   case sloppy(Int)
 
@@ -39,7 +39,7 @@ package struct Requirement: Sendable {
   /// A level counts from the replication factor, even if the ring has fewer nodes than that.
   /// - Parameters:
   ///   - pending: nodes that are about to become replicas. A write needs each of them in addition.
-  ///   - dataCenter: the coordinator's.
+  ///   - dataCenter: the coordinator's data center.
   init(
     _ level: ConsistencyLevel, replicas: [Int], pending: [Int], _ strategy: ReplicationStrategy,
     dataCenter: Int, locations: [NodeLocation]

@@ -21,7 +21,7 @@ final class NodeStore {
 
   private let tree: LSMTree
   private let time: NodeTime
-  /// Indexed by target.
+  /// The number of stored hints for each target node.
   private(set) var hintCounts = [Int](repeating: 0, count: ClusterNetwork.nodeCountMax)
   /// The keys of the logged batches, with the time from which each may be replayed.
   var batches: [[UInt8]: Tick] = [:]

@@ -12,7 +12,7 @@ package struct ReplicaCell: Hashable, Sendable {
   }
 }
 
-/// Some or all cells of one partition: a write, or what a replica holds.
+/// Some or all cells of one partition, either as a write or as stored on a replica.
 package struct PartitionData: Equatable, Sendable {
   package var table: UInt32
   package var token: Int64
@@ -28,7 +28,7 @@ package struct PartitionData: Equatable, Sendable {
     cells.reduce(0) { $0 + $1.key.count + $1.value.count + ($1.end?.count ?? 0) }
   }
 
-  /// Equal on replicas that hold the same cells.
+  /// A hash that is equal on replicas that hold the same cells.
   package var digest: UInt64 {
     cells.reduce(StableHash.hash(key)) { hash, cell in
       let own = StableHash.hash(cell.value, seed: StableHash.hash(cell.key, seed: hash))
@@ -64,7 +64,7 @@ package struct PartitionData: Equatable, Sendable {
 
 /// A replica's response to a read, including tombstones.
 package struct ReplicaPage: Equatable, Sendable {
-  /// In ascending order, without empty partitions.
+  /// The partitions in ascending order, without empty ones.
   package var partitions: [PartitionData]
   /// The cell key at which the replica stopped; nil if the page has everything that was requested.
   /// The page is complete below this key, or from it upward if the read is reversed.

@@ -7,7 +7,7 @@ package final class Placement {
 
   init(_ ring: TokenRing) { self.ring = ring }
 
-  /// In ring order. The first one is the primary replica.
+  /// The replicas of a token, in ring order. The first one is the primary replica.
   package func replicas(of token: Int64, _ strategy: ReplicationStrategy) -> [Int] {
     let index = ring.index(of: token)
     if let known = cache.first(where: { $0.strategy == strategy }) { return known.replicas[index] }
@@ -35,6 +35,6 @@ package struct ReplicaPlan {
   /// The nodes that the coordinator's failure detector considers up.
   package let live: NodeSet
 
-  /// If not, the request fails at once and changes nothing.
+  /// Whether enough replicas are up. If not, the request fails immediately and changes nothing.
   package var isAvailable: Bool { level == .any || requirement.isMet(by: live) }
 }

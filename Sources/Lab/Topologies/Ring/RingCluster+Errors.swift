@@ -44,7 +44,7 @@ extension RingCluster {
         silent: names(operation.contacted.nodes.filter { !responded.contains($0) }))
   }
 
-  /// `n1, n3`.
+  /// Formats nodes as `n1, n3`.
   package func names(_ nodes: [Int]) -> String {
     nodes.isEmpty ? "none" : nodes.sorted().map { members[$0].name }.joined(separator: ", ")
   }

@@ -25,7 +25,7 @@ package final class RingCluster {
   package let database: any RingDatabase
   package let network: ClusterNetwork
   package let gossip: Gossiper
-  /// Indexed by node, including nodes that have left.
+  /// All members by node number, including those that have left.
   package internal(set) var members: [RingMember] = []
   /// The ring that serves reads. A leaving node is still in it, and a joining node is not yet.
   package internal(set) var placement: Placement
@@ -142,7 +142,7 @@ package final class RingCluster {
   }
 
   func startProcess(of member: RingMember) throws(EngineError) {
-    // Each node, and each life of it, must generate different UUIDs.
+    // Each node must generate different UUIDs, also across restarts.
     let salt =
       "\(member.name) \(network.life(of: member.id)) \(network.microseconds) \(reference.last)"
     let disk = FolderDisk("data-", of: member.disk)

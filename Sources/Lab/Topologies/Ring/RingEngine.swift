@@ -113,7 +113,7 @@ package final class RingEngine: ClusterEngine {
     return outcome
   }
 
-  /// Updates that are still on their way get the time to reach a replica or become a hint.
+  /// Lets in-flight updates reach a replica or become a hint first.
   package func close() throws(EngineError) {
     if let start = cluster.lastWriteStart {
       cluster.network.wait(atMost: start + RingCluster.writeTimeout - cluster.network.now) { false }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// The file `ring`, which holds the members and their tokens. It is replaced in one step.
+/// The file `ring`, which holds the members and their tokens. It is replaced atomically.
 ///
 /// The fields are varints: the format version, the elapsed cluster time, and for each node its data
 /// center, rack, status and tokens. An 8-byte hash of them comes first.

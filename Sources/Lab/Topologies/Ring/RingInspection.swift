@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// What the ring's views need from a family to show its keys and values, and to test their
-/// conclusions. A ``RingDatabase`` adopts it.
+/// The family hooks that the ring's views use to show keys and values and to test their
+/// conclusions. A ``RingDatabase`` adopts this protocol.
 package protocol RingInspection: AnyObject {
   /// Finds the table and the key that a view's arguments name, such as `tea` or `shop.carts 42`.
   /// Without a table, it is the one that was used last.

@@ -7,7 +7,7 @@ package final class RingMember {
     case normal, joining, leaving, left
   }
 
-  /// What a node has in memory, and loses when it crashes.
+  /// A node's in-memory state, which a crash discards.
   struct Process {
     let replica: any Replica
     let store: NodeStore
@@ -19,7 +19,7 @@ package final class RingMember {
   package let location: NodeLocation
   package internal(set) var status: Status
   package let time: NodeTime
-  /// The acknowledged commit log records that its last crash lost.
+  /// The number of acknowledged commit log records that the node's last crash lost.
   package internal(set) var lostRecordCount = 0
   let disk: FolderDisk
   var process: Process?
@@ -34,10 +34,10 @@ package final class RingMember {
   package var name: String { "n\(id + 1)" }
   /// The address for traffic between nodes that status commands show. Nothing listens on it.
   package var address: String { "127.0.0.\(id + 1)" }
-  /// Nil while the node is stopped.
+  /// The node's storage; nil while the node is stopped.
   package var replica: (any Replica)? { process?.replica }
 
-  /// The number of hints that it holds for another node; 0 while it is stopped.
+  /// The number of hints that this node holds for another node; 0 while it is stopped.
   package func hintCount(for target: Int) -> Int { process?.store.hintCounts[target] ?? 0 }
 
   /// The engine's log is synced first, so the node store never refers to data that a crash can

@@ -9,7 +9,7 @@ package final class RingSession: Session {
   private let cluster: RingCluster
   private let node: Int?
   private let connection: any RingConnection
-  /// Its last statement, if that contacted replicas.
+  /// The session's last statement, if it contacted replicas.
   private var lastRun: StatementRun?
 
   init(_ name: String, of cluster: RingCluster) throws(EngineError) {
@@ -65,7 +65,7 @@ package final class RingSession: Session {
     } catch { done(.failure(error)) }
   }
 
-  /// Reads all rows now, because fetching them moves the cluster, and `\undo` must replay that.
+  /// Reads all rows now, because fetching them advances the cluster, and `\undo` must replay that.
   private func attempt(_ statement: ClientStatement, _ run: StatementRun, _ isTraced: inout Bool)
     throws(EngineError) -> Outcome
   {
@@ -116,7 +116,7 @@ package final class RingSession: Session {
     lastRun?.operations.last?.isSuccessful == false ? why() : connection.local.whyRefused()
   }
   package var prompting: (any Prompting)? { connection.local.prompting }
-  /// It only turns files into statements, which then come here like any others.
+  /// Import only turns files into statements, which this session then runs like any others.
   package var importExport: (any ImportExportSupport)? { connection.local.importExport }
   package var preparing: (any Preparing)? { connection.local.preparing }
 }

@@ -23,7 +23,7 @@ package struct RingSettings: Equatable, Sendable {
   package var nodeCount = 3
   package var tokensPerNode = 16
   package var dataCenterCount = 1
-  /// In each data center.
+  /// The number of racks in each data center.
   package var rackCount = 1
   /// Dynamo's N, R and W; nil for the family's default.
   package var replicaCount: Int?
@@ -33,10 +33,10 @@ package struct RingSettings: Equatable, Sendable {
   /// Cassandra's `max_hint_window_in_ms`: a node that has been down for longer gets no more hints.
   package var hintWindow = 3 * 3600 * Ticks.second
   package var repairsOnRead = true
-  /// Nil for the family's default.
+  /// Whether quorums are sloppy; nil for the family's default.
   package var isSloppy: Bool?
   package var merging = Merging.lastWriteWins
-  /// Nil to keep the standalone engine's setting.
+  /// Whether the commit log is synced on every write; nil to keep the standalone engine's setting.
   package var syncsEveryWrite: Bool?
   /// The names of the settings that were given.
   var givenNames: [String] = []

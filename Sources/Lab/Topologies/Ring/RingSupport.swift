@@ -27,7 +27,7 @@ package struct RingTable: Equatable, Sendable {
   /// How long tombstones are kept. An older hint is dropped, because it could undo a deletion.
   package var graceMilliseconds = Int64.max
   package var repairsOnRead = true
-  /// How long a read waits before it asks one more replica; nil for never.
+  /// How long a read waits before it queries one more replica; nil disables speculative retry.
   package var speculationDelay: Tick? = 10 * Ticks.millisecond
 
   package init(id: UInt32, keyspace: String, name: String, strategy: ReplicationStrategy) {
@@ -39,7 +39,7 @@ package struct RingTable: Equatable, Sendable {
 
 /// The family's part of one ring: its schema, its storage on each node and its statements.
 package protocol RingDatabase: AnyObject {
-  /// Sorted by name.
+  /// All tables, sorted by name.
   var tables: [RingTable] { get }
   func table(_ id: UInt32) -> RingTable?
   /// Merges two versions of a partition. The operation must be commutative, associative and

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// One statement on its way through the ring, and the record of it that the views show.
+/// The execution of one statement in the ring, with the record of it that the views show.
 package final class StatementRun {
   private static let recordCountMax = 64
 
@@ -14,7 +14,7 @@ package final class StatementRun {
   package let waiter: Waiter
   /// The first reads, writes and Paxos phases.
   package private(set) var operations: [RingOperation] = []
-  /// The first updates that it sent to replicas.
+  /// The first updates that the statement sent to replicas.
   package private(set) var updates: [PartitionData] = []
   /// An error on a replica, such as a full disk. It is reported instead of a timeout.
   var replicaFailure: EngineError?
@@ -47,13 +47,13 @@ package final class RingOperation {
   package let key: [UInt8]
   package let plan: ReplicaPlan
   package let start: Tick
-  /// When it succeeded or failed.
+  /// When the operation succeeded or failed.
   package internal(set) var end: Tick?
   package internal(set) var isSuccessful = false
   package internal(set) var contacted = NodeSet()
   /// The nodes that responded before ``end``.
   package internal(set) var counted = NodeSet()
-  /// Includes late responses.
+  /// All nodes that responded, including late ones.
   package internal(set) var responded = NodeSet()
   /// For a read: replicas whose response lacked cells that others had.
   package internal(set) var stale = NodeSet()
@@ -74,7 +74,7 @@ package final class RingOperation {
     if isOpen { counted.insert(node) }
   }
 
-  /// - Returns: false if it had already ended.
+  /// - Returns: false if the operation had already ended.
   func close(at now: Tick, isSuccessful: Bool) -> Bool {
     guard isOpen else { return false }
     (end, self.isSuccessful) = (now, isSuccessful)

@@ -12,7 +12,7 @@ package typealias Completion<Value> = (Result<Value, EngineError>) -> Void
 /// when the result arrives; each earlier `wait` then returns what it returned before.
 package final class Waiter {
   private static let suspension = EngineError("suspended", .interrupted, "waiting for replicas")
-  /// Every request has a shorter timeout of its own.
+  /// An upper bound on any wait. Every request has a shorter timeout of its own.
   private static let waitMax = 3600 * Ticks.second
 
   /// Runs the work again. Only the pending request keeps it, so the work is freed with that request
@@ -67,7 +67,7 @@ package final class Waiter {
     return try result.get()
   }
 
-  /// Runs work that waits, as often as it takes to complete.
+  /// Runs work that calls ``wait(for:)``, restarting it after each suspension until it completes.
   package func run<Value>(
     _ work: @escaping (Waiter) throws(EngineError) -> Value, done: @escaping Completion<Value>
   ) {

@@ -6,7 +6,7 @@ enum Guarantee: String, Sendable {
   case durability, staleness, monotonicity, validity, linearizability, convergence
   case uniqueness, agreement, recovery
 
-  /// Those that apply to a token ring.
+  /// The guarantees that apply to a token ring.
   static let ofRing: [Guarantee] = [
     .durability, .staleness, .monotonicity, .validity, .linearizability, .convergence,
   ]

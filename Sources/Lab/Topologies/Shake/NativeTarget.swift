@@ -121,7 +121,7 @@ extension NativeTarget {
     return steps
   }
 
-  /// Leaves one node alone with a burst, and then only the nodes that missed the burst.
+  /// Leaves one node alone during a burst, and afterward runs only the nodes that missed the burst.
   private func handover(at start: Tick, _ random: inout SeededRandom) -> [Schedule.Step] {
     var nodes = Array(0..<nodeCount)
     random.shuffle(&nodes)

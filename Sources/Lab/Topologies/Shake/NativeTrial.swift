@@ -4,7 +4,7 @@ import Simulation
 /// One run of a schedule on a new ``NativeCluster``: faults and requests, then healing, and then a
 /// last write and a read of the whole set.
 final class NativeTrial {
-  /// How often the clients retry after healing, a failover time apart.
+  /// The maximum number of client attempts after healing, spaced one failover time apart.
   private static let attemptCountMax = 20
 
   private let engine: NativeEngine

@@ -2,7 +2,7 @@ import ConsistencyCheckers
 import EngineAPI
 import Simulation
 
-/// Sends the requests of a schedule to a cluster, and records what the clients see.
+/// Sends the requests of a schedule to a cluster, and records the clients' history.
 final class RingClients {
   private(set) var history = RingHistory()
   private(set) var unavailableCount = 0
@@ -21,7 +21,7 @@ final class RingClients {
   private var idle: [[[RingSession]]]
   private var sessionCount = 0
   private var lastValue = 0
-  /// What the next compare-and-set expects: the value that a client last saw.
+  /// The value that the next compare-and-set expects, which is the last one that a client saw.
   private var expectedValue = 0
 
   /// The conditional key must already have the value 0.
@@ -35,7 +35,7 @@ final class RingClients {
 
   private var now: Tick { cluster.network.now - start }
 
-  /// Like a driver, it skips coordinators that are not running.
+  /// Sends a request. Like a driver, it skips coordinators that are not running.
   func send(_ kind: ClusterSchedule.Request.Kind, key: Int, preferring node: Int)
     throws(EngineError)
   {

@@ -5,22 +5,23 @@ import Simulation
 /// The requests of one run and their results, and the checkers' verdicts on them.
 struct RingHistory {
   struct Entry {
-    /// Nil for a read without a result, and for a write that certainly did not happen.
+    /// The request's effect; nil for a read without a result, and for a write that certainly did
+    /// not happen.
     var action: RegisterHistory.Action?
     let key: Int
     let coordinator: Int
     /// A read after the cluster was healed and repaired.
     let isFinal: Bool
-    /// The order among all calls and responses, and the time.
+    /// The call's position among all calls and responses, and its time.
     let call: (order: Int, time: Tick)
-    /// Nil if the outcome is unknown.
+    /// The response's position and time; nil if the outcome is unknown.
     var end: (order: Int, time: Tick)?
   }
 
   private(set) var entries: [Entry] = []
   private var order = 0
 
-  /// - Parameter action: what the request may have done if no response comes.
+  /// - Parameter action: the effect that the request may have had if no response arrives.
   /// - Returns: the entry's index.
   mutating func begin(
     _ action: RegisterHistory.Action?, on key: Int, at coordinator: Int, isFinal: Bool, _ now: Tick
@@ -73,7 +74,7 @@ struct RingHistory {
     return found
   }
 
-  /// For a recording, with one lane of requests for each coordinator.
+  /// The operations for a recording, with one lane for each coordinator.
   var operations: [Recording.Operation] {
     entries.map { entry in
       let (request, response): (String, String) =

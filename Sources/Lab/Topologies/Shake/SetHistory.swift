@@ -6,13 +6,13 @@ import Simulation
 /// A write that failed or got no response may or may not have taken effect.
 struct SetHistory {
   struct Entry {
-    /// Nil for a read.
+    /// The number that the request adds; nil for a read.
     let added: Int?
-    /// Nil if the client found the node itself.
+    /// The node that received the request; nil if the client chose the node itself.
     let node: Int?
-    /// The order among all calls and responses, and the time.
+    /// The call's position among all calls and responses, and its time.
     let call: (order: Int, time: Tick)
-    /// Nil unless the request succeeded.
+    /// The response's position and time; nil unless the request succeeded.
     var end: (order: Int, time: Tick)?
     var values: [Int] = []
     var failure: String?
@@ -35,7 +35,7 @@ struct SetHistory {
 
   mutating func fail(_ index: Int, _ error: EngineError) { entries[index].failure = error.message }
 
-  /// Why the last request that did not succeed failed.
+  /// The error message of the last unsuccessful request.
   var lastFailure: String { entries.last { $0.end == nil }?.failure ?? "no response" }
 
   var totals: ShakeTotals {
@@ -83,7 +83,7 @@ struct SetHistory {
     return nil
   }
 
-  /// For a recording, with one lane of requests for each node.
+  /// The operations for a recording, with one lane for each node.
   var operations: [Recording.Operation] {
     entries.map { entry in
       let success = entry.added == nil ? counted(entry.values.count, "value") : "ok"

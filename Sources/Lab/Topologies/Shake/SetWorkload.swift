@@ -8,9 +8,9 @@ import Simulation
 package struct SetWorkload {
   /// The configuration in one line, such as `3 nodes, w: 1`.
   package var summary: String
-  /// Runs once in each new cluster.
+  /// Statements that run once in each new cluster.
   package var schema: [String] = []
-  /// Runs in each new session.
+  /// Statements that run in each new session.
   package var sessionSetup: [String] = []
   /// Whether the result of the last statement of an addition acknowledges it.
   package var isAcknowledged: (Outcome) throws(EngineError) -> Bool = { _ in true }

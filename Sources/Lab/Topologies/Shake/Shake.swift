@@ -62,7 +62,7 @@ package enum Shake {
     return try RingTarget(words.prefix(1) + settings, among: families, budget)
   }
 
-  /// - Returns: also the schedule with the fewest faults that violates each guarantee.
+  /// - Returns: the report, and for each violated guarantee the schedule with the fewest faults.
   static func test(_ target: any ShakeTarget, seeds: Range<UInt64>, _ interrupt: InterruptFlag)
     throws(EngineError) -> (report: ShakeReport, smallest: [Guarantee: ClusterSchedule])
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Counts of what the faults did to requests and replicas.
+/// Counts of the faults' effects on requests and replicas.
 struct ShakeTotals: Equatable, Sendable {
   var unavailableCount = 0
   var timeoutCount = 0
@@ -29,7 +29,7 @@ struct ShakeCheck: Equatable, Sendable {
   let isGuaranteed: Bool
   /// Why the configuration lacks the guarantee.
   let reason: String?
-  /// The number of schedules that violated it.
+  /// The number of schedules that violated the guarantee.
   var count = 0
   var firstSeed: UInt64?
   var witness: String?

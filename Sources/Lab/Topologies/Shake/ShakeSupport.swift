@@ -20,7 +20,7 @@ package struct ShakeSupport: Sendable {
 package struct RegisterWorkload {
   /// Linearizable operations. They never share a key with plain writes.
   package struct Conditional {
-    /// Makes a session's reads linearizable.
+    /// Statements that make a session's reads linearizable.
     let readSetup: [String]
     let create: (_ key: Int, _ value: Int) -> String
     let compareAndSet: (_ key: Int, _ from: Int, _ to: Int) -> String
@@ -36,9 +36,9 @@ package struct RegisterWorkload {
     }
   }
 
-  /// Runs once in each new cluster.
+  /// Statements that run once in each new cluster.
   package var schema: [String] = []
-  /// Runs in each new session.
+  /// Statements that run in each new session.
   package var sessionSetup: [String] = []
   package var conditional: Conditional?
   let write: (_ key: Int, _ value: Int) -> String

@@ -24,7 +24,7 @@ protocol ShakeTarget {
   func run(_ schedule: ClusterSchedule, isRecorded: Bool) throws(EngineError) -> TrialResult
 }
 
-/// What one run of a schedule showed.
+/// The results of one run of a schedule.
 struct TrialResult {
   var totals = ShakeTotals()
   var operationCount = 0

@@ -1,30 +1,30 @@
 import Simulation
 
-/// How a transaction over several shards went: for the time line of its locks.
+/// The history of one cross-shard transaction, for the timeline of its locks.
 struct CommitRecord: Equatable, Sendable {
-  /// A shard's part in it.
+  /// The progress of one participating shard.
   struct Part: Equatable, Sendable {
     var node: Int
-    /// When it said yes: from then on its locks stay, whatever happens.
+    /// When the shard voted yes. From then on it holds its locks until it learns the outcome.
     var promised: Tick?
     var ended: Tick?
   }
 
   var number: Int
   var client: String
-  /// The shard that sees it through.
+  /// The shard that coordinates the two-phase commit.
   var coordinator: Int
   var start: Tick
   var outcome: CommitNode.Outcome?
   var parts: [Part]
 }
 
-/// Waits for a transaction to come to a certain point, and cuts a node's power there.
+/// Crashes a coordinator when its transaction reaches a given phase of two-phase commit.
 struct CommitTrap: Equatable, Sendable {
   enum Moment: String, CaseIterable, Sendable {
-    /// All shards have said yes, and the one that sees it through does not know yet.
+    /// All shards have voted yes, but the coordinator has not decided yet.
     case prepared
-    /// It has decided, and told nobody.
+    /// The coordinator has decided, but has not notified the participants.
     case decided
   }
 

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// An engine over a copy of a shard's disk, in which rows of several shards are put together to run
-/// a statement over them.
+/// A scratch engine over a copy of a shard's disk. Rows from several shards are gathered into it to
+/// run a cross-shard statement.
 package final class GatheringEngine {
   package let engine: any Engine
   private let disk: RecordingDisk
@@ -12,7 +12,7 @@ package final class GatheringEngine {
     (self.engine, self.disk, self.clock) = (engine, disk, clock)
   }
 
-  /// Whether something was changed since it was asked last.
+  /// Whether the engine's data has changed since the last call.
   package func takeChange() throws(EngineError) -> Bool {
     try engine.settle()
     let (before, operations) = (changeCount, disk.takeOperations())
@@ -22,7 +22,7 @@ package final class GatheringEngine {
 }
 
 extension ShardedEngine {
-  /// An engine that holds what the home shard has, for its own use.
+  /// Opens a scratch engine over a private copy of the home shard's disk.
   package func gatheringEngine() throws(EngineError) -> GatheringEngine {
     let home = try home()
     try settle(home)
@@ -38,8 +38,7 @@ extension ShardedEngine {
     return GatheringEngine(engine, disk, clock)
   }
 
-  /// A client's session there: it has set what the client has set, and its transaction began when
-  /// the client's did.
+  /// Opens a session in a scratch engine with the client's settings and transaction start time.
   package func session(of client: ShardClient, in gathering: GatheringEngine) throws(EngineError)
     -> any Session
   {

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Answers of several shards as one.
+/// Merges the results of several shards into one.
 extension Outcome {
-  /// With all rows that it has yet to make.
+  /// Returns the outcome with all of its rows read into memory.
   package func whole() throws(EngineError) -> Outcome {
     guard case .rows(let source) = self else { return self }
     var batch = RowBatch(columnCount: source.columns.count)
@@ -12,7 +12,7 @@ extension Outcome {
     return .rows(list)
   }
 
-  /// Rows one behind the other, and counts together.
+  /// Concatenates the rows of the outcomes and adds up their row counts.
   package static func joined(_ outcomes: [Outcome]) -> Outcome {
     var (tags, notices, lists) = ([String](), [String](), [RowList]())
     for outcome in outcomes {
@@ -38,7 +38,7 @@ extension Outcome {
     return .rows(all)
   }
 
-  /// `UPDATE 2` and `UPDATE 3` are `UPDATE 5`.
+  /// Adds up command tags: `UPDATE 2` and `UPDATE 3` give `UPDATE 5`.
   private static func sum(_ tags: [String]) -> String {
     guard let first = tags.first else { return "" }
     let counts = tags.compactMap { $0.split(separator: " ").last.flatMap { Int($0) } }

@@ -10,7 +10,7 @@ extension Reply {
 
   package var count: Int64? { if case .integer(let count) = self { count } else { nil } }
 
-  /// Its text, if it is one.
+  /// The reply's text; nil unless it is a status, bulk or verbatim string.
   package var words: String? {
     switch self {
     case .status(let text): text

@@ -1,23 +1,24 @@
 import EngineAPI
 import Simulation
 
-/// The way of a statement: which shards had a part in it, and what came from them.
+/// How a statement was routed: the shards that took part, and how many rows they returned.
 package struct Route: Equatable, Sendable {
-  /// A shard that was asked.
+  /// One request to a shard.
   struct Visit: Equatable, Sendable {
     var node: Int
-    /// What it was asked for.
+    /// A description of the request.
     var words: String
-    /// Rows that it sent to where the statement was run; nil where it answered the client.
+    /// The number of rows sent to the gathering engine; nil if the shard replied directly to the
+    /// client.
     var movedCount: Int?
   }
 
   var statement = ""
-  /// Why these shards.
+  /// The reason why these shards were chosen.
   package var reason = ""
   var visits: [Visit] = []
   var duration: Tick = 0
-  /// How many there are.
+  /// The total number of shards in the cluster.
   package var shardCount = 0
 
   var nodes: [Int] { NodeSet(visits.map(\.node)).nodes }
@@ -28,7 +29,7 @@ package struct Route: Equatable, Sendable {
     visits[place].movedCount = (visits[place].movedCount ?? 0) + count
   }
 
-  /// What it cost, where more than one shard had a part in it; nil for the others.
+  /// A notice about the cost of a cross-shard statement; nil if it used at most one shard.
   package var notice: String? {
     let nodes = nodes
     guard nodes.count > 1 else { return nil }

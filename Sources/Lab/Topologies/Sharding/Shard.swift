@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// One of several databases that together hold all rows: a disk, and an engine while its node runs.
+/// One partition of a sharded database: a disk and, while its node is running, an engine.
 package final class Shard {
-  /// An open engine with its clients.
+  /// An open engine and its sessions.
   package final class Running {
     package let engine: any Engine
     package let clock: StatementClock
-    /// By client.
+    /// The open sessions, by client name.
     var sessions: [String: any Session] = [:]
-    /// Clients by the names of their sessions: one that has left a session behind in a transaction
-    /// goes on in another.
+    /// Client names by session name. They can differ, because a client whose session is held by a
+    /// prepared transaction gets a new one.
     var clients: [String: String] = [:]
-    /// Clients whose last statement waits.
+    /// The names of the clients that are blocked in a statement.
     var waiting: Set<String> = []
-    /// What the engine had counted when it was last looked at.
+    /// The engine's change count at the last flush.
     var changeCount: Int?
 
     init(engine: any Engine, clock: StatementClock) {
@@ -21,7 +21,7 @@ package final class Shard {
       changeCount = engine.changeCount
     }
 
-    /// A name that no open session has.
+    /// Returns an unused session name for a client.
     func name(for client: String) -> String {
       var (name, number) = (client, 1)
       while clients[name] != nil {
@@ -31,9 +31,9 @@ package final class Shard {
       return name
     }
 
-    /// A transaction over several shards is over: its client goes on in the session, unless it has
+    /// Returns a session to its client after a two-phase commit, or closes it if the client has
     /// another one by now.
-    /// - Parameter client: nil if it is gone.
+    /// - Parameter client: nil if the client has disconnected.
     func giveBack(_ session: any Session, to client: String?) {
       if let client, sessions[client] == nil {
         (sessions[client], clients[session.name]) = (session, client)
@@ -44,25 +44,25 @@ package final class Shard {
     }
   }
 
-  /// What a transaction over several shards has done here. Its session has the locks until it is
-  /// known what becomes of it.
+  /// This shard's branch of a cross-shard transaction. Its session holds the locks until the
+  /// outcome is known.
   struct Part {
     var transaction: Int
-    /// Whose session it is; nil for one that was made to do all of it again.
+    /// The client that owns the session; nil if the session was created by replay.
     var client: String?
-    /// Brings it back if the node goes down meanwhile.
+    /// The branch's statements, which are replayed to restore it after a crash.
     var deeds: [ShardClient.ReplayableStatement]
-    /// Nil while the node is down.
+    /// The session that holds the locks; nil while the node is down.
     var session: (any Session)?
-    /// It has made or changed tables.
+    /// Whether the transaction has run DDL.
     var hasDefined = false
   }
 
   enum Standing {
     case serving
-    /// It is being filled, and nobody asks it yet.
+    /// The shard is being filled and serves no requests yet.
     case staging
-    /// Another one has its rows. Its place may be taken by a new shard.
+    /// The shard's rows have moved to another one. A new shard may reuse its slot.
     case gone
   }
 
@@ -78,6 +78,6 @@ package final class Shard {
     self.standing = standing
   }
 
-  /// What the names of its files begin with.
+  /// The prefix of a shard's file names.
   static func prefix(of number: Int) -> String { "n\(number + 1)." }
 }

@@ -1,24 +1,24 @@
 import EngineAPI
 import Simulation
 
-/// A client of a family that is spread over shards: what it has set, and where its transaction is.
+/// The state of one client of a sharded cluster: its settings and its open transaction.
 package final class ShardClient {
-  /// A statement with all that decides what it does, so that it can be done again.
+  /// A statement with the time and random seed that it ran with, so that replay is deterministic.
   package struct ReplayableStatement: Sendable {
     enum End: Sendable { case done, waits, failed }
 
     var statement: ClientStatement
     var milliseconds: Int64
     var seed: UInt64
-    /// One that has failed does so again.
+    /// How the statement ended. One that failed is expected to fail again on replay.
     var end = End.done
   }
 
-  /// What holds for a client until it is set anew.
+  /// A session setting, which stays in effect until it is changed.
   package struct Setting: Sendable {
     var statement: ClientStatement
-    /// Of what is set: what was said of that before is forgotten. Nil where a statement may build
-    /// on the ones before it.
+    /// The setting's name, used to drop earlier values. Nil if the statement may depend on earlier
+    /// ones.
     package var name: String?
 
     package init(statement: ClientStatement, name: String? = nil) {
@@ -26,7 +26,7 @@ package final class ShardClient {
     }
   }
 
-  /// An open transaction. A shard has a part in it from the first statement on that it is asked.
+  /// An open transaction. A shard joins it on the first statement that is routed there.
   package struct Transaction {
     package struct Savepoint {
       package var name: String
@@ -37,16 +37,17 @@ package final class ShardClient {
       }
     }
 
-    /// What each shard does first: BEGIN, savepoints, and what was set since.
+    /// The statements that a shard runs when it joins: BEGIN, savepoints, and settings made since
+    /// then.
     package var opening: [ReplayableStatement]
     var deeds: [Int: [ReplayableStatement]] = [:]
-    /// Shards that may have written something.
+    /// The shards that may have written data.
     package var writers = NodeSet()
-    /// A statement has failed: only its end is taken now.
+    /// Whether a statement has failed, after which only ending the transaction is accepted.
     package var hasFailed = false
-    /// It has made or changed tables, which nobody else sees yet.
+    /// Whether the transaction has run DDL, which other clients cannot see yet.
     package var hasDefined = false
-    /// They hold from its end on, if it is committed.
+    /// Settings that persist after the transaction if it commits.
     package var settings: [Setting] = []
     package var savepoints: [Savepoint] = []
 
@@ -56,13 +57,13 @@ package final class ShardClient {
 
     package var nodes: [Int] { deeds.keys.sorted() }
 
-    /// The last statement of a shard has come to an end, or waits.
+    /// Records the status of the last statement on a shard.
     mutating func note(_ end: ReplayableStatement.End, at node: Int) {
       guard let place = deeds[node]?.indices.last else { return }
       deeds[node]?[place].end = end
     }
 
-    /// A shard's statement has waited, and is over. Those that wait end in their order.
+    /// Marks the oldest blocked statement on a shard as finished.
     mutating func endWait(at node: Int, hasFailed: Bool) {
       guard let place = deeds[node]?.firstIndex(where: { $0.end == .waits }) else { return }
       deeds[node]?[place].end = hasFailed ? .failed : .done
@@ -70,11 +71,11 @@ package final class ShardClient {
     }
   }
 
-  /// Commands between MULTI and EXEC: they are one shard's.
+  /// The state of a Redis transaction (MULTI … EXEC), which must stay on one shard.
   package struct Queue {
-    /// Nil until a key has said which.
+    /// The transaction's shard; nil until a key determines it.
     package var node: Int?
-    /// MULTI has been typed, and not only WATCH.
+    /// Whether MULTI has been issued; false after only WATCH.
     package var isOpen: Bool
     package var hasFailed: Bool
 
@@ -84,21 +85,21 @@ package final class ShardClient {
   }
 
   package let name: String
-  /// The shard that it talks to past the router; nil for all.
+  /// The shard to which the client is connected directly; nil if it goes through the router.
   package let node: Int?
-  /// In their order, for shards that it has not asked yet.
+  /// The client's settings in order, replayed when it opens a session on another shard.
   package private(set) var settings: [Setting] = []
-  /// Holds its variables and cursors, if the router runs its statements.
+  /// The session that holds the client's variables and cursors, if the router runs its statements.
   package internal(set) var routerSession: (any Session)?
   package var transaction: Transaction?
-  /// Of kv: the shard that has what it watches, and its queue of commands.
+  /// For kv: the state of the client's WATCH or MULTI.
   package var queue: Queue?
-  /// Its transaction went down with a shard, and it has not been told.
+  /// Whether the client's transaction was lost in a shard crash that has not been reported yet.
   var hasLostTransaction = false
-  /// Of the last statement: for `\why`.
+  /// The route of the last statement, for `\why`.
   package var route = Route()
-  /// What the family's router keeps for this client. If it conforms to `Preparing`, it answers the
-  /// driver's questions in place of a shard's session.
+  /// The router's state for this client. If it conforms to `StatementPreparer`, it handles the
+  /// driver's requests instead of a shard's session.
   package var routerState: AnyObject?
 
   private static let settingCountMax = 1000

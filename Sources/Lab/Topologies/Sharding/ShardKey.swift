@@ -1,18 +1,18 @@
-/// What a row is spread by: the value of its sharding key, as its database writes it.
+/// The value of a row's shard key, in its database's text format.
 package struct ShardKey: Hashable, Sendable {
-  /// Nil for NULL.
+  /// The key's text; nil for NULL.
   package var text: String?
 
   package init(_ text: String?) { self.text = text }
 
-  /// What it is ordered by among others: numbers as numbers, and before texts.
+  /// The key's position in range order. Numbers compare numerically and sort before strings.
   package var point: ShardPoint {
     guard let text else { return .least }
     if let number = Double(text), number.isFinite { return .number(number) }
     return .text(text)
   }
 
-  /// Its place among the slots. Keys with the same word in braces are together: `{ann}:cart` and
+  /// The key's hash slot. Keys with the same hash tag share a slot: `{ann}:cart` and
   /// `{ann}:orders`.
   ///
   /// **Source:** Redis Cluster's specification: CRC16 (XMODEM) modulo 16384.
@@ -34,13 +34,13 @@ package struct ShardKey: Hashable, Sendable {
     return Int(remainder) % ShardMap.slotCount
   }
 
-  /// For people.
+  /// The key for display.
   package var words: String { text ?? "NULL" }
 }
 
-/// A place in the order by which rows are spread over shards.
+/// A position in the key space that is partitioned among the shards.
 package enum ShardPoint: Comparable, Hashable, Sendable {
-  /// Where everything begins. NULL is here.
+  /// The start of the key space, where NULL sorts.
   case least
   case slot(Int)
   case number(Double)

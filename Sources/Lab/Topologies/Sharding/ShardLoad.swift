@@ -1,23 +1,23 @@
 import Simulation
 
-/// What shards are asked for, since the map last changed: where it is hot, and where to cut.
+/// Request statistics since the shard map last changed, used to find hot shards and split points.
 package struct ShardLoad: Sendable {
   private static let counterCount = 32
   private static let sampleCountMax = 256
-  /// Fewer requests say nothing yet.
+  /// The minimum number of requests for meaningful statistics.
   private static let countMin = 20
 
-  /// A shard that gets far more than its share.
+  /// A shard that receives far more than its fair share of requests.
   struct Hot: Equatable, Sendable {
     var node: Int
     var share: Double
-    /// A key that gets most of it alone; nil where no single one does.
+    /// The key that receives more than half of the shard's requests, if any.
     var key: String?
   }
 
   private(set) var counts: [Int] = []
   private var hitters: [HeavyHitters<String>] = []
-  /// Where the last keys lay, by shard.
+  /// For each shard, the positions of its most recently requested keys.
   private var samples: [[ShardPoint]] = []
 
   private mutating func grow(to count: Int) {
@@ -42,12 +42,12 @@ package struct ShardLoad: Sendable {
 
   func count(of node: Int) -> Int { node < counts.count ? counts[node] : 0 }
 
-  /// Of all requests.
+  /// The fraction of all requests that a shard received.
   func share(of node: Int) -> Double {
     Double(count(of: node)) / Double(max(1, counts.reduce(0, +)))
   }
 
-  /// The shard that gets over half as much again as its fair share, if one does.
+  /// The busiest shard, if it receives more than 1.5 times its fair share of requests.
   func hottest(of nodes: [Int]) -> Hot? {
     let total = counts.reduce(0, +)
     guard nodes.count > 1, total >= Self.countMin,
@@ -59,7 +59,7 @@ package struct ShardLoad: Sendable {
     return Hot(node: node, share: share(of: node), key: isOneKey ? first?.key : nil)
   }
 
-  /// The middle of what a shard was asked for; nil if that is too little to tell.
+  /// The median of a shard's recently requested keys; nil if there are too few samples.
   func middle(of node: Int) -> ShardPoint? {
     guard node < samples.count, samples[node].count >= Self.countMin else { return nil }
     return samples[node].sorted()[samples[node].count / 2]

@@ -1,24 +1,24 @@
 import EngineAPI
 import Simulation
 
-/// Which shard has which rows.
+/// Maps shard keys to shards.
 ///
 ///     hash    slots  0 ──── n1 ──── 5461 ──── n2 ──── 10923 ──── n3 ──── 16384
 ///     range   keys   … ──── n1 ──── 100 ───── n2 ──── 200 ────── n3 ──── …
 ///     list    keys   de fr ─► n1    us ─► n2    all others ─► n3
 ///
 /// Invariants:
-/// 1. Every key has one shard.
-/// 2. The parts are in the order of their starts, and the first begins with the least key.
-/// 3. ``epoch`` grows with every change: who has seen an older map asks in vain.
+/// 1. Every key belongs to exactly one shard.
+/// 2. The key ranges are sorted by their starts, and the first starts at the lowest key.
+/// 3. ``epoch`` increases with every change, which fences requests based on an older map.
 package struct ShardMap: Equatable, Sendable {
-  /// As in Redis Cluster.
+  /// The number of hash slots, as in Redis Cluster.
   package static let slotCount = 16_384
 
-  /// How keys are told apart.
+  /// The partitioning method.
   package enum Spread: String, Equatable, Sendable { case hash, range, list }
 
-  /// Everything from a point up to the next part.
+  /// The keys from `start` up to the start of the next range.
   struct Part: Equatable, Sendable {
     var start: ShardPoint
     var shard: Int
@@ -26,13 +26,13 @@ package struct ShardMap: Equatable, Sendable {
 
   package let spread: Spread
   private(set) var parts: [Part] = []
-  /// Of a list: the shard of each value that is named.
+  /// For list partitioning: the shard of each listed value.
   package private(set) var places: [String: Int] = [:]
-  /// Of a list: who has all values that are not named; nil where each gets a place of its own.
+  /// For list partitioning: the shard of all unlisted values; nil if each is assigned on first use.
   private(set) var restShard: Int?
   package private(set) var epoch = 1
 
-  /// Slots in equal parts.
+  /// Creates a hash map that divides the slots evenly.
   init(shardCount: Int) {
     spread = .hash
     parts = (0..<shardCount).map { shard in
@@ -41,7 +41,7 @@ package struct ShardMap: Equatable, Sendable {
     }
   }
 
-  /// Ranges of keys between bounds, which are in order.
+  /// Creates a range map from sorted split points.
   init(bounds: [ShardPoint]) {
     spread = .range
     parts = [Part(start: .least, shard: 0)]
@@ -50,17 +50,17 @@ package struct ShardMap: Equatable, Sendable {
     }
   }
 
-  /// Values that get their places one by one.
+  /// Creates an empty list map, whose values are assigned one at a time.
   init() { spread = .list }
 
-  /// Values by name; all others are the last shard's.
+  /// Creates a list map with one list per shard. Unlisted values go to the last shard.
   init(lists: [[String]]) {
     spread = .list
     for (shard, values) in lists.enumerated() { for value in values { places[value] = shard } }
     restShard = lists.count - 1
   }
 
-  /// Where a key stands among the parts.
+  /// A key's position in the key space: its hash slot, or else its value.
   package func point(of key: ShardKey) -> ShardPoint {
     spread == .hash ? .slot(key.slot) : key.point
   }
@@ -76,7 +76,7 @@ package struct ShardMap: Equatable, Sendable {
     return parts[index].shard
   }
 
-  /// The shards that keys between two bounds may be on; nil where the map has another order.
+  /// The shards that may hold keys between two bounds; nil unless the map is range-partitioned.
   package func shards(from low: ShardPoint?, through high: ShardPoint?) -> [Int]? {
     guard spread == .range else { return nil }
     var found = NodeSet()
@@ -89,9 +89,9 @@ package struct ShardMap: Equatable, Sendable {
     return found.nodes
   }
 
-  // Changes.
+  // MARK: - Changes
 
-  /// Gives all that a shard has from a point on to another one.
+  /// Reassigns a shard's keys from `point` upward to another shard.
   mutating func move(from point: ShardPoint, of shard: Int, to new: Int) {
     var changed: [Part] = []
     for (place, part) in parts.enumerated() {
@@ -108,13 +108,13 @@ package struct ShardMap: Equatable, Sendable {
     epoch += 1
   }
 
-  /// Gives some values of a list to a shard.
+  /// Reassigns listed values to a shard.
   mutating func move(_ values: [String], to shard: Int) {
     for value in values { places[value] = shard }
     epoch += 1
   }
 
-  /// Gives all that a shard has to another one.
+  /// Reassigns all keys of a shard to another one.
   mutating func moveAll(of shard: Int, to new: Int) {
     var changed: [Part] = []
     for var part in parts {
@@ -127,17 +127,17 @@ package struct ShardMap: Equatable, Sendable {
     epoch += 1
   }
 
-  /// The shard whose keys come before those of another one, or else behind them; nil for a list,
-  /// and if there is no other.
+  /// The shard that precedes this one in key order, or else the next one; nil for list partitioning
+  /// or a single shard.
   func neighbour(of shard: Int) -> Int? {
     guard let place = parts.firstIndex(where: { $0.shard == shard }) else { return nil }
     return place > 0 ? parts[place - 1].shard : parts.first { $0.shard != shard }?.shard
   }
 
-  /// Gives a value to a shard that nobody has asked for yet.
+  /// Assigns a previously unseen value to a shard.
   package mutating func assign(_ value: String, to shard: Int) { places[value] = shard }
 
-  /// What a shard has, in a few words.
+  /// A short description of a shard's keys.
   func words(for shard: Int) -> String {
     if spread == .list {
       let names = places.filter { $0.value == shard }.keys.sorted()
@@ -160,12 +160,12 @@ package struct ShardMap: Equatable, Sendable {
   }
 }
 
-// On the disk.
+// Serializes the map for the `cluster` file.
 extension ShardMap {
   /// Every shard that the map refers to, possibly more than once.
   var shards: [Int] { parts.map(\.shard) + places.values + (restShard.map { [$0] } ?? []) }
 
-  /// What ``init(json:)`` reads.
+  /// The serialized form, which ``init(json:)`` decodes.
   var json: JSON {
     .object([
       .init("spread", .string(spread.rawValue)), .init("epoch", .int(epoch)),
@@ -179,7 +179,7 @@ extension ShardMap {
     ])
   }
 
-  /// - Returns: nil for anything else.
+  /// - Returns: nil if `json` is not a serialized map.
   init?(json: JSON) {
     guard let spread = json["spread"]?.stringValue.flatMap({ Spread(rawValue: $0) }),
       let epoch = json["epoch"]?.intValue,

@@ -18,15 +18,16 @@ package struct ShardingSupport: Sendable {
 
 /// Sends a family's statements to the right shards and merges the results.
 package protocol ShardRouter: AnyObject {
-  /// Shards draw the same: what all of them do alike comes out alike.
+  /// Whether all shards use the same random seed, so that identical statements give identical
+  /// results.
   var hasEqualSeeds: Bool { get }
-  /// A client may have a transaction over several shards.
+  /// Whether transactions can span shards.
   var hasTransactions: Bool { get }
 
-  /// Looks at what there is when it is spread for the first time, on every shard all of it.
-  /// - Throws: `unsupported` for what can't be spread.
+  /// Inspects the existing data when it is first sharded, while every shard still has a full copy.
+  /// - Throws: `unsupported` if the data cannot be sharded.
   func prepare(_ cluster: ShardedEngine) throws(EngineError)
-  /// A shard's engine has been opened.
+  /// Called after a shard's engine has been opened.
   func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine)
   /// The router's own session for a client, which becomes ``ShardClient/routerSession``.
   /// - Returns: nil if the shards' sessions hold all of a client's state.
@@ -34,40 +35,40 @@ package protocol ShardRouter: AnyObject {
     -> (any Session)?
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
-  /// Answers a request that changes nothing, as ``Session/peek(request:)`` does.
+  /// Serves a read-only request, as ``Session/peek(request:)`` does.
   /// - Returns: nil if the request must be executed.
   func peek(_ request: any Request, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome?
-  /// Whether a statement may be typed to one shard, past the router.
-  /// - Throws: what the family's system says if not.
+  /// Checks whether a statement may be sent directly to one shard, bypassing the router.
+  /// - Throws: the real system's error if it may not.
   func checkDirect(_ statement: ClientStatement, at node: Int, of cluster: ShardedEngine)
     throws(EngineError)
-  /// The keys of a shard's rows, one for each row.
+  /// The shard key of each of a shard's rows.
   func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey]
   func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int
-  /// Deletes what another shard has by the map.
-  /// - Returns: whether there was something.
+  /// Deletes the rows that the map assigns to other shards.
+  /// - Returns: whether any rows were deleted.
   @discardableResult
   func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool
 
-  /// - Throws: `unsupported` if no shard can take over rows of another one.
+  /// - Throws: `unsupported` if the family cannot merge shards.
   func checkMerge() throws(EngineError)
-  /// Has a shard take all rows of another one, beside its own.
+  /// Adds all rows of `source` to those of `target`.
   func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError)
 
-  // Of a family whose clients have transactions over several shards.
+  // The remaining requirements are for families with cross-shard transactions.
 
   /// The statement that begins a transaction at a shard.
   var beginStatement: String { get }
   /// The statement that commits or rolls back a transaction at a shard.
   func words(for outcome: CommitNode.Outcome) -> String
-  /// Has a session draw what any other would that gets the same seed.
+  /// Seeds a session's random number generator, so that replay is deterministic.
   func seed(_ session: any Session, with seed: UInt64)
-  /// Sees to it that a shard can commit whatever comes: once it has said yes it can't say no.
+  /// Runs all checks that could fail a commit, because a shard cannot abort after it has voted yes.
   func prepareCommit(in session: any Session) throws(EngineError)
-  /// What tables there are may have changed.
+  /// Invalidates cached table definitions after a possible schema change.
   func forgetTables()
-  /// A new shard has taken over rows of another one.
+  /// Called after a new shard has taken over rows from another one.
   func welcome(_ node: Int, of cluster: ShardedEngine) throws(EngineError)
 }
 
@@ -110,7 +111,7 @@ extension ShardedEngine {
       callDepthMax: environment.callDepthMax)
   }
 
-  /// The session that looks after a shard's rows.
+  /// The router's internal session for maintaining a shard's rows.
   package func keeper(at node: Int) throws(EngineError) -> any Session {
     try session(of: ShardClient(name: Self.keeperName, node: node), at: node)
   }

@@ -1,25 +1,25 @@
 import Simulation
 
-/// A shard that gives a part of what it has to a new one, or everything to one that is there, while
-/// clients go on.
+/// An online split, which moves some of a shard's rows to a new shard, or a merge, which moves all
+/// of them to an existing one.
 ///
 ///     staging   source ── copy of its disk ──► target      clients write to the source,
-///                     └── log of what they do ─► kept      and every write is caught
+///                     └── log of its writes ─► buffer      and every write is captured
 ///     cut-over  source ── the end of that log ─► target    clients wait
-///               the map changes: each side deletes what is the other's
+///               the map changes: each side deletes the other's rows
 ///
-/// Two shards that are put together go the same way. What is copied lies beside the target's own
-/// rows until the cut-over adds it to them; then the source is gone.
+/// A merge has the same phases. The copied rows stay separate from the target's own until the
+/// cut-over adds them and removes the source.
 ///
-/// **Source:** the copy and the caught log are those of PostgreSQL's base backup; the map's epoch
-/// fences who still asks the old shard.
+/// **Source:** the copy and the captured log follow PostgreSQL's base backup. The map's epoch
+/// fences requests that still go to the old shard.
 struct ShardSplit: Equatable, Sendable {
   enum Phase: Equatable, Sendable {
-    /// The disk is on its way.
+    /// The source's disk is being copied to the target.
     case copying
-    /// What clients did meanwhile is on its way.
+    /// The writes made during the copy are being sent to the target.
     case catchingUp
-    /// Transactions are open at the source.
+    /// The cut-over is waiting for the open transactions of these clients.
     case waiting(for: [String])
     case done
     case givenUp(String)
@@ -36,12 +36,12 @@ struct ShardSplit: Equatable, Sendable {
     }
   }
 
-  /// Where it is cut.
+  /// The keys that move to the target.
   enum Cut: Equatable, Sendable {
     case from(ShardPoint)
-    /// Of a list.
+    /// The values that move, with list partitioning.
     case values([String])
-    /// Nothing stays.
+    /// All keys move, as in a merge.
     case all
 
     var words: String {
@@ -58,14 +58,14 @@ struct ShardSplit: Equatable, Sendable {
   let cut: Cut
   let start: Tick
   var phase = Phase.copying
-  /// When this phase is over.
+  /// When the current phase ends.
   var due: Tick
-  /// Of the source's disk when it began.
+  /// The size of the source's disk at the start of the split.
   var copiedSizeBytes: Int
-  /// What the source did to its disk, and the target has not done.
+  /// The source's disk writes that have not been applied to the target yet.
   var captured: [DiskStep] = []
   var capturedCount = 0
-  /// For how long clients had to wait.
+  /// How long the cut-over blocked clients.
   var pause: Tick = 0
   var end: Tick?
 

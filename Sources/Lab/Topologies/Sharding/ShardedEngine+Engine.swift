@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// What an engine has to have.
+/// The `Engine` conformance.
 extension ShardedEngine {
   package func openSession(named name: String) throws(EngineError) -> any Session {
     if name == ClusterCommand.sessionName { return ClusterSession(self) }
@@ -44,13 +44,12 @@ extension ShardedEngine {
   package func close() throws(EngineError) {
     finishSplit()
     for node in serving { try shards[node].running?.engine.close() }
-    // An earlier attempt may have met a disk error.
+    // Save again, in case an earlier attempt failed with a disk error.
     try keepState()
   }
 
   package var recovery: any Snapshot { nodes }
-  /// No list of statements tells who is cut off from whom: the journal begins where the cluster
-  /// does.
+  /// Statements cannot restore network faults, so the undo journal starts when the cluster does.
   package var preamble: [String]? { nil }
   package var changeCount: Int? { changes }
 
@@ -67,7 +66,7 @@ extension ShardedEngine {
       text, notices: notices + ["skipped stopped shards: \(stopped.joined(separator: " "))"])
   }
 
-  // Views.
+  // MARK: - Views
 
   var nodes: any Snapshot { ShardsSnapshot(self) }
 
@@ -99,7 +98,7 @@ extension ShardedEngine {
     case "\(name).shards": return ShardsSnapshot(self, countsRows: false)
     case "\(name).splits": return SplitsSnapshot(self)
     case "\(name).messages": return MessagesSnapshot(name, talk)
-    // With a node, it is the engine's own view of that name.
+    // If a node is given, show that engine's view of the same name instead.
     case "\(name).transactions" where node == nil: return CommitsSnapshot(self)
     default: return try viewedNode(node).engine.snapshot(of: topic, arguments: arguments)
     }
@@ -117,7 +116,7 @@ extension ShardedEngine: NodeViewing {
       throw .cluster(
         "n\(node + 1) is still receiving its rows", hint: "`\\advance 1s` lets the split continue.")
     }
-    // A paused shard answers no requests, but its state can be shown.
+    // A paused shard serves no requests, but its state can be shown.
     let running = if let running = shard.running { running } else { try running(at: node) }
     set(running.clock, of: node)
     return ViewedNode(

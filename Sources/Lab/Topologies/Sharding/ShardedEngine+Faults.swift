@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Nodes that go down and come back.
+/// Shard crashes, restarts and lock waits.
 extension ShardedEngine {
   func apply(_ fault: Fault) throws(EngineError) {
     world.apply(fault)
@@ -16,22 +16,22 @@ extension ShardedEngine {
     }
   }
 
-  /// What a shard gave away may be back: its disk had not kept yet that it was deleted.
+  /// Deletes rows that have moved to another shard, which reappear if a crash lost their deletion.
   func removeWhatHasMoved(from node: Int) throws(EngineError) {
     guard map.epoch > 1 || movingTo != nil else { return }
     try router.removeForeignRows(at: node, of: self)
     try settle(node)
   }
 
-  /// Sets a trap: `\stop n1 when decided`.
+  /// Arms a crash such as `\stop n1 when decided`.
   func set(_ trap: CommitTrap) { self.trap = trap }
 
-  /// A shard's power has failed: its engine is gone, and what its disk had not kept.
+  /// Simulates a power failure, which discards a shard's engine and its unsynced writes.
   func crash(_ node: Int) {
     guard let running = shards[node].running else { return }
     gatherEvents()
     shards[node].running = nil
-    // A copy of a disk that has lost something would have more than that disk.
+    // Abort the split, because the copy may contain writes that the crash lost.
     if let split, split.concerns(node) {
       giveUpSplit("n\(node + 1) went down")
     }
@@ -56,7 +56,7 @@ extension ShardedEngine {
     for client in clients.values where client.queue?.node == node {
       (client.queue, client.hasLostTransaction) = (nil, true)
     }
-    // A disk that can't tell what was synced has lost nothing.
+    // If the disk cannot discard its unsynced writes, they survive.
     do throws(DiskError) { try shards[node].folder.crash() } catch {}
     _ = shards[node].disk.takeOperations()
   }
@@ -64,19 +64,19 @@ extension ShardedEngine {
   func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
     world.trace.forgetLines()
     drive(until: world.now + duration) { world.trace.lines.count >= countMax }
-    // Databases do things as time passes: Redis syncs its log.
+    // Let the engines run their timed work, such as Redis's periodic log sync.
     try advance()
     return world.trace.lines
   }
 
-  /// Another shard takes half of the one that has most to do.
+  /// Adds a shard by splitting the busiest one.
   func join() throws(EngineError) -> Int {
     let source = serving.max { (load.count(of: $0), $1) < (load.count(of: $1), $0) } ?? 0
     try beginSplit(of: source, at: nil)
     return split?.target ?? source
   }
 
-  /// A shard gives all that it has to its neighbour.
+  /// Removes a shard by merging it into its neighbor.
   func leave(_ node: Int) throws(EngineError) {
     guard let neighbour = map.neighbour(of: node) ?? serving.last(where: { $0 < node }) else {
       throw .cluster("n\(node + 1) is the only shard")
@@ -84,9 +84,9 @@ extension ShardedEngine {
     try beginMerge(of: node, into: neighbour)
   }
 
-  // Events.
+  // MARK: - Events
 
-  /// Takes over what engines have to tell, under the names of clients.
+  /// Collects the engines' pending events and maps their session names to client names.
   func gatherEvents() {
     for node in shards.indices {
       guard let running = shards[node].running, !running.engine.events.isEmpty else { continue }
@@ -94,7 +94,8 @@ extension ShardedEngine {
         guard let client = running.clients[event.session] else { continue }
         switch event {
         case .finished(let wait):
-          // Who waits at several shards is served by the first, and the others forget it.
+          // If a client waits on several shards, the first result wins and the other waits are
+          // canceled.
           guard running.waiting.remove(client) != nil else { continue }
           let hasFailed = if case .failure = wait.result { true } else { false }
           clients[client]?.transaction?.endWait(at: node, hasFailed: hasFailed)
@@ -107,8 +108,8 @@ extension ShardedEngine {
     }
   }
 
-  /// Clients that wait for each other in a circle, each at another shard: no shard sees that.
-  /// - Returns: who waits for whom, from one client on; nil if there is none.
+  /// Detects a distributed deadlock: a cycle of waits across shards, which no single shard can see.
+  /// - Returns: the waits in the cycle, starting at `client`; nil if there is no cycle.
   package func deadlock(of client: String) -> [String]? {
     var (steps, next) = ([String](), client)
     while let wait = waits[next], steps.count <= waits.count {
@@ -123,7 +124,7 @@ extension ShardedEngine {
     shards.contains { $0.running?.waiting.contains(client.name) == true }
   }
 
-  /// Gives up what a client waits for. Its transaction fails with that.
+  /// Cancels a client's waits on all shards, which fails its transaction.
   package func stopWaits(of client: String) {
     waits[client] = nil
     for (node, shard) in shards.enumerated()

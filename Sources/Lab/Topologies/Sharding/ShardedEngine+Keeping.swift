@@ -1,14 +1,14 @@
 import EngineAPI
 import Simulation
 
-/// What is on the environment's disk besides the shards' files.
+/// Persists the cluster's metadata on the environment's disk, next to the shards' files.
 ///
-///     cluster   the map, the shards, their uncommitted debts, and the target of an unfinished move
+///     cluster   the map, the shards, unapplied commits, and the target of an unfinished move
 ///     n1.…      the files of the first shard
 extension ShardedEngine {
   private static let fileName = "cluster"
 
-  /// A shard's part of a transaction that was decided, but that the shard has not committed.
+  /// A shard's branch of a transaction that was decided as committed but not yet applied there.
   struct Debt {
     var node: Int
     var deeds: [ShardClient.ReplayableStatement]
@@ -20,13 +20,13 @@ extension ShardedEngine {
 
   struct KeptState {
     var map: ShardMap
-    /// The numbers of the shards.
+    /// The numbers of the serving shards.
     var serving: [Int]
     var debts: [Debt]
     var movingTo: Int?
   }
 
-  /// - Returns: nil for a disk that holds one database.
+  /// - Returns: nil if the disk holds an unsharded database.
   func keptState() throws(EngineError) -> KeptState? {
     let bytes: [UInt8]?
     let hasShards: Bool
@@ -66,7 +66,7 @@ extension ShardedEngine {
     } catch { throw .device(error) }
   }
 
-  /// Starts the shards, and finishes what a crash or a kill interrupted.
+  /// Starts the shards, and completes any commit or move that a crash or a kill interrupted.
   func recover(_ kept: KeptState) throws(EngineError) {
     for debt in kept.debts where try !isCommitted(debt) {
       pendingDebts.append(Debt(node: debt.node, deeds: debt.deeds))
@@ -100,8 +100,8 @@ extension ShardedEngine {
     } catch { throw .device(error) }
   }
 
-  /// Commits a shard's part of a decided transaction, so that recovery applies it exactly once.
-  /// - Throws: a disk error. The part is then still owed, and the shard must not continue.
+  /// Commits a shard's branch of a decided transaction, so that recovery applies it exactly once.
+  /// - Throws: a disk error. The commit is then still unapplied, and the shard must not continue.
   func commit(_ debt: Debt, in session: any Session) throws(EngineError) {
     var debt = debt
     try settle(debt.node)
@@ -113,7 +113,8 @@ extension ShardedEngine {
       _ = try session.execute(router.words(for: .committed))
       try settle(debt.node)
     }
-    // If this fails, the debt stays in the file, and the sizes show that it has been committed.
+    // If this fails, the entry stays in the file, and the file sizes show that it has been
+    // committed.
     try? keepState()
   }
 

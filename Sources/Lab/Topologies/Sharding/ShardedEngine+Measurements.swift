@@ -1,6 +1,6 @@
 import Simulation
 
-/// What the shards did, for demos that measure it.
+/// Shard statistics, for demos that report measurements.
 extension ShardedEngine {
   /// The simulated time since the cluster started.
   package var elapsedTime: Tick { world.now }

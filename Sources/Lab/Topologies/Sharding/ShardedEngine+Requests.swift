@@ -1,13 +1,13 @@
 import EngineAPI
 import Simulation
 
-/// From clients to shards and back.
+/// Sends client requests to shards and collects the results.
 extension ShardedEngine {
-  /// What came of a request to several shards.
+  /// The result from each shard of a request.
   package typealias Answers<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
 
-  /// Lets things happen until a moment has come, or something is so.
-  /// - Returns: whether it is.
+  /// Runs the simulation until `end` or until the condition holds.
+  /// - Returns: whether the condition holds.
   @discardableResult
   func drive(until end: Tick, _ isSo: () -> Bool = { false }) -> Bool {
     while !isSo() {
@@ -25,8 +25,8 @@ extension ShardedEngine {
     world.network.latency.draw(&world.random.network) + world.network.delays[node]
   }
 
-  /// Has shards do something, all at the same time.
-  /// - Parameter words: what they are asked for.
+  /// Runs `work` on several shards, concurrently in simulated time.
+  /// - Parameter words: a description of the request, for the trace and `\why`.
   package func ask<Result>(
     _ nodes: [Int], _ words: String, for client: ShardClient,
     _ work: (Int) throws(EngineError) -> Result
@@ -53,8 +53,8 @@ extension ShardedEngine {
     return answers.sorted { $0.node < $1.node }
   }
 
-  /// The answers of all shards.
-  /// - Throws: what the first of those said that failed.
+  /// Unwraps the results of all shards.
+  /// - Throws: the error of the first shard that failed.
   package func results<Result>(_ answers: Answers<Result>) throws(EngineError) -> [Result] {
     var results: [Result] = []
     for answer in answers { results.append(try answer.result.get()) }
@@ -69,11 +69,11 @@ extension ShardedEngine {
       ))
   }
 
-  // Statements at one shard.
+  // MARK: - Statements on one shard
 
-  /// Runs a client's statement at a shard, in its transaction if one is open.
-  /// - Parameter moment: when it is, and what is drawn, where several shards have to do the same;
-  ///   nil for the shard's own.
+  /// Runs a client's statement on a shard, inside the client's transaction if one is open.
+  /// - Parameter pinned: the time and random seed to use when several shards must produce the same
+  ///   result; nil for the shard's own.
   package func run(
     _ statement: ClientStatement, at node: Int, for client: ShardClient,
     at moment: (milliseconds: Int64, seed: UInt64)? = nil
@@ -86,14 +86,15 @@ extension ShardedEngine {
       let replayable = ShardClient.ReplayableStatement(
         statement: statement, milliseconds: running.clock.nowMilliseconds,
         seed: moment?.seed ?? nextSeed())
-      // What only reads draws as the client has it: by `setseed`.
+      // Reseed only shards that write, so that a read-only transaction honors the client's
+      // `setseed`.
       if transaction.writers.contains(node) { router.seed(session, with: replayable.seed) }
       client.transaction?.deeds[node]?.append(replayable)
     }
     let outcome: Outcome
     do throws(EngineError) { outcome = try statement.run(in: session) } catch {
       client.transaction?.note(.failed, at: node)
-      // What failed may have changed something all the same.
+      // A failed statement may still have written data.
       try settle(node)
       throw error
     }
@@ -117,7 +118,7 @@ extension ShardedEngine {
     return session
   }
 
-  /// Hands what an engine has done to its disk, and to a copy that is being made of it.
+  /// Flushes a shard's engine to its disk, and captures the writes for a split in progress.
   package func settle(_ node: Int) throws(EngineError) {
     guard let running = shards[node].running else { return }
     try running.engine.settle()
@@ -131,13 +132,13 @@ extension ShardedEngine {
     split?.captured.append(DiskStep(label: "", operations: operations))
   }
 
-  /// Runs a statement that a client has typed.
+  /// Runs a client's statement through the router, or directly on the client's shard.
   func execute(_ statement: ClientStatement, for client: ShardClient) throws(EngineError)
     -> Outcome
   {
     world.trace.forgetLines()
     talk = MessageTrace(start: world.now)
-    // The map stays as it is while a statement is on its way.
+    // The shard map must not change while a statement is executing.
     isServing = true
     client.route = Route(statement: statement.label, shardCount: serving.count)
     defer {

@@ -2,10 +2,10 @@ import EngineAPI
 import Simulation
 
 extension ShardedEngine {
-  /// What a link between two shards carries, in bytes a second: slow, so that there is something to
-  /// see.
+  /// The bandwidth between two shards in bytes per second, set low so that a split is observable.
   private static let bandwidth = 128 << 10
-  /// What is left of the log may take so long when clients have to wait for it.
+  /// The cut-over, which blocks clients, starts once the remaining log can be sent within this
+  /// time.
   private static let pauseMax = 5 * Ticks.millisecond
   private static let retryInterval = 20 * Ticks.millisecond
   private static let pastCountMax = 4
@@ -22,8 +22,9 @@ extension ShardedEngine {
       "n\(split.source + 1) is already moving rows; only one split or merge can run at a time")
   }
 
-  /// Begins to give a part of a shard to a new one.
-  /// - Parameter key: where to cut; nil for the middle of what is asked for, or of what is there.
+  /// Starts moving part of a shard to a new one.
+  /// - Parameter key: the split point; nil for the median of the requested keys, or else of the
+  ///   stored keys.
   func beginSplit(of source: Int, at key: String?) throws(EngineError) {
     try requireRest()
     _ = try running(at: source)
@@ -41,12 +42,12 @@ extension ShardedEngine {
     }
   }
 
-  /// Begins to put two shards together.
-  /// - Parameter source: it gives all that it has, and is gone.
+  /// Starts merging two shards.
+  /// - Parameter source: the shard that gives up all of its rows and is removed.
   func beginMerge(of source: Int, into target: Int) throws(EngineError) {
     try requireRest()
     guard source != target else { throw .cluster("a merge needs two different shards") }
-    // Who listens and who asks for no rows is there.
+    // The first shard serves subscribers and statements that use no sharded rows.
     guard source != serving.first else {
       throw .cluster(
         "n\(source + 1) cannot be removed, because it runs the statements that use no "
@@ -90,7 +91,7 @@ extension ShardedEngine {
       return .from(point)
     }
     let middle = load.middle(of: source) ?? (points.isEmpty ? nil : points[points.count / 2])
-    // All before it stays: there has to be something.
+    // At least one key must remain below the split point.
     guard let middle, let first = points.first, let last = points.last, first < last else {
       throw .cluster(
         "n\(source + 1) has fewer than two shard keys, so it cannot be split",
@@ -116,9 +117,9 @@ extension ShardedEngine {
     return .values(Array(own[(own.count / 2)...]))
   }
 
-  // Going on.
+  // MARK: - Phases
 
-  /// A phase of the split is over.
+  /// Advances the split to its next phase once the current one is over.
   func continueSplit() {
     guard var split, world.now >= split.due else { return }
     for node in [split.source, split.target] where world.members[node].state == .stopped {
@@ -137,11 +138,11 @@ extension ShardedEngine {
       } else if case let clients = openClients(of: split), !clients.isEmpty {
         (split.phase, split.due) = (.waiting(for: clients), world.now + Self.retryInterval)
       } else if isServing {
-        // It goes on as soon as the statement is answered.
+        // The split resumes as soon as the statement finishes.
         return
       } else {
         try replay(&split)
-        // The end of the log goes there, and the news of the map comes back.
+        // The pause covers sending the rest of the log and a round trip to announce the new map.
         split.pause = rest + 2 * Ticks.millisecond
         self.split = split
         return try cutOver(split)
@@ -153,7 +154,7 @@ extension ShardedEngine {
 
   private func replay(_ split: inout ShardSplit) throws(EngineError) {
     for step in split.captured {
-      // What is to be added to other rows is read from the source, which has the same by then.
+      // A merge reads its rows from the source at cut-over, so it need not apply the log.
       if split.cut != .all {
         do throws(DiskError) { try step.apply(to: shards[split.target].folder) } catch {
           throw .device(error)
@@ -164,9 +165,9 @@ extension ShardedEngine {
     split.captured = []
   }
 
-  /// Clients that have something open: what is not committed is on no disk.
+  /// The clients whose open work blocks the cut-over, because uncommitted data is not on disk.
   private func openClients(of split: ShardSplit) -> [String] {
-    // Where rows are added, nobody may hold locks either.
+    // A merge also needs the target to be free of locks.
     let nodes = split.cut == .all ? [split.source, split.target] : [split.source]
     var names: Set<String> = []
     for node in nodes {
@@ -179,7 +180,7 @@ extension ShardedEngine {
 
   private func hasOpen(_ client: ShardClient, at node: Int) -> Bool {
     if client.transaction?.deeds[node] != nil || client.queue?.node == node { return true }
-    // Of one that talks to the shard itself the session knows.
+    // For a directly connected client, only the shard's session has the transaction state.
     guard client.node == node, let session = shards[node].running?.sessions[client.name] else {
       return false
     }
@@ -204,7 +205,7 @@ extension ShardedEngine {
         kind: .remark(node: split.target)))
   }
 
-  /// The new shard serves its part.
+  /// Completes a split: starts the new shard and reassigns its keys.
   private func part(_ split: ShardSplit) throws(EngineError) {
     try start(split.target)
     shards[split.target].standing = .serving
@@ -223,13 +224,13 @@ extension ShardedEngine {
     try settle(split.target)
   }
 
-  /// The rows of one shard are added to those of another. Until the map says so, nobody sees them
-  /// there.
+  /// Completes a merge by adding the source's rows to the target. They are invisible there until
+  /// the map changes.
   private func add(_ split: ShardSplit) throws(EngineError) {
     try keepState()
     do throws(EngineError) {
       try router.addRows(of: split.source, to: split.target, of: self)
-      // The other copy is about to go.
+      // Make the rows durable on the target before the source is removed.
       _ = try running(at: split.target).engine.perform(.checkpoint)
       try settle(split.target)
     } catch {
@@ -271,7 +272,7 @@ extension ShardedEngine {
     }
   }
 
-  /// Who comes in the middle of a cut-over waits for its end.
+  /// Delays a request that arrives during a cut-over until the cut-over ends.
   func waitForSplit(of node: Int) {
     guard let last = pastSplits.last, last.concerns(node), let end = last.end, world.now < end
     else { return }

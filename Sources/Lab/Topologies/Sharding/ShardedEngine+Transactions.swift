@@ -1,15 +1,16 @@
 import EngineAPI
 import Simulation
 
-/// Transactions over several shards: two-phase commit with the engines' own locks.
+/// Cross-shard transactions, using two-phase commit and the engines' own locks.
 extension ShardedEngine {
   private static let recordCountMax = 8
-  /// How long a client waits for shards to hear what was decided.
+  /// How long a client waits for the shards to receive the commit decision.
   private static let tellingTime = 100 * Ticks.millisecond
 
-  // Its beginning.
+  // MARK: - Beginning a transaction
 
-  /// A statement as all shards are to do it, those too that are asked later.
+  /// Pins a statement's time and seed, so that it runs identically on every shard, even one that
+  /// joins later.
   package func replayable(_ statement: ClientStatement) throws(EngineError)
     -> ShardClient.ReplayableStatement
   {
@@ -18,8 +19,8 @@ extension ShardedEngine {
       seed: nextSeed())
   }
 
-  /// Opens a transaction. A shard begins when it is first asked for something.
-  /// - Parameter statement: nil if the client has typed none.
+  /// Opens a transaction. Each shard joins it lazily, on its first statement.
+  /// - Parameter statement: the client's BEGIN; nil for an implicit transaction.
   package func begin(_ client: ShardClient, by statement: ClientStatement? = nil)
     throws(EngineError)
   {
@@ -27,8 +28,8 @@ extension ShardedEngine {
     client.transaction = ShardClient.Transaction(opening: [try replayable(beginning)])
   }
 
-  /// Gives a shard a part in a client's transaction, if there is one and it has none yet. For all
-  /// shards it began at the same time.
+  /// Enlists a shard in the client's open transaction, if it is not enlisted yet. All shards use
+  /// the same start time.
   func begin(_ client: ShardClient, at node: Int, in session: any Session) throws(EngineError) {
     guard let transaction = client.transaction, transaction.deeds[node] == nil,
       let first = transaction.opening.first
@@ -47,11 +48,11 @@ extension ShardedEngine {
     }
   }
 
-  // Its end.
+  // MARK: - Ending a transaction
 
-  /// Ends a client's transaction at all shards that have a part in it.
-  /// - Returns: remarks.
-  /// - Throws: if it was aborted, or if nobody can tell yet.
+  /// Commits a client's transaction on all participating shards.
+  /// - Returns: notices for the client.
+  /// - Throws: if the transaction was aborted or is in doubt.
   package func commit(_ client: ShardClient) throws(EngineError) -> [String] {
     guard let transaction = client.transaction else { return [] }
     client.transaction = nil
@@ -79,7 +80,7 @@ extension ShardedEngine {
     return remarks
   }
 
-  /// Lets a shard end a client's part by itself. One that is down has forgotten it.
+  /// Ends a client's transaction locally on one shard. A shard that is down has already lost it.
   private func end(_ client: ShardClient, at node: Int, with outcome: CommitNode.Outcome) {
     guard let session = shards[node].running?.sessions[client.name] else { return }
     do throws(EngineError) {
@@ -103,7 +104,7 @@ extension ShardedEngine {
     }
   }
 
-  // Several shards.
+  // MARK: - Two-phase commit
 
   private func commit(
     _ client: ShardClient, _ transaction: ShardClient.Transaction, at nodes: [Int]
@@ -120,7 +121,7 @@ extension ShardedEngine {
     let (number, coordinator) = (transactionCount, nodes[0])
     for node in nodes {
       let session = shards[node].running?.sessions.removeValue(forKey: client.name)
-      // Who waits for its locks waits for the transaction, and not for the client.
+      // From now on, lock waits are attributed to the prepared transaction instead of the client.
       if let session { shards[node].running?.clients[session.name] = "T\(number)" }
       shards[node].parts.append(
         Shard.Part(
@@ -143,7 +144,7 @@ extension ShardedEngine {
         parts: nodes.map { .init(node: $0) }))
   }
 
-  /// Waits until it is decided, and until all who can be reached have heard of it.
+  /// Waits for the coordinator's decision, and then for the reachable shards to receive it.
   private func answer(_ number: Int, _ coordinator: Int, _ nodes: [Int]) throws(EngineError)
     -> [String]
   {
@@ -184,9 +185,9 @@ extension ShardedEngine {
       && (world.network.isCut(from: one, to: other) || world.network.isCut(from: other, to: one))
   }
 
-  // What the protocol has come to.
+  // MARK: - Applying decisions
 
-  /// Does to a shard's engine what its node has decided or heard.
+  /// Applies to a shard's engine the outcomes that its protocol node has decided or received.
   func noteStep(of node: Int) {
     guard node < shards.count else { return }
     let protocolNode = world.members[node].node
@@ -245,7 +246,7 @@ extension ShardedEngine {
     if outcome == .committed, part.hasDefined { router.forgetTables() }
   }
 
-  /// Tells of locks that were kept for long.
+  /// Adds a trace line if the transaction held its locks for a long time.
   private func tellEnd(of number: Int, at node: Int, with outcome: CommitNode.Outcome) {
     guard let record = commits.first(where: { $0.number == number }),
       let promised = record.parts.first(where: { $0.node == node })?.promised,
@@ -274,10 +275,10 @@ extension ShardedEngine {
     crash(trap.node)
   }
 
-  // Shards that come back.
+  // MARK: - Recovery
 
-  /// A shard that was down has its parts of transactions again, with their locks. Of those that it
-  /// had not said yes to nothing is left.
+  /// Restores a restarted shard's prepared transactions and their locks. Unprepared ones are
+  /// dropped.
   func takeUpParts(at node: Int) throws(EngineError) {
     let protocolNode = world.members[node].node
     var parts: [Shard.Part] = []
@@ -295,7 +296,7 @@ extension ShardedEngine {
     noteStep(of: node)
   }
 
-  /// A session that has done again what a client had done, in a transaction that is still open.
+  /// Replays a client's statements in a new session, and leaves the transaction open.
   func repeated(_ deeds: [ShardClient.ReplayableStatement], as name: String, at node: Int)
     throws(EngineError)
     -> any Session

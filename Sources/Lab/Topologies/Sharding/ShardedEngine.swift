@@ -16,7 +16,7 @@ import Simulation
 ///    survives a crash of the whole cluster.
 /// 3. A prepared transaction keeps its locks until it learns the outcome.
 package final class ShardedEngine: ClusterEngine {
-  /// How long a client waits, in simulated time.
+  /// The client timeout, in simulated time.
   static let patience = 5 * Ticks.second
   package static let placeCount = 16
 
@@ -24,40 +24,41 @@ package final class ShardedEngine: ClusterEngine {
   let replication: ReplicationSupport
   let topology: Topology
   let environment: Environment
-  /// It has a place for every shard that may yet come.
+  /// The two-phase commit simulation, with a slot for every shard that may be added later.
   var world: World<CommitNode>
   package private(set) var shards: [Shard] = []
   package var map: ShardMap
   package var load = ShardLoad()
   private(set) var router: any ShardRouter
   var clients: [String: ShardClient] = [:]
-  /// Transactions over several shards so far, and the last of them.
+  /// The number of cross-shard transactions so far, and records of the most recent ones.
   var transactionCount = 0
   var commits: [CommitRecord] = []
-  /// Debts that no part of a shard stands for: those being committed now, or recovered from disk.
+  /// Unapplied commits that have no ``Shard/TransactionBranch``: those in progress, or recovered
+  /// from disk.
   var pendingDebts: [Debt] = []
   /// The disk error that kept a shard from committing its part of the current transaction.
   var commitFailure: EngineError?
   /// The shard that receives rows, while a split or merge changes the shards' files.
   var movingTo: Int?
-  /// Cuts a node's power in the middle of a transaction.
+  /// A pending crash, injected during two-phase commit.
   var trap: CommitTrap?
   var split: ShardSplit?
-  /// A statement is on its way.
+  /// Whether a statement is executing.
   var isServing = false
-  /// Splits that are over, the last one at the end.
+  /// Finished splits and merges, oldest first.
   var pastSplits: [ShardSplit] = []
-  /// Faults, writes and splits.
+  /// The number of faults, writes and splits so far.
   package var changes = 0
-  /// Of the last statement: for `\view messages`.
+  /// The messages of the last statement, for `\view messages`.
   var talk = MessageTrace()
   var wallClock = WallClockFollower()
   var gatheredEvents = EventQueue()
-  /// Who waits for whom, as far as shards know.
+  /// The wait-for graph that the shards have reported, by waiting client.
   var waits: [String: Wait] = [:]
   private var statementCount: UInt64 = 0
 
-  /// A client that waits for a lock.
+  /// The lock holder that a client is waiting for, and the shard of the lock.
   struct Wait {
     var holder: String
     var node: Int
@@ -84,7 +85,7 @@ package final class ShardedEngine: ClusterEngine {
     try keepState()
   }
 
-  /// Gives each shard a copy of all that there is, of which it keeps its own rows.
+  /// Copies the standalone database to every shard, which then keeps only its own rows.
   private func distribute() throws(EngineError) {
     var spread = DiskImage()
     do throws(DiskError) {
@@ -118,7 +119,7 @@ package final class ShardedEngine: ClusterEngine {
     }
   }
 
-  /// Makes room for a shard that is to be filled.
+  /// Allocates a slot for a new shard in the staging state.
   func addShard() throws(EngineError) -> Int {
     let number = shards.firstIndex { $0.standing == .gone } ?? shards.count
     guard number < Self.placeCount else {
@@ -130,25 +131,24 @@ package final class ShardedEngine: ClusterEngine {
     return number
   }
 
-  /// Lets go of a shard that has no rows of its own. Its node still tells others what became of
-  /// their transactions.
+  /// Removes a shard that owns no rows. Its node keeps running to report transaction outcomes.
   func removeShard(_ number: Int) {
     for session in (shards[number].running?.sessions ?? [:]).sorted(by: { $0.key < $1.key }) {
       session.value.close()
     }
     (shards[number].running, shards[number].standing) = (nil, .gone)
-    // What stays on the disk is overwritten by the next shard of the place.
+    // Any leftover files are overwritten by the next shard in this slot.
     do throws(DiskError) { try shards[number].folder.restore(DiskImage()) } catch {}
   }
 
-  // Shards.
+  // MARK: - Shards
 
   var nodeCount: Int { shards.count }
 
-  /// The shards that serve clients, whether they run or not.
+  /// The shards that own data, including those whose nodes are down.
   package var serving: [Int] { shards.indices.filter { shards[$0].standing == .serving } }
 
-  /// The first shard that runs: it answers what needs no rows.
+  /// The first running shard, which handles statements that need no sharded rows.
   package func home() throws(EngineError) -> Int {
     let home = serving.first {
       shards[$0].running != nil && world.members[$0].state == .running
@@ -168,7 +168,7 @@ package final class ShardedEngine: ClusterEngine {
     return running
   }
 
-  /// How far the cluster is ahead of the environment: messages take time.
+  /// How far the cluster's time is ahead of the environment's clock, due to message latency.
   var leadMilliseconds: Int64 { Int64((world.now - wallClock.followed) / Ticks.millisecond) }
 
   func set(_ clock: StatementClock, of node: Int) {
@@ -182,7 +182,7 @@ package final class ShardedEngine: ClusterEngine {
     return StableHash.hash(statementCount, seed: environment.seed)
   }
 
-  /// Opens a shard's engine over what its disk holds.
+  /// Opens a shard's engine from its disk.
   func start(_ node: Int) throws(EngineError) {
     let clock = StatementClock(stopwatch: environment.time)
     set(clock, of: node)

@@ -6,10 +6,11 @@ final class ShardedSession: Session {
   let name: String
   private let cluster: ShardedEngine
   private let client: ShardClient
-  /// A session at some shard, which may have stopped: it reads statements' ends and serves the
+  /// A session on some shard, possibly a stopped one, used to find statement boundaries and for the
   /// prompt.
   private var reader: any Session
-  /// A session does not own its engine, so this keeps that of a stopped shard alive.
+  /// Keeps the engine of `reader` alive after its shard stops, because a session does not own its
+  /// engine.
   private var readerEngine: (any Engine)?
 
   init(_ name: String, of cluster: ShardedEngine) throws(EngineError) {
@@ -43,7 +44,7 @@ final class ShardedSession: Session {
     try run(ClientStatement(request: request))
   }
 
-  /// Such lookups are about databases and users, which the home shard knows.
+  /// These lookups concern databases and users, which the home shard stores.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
     let node = if let node = client.node { node } else { try cluster.home() }
     return try cluster.session(of: client, at: node).peek(words: words)
@@ -79,7 +80,7 @@ final class ShardedSession: Session {
     cluster.clients[name] = nil
   }
 
-  /// An open transaction is at several shards, and no statement brings it back.
+  /// Nil during a transaction, which spans shards and cannot be restored by statements.
   var preamble: [String]? { client.transaction == nil ? reader.preamble : nil }
   var savedState: [UInt8] { client.routerSession?.savedState ?? [] }
   func restore(_ state: [UInt8]) throws(EngineError) { try client.routerSession?.restore(state) }

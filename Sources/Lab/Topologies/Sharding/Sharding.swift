@@ -1,14 +1,14 @@
 import EngineAPI
 import Simulation
 
-/// By what the rows of a family are spread: the settings of `\topology FAMILY sharded`.
+/// How a family's rows are partitioned: the settings of `\topology FAMILY sharded`.
 ///
-///     by=customer                        tables that have it; others are on every shard
-///     by=users.id,orders.customer        another column for each table
-///     range=100,200   range=g,p          bounds instead of a hash
-///     list=de+fr,us   list=eu,asia       values by name; all others are the last shard's
+///     by=customer                        tables with this column; others are on every shard
+///     by=users.id,orders.customer        a different column for each table
+///     range=100,200   range=g,p          split points instead of a hash
+///     list=de+fr,us   list=eu,asia       listed values; all others go to the last shard
 package struct Sharding: Equatable, Sendable {
-  /// A column, of one table or of all that have it.
+  /// A shard key column, of one table or of every table that has a column of that name.
   package struct Column: Equatable, Sendable {
     package var table: String?
     package var name: String
@@ -18,14 +18,14 @@ package struct Sharding: Equatable, Sendable {
   private var bounds: [ShardPoint] = []
   private var lists: [[String]] = []
 
-  /// How many shards there have to be; nil if any number will do.
+  /// The number of shards that the settings require; nil if any number is allowed.
   var shardCount: Int? {
     if !bounds.isEmpty { return bounds.count + 1 }
     return lists.isEmpty ? nil : lists.count
   }
 
-  /// Takes a setting.
-  /// - Returns: false if it is none of these.
+  /// Parses and applies one setting.
+  /// - Returns: false if the word is not a sharding setting.
   /// - Throws: `usage`.
   mutating func take(_ word: String) throws(EngineError) -> Bool {
     guard let sign = word.firstIndex(of: "=") else { return false }

@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Transactions over several shards, and for how long each of them has kept its locks.
+/// Recent cross-shard transactions, and how long each has held its locks.
 ///
 ///     T3  n1 ▕├═══┤·····························▏ committed
 ///         n2 ▕├════════════════════════════════▏  in doubt

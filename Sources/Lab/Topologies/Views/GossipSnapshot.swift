@@ -13,7 +13,7 @@ struct GossipSnapshot: Snapshot {
     var isUp: Bool
     var generation: Int
     var heartbeat: Int
-    /// The time since the heartbeat last changed.
+    /// The time since the peer's heartbeat last changed.
     var silence: Tick
     var phi: Double
     var path: Path
@@ -24,7 +24,7 @@ struct GossipSnapshot: Snapshot {
     var state: String
     var isRunning: Bool
     var heartbeat: Int
-    /// Includes the observer itself. Empty while it is stopped.
+    /// The observer's view of every node, including itself. Empty while it is stopped.
     var peers: [Peer]
   }
 
@@ -72,7 +72,7 @@ struct GossipSnapshot: Snapshot {
 
   private typealias Pair = (observer: String, peer: Peer, path: String)
 
-  /// A wrong opinion comes before a correct one.
+  /// The claim prefers a node whose view of a peer is wrong over one whose view is correct.
   var claim: Claim? {
     guard isPredictable else { return nil }
     let pairs = observers.enumerated().flatMap { row, observer -> [Pair] in

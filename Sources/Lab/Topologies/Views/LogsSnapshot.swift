@@ -1,14 +1,14 @@
 import EngineAPI
 import Simulation
 
-/// The logs of all nodes: `\view replication`.
+/// The replicated logs of all nodes, side by side: `\view replication`.
 struct LogsSnapshot: Snapshot {
   static let entryCountMax = 12
 
   struct Row: Equatable, Sendable {
     var index: Int
     var what: String
-    /// The term of the entry at each node, and whether it is committed there.
+    /// The entry's term on each node, marked with whether it is committed there.
     var terms: [String]
   }
 
@@ -61,7 +61,7 @@ struct LogsSnapshot: Snapshot {
       return entry?.isAboutMembers == true ? "membership change" : "no-op of a new leader"
     }
     guard let summary = steps.summary(of: number) else { return "a statement" }
-    // The text ends where a password may begin.
+    // Truncate the text where a password may begin.
     let words = summary.label.split(separator: " ", omittingEmptySubsequences: false)
     let secret = words.firstIndex { word in
       ["password", "pwd", "add_user"].contains { word.lowercased().contains($0) }

@@ -10,7 +10,7 @@ struct MessagesSnapshot: Snapshot {
   var lines: [Trace.Line]
   var start: Tick
   var omittedCount: Int
-  /// Includes the messages that are not listed.
+  /// The number of delivered messages, including those that are not listed.
   var arrivalCount: Int
   var lossCount: Int
 

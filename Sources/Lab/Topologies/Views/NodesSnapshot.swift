@@ -10,7 +10,7 @@ struct NodesSnapshot: Snapshot {
     var term: Int
     var lastIndex: Int
     var commitIndex: Int
-    /// The nodes to or from which its link is cut.
+    /// The nodes to or from which this node's link is cut.
     var cutOff: [String]
     var clockErrorMilliseconds: Int
   }
@@ -22,7 +22,7 @@ struct NodesSnapshot: Snapshot {
   /// How many more nodes can fail, whichever they are, before no leader can be elected; negative
   /// if none can be elected now.
   var spareCount: Int
-  /// Nodes without which no leader could be elected.
+  /// The nodes whose failure alone would prevent a leader election.
   var critical: [String]
   /// The size of a quorum.
   var majority: Int
@@ -107,7 +107,7 @@ struct NodesSnapshot: Snapshot {
     .init("p", "partition", "\\partition {}"), .init("h", "heal", "\\heal"),
   ]
 
-  /// A node's role with its symbol, or its state if it does not run.
+  /// A node's role with its symbol, or its state if it is not running.
   static func text(ofRole role: String, in state: String) -> FigureText {
     switch (state, role) {
     case ("stopped", _): FigureText("✗ stopped", .bad)
@@ -154,12 +154,12 @@ struct NodesSnapshot: Snapshot {
   }
 }
 
-/// Whether a leader can be elected, now and when more nodes fail.
+/// Determines whether a leader can be elected, now and after further node failures.
 struct ElectionChances {
   let majority: Int
-  /// Whom each node reaches, itself included, in the order of `nodes`.
+  /// The nodes that each node can reach, including itself, in the order of `nodes`.
   let links: [NodeSet]
-  /// Those that run and vote.
+  /// The running voters.
   let nodes: [Int]
 
   private func isPossible(without failed: NodeSet) -> Bool {
@@ -168,7 +168,7 @@ struct ElectionChances {
     }
   }
 
-  /// Whether one can be elected whichever nodes fail.
+  /// Whether a leader can be elected after any `count` nodes fail.
   private func isPossible(
     withoutAny count: Int, from start: Int = 0, _ failed: NodeSet = NodeSet()
   ) -> Bool {
@@ -180,14 +180,14 @@ struct ElectionChances {
     }
   }
 
-  /// How many may fail, whichever they are; -1 if no leader can be elected as it is.
+  /// The number of arbitrary node failures tolerated; -1 if no leader can be elected now.
   var spareCount: Int {
     var count = -1
     while count + 1 < nodes.count, isPossible(withoutAny: count + 1) { count += 1 }
     return count
   }
 
-  /// Nodes without which none can be elected.
+  /// The nodes whose failure alone would prevent an election.
   var critical: [Int] { nodes.filter { !isPossible(without: NodeSet([$0])) } }
 }
 

@@ -25,7 +25,8 @@ struct QuorumSnapshot: Snapshot {
   }
 
   struct Event: Equatable, Sendable {
-    /// Since the start of the statement. For a message, it is the time of its arrival or loss.
+    /// The time since the start of the statement. For a message, it is the time of its arrival or
+    /// loss.
     var time: Tick
     /// The receiver of a request, or the sender of a response.
     var node: String
@@ -51,7 +52,7 @@ struct QuorumSnapshot: Snapshot {
     var readCount: Int
     var writeCount: Int
     var replicaCount: Int
-    /// The nodes that counted for both.
+    /// The nodes that were in both the read quorum and the write quorum.
     var shared: [String]
     var readNodes: [String]
     var writeNodes: [String]
@@ -69,7 +70,7 @@ struct QuorumSnapshot: Snapshot {
   var omittedEventCount: Int
   var overlap: Overlap?
   /// For a single write: the running replicas that acknowledged it, and the paths in `\nodes` that
-  /// tell whether they store it.
+  /// show whether they store it.
   var holders: [String] = []
   var holderPaths: [String] = []
   /// Whether a client can choose its consistency level with a statement.

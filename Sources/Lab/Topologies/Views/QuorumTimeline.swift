@@ -6,11 +6,11 @@ import Simulation
 /// Events are evenly spaced, because a timeout is thousands of times longer than a message.
 struct QuorumTimeline {
   private static let axisLabelCountMax = 4
-  /// As a fraction of the lane.
+  /// The width reserved for a label, as a fraction of the lane.
   private static let labelRoom = 0.14
 
   private let snapshot: QuorumSnapshot
-  /// The events before the client got its response.
+  /// The number of events before the client got its response.
   private let earlyCount: Int
   private let step: Double
 

@@ -23,7 +23,7 @@ extension RaftStateSnapshot {
         keys: keys, participants: nodes.map(\.name)))
   }
 
-  // Nodes.
+  // MARK: - Nodes
 
   private var nodeTable: FigureTable {
     let last = firstIndex + Self.entryCountMax - 1
@@ -115,7 +115,7 @@ extension RaftStateSnapshot {
     return notes
   }
 
-  // Messages.
+  // MARK: - Messages
 
   private var messageTable: FigureTable {
     let rows = messages.map { message in

@@ -19,7 +19,7 @@ struct RaftStateSnapshot: Snapshot {
     var timeoutNanoseconds: Tick?
     /// The time until a leader's next heartbeat.
     var heartbeatNanoseconds: Tick?
-    /// The nodes that have granted it a vote or pre-vote.
+    /// The nodes that have granted this node a vote or pre-vote.
     var votes: [String]
     var cutOff: [String]
   }
@@ -29,10 +29,11 @@ struct RaftStateSnapshot: Snapshot {
     var receiver: String
     var name: String
     var fields: String
-    /// `0 ... 1`.
+    /// How far the message has traveled, in `0 ... 1`.
     var progress: Double
     var remainingNanoseconds: Tick
-    /// The link is cut or the receiver is stopped, so it will be lost unless that changes.
+    /// Whether the link is cut or the receiver is stopped, so that the message will be lost unless
+    /// that changes.
     var isUndeliverable: Bool
   }
 
@@ -90,7 +91,7 @@ struct RaftStateSnapshot: Snapshot {
 
   var claim: Claim? { Claim(conclusion, .observation) }
 
-  /// Nil if there is a leader that no candidate challenges.
+  /// Describes the election; nil if there is a leader that no candidate challenges.
   private func electionWords(hasLeader: Bool) -> String? {
     let term = nodes.filter { $0.state == "running" }.map(\.term).max() ?? 0
     let campaigning = nodes.filter { !$0.votes.isEmpty }

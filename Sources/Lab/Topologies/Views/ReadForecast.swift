@@ -1,11 +1,12 @@
 import EngineAPI
 import Simulation
 
-/// What would happen if a client read a partition now, at one consistency level.
+/// The predicted outcome of reading a partition now, at one consistency level.
 struct ReadForecast: Equatable, Sendable {
   enum Outcome: CaseIterable, Sendable {
     case success
-    /// It depends on which messages are lost, or on how many slow round trips the read needs.
+    /// The outcome depends on which messages are lost, or on how many slow round trips the read
+    /// needs.
     case uncertain
     /// The coordinator considers enough replicas up, but too few would respond.
     case timeout
@@ -29,7 +30,7 @@ struct ReadForecast: Equatable, Sendable {
   var requiredCount: Int
   var outcome: Outcome
   var errorCode: String?
-  /// They perform the read; empty if the family cannot select the level.
+  /// The statements that perform the read; empty if the family cannot select the level.
   var statements: [String]
 
   var isTestable: Bool { !statements.isEmpty && outcome != .uncertain }

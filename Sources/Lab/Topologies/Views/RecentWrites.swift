@@ -1,8 +1,9 @@
 import EngineAPI
 import Simulation
 
-/// Which replicas have a ring's most recent writes. It reads the storage of the nodes that are not
-/// stopped. For a stopped node, it infers the answer from acknowledgments, hints and crash losses.
+/// Determines which replicas have a ring's most recent writes. It reads the storage of the nodes
+/// that are not stopped. For a stopped node, it infers the state from acknowledgments, hints and
+/// crash losses.
 struct RecentWrites {
   struct Write {
     var label: String
@@ -25,7 +26,7 @@ struct RecentWrites {
   /// A hint that expires sooner than this may not be delivered.
   private static let hintLifetimeMinMilliseconds: Int64 = 120_000
 
-  /// Oldest first.
+  /// The recent writes, oldest first.
   private(set) var writes: [Write] = []
   private let cluster: RingCluster
   private var states: [Identity: State] = [:]

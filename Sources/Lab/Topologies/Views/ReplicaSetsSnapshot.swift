@@ -5,7 +5,7 @@ import Simulation
 struct ReplicaSetsSnapshot: Snapshot {
   struct Row: Equatable, Sendable {
     var what: String
-    /// By node. It is false for a node that is not a replica of the write.
+    /// Whether each node has the write; false for a node that is not one of its replicas.
     var has: [Bool]
   }
 
@@ -13,13 +13,13 @@ struct ReplicaSetsSnapshot: Snapshot {
     var state: String
     var role: Figure.Role
     var location: String?
-    /// The nodes that its messages cannot reach.
+    /// The nodes that this node's messages cannot reach.
     var cutLinks: [String]
     var delay: Tick
     var skewMicroseconds: Int64
-    /// Unsynced records that its last crash lost.
+    /// The number of unsynced records that the node's last crash lost.
     var lostRecordCount: Int
-    /// Recent writes that it replicates and lacks.
+    /// The number of recent writes that the node should have as a replica but lacks.
     var missingCount: Int
   }
 
@@ -143,7 +143,7 @@ struct ReplicaSetsSnapshot: Snapshot {
         keys: Figure.Key.nodeFaults + [.addNode, .wait], participants: nodes))
   }
 
-  /// `n1 n4-n9`.
+  /// Abbreviates runs of node names, as in `n1 n4-n9`.
   private static func abbreviated(_ names: [String]) -> String {
     var runs: [ClosedRange<Int>] = []
     for number in names.compactMap({ Int($0.dropFirst()) }) {

@@ -43,8 +43,8 @@ struct RingDrawing {
     }
   }
 
-  /// Of many tokens: the one that owns the key, and those that spread the other nodes' labels most
-  /// evenly.
+  /// Chooses which of many tokens to label: the one that owns the key, and those that spread the
+  /// other nodes' labels most evenly.
   private func labeled(_ marks: [Mark]) -> [Mark] {
     guard marks.count > Self.labeledCountMax else { return marks }
     let owner = keyPosition.flatMap { key in marks.first { $0.position >= key } ?? marks.first }
@@ -68,7 +68,7 @@ extension RingSnapshot.Node {
 }
 
 extension Figure.Key {
-  /// For a table whose rows are nodes.
+  /// The fault injection keys of a table whose rows are nodes.
   static let nodeFaults: [Figure.Key] = [
     .init("x", "stop node", "\\stop {}"), .init("s", "start", "\\start {}"),
     .init("p", "partition", "\\partition {}"), .init("h", "heal", "\\heal"),

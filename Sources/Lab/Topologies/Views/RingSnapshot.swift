@@ -15,16 +15,16 @@ struct RingSnapshot: Snapshot {
     var location: String?
     /// For a joining node, the tokens that it will have.
     var tokens: [Int64]
-    /// The share of the ring that it replicates, such as `60.0%`.
+    /// The share of the ring that the node replicates, such as `60.0%`.
     var ownership: String
     /// Includes deleted partitions that still have tombstones. Nil while the node is stopped,
     /// and if the table was not scanned.
     var partitionCount: Int?
     /// The table's size on the node, in memory and on disk. Nil while the node is stopped.
     var sizeBytes: Int?
-    /// The hints that it holds for other nodes.
+    /// The number of hints that the node holds for other nodes.
     var hintCount: Int
-    /// It runs, but cannot exchange messages with the coordinator.
+    /// Whether the node is running but cannot exchange messages with the coordinator.
     var isCutOff: Bool
   }
 
@@ -38,7 +38,7 @@ struct RingSnapshot: Snapshot {
   struct Key: Equatable, Sendable {
     var text: String
     var token: Int64
-    /// In ring order, followed by pending replicas.
+    /// The key's replicas in ring order, followed by pending replicas.
     var replicas: [KeyReplica]
     var reads: [ReadForecast]
   }
@@ -47,7 +47,7 @@ struct RingSnapshot: Snapshot {
   struct Outage: Equatable, Sendable {
     var level: String
     var share: String
-    /// A stored key in that part, and the read of it.
+    /// A stored key in the affected part of the ring, and a read of that key.
     var exampleKey: String?
     var exampleRead: ReadForecast?
   }
@@ -62,7 +62,7 @@ struct RingSnapshot: Snapshot {
     var node: String
     var isJoin: Bool
     var isFinished: Bool
-    /// Over all tables.
+    /// The data streamed between nodes, summed over all tables.
     var transfers: [Transfer]
   }
 

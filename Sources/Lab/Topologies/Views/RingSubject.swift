@@ -20,7 +20,7 @@ struct RingSubject {
     (table, partition) = try inspection.locate(arguments, in: cluster)
   }
 
-  /// `cql:shop.carts 42`.
+  /// The view's title, such as `cql:shop.carts 42`.
   var title: String {
     let name = cluster.family.name + (table.map { ":\($0.qualifiedName)" } ?? "")
     return name + (partition.map { " \(keyText(of: $0))" } ?? "")
@@ -59,7 +59,7 @@ struct RingSubject {
   }
 }
 
-/// What the views read from a ring. Unlike a node, they see the true state of all nodes and links.
+/// Queries for views. Unlike a node, a view sees the true state of all nodes and links.
 extension RingCluster {
   func acceptsClients(_ node: Int) -> Bool { isRunning(node) && members[node].status != .joining }
 
@@ -127,7 +127,7 @@ extension Experiment.Step {
 }
 
 extension [String] {
-  /// `n1, n2 and n3`.
+  /// Joins the names as in `n1, n2 and n3`.
   var inProse: String {
     guard count > 1, let last else { return first ?? "none" }
     return dropLast().joined(separator: ", ") + " and " + last

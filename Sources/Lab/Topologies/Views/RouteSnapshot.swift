@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// Which shards had a part in a statement, and what came from them: `\why`.
+/// The shards that took part in a statement, and the rows that they returned: `\why`.
 struct RouteSnapshot: Snapshot {
   static let visitCountMax = 12
 
@@ -16,7 +16,7 @@ struct RouteSnapshot: Snapshot {
   init(_ route: Route, _ family: String) {
     (self.family, statement, reason) = (family, route.statement, route.reason)
     (shardCount, movedCount) = (route.shardCount, route.movedCount)
-    // They were asked at the same time.
+    // The requests ran concurrently, so group them by shard.
     visits = route.nodes.flatMap { node in route.visits.filter { $0.node == node } }
     milliseconds = Ticks.inMilliseconds(route.duration)
   }

@@ -6,19 +6,19 @@ struct ShardsSnapshot: Snapshot {
   struct Row: Equatable, Sendable {
     var name: String
     var state: String
-    /// The part of the keys that is its own.
+    /// A description of the keys that the shard owns.
     var has: String
-    /// Nil while it is unavailable, and if rows are not counted.
+    /// The number of rows; nil while the shard is unavailable, or if rows are not counted.
     var rowCount: Int?
     var requestCount: Int
-    /// Of all requests.
+    /// The shard's fraction of all requests.
     var share: Double
   }
 
   var family: String
   var topology: String
   var time: String
-  /// Grows with each change of the map.
+  /// The shard map's epoch, which increases with each change.
   var epoch: Int
   var rows: [Row]
   var hot: ShardLoad.Hot?

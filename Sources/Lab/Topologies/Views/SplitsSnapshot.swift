@@ -1,11 +1,11 @@
 import EngineAPI
 import Simulation
 
-/// Shards that gave a part to a new one, or all to another one: phase by phase.
+/// The phases of recent shard splits and merges.
 struct SplitsSnapshot: Snapshot {
   var family: String
   var now: Tick
-  /// The one that goes on stands last.
+  /// Recent splits and merges, with the one in progress last.
   var splits: [ShardSplit]
 
   init(_ cluster: ShardedEngine) {

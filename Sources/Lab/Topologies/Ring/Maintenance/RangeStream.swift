@@ -4,7 +4,7 @@ import Simulation
 /// Copies some token ranges of a table from one node to another, a chunk at a time.
 package final class RangeStream {
   private static let partitionsPerChunk = 256
-  /// The pause between chunks, which stands for the limit on streaming throughput.
+  /// The pause between chunks, which models the limit on streaming throughput.
   private static let chunkInterval = 5 * Ticks.millisecond
   private static let chunkTimeout = Ticks.second
 
@@ -12,7 +12,7 @@ package final class RangeStream {
   package let source: Int
   package let target: Int
   package let ranges: [ClosedRange<Int64>]
-  /// What the target has confirmed so far.
+  /// The number of partitions that the target has confirmed so far.
   package private(set) var partitionCount = 0
   package private(set) var sizeBytes = 0
   package private(set) var isFinished = false

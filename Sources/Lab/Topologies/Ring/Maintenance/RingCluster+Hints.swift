@@ -160,7 +160,7 @@ extension RingCluster {
     }
   }
 
-  /// Moves the hints and logged batches of a node that is leaving to one that stays.
+  /// Moves the hints and logged batches of a leaving node to one that remains.
   func transferHints(from member: RingMember, to heir: RingMember) throws(EngineError) {
     guard let source = member.process?.store, let target = heir.process?.store else { return }
     try replayBatches(on: member, source, before: .max)

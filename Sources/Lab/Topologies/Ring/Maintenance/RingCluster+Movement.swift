@@ -5,7 +5,7 @@ import Simulation
 package final class RangeMovement {
   package let node: Int
   package let isJoin: Bool
-  /// The ring before it and after it.
+  /// The ring before and after the movement.
   package let past: Placement
   package let future: Placement
   package internal(set) var streams: [RangeStream] = []

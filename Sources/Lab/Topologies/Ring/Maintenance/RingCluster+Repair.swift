@@ -1,13 +1,14 @@
 import EngineAPI
 import Simulation
 
-/// What a repair of one table compared and streamed.
+/// Statistics on the comparisons and streaming of one table's repair.
 package struct RepairReport: Equatable, Sendable {
   /// Two replicas whose Merkle trees differed.
   package struct Difference: Equatable, Sendable {
     package var nodes: [Int]
     package var leafCount: Int
-    /// In both directions together, including partitions that only share a leaf with a stale one.
+    /// The number of partitions streamed in both directions, including those that only share a leaf
+    /// with a stale one.
     package var streamedCount: Int
   }
 
@@ -29,7 +30,7 @@ extension RingCluster {
   private typealias Group = (replicas: [Int], ranges: [ClosedRange<Int64>])
 
   /// Repairs the ranges that the coordinator replicates. All their replicas must be up.
-  /// - Parameter isPrimaryOnly: only the ranges whose first replica it is.
+  /// - Parameter isPrimaryOnly: repair only the ranges for which it is the first replica.
   package func repair(
     _ table: RingTable, isPrimaryOnly: Bool = false, _ run: StatementRun,
     done: @escaping Completion<RepairReport>
@@ -138,7 +139,7 @@ extension RingCluster {
     each(.success(()))
   }
 
-  /// Both lists are in ascending order.
+  /// Intersects two lists of ranges, which must be in ascending order.
   private static func intersection(_ one: [ClosedRange<Int64>], _ other: [ClosedRange<Int64>])
     -> [ClosedRange<Int64>]
   {

@@ -10,17 +10,17 @@ struct Ballot: Comparable, Sendable {
   }
 }
 
-/// An update with the ballot under which it was proposed. An update without cells stands for a
-/// round that only read.
+/// An update with the ballot under which it was proposed. An update without cells represents a
+/// read-only round.
 struct Proposal: Sendable {
   var ballot: Ballot
   var update: PartitionData
 }
 
-/// What a replica stores about the Paxos rounds of one partition.
+/// A replica's durable Paxos state for one partition.
 struct PaxosState: Sendable {
   var promised = Ballot()
-  /// Accepted, and not known to be committed.
+  /// The last accepted proposal that is not known to be committed.
   var accepted: Proposal?
   var committed: Proposal?
 

@@ -47,7 +47,7 @@ extension RingCluster {
 
   private enum Vote {
     case chosen, refused
-    /// Some replicas accepted it, so a later round may still complete it.
+    /// Some replicas accepted the proposal, so a later round may still complete it.
     case undecided
   }
 
@@ -91,7 +91,7 @@ extension RingCluster {
     }
   }
 
-  /// Completes what earlier rounds left unfinished, or else runs this one.
+  /// Completes any proposal that earlier rounds left unfinished, or else runs this round.
   private func proceed(
     _ round: Round, _ ballot: Ballot, _ plan: ReplicaPlan, _ states: [Int: PaxosState]
   ) {
@@ -177,7 +177,7 @@ extension RingCluster {
     }
   }
 
-  /// - Parameter reason: why it backs off first; nil to start again at once.
+  /// - Parameter reason: the reason for backing off first; nil to retry immediately.
   private func retry(_ round: Round, _ reason: String?) {
     let coordinator = round.run.coordinator
     guard network.now - round.run.start < Self.contentionTimeout else {

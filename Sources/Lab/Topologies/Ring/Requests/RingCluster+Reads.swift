@@ -1,7 +1,7 @@
 import EngineAPI
 import Simulation
 
-/// What a read asks of each replica.
+/// The read request that is sent to each replica.
 package struct ReplicaRead {
   /// The table, token and key. Its cells are ignored.
   package var partition: PartitionData
@@ -27,7 +27,7 @@ extension RingCluster {
     let operation: RingOperation
     let run: StatementRun
     let done: Completion<ReplicaPage>
-    /// Nodes that have not been asked yet, nearest first.
+    /// Replicas that have not been queried yet, nearest first.
     var spares: [Int]
     var pages: [Int: ReplicaPage] = [:]
     var digests: [Int: UInt64] = [:]
@@ -87,7 +87,7 @@ extension RingCluster {
     start(request, .scan, plan, run) { done($0.map { ($0, range.upperBound) }) }
   }
 
-  /// The coordinator itself, then its data center, then the others.
+  /// Sorts nodes by proximity: the coordinator itself, then its data center, then the others.
   func byProximity(_ nodes: [Int], to coordinator: Int) -> [Int] {
     let dataCenter = members[coordinator].location.dataCenter
     return nodes.filter { $0 == coordinator }

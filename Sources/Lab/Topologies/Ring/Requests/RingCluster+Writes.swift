@@ -9,7 +9,7 @@ extension RingCluster {
   /// How long a sloppy quorum waits for a node before it tries the next one on the ring.
   private static let fallbackDelay = 30 * Ticks.millisecond
 
-  /// One update on its way to its replicas.
+  /// The state of one update that is being sent to its replicas.
   final class Write {
     let update: PartitionData
     let operation: RingOperation
@@ -18,7 +18,7 @@ extension RingCluster {
     var done: Completion<Void>?
     /// Set if the update is the result of a Paxos round.
     var ballot: Ballot?
-    /// The sender has already stored it.
+    /// Whether the sender has already stored the update.
     var isAppliedAtSender = false
 
     init(_ update: PartitionData, _ operation: RingOperation, _ run: StatementRun, sender: Int) {
@@ -54,7 +54,7 @@ extension RingCluster {
     }
   }
 
-  /// A completion that succeeds after some successes, and fails with the first failure.
+  /// A completion that succeeds after `count` successes, and fails with the first failure.
   package static func gathering(_ count: Int, _ done: @escaping Completion<Void>) -> Completion<
     Void
   > {
