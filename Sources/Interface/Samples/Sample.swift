@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Small data to try things on: the same customers, friends, sensors and messages in every family,
-/// each in the form that its users would choose.
+/// Small sample data sets. Every family gets the same customers, friends, sensors and messages,
+/// modeled idiomatically for that database.
 public enum Sample: String, CaseIterable, Sendable {
   case shop, social, sensors, chat
 
-  /// One line.
+  /// A one-line description of the sample.
   public var summary: String {
     switch self {
     case .shop: "customers, products, orders"
@@ -15,9 +15,9 @@ public enum Sample: String, CaseIterable, Sendable {
     }
   }
 
-  /// What puts it into a family.
-  /// - Parameter seed: another seed is another world of the same kind.
-  /// - Returns: nil if the family has no form of it.
+  /// The script that loads this sample into a family.
+  /// - Parameter seed: each seed generates different data with the same structure.
+  /// - Returns: nil if the family has no sample writer.
   public func script(for family: Family, seed: UInt64 = 1) -> SampleScript? {
     guard let writer = family.support((any SampleWriter).self) else { return nil }
     return switch self {
@@ -29,17 +29,17 @@ public enum Sample: String, CaseIterable, Sendable {
   }
 }
 
-/// Statements that make a sample, and one that asks it something.
+/// The statements that load a sample, and an example query on it.
 public struct SampleScript: Sendable {
-  /// Answers 0 or fails where the sample is not there yet; nil where making it twice is an error
-  /// anyway.
+  /// A statement that returns 0 or fails if the sample is not loaded yet; nil if loading it twice
+  /// fails anyway.
   public var probe: String?
   public var statements: [String]
-  /// Takes back what a failed run has begun; nil where the first statement is the one that fails.
+  /// The statement that rolls back a failed load; nil if only the first statement can fail.
   public var abandoning: String?
-  /// What is there then.
+  /// A summary of the loaded data, such as "3 rooms, 40 messages".
   public var contents: String
-  /// Worth typing first.
+  /// A suggested first query.
   public var question: String
 
   package init(

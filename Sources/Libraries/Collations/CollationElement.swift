@@ -9,7 +9,7 @@ import UnicodeText
 /// **Differs:** rare symbols, rare Latin letters, and scripts other than Latin, Greek, Cyrillic and
 /// kana are in code point order. Their combining marks are compared as accents.
 struct CollationElement: Sendable {
-  /// 0 for an accent.
+  /// The primary weight; 0 for an accent.
   var primary: UInt32
   var secondary: UInt8 = 2
   /// Distinguishes variants of a letter, such as its fullwidth form.
@@ -59,7 +59,7 @@ struct CollationElement: Sendable {
     return result
   }()
 
-  /// Combining marks in the order of their weights. The last stands for a ligature.
+  /// Combining marks in the order of their weights. The last entry represents a ligature.
   private static let accents: [UInt32] = [
     0x332, 0x313, 0x314, 0x301, 0x300, 0x306, 0x302, 0x30C, 0x30A, 0x342, 0x308, 0x30B, 0x303,
     0x307, 0x338, 0x327, 0x328, 0x304, 0x336, 0x3099, 0x309A, 0x335, 0x305, 0x309, 0x30F, 0x310,
@@ -80,7 +80,7 @@ struct CollationElement: Sendable {
     computed(Unicode.Scalar(byte)).first
   }
 
-  /// - Parameter scalar: from text in normalization form D.
+  /// - Parameter scalar: a code point of text in normalization form D.
   static func append(_ scalar: Unicode.Scalar, to elements: inout [CollationElement]) {
     guard scalar.isASCII else { return elements += computed(scalar) }
     if let element = ascii[Int(scalar.value)] { elements.append(element) }

@@ -56,14 +56,14 @@ public enum CollationKey {
     }
     guard rules.strength >= 3 else { return }
     key.append(0)
-    // Unless a case is asked to come first, capitals sort between the other variants.
+    // Unless `upperFirst` or `lowerFirst` is set, capitals sort between the other variants.
     let step: UInt8 = rules.isDisjoint(with: [.upperFirst, .lowerFirst]) ? 6 : 64
     for element in elements {
       key.append(element.tertiary + (element.isUpper == isUpperFirst ? 0 : step))
     }
   }
 
-  /// Puts its length before each sequence of digits, and drops leading zeros.
+  /// Prefixes each run of digits with its length and drops leading zeros, for numeric ordering.
   private static func withNumbers(_ elements: [CollationElement]) -> [CollationElement] {
     var result: [CollationElement] = []
     var rest = elements[...]

@@ -46,7 +46,7 @@ public struct CollationRules: OptionSet, Hashable, Sendable {
   }
 }
 
-/// Reading an ICU locale, such as `de-u-co-phonebk-ks-level2` or `en@colNumeric=yes`.
+/// Parses an ICU locale, such as `de-u-co-phonebk-ks-level2` or `en@colNumeric=yes`.
 extension CollationRules {
   private static let strengths = [
     "level1": 1, "primary": 1, "level2": 2, "secondary": 2, "level3": 3, "tertiary": 3,

@@ -54,7 +54,7 @@ public struct Tailoring: Sendable {
     self.languages = languages.split(separator: " ").map(String.init)
     self.variant = variant
     self.nativeScript = nativeScript
-    // The short i is a letter of its own, although it decomposes.
+    // Cyrillic short i (й) sorts as a separate letter, although it has a decomposition.
     var short: [CollationElement] = []
     CollationElement.append("й", to: &short)
     map("й", to: short)
@@ -89,7 +89,7 @@ public struct Tailoring: Sendable {
     Array(NormalizationForm.nfd.normalize(text).unicodeScalars)
   }
 
-  /// - Parameter text: in normalization form D.
+  /// - Parameter text: code points in normalization form D.
   func elements(of text: [Unicode.Scalar]) -> [CollationElement] {
     var result: [CollationElement] = []
     result.reserveCapacity(text.count)

@@ -4,7 +4,7 @@ extension Codec {
     [(.gzip, ".gz", [0x1F, 0x8B, 8]), (.zstd, ".zst", [0x28, 0xB5, 0x2F, 0xFD])]
   }
 
-  /// The codec that a file's name asks for; nil if there is none.
+  /// The codec implied by a file name's extension; nil if there is none.
   public init?(fileName: String) {
     let name = fileName.lowercased()
     guard let format = Self.fileFormats.first(where: { name.hasSuffix($0.suffix) }) else {
@@ -13,7 +13,7 @@ extension Codec {
     self = format.codec
   }
 
-  /// The codec that a file was compressed with, by its first bytes; nil if there is none.
+  /// Detects a file's codec from its magic bytes; nil if there is none.
   public init?(fileHead head: ArraySlice<UInt8>, name: String) {
     // BSON starts with a size, which can equal a magic number.
     guard !name.lowercased().hasSuffix(".bson") else { return nil }

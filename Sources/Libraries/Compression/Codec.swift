@@ -47,7 +47,7 @@ public enum DecompressionError: Error, Equatable, CustomStringConvertible {
   /// A Zstandard frame exceeds the library's default limit, as `zstd --long=31` can.
   case windowTooLarge
 
-  /// A predicate, to follow a subject such as "the gzip data".
+  /// The rest of a sentence whose subject is a phrase such as "the gzip data".
   public var description: String {
     switch self {
     case .corrupt: "is corrupt"

@@ -3,7 +3,7 @@ import EngineAPI
 /// Compresses everything that is written to it. The output is complete only after ``finish()``.
 public final class CompressingOutput: TextOutput {
   private let output: any TextOutput
-  /// Nil after ``finish()``.
+  /// The active compressor; nil after ``finish()``.
   private var compressor: Compressor?
   private var pending: [UInt8] = []
 

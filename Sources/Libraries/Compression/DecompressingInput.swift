@@ -45,7 +45,7 @@ public final class DecompressingInput: InputSource {
     return 0
   }
 
-  /// Like `readAll`, but asks the budget each time before the result grows.
+  /// Like `readAll`, but checks the statement budget before each time the result grows.
   public func decompressAll(after prefix: [UInt8] = []) throws(EngineError) -> [UInt8] {
     var (bytes, chunk) = (prefix, [UInt8](repeating: 0, count: Codec.chunkSizeBytes))
     while case let count = chunk.withUnsafeMutableBytes({ read(into: $0) }), count > 0 {

@@ -3,7 +3,7 @@ import CCompression
 /// LZ4's block format, which stores neither its size nor a checksum. Sorted tables and the CQL
 /// protocol put their own headers in front of it.
 public enum LZ4Block {
-  /// - Returns: nil if the block would take more than `sizeBytesMax`.
+  /// - Returns: nil if the compressed block would exceed `sizeBytesMax`.
   public static func compress(_ bytes: UnsafeRawBufferPointer, sizeBytesMax: Int) -> [UInt8]? {
     guard let size = Int32(exactly: bytes.count) else { return nil }
     let block = [UInt8](unsafeUninitializedCapacity: sizeBytesMax) { output, count in

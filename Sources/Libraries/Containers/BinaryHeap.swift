@@ -20,26 +20,26 @@ public struct BinaryHeap<Order: HeapOrder> {
   @inlinable public var count: Int { storage.count }
   @inlinable public var first: Element? { storage.first }
 
-  /// - Complexity: O(log n).
+  /// Adds an element in O(log n) time.
   @inlinable public mutating func insert(_ element: Element) {
     storage.append(element)
     storage.withUnsafeMutableBufferPointer { [order] in _ = order.siftUp($0.count - 1, in: $0) }
   }
 
-  /// - Complexity: O(log n).
+  /// Removes and returns the first element in O(log n) time.
   @inlinable public mutating func popFirst() -> Element? {
     guard let first else { return nil }
     remove(at: 0)
     return first
   }
 
-  /// - Complexity: O(log n).
+  /// Removes the element at an array index in O(log n) time.
   @inlinable public mutating func remove(at index: Int) {
     let last = storage.removeLast()
     if index < storage.count { replace(at: index, with: last) }
   }
 
-  /// Stores an element in place of another, or of itself after its priority has changed.
+  /// Replaces the element at an index and restores heap order. Also use it after a priority change.
   /// - Complexity: O(log n).
   @inlinable public mutating func replace(at index: Int, with element: Element) {
     storage[index] = element

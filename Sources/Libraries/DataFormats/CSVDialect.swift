@@ -5,7 +5,7 @@ import Core
 ///     1,"Ann ""A"" Lee","two␊
 ///     lines"␊
 ///
-/// The caller owns the buffer and asks for one field at a time. It also decides what a field means
+/// The caller owns the buffer and scans one field at a time. It also decides what a field means
 /// (NULL, header, number), because every system does that differently. A field is copied only if
 /// quotes have to be removed from its middle.
 ///
@@ -30,14 +30,14 @@ public struct CSVDialect: Sendable {
     public let end: Int
     public var isCopied = false
     public var isQuoted = false
-    /// The text ended before the closing quote.
+    /// Whether the text ended before the closing quote.
     public var isUnterminated = false
   }
 
   let delimiter: UInt8
   private let quote: UInt8?
   private let escape: UInt8?
-  /// The escape, if it applies to any byte and also outside of quotes.
+  /// The escape character, if it applies to any byte and also outside quotes.
   private let universalEscape: UInt8?
   private let opensQuotesAnywhere: Bool
   private let lineEnds: LineEnds
@@ -59,7 +59,7 @@ public struct CSVDialect: Sendable {
     midFieldQuote = opensQuotesAnywhere ? quote ?? delimiter : delimiter
   }
 
-  // Reading.
+  // Parsing.
 
   /// Scans the field that begins at `start`.
   /// - Parameter scratch: the value is appended to it, if it is not a range of the text.
@@ -157,7 +157,7 @@ public struct CSVDialect: Sendable {
     }
   }
 
-  // Writing.
+  // Formatting.
 
   /// Whether a value contains a delimiter, a quote or a line end.
   public func needsQuotes(_ value: ArraySlice<UInt8>) -> Bool {

@@ -5,7 +5,7 @@ public struct CSVReader {
   private var offset = 0
   /// The number of fields in the previous row.
   private var fieldCount = 0
-  /// The previous row has a quote that is never closed, so it took the rest of the file.
+  /// Whether the previous row had an unclosed quote, and so consumed the rest of the file.
   public private(set) var hasOpenQuote = false
 
   public init(_ bytes: [UInt8], _ dialect: CSVDialect) {

@@ -1,4 +1,4 @@
-/// Tells whether storing a number or a time in a narrower type would change its digits.
+/// Checks whether storing a number or a time in a narrower type would change its digits.
 public enum DecimalDigits {
   /// The digits of a number's mantissa, without leading and trailing zeros.
   public static func significant(in number: ArraySlice<UInt8>) -> ArraySlice<UInt8> {

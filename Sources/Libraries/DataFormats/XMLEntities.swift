@@ -3,8 +3,8 @@ public enum XMLEntities {
   /// The size of `&#x0010FFFF;`.
   private static let referenceSizeBytesMax = 12
 
-  /// A text as it may appear in an element or in an attribute in double quotes.
-  /// - Parameter replacement: takes the place of the characters that XML cannot represent.
+  /// Escapes text for use in an element or a double-quoted attribute.
+  /// - Parameter replacement: substituted for characters that XML cannot represent.
   public static func escaped(_ text: String, replacement: Unicode.Scalar = "\u{FFFD}") -> String {
     var result = ""
     for scalar in text.unicodeScalars {

@@ -8,7 +8,7 @@ import Core
 ///
 /// **Source:** W3C, Extensible Markup Language (XML) 1.0.
 public final class XMLReader {
-  /// What the reader has reached. `<a/>` yields `open` and then `close`.
+  /// A parser event. `<a/>` yields `open` and then `close`.
   public enum Event: Sendable {
     case open, close, text
   }
@@ -20,7 +20,7 @@ public final class XMLReader {
   private static let cdataStart = "![CDATA["
 
   private let source: (any InputSource)?
-  /// Nil if the input is not checked.
+  /// Builds parse errors; nil if the input is not checked.
   private let makeError: ErrorMaker?
   private var buffer: [UInt8]
   private var position = 0
@@ -28,7 +28,7 @@ public final class XMLReader {
   /// The last tag, without its angle brackets.
   private var tag: [UInt8] = []
   private var nameRange = 0..<0
-  /// The last tag was of the form `<a/>`, and its `close` event comes next.
+  /// Whether the last tag was of the form `<a/>`, so that its `close` event comes next.
   public private(set) var isSelfClosing = false
   /// The qualified names of the open elements, if the input is checked.
   private var openNames: [[UInt8]] = []
@@ -87,7 +87,7 @@ public final class XMLReader {
     return makeError?(reason, line) ?? EngineError("xml", .syntax, reason)
   }
 
-  // The current tag.
+  // Accessors for the current tag.
 
   /// The element's name, without a prefix.
   public var name: String { Self.string(tag[nameRange]) }
@@ -182,7 +182,7 @@ public final class XMLReader {
   private func readTag() -> Bool {
     tag.removeAll(keepingCapacity: true)
     var quote: UInt8?
-    // A document type contains declarations in brackets of their own.
+    // A document type declaration can contain nested declarations in angle brackets.
     var depth = 0
     while peek() != nil {
       var start = tag.count
@@ -214,7 +214,8 @@ public final class XMLReader {
     return false
   }
 
-  /// For markup in which quotes have no meaning: what precedes its `>`, and its least size.
+  /// For markup in which quotes have no meaning: the bytes before its closing `>`, and its minimum
+  /// size.
   private static func terminator(of tag: [UInt8]) -> (String.UTF8View, sizeMin: Int)? {
     if tag.first == UInt8(ascii: "?") { return ("?".utf8, 2) }
     guard tag.first == UInt8(ascii: "!") else { return nil }

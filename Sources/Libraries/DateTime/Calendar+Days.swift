@@ -1,6 +1,6 @@
-/// Days since 1970 of week, quarter and ordinal dates.
+/// Converts week dates, quarter dates and ordinal dates to days since 1970.
 extension Calendar {
-  /// - Returns: nil if the year has no such week or the week no such day.
+  /// Converts an ISO week date to days since 1970; nil if the week or weekday is out of range.
   public static func day(ofWeek week: Int, weekday: Int, in year: Int) -> Int? {
     guard 1...53 ~= week, 1...7 ~= weekday else { return nil }
     let start = isoYearStart(year)

@@ -1,15 +1,15 @@
-/// The proleptic Gregorian calendar in day numbers.
+/// Date arithmetic in the proleptic Gregorian calendar.
 ///
 /// Year 0 is 1 BC. Days are Julian day numbers.
 ///
 /// **Source:** PostgreSQL 15, datetime.c: date2j, date2isoweek; H. Hinnant, "chrono-compatible
-/// low-level date algorithms", for the way back.
+/// low-level date algorithms", for converting day numbers to dates.
 public enum Calendar {
   /// The Julian day of 2000-01-01.
   public static let epochDay = 2_451_545
   /// The Julian day of 1970-01-01.
   public static let unixEpochDay = 2_440_588
-  /// Years that may be read at all: the first Julian day is in 4714 BC.
+  /// The earliest year accepted in input. Julian day 0 is in 4714 BC.
   public static let yearMin = -4713
 
   public static let millisecondsPerDay: Int64 = 86_400_000
@@ -28,7 +28,8 @@ public enum Calendar {
 
   /// The Julian day of a date.
   public static func julianDay(year: Int, month: Int, day: Int) -> Int {
-    // The formula holds from year -4800 on: 300,000,000 years, of 146,097 days each 400, are added.
+    // The formula is valid only from year -4800, so shift by 300,000,000 years (146,097 days per
+    // 400).
     let isLate = month > 2
     let shiftedYear = year + (isLate ? 300_004_800 : 300_004_799)
     let century = shiftedYear / 100
@@ -38,7 +39,7 @@ public enum Calendar {
 
   /// The date of a Julian day.
   public static func date(julianDay: Int) -> (year: Int, month: Int, day: Int) {
-    // Day 0 is 0000-03-01 in this count.
+    // Shift the epoch to 0000-03-01, so that the leap day is the last day of a year.
     let shifted = julianDay - 1_721_120
     let era = shifted >= 0 ? shifted / 146_097 : (shifted - 146_096) / 146_097
     let dayOfEra = shifted - era * 146_097
@@ -51,12 +52,12 @@ public enum Calendar {
     return (yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day)
   }
 
-  /// Whether a year has 366 days.
+  /// Whether a year is a leap year.
   public static func isLeap(_ year: Int) -> Bool {
     year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
   }
 
-  /// How many days a month has.
+  /// The number of days in a month.
   public static func dayCount(year: Int, month: Int) -> Int {
     switch month {
     case 2: isLeap(year) ? 29 : 28
@@ -65,24 +66,24 @@ public enum Calendar {
     }
   }
 
-  /// 0 is Sunday.
+  /// The day of the week of a Julian day, from 0 (Sunday) to 6.
   public static func weekday(julianDay: Int) -> Int {
     let day = (julianDay + 1) % 7
     return day < 0 ? day + 7 : day
   }
 
-  /// From 1.
+  /// The day of the year of a date; January 1 is day 1.
   public static func dayOfYear(year: Int, month: Int, day: Int) -> Int {
     julianDay(year: year, month: month, day: day) - julianDay(year: year, month: 1, day: 1) + 1
   }
 
-  /// The Julian day on which an ISO year's first week starts, a Monday.
+  /// The Julian day of the Monday that starts week 1 of an ISO year.
   public static func isoYearStart(_ year: Int) -> Int {
     let fourth = julianDay(year: year, month: 1, day: 4)
     return fourth - (weekday(julianDay: fourth - 1))
   }
 
-  /// The week of a day, and the year that the week is part of.
+  /// The ISO week-numbering year and week number of a Julian day.
   public static func isoWeek(julianDay day: Int) -> (year: Int, week: Int) {
     let year = date(julianDay: day).year
     for candidate in [year + 1, year, year - 1] {
@@ -92,7 +93,7 @@ public enum Calendar {
     return (year, 1)
   }
 
-  /// Division whose remainder is never negative; `b` is positive.
+  /// Floor division, whose remainder is never negative. `b` must be positive.
   public static func floorDivide(_ a: Int64, _ b: Int64) -> (quotient: Int64, remainder: Int64) {
     let (quotient, remainder) = a.quotientAndRemainder(dividingBy: b)
     return remainder < 0 ? (quotient - 1, remainder + b) : (quotient, remainder)

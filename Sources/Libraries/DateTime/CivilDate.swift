@@ -1,11 +1,11 @@
 import Core
 
-/// A day of the proleptic Gregorian calendar. Year 0 is 1 BC.
+/// A date in the proleptic Gregorian calendar. Year 0 is 1 BC.
 public struct CivilDate: Equatable, Sendable {
   public var year: Int
-  /// 1 to 12.
+  /// The month, from 1 to 12.
   public var month: Int
-  /// From 1.
+  /// The day of the month, starting at 1.
   public var day: Int
 
   public init(year: Int, month: Int, day: Int) {
@@ -14,7 +14,7 @@ public struct CivilDate: Equatable, Sendable {
     self.day = day
   }
 
-  /// - Parameter days: since 1970-01-01.
+  /// Creates the date that is `days` days after 1970-01-01.
   public init(daysSince1970 days: Int) {
     (year, month, day) = Calendar.date(julianDay: days + Calendar.unixEpochDay)
   }
@@ -23,19 +23,19 @@ public struct CivilDate: Equatable, Sendable {
     Calendar.julianDay(year: year, month: month, day: day) - Calendar.unixEpochDay
   }
 
-  /// Whether the calendar has this day.
+  /// Whether the month and day are in range for the year.
   public var isValid: Bool {
     1...12 ~= month && 1...Calendar.dayCount(year: year, month: month) ~= day
   }
 
-  /// The day so many months later, or the last of that month if it is shorter.
+  /// Adds months, clamping the day to the length of the resulting month.
   public func adding(months: Int) -> CivilDate {
     let (year, month) = Calendar.floorDivide(Int64(year * 12 + self.month - 1 + months), 12)
     let count = Calendar.dayCount(year: Int(year), month: Int(month) + 1)
     return CivilDate(year: Int(year), month: Int(month) + 1, day: min(day, count))
   }
 
-  /// `2020-02-29`
+  /// The date in ISO format, such as `2020-02-29`.
   public var text: String {
     var bytes: [UInt8] = []
     append(to: &bytes)

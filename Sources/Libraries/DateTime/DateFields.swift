@@ -10,9 +10,9 @@ public struct DateFields: Equatable, Sendable {
 
   public init() {}
 
-  /// Fills in the missing fields with their first values.
-  /// - Parameter roundsUp: use the last values for the time of day, so that `2024-02` is the end of
-  ///   February 1.
+  /// Fills in the missing fields with their minimum values.
+  /// - Parameter roundsUp: use the maximum values for the time of day, so that `2024-02` is the end
+  ///   of February 1.
   public func resolved(roundsUp: Bool = false) -> LocalDateTime {
     var time = LocalDateTime()
     time.year = year

@@ -18,7 +18,7 @@ public struct DatePattern: Equatable, Sendable {
   public let source: String
   let parts: [Part]
 
-  /// - Parameter excluded: pattern letters to refuse.
+  /// - Parameter excluded: pattern letters to reject.
   /// - Returns: nil for an unknown letter or an unbalanced quote or bracket.
   public init?(_ source: String, excluding excluded: String = "") {
     var scanner = DateScanner(source)

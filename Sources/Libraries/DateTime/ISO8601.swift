@@ -12,33 +12,33 @@ public struct ISO8601: Sendable {
     public let rawValue: UInt16
     public init(rawValue: UInt16) { self.rawValue = rawValue }
 
-    /// `20240115` and `103000`. A date or a time has either all of its separators or none.
+    /// Accepts `20240115` and `103000`. A date or a time has either all of its separators or none.
     public static var basicFormat: Self { Self(rawValue: 1 << 0) }
-    /// Each separator may be missing by itself: `2024-0115`.
+    /// Accepts any separator being omitted individually, as in `2024-0115`.
     public static var optionalSeparators: Self { Self(rawValue: 1 << 1) }
-    /// `2024` and `2024-01`.
+    /// Accepts `2024` and `2024-01`.
     public static var partialDate: Self { Self(rawValue: 1 << 2) }
-    /// `2024-W03-1`, `2024-015` and `2024-Q1-15`. They are returned as a day of January.
+    /// Accepts `2024-W03-1`, `2024-015` and `2024-Q1-15`. They are returned as a day of January.
     public static var weekOrdinalAndQuarterDates: Self { Self(rawValue: 1 << 3) }
     /// Every month has days up to the 31st, which carry over into the next month.
     public static var dayOverflow: Self { Self(rawValue: 1 << 4) }
-    /// `2024-1-5T9:3:0`.
+    /// Accepts fields without leading zeros, as in `2024-1-5T9:3:0`.
     public static var singleDigits: Self { Self(rawValue: 1 << 5) }
-    /// `9:03`.
+    /// Accepts an hour without a leading zero, as in `9:03`.
     public static var singleDigitHour: Self { Self(rawValue: 1 << 6) }
-    /// `2024-01-15 10:30`.
+    /// Accepts a space instead of `T`, as in `2024-01-15 10:30`.
     public static var spaceSeparator: Self { Self(rawValue: 1 << 7) }
-    /// `2024-01-15t10:30`.
+    /// Accepts a lowercase `t`, as in `2024-01-15t10:30`.
     public static var lowercaseSeparator: Self { Self(rawValue: 1 << 8) }
-    /// `2024-01-15T` at the end of the text.
+    /// Accepts a trailing `T` with no time, as in `2024-01-15T`.
     public static var emptyTime: Self { Self(rawValue: 1 << 9) }
-    /// `T10`.
+    /// Accepts a time without minutes, as in `T10`.
     public static var hourOnly: Self { Self(rawValue: 1 << 10) }
     /// The hour may be 24.
     public static var hour24: Self { Self(rawValue: 1 << 11) }
     /// The second may be 60.
     public static var leapSecond: Self { Self(rawValue: 1 << 12) }
-    /// `10:30:00,5`.
+    /// Accepts a comma before the fraction, as in `10:30:00,5`.
     public static var decimalComma: Self { Self(rawValue: 1 << 13) }
     /// A fraction has any number of digits, or none. Digits after the ninth are ignored.
     public static var anyFractionLength: Self { Self(rawValue: 1 << 14) }
@@ -48,7 +48,7 @@ public struct ISO8601: Sendable {
   private let yearDigits: ClosedRange<Int>
   private let signedYearDigits: ClosedRange<Int>?
 
-  /// - Parameter signedYearDigits: the length of a year after `+` or `-`; nil refuses a sign.
+  /// - Parameter signedYearDigits: the length of a year after `+` or `-`; nil rejects a sign.
   public init(
     _ options: Options, yearDigits: ClosedRange<Int> = 4...4,
     signedYearDigits: ClosedRange<Int>? = nil

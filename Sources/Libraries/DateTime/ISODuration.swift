@@ -30,15 +30,15 @@ public struct ISODuration: Sendable {
     public let rawValue: UInt8
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// `P+1,5D`.
+    /// Accepts a plus sign and a decimal comma, as in `P+1,5D`.
     public static var plusAndComma: Self { Self(rawValue: 1 << 0) }
-    /// `P1e3D`.
+    /// Accepts exponents, as in `P1e3D`.
     public static var exponent: Self { Self(rawValue: 1 << 1) }
     /// A `T` may be repeated, or have no time after it.
     public static var emptyTime: Self { Self(rawValue: 1 << 2) }
   }
 
-  /// After a failure, the components that precede it.
+  /// The parsed components. After a failure, only those that precede it.
   public private(set) var components: [Component] = []
   public private(set) var failure: Failure?
 

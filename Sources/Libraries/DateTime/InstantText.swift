@@ -1,11 +1,11 @@
 import Core
 
-/// Moments as text, in UTC.
+/// Formats timestamps in UTC.
 public enum InstantText {
-  /// `2024-01-15T10:30:00.000Z`
+  /// Formats a timestamp like `2024-01-15T10:30:00.000Z`.
   /// - Parameters:
-  ///   - milliseconds: since 1970-01-01T00:00:00Z.
-  ///   - separator: between date and time.
+  ///   - milliseconds: the time since 1970-01-01T00:00:00Z.
+  ///   - separator: the character between the date and the time.
   ///   - extendsYear: years outside 0 to 9999 have six digits and a sign, as in ECMAScript.
   public static func text(
     ofMilliseconds milliseconds: Int64, separator: Unicode.Scalar = "T", extendsYear: Bool = false

@@ -27,6 +27,6 @@ public struct LocalDateTime: Equatable, Sendable {
   /// Seconds since 1970, as if the time were in UTC.
   public var localSeconds: Int64 { Int64(date.daysSince1970) * 86_400 + Int64(secondOfDay) }
 
-  /// The same in milliseconds. The year must have at most eight digits.
+  /// ``localSeconds`` in milliseconds. The year must have at most eight digits.
   public var localMilliseconds: Int64 { localSeconds * 1000 + Int64(nanosecond / 1_000_000) }
 }

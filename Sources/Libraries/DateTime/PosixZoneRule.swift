@@ -1,4 +1,4 @@
-/// A POSIX rule as `EST5EDT,M3.2.0,M11.1.0`.
+/// A POSIX `TZ` rule, such as `EST5EDT,M3.2.0,M11.1.0`.
 public struct PosixZoneRule: Sendable, Equatable {
   private struct Change: Sendable, Equatable {
     var month: Int
@@ -12,7 +12,7 @@ public struct PosixZoneRule: Sendable, Equatable {
   private var start = Change(month: 3, week: 2, weekday: 0, seconds: 7200)
   private var end = Change(month: 11, week: 1, weekday: 0, seconds: 7200)
 
-  /// - Returns: nil for what is no such rule.
+  /// - Returns: nil if the text is not a valid rule.
   public init?(_ text: String) {
     let parts = text.split(separator: ",")
     guard let first = parts.first else { return nil }
@@ -45,7 +45,7 @@ public struct PosixZoneRule: Sendable, Equatable {
     return isDaylight ? daylight : standard
   }
 
-  /// In seconds of the local time before the change.
+  /// The time of a transition in a given year, in seconds since 1970 in the local time before it.
   private static func moment(_ change: Change, in year: Int) -> Int {
     let first = Calendar.julianDay(year: year, month: change.month, day: 1)
     var day = first + (change.weekday - Calendar.weekday(julianDay: first) + 7) % 7
@@ -66,22 +66,22 @@ public struct PosixZoneRule: Sendable, Equatable {
     return String(decoding: name, as: UTF8.self)
   }
 
-  /// `[+-]h[h][:mm[:ss]]` in seconds.
+  /// Parses `[+-]h[h][:mm[:ss]]` into seconds.
   private static func takeTime(_ rest: inout ArraySlice<UInt8>) -> Int? {
     let body = rest.prefix { (48...57).contains($0) || [43, 45, 58].contains($0) }
     rest = rest.dropFirst(body.count)
     let isNegative = body.first == UInt8(ascii: "-")
     let digits = body.drop { $0 == 43 || $0 == 45 }
     let parts = digits.split(separator: 58).map { Int(String(decoding: $0, as: UTF8.self)) ?? .max }
-    // The rules of the zone database go beyond a day.
+    // Rules in the tz database use times beyond 24 hours, up to 167.
     guard let hours = parts.first, parts.allSatisfy({ $0 <= 167 }) else { return nil }
     let seconds =
       hours * 3600 + (parts.count > 1 ? parts[1] * 60 : 0) + (parts.count > 2 ? parts[2] : 0)
     return isNegative ? -seconds : seconds
   }
 
-  /// `Mm.w.d[/time]`: a weekday in a week of a month, the fifth of which is the last. POSIX's forms
-  /// that count the days of a year are not read.
+  /// Parses `Mm.w.d[/time]`: weekday `d` of week `w` in month `m`, where week 5 means the last. The
+  /// POSIX day-of-year forms are not supported.
   private static func change(_ text: Substring) -> Change? {
     let day = text.prefix { $0 != "/" }
     let numbers = day.dropFirst().split(separator: ".").compactMap { Int($0) }

@@ -1,8 +1,8 @@
 import Core
 
-/// When and how local time changes in a zone.
+/// A time zone's UTC offsets and the transitions between them.
 public struct TimeZoneRules: Sendable, Equatable {
-  /// What a clock shows, from one change to the next.
+  /// The UTC offset, abbreviation and daylight saving flag in effect between two transitions.
   public struct Kind: Sendable, Equatable {
     public var abbreviation: String
     public var secondsEast: Int
@@ -16,18 +16,18 @@ public struct TimeZoneRules: Sendable, Equatable {
   }
 
   private struct Change: Sendable, Equatable {
-    /// In Unix seconds.
+    /// The time of the transition, in Unix seconds.
     var moment: Int
-    /// The kind that begins then.
+    /// The index in `types` of the local time type that takes effect.
     var kind: Int
   }
 
   private var kinds: [Kind] = []
-  /// Ascending.
+  /// The transitions, in chronological order.
   private var changes: [Change] = []
   private var rule: PosixZoneRule?
 
-  /// - Parameter row: of ``TimeZoneTable``, without its name.
+  /// - Parameter row: a row of ``TimeZoneTable``, without the zone name.
   init(row: ArraySlice<UInt8>) {
     var moment = 0
     for word in row.split(whereSeparator: { $0 == 0x20 || $0 == 0x0A }) {
@@ -57,10 +57,10 @@ public struct TimeZoneRules: Sendable, Equatable {
     return isNegative ? -value : value
   }
 
-  /// A zone that always follows one rule.
+  /// Creates a zone that is defined by a single POSIX rule.
   public init(_ rule: PosixZoneRule) { self.rule = rule }
 
-  /// What the clock shows at a moment, in Unix seconds.
+  /// The local time type in effect at a Unix timestamp.
   public func kind(atUnixSeconds moment: Int) -> Kind {
     if let rule, changes.last.map({ moment >= $0.moment }) ?? true {
       return rule.kind(at: moment)
@@ -77,9 +77,9 @@ public struct TimeZoneRules: Sendable, Equatable {
     return kinds[changes[low].kind]
   }
 
-  /// How far east of UTC a clock is that shows a local time. In the gap of a spring the time before
-  /// counts, in the double hour of an autumn standard time.
-  /// - Parameter local: as if it were UTC.
+  /// The UTC offset for a local time. A time skipped in spring uses the offset before the
+  /// transition, and a time repeated in the fall uses standard time.
+  /// - Parameter local: the local time in seconds since 1970, as if it were UTC.
   public func secondsEast(atLocalSeconds local: Int) -> Int {
     let before = kind(atUnixSeconds: local - 86_400).secondsEast
     let after = kind(atUnixSeconds: local + 86_400).secondsEast

@@ -1,17 +1,17 @@
 import Core
 import Synchronization
 
-/// The time zones of the world. What changes in a zone is read when the zone is first asked for.
+/// The built-in time zone database. A zone's rules are parsed on first use.
 ///
-/// A row is a zone's name, its kinds of local time (`abbreviation:seconds east:daylight saving`),
-/// the rule for the years after the last change (`=EST5EDT,…`), and the changes (seconds since the
-/// one before in base 36, and after the dot which kind begins, from 0); it goes on in lines that
-/// begin with blanks.
+/// Each row has the zone's name, its local time types (`abbreviation:seconds east:daylight
+/// saving`), the rule for the years after the last transition (`=EST5EDT,…`), and the transitions
+/// (seconds since the previous one in base 36, then a dot and the zero-based index of the new
+/// type). Lines that start with a space continue the row.
 ///
 /// **Source:** the IANA time zone database. `Scripts/time-zones` generates the files in `Zones/`,
 /// whose first lines name the release.
 public enum TimeZoneTable {
-  /// A zone by its name in any case, with its proper name.
+  /// Looks up a zone by name, ignoring case. Returns its canonical spelling and its rules.
   public static func zone(named name: String) -> (name: String, rules: TimeZoneRules)? {
     guard let entry = entries[hash(name.utf8)], let proper = entry.name.proper(name) else {
       return nil
@@ -19,7 +19,7 @@ public enum TimeZoneTable {
     return (proper, entry.zone.rules)
   }
 
-  /// All names of zones, sorted.
+  /// All zone names, sorted.
   public static var names: [String] {
     entries.values.map(\.name.string).sorted()
   }
@@ -29,7 +29,7 @@ public enum TimeZoneTable {
     var zone: Zone
   }
 
-  /// Zones and their other names, by the hash of the name in lower case. No two have the same.
+  /// Zones and their aliases, keyed by the hash of the lowercase name. There are no collisions.
   private static let entries: [UInt64: Entry] = {
     var result: [UInt64: Entry] = [:]
     result.reserveCapacity(800)
@@ -42,7 +42,7 @@ public enum TimeZoneTable {
     }
     for link in rows(of: links) {
       let name = link.prefix { $0 != UInt8(ascii: " ") }
-      // `Name = Zone`
+      // A link row has the form `Name = Zone`.
       let zone = link.bytes.dropFirst(name.range.count + 3)
       if let entry = result[hash(zone)] {
         result[hash(name.bytes)] = Entry(name: name, zone: entry.zone)
@@ -51,14 +51,14 @@ public enum TimeZoneTable {
     return result
   }()
 
-  /// FNV-1a of a name in lower case.
+  /// The FNV-1a hash of the lowercased name.
   private static func hash(_ name: some Sequence<UInt8>) -> UInt64 {
     var hash: UInt64 = 0xCBF2_9CE4_8422_2325
     for byte in name { hash = (hash ^ UInt64(ASCII.lowercased(byte))) &* 0x100_0000_01B3 }
     return hash
   }
 
-  /// Each row with the lines that it goes on in.
+  /// Splits the table into rows, each including its continuation lines.
   private static func rows(of text: StaticString) -> [Place] {
     text.withUTF8Buffer { buffer in
       let bytes = UnsafeRawBufferPointer(buffer)
@@ -76,7 +76,7 @@ public enum TimeZoneTable {
     }
   }
 
-  /// A part of the table's text.
+  /// A byte range of the table's static text.
   private struct Place: Sendable {
     var text: StaticString
     var range: Range<Int>
@@ -90,7 +90,7 @@ public enum TimeZoneTable {
       return Place(text: text, range: range.lowerBound..<end)
     }
 
-    /// The name as it is here; nil if another one was typed.
+    /// The canonical spelling of the name; nil if `typed` differs by more than case.
     func proper(_ typed: String) -> String? {
       text.withUTF8Buffer { text in
         guard typed.utf8.count == range.count else { return nil }
@@ -104,7 +104,7 @@ public enum TimeZoneTable {
     }
   }
 
-  /// What a row says, once somebody wanted to know.
+  /// A zone whose row is parsed lazily, on first use.
   private final class Zone: Sendable {
     private let row: Place
     private let parsed = AtomicLazyReference<Parsed>()

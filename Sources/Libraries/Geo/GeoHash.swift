@@ -77,7 +77,7 @@ public struct GeoHash: Equatable, Sendable {
     let northMask: UInt64 = 0x5555_5555_5555_5555 >> UInt64(64 - step * 2)
     var x = bits & 0xAAAA_AAAA_AAAA_AAAA
     var y = bits & 0x5555_5555_5555_5555
-    // The other coordinate's bits are filled, or empty, so that a carry runs through them.
+    // Set or clear the other coordinate's bits, so that a carry or borrow propagates through them.
     if east > 0 { x = (x &+ (northMask + 1)) & eastMask }
     if east < 0 { x = ((x | northMask) &- (northMask + 1)) & eastMask }
     if north > 0 { y = (y &+ (eastMask + 1)) & northMask }
@@ -85,7 +85,7 @@ public struct GeoHash: Equatable, Sendable {
     return GeoHash(bits: x | y, step: step, latitudes: latitudes)
   }
 
-  /// Puts a zero bit above each bit.
+  /// Spreads the bits of a value over the even bit positions, for Morton interleaving.
   private static func spread(_ value: UInt32) -> UInt64 {
     var bits = UInt64(value)
     bits = (bits | bits << 16) & 0x0000_FFFF_0000_FFFF
@@ -95,7 +95,7 @@ public struct GeoHash: Equatable, Sendable {
     return (bits | bits << 1) & 0x5555_5555_5555_5555
   }
 
-  /// Every second bit, from the lowest.
+  /// Extracts the even bits of a value; the inverse of `spread`.
   private static func gathered(_ value: UInt64) -> UInt32 {
     var bits = value & 0x5555_5555_5555_5555
     bits = (bits | bits >> 1) & 0x3333_3333_3333_3333

@@ -1,25 +1,24 @@
 import EngineAPI
 
-/// A span of a statement as a screen shows it: one line, and columns in it.
+/// An excerpt of a statement for display: one source line with a marked span.
 ///
-/// The line is written so that it can be pointed at: tabs and controls become visible, and both its
-/// columns and the span's are measured after that.
+/// Tabs and control characters are replaced first, so that the measured columns match the screen.
 struct SourcePlace {
-  /// From 1.
+  /// The line number, starting at 1.
   let lineNumber: Int
   let lineCount: Int
-  /// The line before the span, the span's part of it, the rest.
+  /// The text of the line before, inside and after the span.
   private let before: String
   private let marked: String
   private let after: String
 
-  /// - Returns: nil if the span lies outside the statement. One just behind the end is inside.
+  /// - Returns: nil if the span is outside the statement. A span may start at the statement's end.
   init?(of span: SourceSpan, in statement: String) {
     let text = Array(statement.utf8)
     guard span.start >= 0, span.start <= text.count, span.end >= span.start else { return nil }
     let newline = UInt8(ascii: "\n")
     var start = Self.boundary(text, before: span.start)
-    // Where only blanks follow, the place is the end of what was written.
+    // If only whitespace follows, point just past the last non-blank character.
     var stop = max(span.end, start)
     if text[start...].allSatisfy(Self.isBlank) {
       while start > 0, Self.isBlank(text[start - 1]) { start -= 1 }
@@ -37,16 +36,16 @@ struct SourcePlace {
     after = Self.shown(text[end..<lineEnd])
   }
 
-  /// A line that fits, and where in it the span stands.
+  /// A line truncated to fit the screen, and the span's position in it.
   struct Clip: Equatable {
     var line: String
-    /// In columns.
+    /// The screen column at which the span starts.
     var spanStart: Int
-    /// At least 1: a place between two characters is shown as one caret.
+    /// The span's width, at least 1: an empty span is shown as one caret.
     var spanColumns: Int
   }
 
-  /// Cuts the line to a width around the span's start, with a mark where something was cut off.
+  /// Truncates the line to `width` around the span's start, marking each cut with an ellipsis.
   func clipped(toColumns width: Int, ellipsis: String) -> Clip {
     let beforeColumns = TextWidth.columns(of: before)
     let spanColumns = max(1, TextWidth.columns(of: marked))
@@ -54,7 +53,7 @@ struct SourcePlace {
     guard max(TextWidth.columns(of: whole), beforeColumns + spanColumns) > width else {
       return Clip(line: whole, spanStart: beforeColumns, spanColumns: spanColumns)
     }
-    // A third of the width stays for what stands before the span, more if the rest is short.
+    // The text before the span gets a third of the width, or more if the rest is short.
     let restColumns = spanColumns + TextWidth.columns(of: after)
     let beforeRoom = max(width / 3, width - restColumns)
     var head = before
@@ -70,10 +69,10 @@ struct SourcePlace {
     byte == 0x20 || byte == 0x0A || byte == 0x09 || byte == 0x0D
   }
 
-  /// Whether a byte goes on with a character of UTF-8.
+  /// Whether a byte is a UTF-8 continuation byte.
   private static func isContinuation(_ byte: UInt8) -> Bool { byte & 0xC0 == 0x80 }
 
-  /// The start of the character that an offset lies in.
+  /// The offset of the first byte of the character that contains `offset`.
   private static func boundary(_ text: [UInt8], before offset: Int) -> Int {
     var start = offset
     while start > 0, start < text.count, isContinuation(text[start]) { start -= 1 }
@@ -81,7 +80,7 @@ struct SourcePlace {
   }
 
   private static func shown(_ bytes: ArraySlice<UInt8>) -> String {
-    // A tab is one blank: the caret then stands right whatever the terminal's tab stops are.
+    // A tab becomes one space, so the caret lines up regardless of the terminal's tab stops.
     VisibleText.line(ArraySlice(bytes.map { $0 == 0x09 ? 0x20 : $0 }))
   }
 

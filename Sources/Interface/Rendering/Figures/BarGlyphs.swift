@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The characters that bars are made of.
+/// The characters used to draw bars.
 ///
 ///     ▕████████████▒▒▒▒▒·······▏      [############=====.......]
 ///      filled      second empty
@@ -19,12 +19,11 @@ struct BarGlyphs {
     close = usesASCII ? "]" : "▏"
   }
 
-  /// A bar with its two ends.
+  /// Draws a bar, including its end caps.
   ///
-  /// What is not nothing shows: a fraction above 0 fills a cell at least, one below 1 leaves one
-  /// empty.
-  /// - Parameter secondFraction: the part of the filled length that is of the second kind.
-  /// - Parameter columns: between the ends.
+  /// A fraction above 0 fills at least one cell, and a fraction below 1 leaves at least one empty.
+  /// - Parameter secondFraction: the share of the filled length drawn with the `second` glyph.
+  /// - Parameter columns: the width between the end caps.
   func bar(fraction: Double, secondFraction: Double, columns: Int, _ role: Figure.Role = .plain)
     -> StyledLine
   {

@@ -1,4 +1,4 @@
-/// The characters that figures are made of, each one column wide.
+/// The characters used to draw figures. Each character is one column wide.
 struct FigureGlyphs {
   let usesASCII: Bool
 

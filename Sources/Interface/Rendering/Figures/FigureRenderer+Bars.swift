@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// A bar a line, all of one length, each with its text behind it.
+  /// Draws one bar per line, all of equal length, each followed by its text.
   ///
   ///     mem   ▕███████████████████·····▏ 3.1/4.0 KiB
   ///     log   ▕████████▒▒▒▒············▏ 1.2 KiB, 0.4 not synced
@@ -11,7 +11,7 @@ extension FigureRenderer {
     let labelMax = labels.reduce(0) { max($0, TextWidth.columns(of: $1)) }
     let textMax = texts.reduce(0) { max($0, TextWidth.columns(of: $1)) }
     let labelColumns = min(labelMax, width / 3)
-    // Two ends and a blank on each side.
+    // Reserve four columns for the two end caps and a space on each side.
     let barColumns = min(max(24, width / 3), max(8, width - labelColumns - textMax - 4))
     let barGlyphs = BarGlyphs(usesASCII: glyphs.usesASCII)
     return bars.indices.flatMap { index in

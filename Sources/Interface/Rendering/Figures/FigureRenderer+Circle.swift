@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// A ring as a circle of Braille dots in its arcs' colors, with its points on it.
+  /// Draws a ring as a circle of Braille dots, with colored arcs and marked points.
   ///
   ///            n1
   ///          ⡠⠒●⠒⢄
@@ -34,7 +34,7 @@ private struct CircleDrawing {
   private let margin: Int
   /// The circle's rows, with one above and one below for labels.
   private var tracks: [Track]
-  /// The columns in each row that a symbol or label has taken.
+  /// The columns in each row that are occupied by a symbol or label.
   private var taken: [Set<Int>]
   /// The columns that the circle spans in each row.
   private var outlines: [Int: ClosedRange<Int>] = [:]
@@ -77,7 +77,7 @@ private struct CircleDrawing {
     }
   }
 
-  /// Puts a point's symbol on the circle, or just after an earlier symbol that has its cell.
+  /// Draws a point's symbol on the circle, or just after it if another symbol occupies that cell.
   mutating func place(_ point: FigureRing.Point) -> Cell {
     let cells = (0..<12).map { step -> Cell in
       let (x, y) = dot(at: point.position + Double(step) / Double(12 * rows))

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// A line for each lane: points and stretches at their places, labels where there is room.
+  /// Draws one line per lane, with its points and intervals, and labels where they fit.
   ///
   ///     A  ├┣━━━━━━━ W v2 ━━━━━━━┫·····················┤
   ///     n1 ├──●v2·······●ack···························┤
@@ -97,7 +97,7 @@ extension FigureRenderer {
     let isMessage = [.arrow, .lost, .pointer].contains(mark.shape)
     let rooms = isMessage ? [after, inside, before] : [inside, after, before]
     let room = rooms.first { $0.count >= columns } ?? rooms.max { $0.count < $1.count } ?? after
-    // Half a number on an axis would be a wrong number.
+    // Never truncate an axis label: a partial number would be misread.
     if !isBare || room.count >= columns {
       track.put(label: text, in: room, mark.role, glyphs.ellipsis)
     }
@@ -105,7 +105,7 @@ extension FigureRenderer {
   }
 }
 
-/// Cells of one column each, written to in any order.
+/// A row of single-column cells that can be written in any order.
 struct Track {
   private var cells: [StyledLine.Piece]
 
@@ -114,7 +114,7 @@ struct Track {
       repeating: StyledLine.Piece(text: empty, role: .dim), count: max(0, count))
   }
 
-  /// The cell at a place from 0 to 1.
+  /// The index of the cell at a relative position between 0 and 1.
   static func cell(_ place: Double, of count: Int) -> Int {
     guard place > 0 else { return 0 }
     return place >= 1 ? max(0, count - 1) : min(count - 1, Int(place * Double(count)))
@@ -125,7 +125,7 @@ struct Track {
     cells[index] = StyledLine.Piece(text: glyph, role: role)
   }
 
-  /// Writes as much of a label as there is room for; less than one letter and a mark is nothing.
+  /// Writes a label, truncated to `room`. Writes nothing if only the ellipsis would fit.
   mutating func put(
     label: String, in room: Range<Int>, _ role: Figure.Role, _ ellipsis: String
   ) {
@@ -137,7 +137,7 @@ struct Track {
       let width = TextWidth.columns(of: character)
       guard width > 0, index < room.upperBound else { continue }
       cells[index] = StyledLine.Piece(text: String(character), role: role)
-      // A wide character covers the cell behind it.
+      // A wide character also covers the next cell.
       if width == 2, index + 1 < cells.count {
         cells[index + 1] = StyledLine.Piece(text: "", role: role)
       }

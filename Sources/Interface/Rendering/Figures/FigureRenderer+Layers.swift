@@ -1,10 +1,11 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// A level a line, branches between them, a mark under the marked leaf.
+  /// Draws a tree top-down: one line per level, branches between levels, and a pointer under the
+  /// marked leaf.
   ///
-  /// Where the width does not do, labels are cut; where even that does not, the tree stands
-  /// upright.
+  /// If the tree is too wide, labels are truncated. If it still does not fit, it is drawn as an
+  /// indented outline.
   func lines(of tree: LayeredTree) -> [StyledLine] {
     let names = tree.levels.map { VisibleText.line($0) }
     let nameColumns = names.reduce(0) { max($0, TextWidth.columns(of: $1)) } + 1
@@ -55,7 +56,7 @@ extension FigureRenderer {
     return lines
   }
 
-  /// The line between a level and the next.
+  /// The connector line between one level and the next.
   private func branches(under level: [LayerPlace.Spot]) -> StyledLine {
     var track = Track(count: width, empty: " ")
     for spot in level {
@@ -78,7 +79,7 @@ extension FigureRenderer {
   }
 }
 
-/// How much room a node and those below it take.
+/// The measured width of a node and its subtree.
 private struct LayerPlace {
   private static let gapColumns = 2
 
@@ -92,7 +93,7 @@ private struct LayerPlace {
     let children = node.children.map {
       LayerPlace($0, labelColumnsMax: labelColumnsMax, ellipsis)
     }
-    // Over its children a node has their room.
+    // A label may be as wide as the node's children combined.
     let room = max(labelColumnsMax, Self.columns(of: children))
     func fitting(_ text: String) -> String {
       TextWidth.fitting(VisibleText.line(text), columns: room, ellipsis: ellipsis)
@@ -109,10 +110,10 @@ private struct LayerPlace {
     places.reduce(-gapColumns) { $0 + $1.columns + gapColumns }
   }
 
-  /// A node at its place.
+  /// A node with its horizontal position.
   struct Spot {
     let place: LayerPlace
-    /// The first column of what it and those below it take.
+    /// The first column of the node's subtree.
     let start: Int
 
     var centre: Int {

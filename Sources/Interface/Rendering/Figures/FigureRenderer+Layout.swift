@@ -20,8 +20,8 @@ extension FigureRenderer {
     }
   }
 
-  /// Parts from left to right. Each gets the room that those before it leave, and starts a new row
-  /// if it would have to wrap there more than it does at the full width.
+  /// Lays out figures from left to right, each in the remaining width. A figure starts a new row if
+  /// it would wrap more there than at the full width.
   func lines(beside figures: [Figure]) -> [StyledLine] {
     var finished: [StyledLine] = []
     var row: [StyledLine] = []
@@ -50,7 +50,7 @@ extension FigureRenderer {
     if whole.allSatisfy({ $0.columns <= width - start }) { return whole }
     if case .circle = figure { return nil }
     let part = narrowed(by: start).lines(of: figure).map(\.trimmed)
-    // Notes under a table may wrap into the rows that the part on the left takes anyway.
+    // Notes under a table may wrap into rows that the figure on the left occupies anyway.
     let isTable = if case .table = figure { true } else { false }
     return part.count <= (isTable ? whole.count : max(whole.count, rowCount)) ? part : nil
   }

@@ -1,10 +1,9 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// Bytes a line.
   private static let bytesPerLine = 8
 
-  /// Offset, bytes and meaning, field by field.
+  /// Draws a hex dump with the offset, bytes and meaning of each field.
   ///
   ///     0000  c2 01 3f 9a              crc32c 9A3F01C2
   ///     0004  05                       length 5

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// A title line, the body indented by one column, the consequence.
+  /// Draws a panel: a title line, the body indented by one column, and the conclusion.
   ///
   ///     ─ wal ─ kv:db0 ───────────────── 3 records · 120 B · synced ─
   ///      …
@@ -33,7 +33,7 @@ extension FigureRenderer {
       line.append(VisibleText.line(panel.subject))
     }
     line.append(" ")
-    // Facts that don't fit are dropped from the left: state stands last.
+    // Facts that do not fit are dropped from the left, because the state comes last.
     var facts = panel.facts.map { VisibleText.line($0) }
     func columns() -> Int {
       facts.isEmpty ? 1 : TextWidth.columns(of: facts.joined(separator: glyphs.separator)) + 4

@@ -4,11 +4,11 @@ extension FigureRenderer {
   private static let gapColumns = 2
   /// A cell that needs more lines than this is cut.
   private static let cellLinesMax = 12
-  /// A longer cell can wrap, so it is no reason to drop an optional column.
+  /// Cells wider than this can wrap, so they do not cause an optional column to be dropped.
   private static let comfortableColumns = 28
 
-  /// Headings, rows, and how many rows are left out. If the table is too wide, optional columns are
-  /// dropped, and then the widest left-aligned columns wrap.
+  /// Draws the headings, the rows and the number of omitted rows. If the table is too wide,
+  /// optional columns are dropped, and then the widest left-aligned columns wrap.
   ///
   ///     key      type    ttl
   ///     cart:42  hash      -
@@ -40,7 +40,7 @@ extension FigureRenderer {
         continue
       }
       var rowLines = self.lines(of: cells, layout)
-      // Columns that found no room at all follow the row, each after its heading.
+      // Columns that do not fit at all are printed below the row, each after its heading.
       for index in shown.dropFirst(widths.count) where cells[index].columns > 0 {
         var line = titles[index].indented(by: 2)
         line.append(" ")

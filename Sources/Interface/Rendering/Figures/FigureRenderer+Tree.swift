@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension FigureRenderer {
-  /// A label with its children below.
+  /// Draws a tree as an indented outline.
   ///
   ///     root
   ///     ├─ left
@@ -14,8 +14,8 @@ extension FigureRenderer {
   }
 
   /// - Parameters:
-  ///   - head: what stands before the label.
-  ///   - trunk: what stands before everything below it.
+  ///   - head: the prefix of the label's first line.
+  ///   - trunk: the prefix of all following lines of this subtree.
   private func append(
     _ tree: FigureTree, head: String, trunk: String, to lines: inout [StyledLine]
   ) {

@@ -1,25 +1,25 @@
 import EngineAPI
 
 extension Renderer {
-  /// A figure as measured lines, before colour.
+  /// Lays out a figure as lines, before colors are applied.
   func figureLines(_ figure: Figure) -> [StyledLine] {
     FigureRenderer(width: presentation.figureWidth, usesASCII: presentation.usesASCII)
       .finishedLines(of: figure)
   }
 }
 
-/// Draws figures: one method a shape, each an extension in a file of its own.
+/// Draws figures. Each shape has one method, in its own extension file.
 ///
 /// Invariants:
 /// 1. No line is wider than `width`. Text that does not fit is wrapped.
-/// 2. Texts are made visible before they are measured, so a line is as wide as it looks.
-/// 3. A role never carries meaning alone: without colour, the same words and glyphs stand there.
+/// 2. Control characters are escaped before text is measured, so measured widths match the screen.
+/// 3. Color never carries meaning alone: the same words and glyphs appear without it.
 struct FigureRenderer {
-  /// A figure narrower than this would say nothing.
+  /// The minimum width at which a figure is readable.
   static let widthMin = 20
 
   let width: Int
-  /// The rows of the pane that the figure is for. Only a circle adapts to it.
+  /// The height of the target pane in rows. Only circles adapt to it.
   let height: Int?
   let glyphs: FigureGlyphs
 
@@ -29,7 +29,7 @@ struct FigureRenderer {
     glyphs = FigureGlyphs(usesASCII: usesASCII)
   }
 
-  /// The lines of a whole figure, in the characters that the locale has.
+  /// The lines of a complete figure, using only characters that the locale supports.
   func finishedLines(of figure: Figure) -> [StyledLine] {
     let lines = lines(of: figure)
     guard glyphs.usesASCII else { return lines }
@@ -60,12 +60,12 @@ struct FigureRenderer {
     line.fitting(width, ellipsis: glyphs.ellipsis)
   }
 
-  /// A renderer for a part with less room.
+  /// A renderer for a nested figure, narrower by `columns`.
   func narrowed(by columns: Int) -> FigureRenderer {
     FigureRenderer(width: width - columns, height: height, usesASCII: glyphs.usesASCII)
   }
 
-  /// A text's words over as many lines as they need. Lines that are given stay lines.
+  /// Word-wraps text to the figure's width, preserving existing line breaks.
   func wrapped(
     _ text: String, _ role: Figure.Role = .plain, hanging indentation: Int = 0
   ) -> [StyledLine] {

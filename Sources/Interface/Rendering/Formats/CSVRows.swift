@@ -3,9 +3,9 @@ import EngineAPI
 
 /// Comma-separated values with a header.
 ///
-/// NULL is an empty field and the empty text is `""`, as PostgreSQL reads and writes them.
+/// As in PostgreSQL, NULL is an empty field and the empty string is `""`.
 ///
-/// **Source:** RFC 4180. **Differs:** lines end with a line feed alone, as everywhere on Unix.
+/// **Source:** RFC 4180. **Differs:** lines end with LF instead of CRLF.
 struct CSVRows: RowWriter {
   let nullText: [UInt8]
   private let dialect = CSVDialect()

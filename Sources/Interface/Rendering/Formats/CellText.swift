@@ -1,4 +1,4 @@
-/// What a cell's text is, for formats that know more than text.
+/// Classifies cell text for output formats that have typed values.
 enum CellText {
   /// Whether a text is a number in JSON's grammar: `NaN`, `1e`, `+1` and `01` are not.
   static func isJSONNumber(_ text: ArraySlice<UInt8>) -> Bool {
@@ -19,7 +19,7 @@ enum CellText {
     return rest.isEmpty
   }
 
-  /// What a truth value's text says: `t`, `true`, `f`, `false`; nil for anything else.
+  /// Parses `t`, `true`, `f` or `false`. Returns nil for anything else.
   static func boolean(_ text: ArraySlice<UInt8>) -> Bool? {
     switch String(decoding: text, as: UTF8.self).lowercased() {
     case "t", "true": true

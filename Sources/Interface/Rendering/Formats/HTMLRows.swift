@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An HTML table; every text is escaped.
+/// Writes rows as an HTML table, with all text escaped.
 struct HTMLRows: RowWriter {
   let nullText: String
   private var kinds: [Column.Kind] = []

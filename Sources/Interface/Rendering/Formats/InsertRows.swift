@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Rows as SQL that inserts them.
+/// Writes rows as SQL INSERT statements.
 ///
 ///     INSERT INTO result ("id", "name") VALUES (1, 'O''Hara');
 struct InsertRows: RowWriter {
-  /// As it is written: it may be qualified or quoted.
+  /// The table name, written verbatim. It may be qualified or quoted.
   let table: String
   private var head = ""
   private var kinds: [Column.Kind] = []

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Rows as JSON objects: one array (`json`), or one object a line (`jsonl`).
+/// Writes rows as JSON objects: one array (`json`), or one object per line (`jsonl`).
 ///
 ///     [{"id": 1, "name": "ann"},
 ///     {"id": 2, "name": null}]
 ///
-/// Cells of kind number, boolean and json are written as such where their text is valid JSON;
-/// everything else is a string. A second column of the same name gets a number: `count`, `count_2`.
+/// Number, Boolean and JSON cells are written unquoted if their text is valid JSON; everything else
+/// is a string. Duplicate column names get a suffix: `count`, `count_2`.
 struct JSONRows: RowWriter {
   let isArray: Bool
-  /// `"name": `, in quotes and escaped.
+  /// The quoted and escaped key prefix of each column: `"name": `.
   private var names: [[UInt8]] = []
   private var kinds: [Column.Kind] = []
   private var rowCount = 0

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A table in Markdown, as GitHub reads it.
+/// Writes rows as a GitHub Flavored Markdown table.
 struct MarkdownRows: RowWriter {
   let nullText: String
 

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension Renderer {
-  /// Writes a table in the chosen format, and its tag where a person reads it.
+  /// Writes a result set in the selected format, plus its command tag in human-readable formats.
   func render(_ cells: any RowSource, to output: any TextOutput) throws(EngineError) {
     let isJSON = presentation.format == .json || presentation.format == .jsonl
     let isForProgram = presentation.format == .tsv || presentation.format == .csv
@@ -19,7 +19,7 @@ extension Renderer {
     case .graph:
       guard let drawing = cells.drawing else { return try renderTable(source, to: output) }
       render(drawing, to: output)
-      // The rows are those of the last answer all the same.
+      // Drain the source anyway, so that its rows are recorded as the last result.
       while try source.nextBatch() != nil {}
     }
   }
@@ -53,10 +53,11 @@ extension Renderer {
     }
   }
 
-  /// Tags that say no more than the rows do.
+  /// Prefixes of the command tags that are omitted because they add nothing to the rows.
   private static let tagsOfReading = ["SELECT ", "FETCH ", "EXPLAIN", "SHOW"]
 
-  /// Writes `(3 rows)`, what was not shown, and a tag that says more than the count does.
+  /// Writes the row count (`(3 rows)`), notes on omitted output, and the command tag if it is
+  /// informative.
   func writeFooter(rowCount: Int, notes: [String], tag: String?, to output: any TextOutput) {
     let rows = rowCount == 1 ? "(1 row)" : "(\(ProgressLine.grouped(rowCount)) rows)"
     var lines = [palette.painted(rows, as: .dim)]

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// A format that writes rows one by one as they come.
+/// An output format that streams rows one at a time.
 protocol RowWriter {
-  /// Writes what comes before the rows.
+  /// Writes the header.
   /// - Parameter sample: the first batch; nil if there are no rows at all.
   mutating func begin(_ columns: [Column], sample: RowBatch?, to sink: inout LineSink)
   mutating func write(_ batch: RowBatch, row: Int, to sink: inout LineSink)
-  /// Writes what comes after the rows.
+  /// Writes the trailer.
   mutating func end(rowCount: Int, to sink: inout LineSink)
 }
 
@@ -14,9 +14,9 @@ extension RowWriter {
   mutating func begin(_ columns: [Column], sample: RowBatch?, to sink: inout LineSink) {}
   mutating func end(rowCount: Int, to sink: inout LineSink) {}
 
-  /// Writes a source batch by batch: memory stays flat, and a closed reader ends it.
-  /// - Parameter sink: is empty, and so it is afterwards.
-  /// - Returns: how many rows there were.
+  /// Streams a source batch by batch in constant memory. Stops if the output is closed.
+  /// - Parameter sink: must be empty, and is flushed before returning.
+  /// - Returns: the number of rows written.
   @discardableResult
   mutating func writeAll(
     _ source: any RowSource, to sink: LineSink

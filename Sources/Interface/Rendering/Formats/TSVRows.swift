@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Tab-separated values with a header: what scripts get.
+/// Tab-separated values with a header. This is the default format for scripts.
 ///
-/// One row is one line, whatever its cells hold: tab, line feed, carriage return and backslash
-/// become `\t`, `\n`, `\r` and `\\`. NULL is `\N`.
+/// Each row is exactly one line: tab, line feed, carriage return and backslash are escaped as `\t`,
+/// `\n`, `\r` and `\\`. NULL is `\N`.
 ///
 /// **Source:** PostgreSQL, COPY, text format.
 struct TSVRows: RowWriter {

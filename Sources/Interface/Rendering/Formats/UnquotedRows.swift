@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Rows as people read them: without the quotes in columns that are `quoted`, and with literals of
-/// the family's language in those that have a shape.
+/// A row source for display: strips the quotes from `quoted` columns, and writes columns that have
+/// a `LiteralShape` as literals of the family's query language.
 public final class UnquotedRows: RowSource {
   private let source: any RowSource
   private let isQuoted: [Bool]
@@ -13,8 +13,9 @@ public final class UnquotedRows: RowSource {
     shapes = source.columns.map { hasLiterals ? $0.shape : nil }
   }
 
-  /// The source itself if there is nothing to take off.
-  /// - Parameter hasLiterals: a program that reads the rows knows JSON, and not every language.
+  /// Wraps `source`, or returns it unchanged if no column needs converting.
+  /// - Parameter hasLiterals: false keeps JSON, which is easier for programs to parse than
+  ///   language-specific literals.
   public static func around(_ source: any RowSource, hasLiterals: Bool = true) -> any RowSource {
     source.columns.contains { $0.kind == .quoted || hasLiterals && $0.shape != nil }
       ? UnquotedRows(source, hasLiterals: hasLiterals) : source

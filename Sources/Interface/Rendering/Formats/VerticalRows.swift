@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// One line a cell, a rule before each row.
+/// Expanded display: one line per cell, with a separator before each row.
 ///
 ///     -[ RECORD 1 ]-------
 ///     id   | 1
 ///     name | first line  +
 ///          | second line
 ///
-/// Nothing is ever cut: this is the format that shows what the others hide.
+/// Values are never truncated, so this format shows data that the others omit.
 ///
 /// **Source:** psql, `\x`.
 struct VerticalRows: RowWriter {
@@ -55,7 +55,7 @@ struct VerticalRows: RowWriter {
     TableCell(batch.cell(row: row, column: column), presentation)
   }
 
-  /// `-[ RECORD 1 ]--` as long as the longest line, within the terminal.
+  /// The `-[ RECORD 1 ]--` separator, as wide as the longest line but no wider than the terminal.
   private var rule: String {
     let head = "-[ RECORD \(rowNumber) ]"
     let full = nameColumns + 3 + valueColumns

@@ -1,17 +1,17 @@
 /// Compares two drawings of a view, for the marks that `\watch` puts beside the lines.
 public enum FrameDiff {
-  /// The lines of a new frame, each behind a mark of what has become of it: `~` changed, `+` new,
-  /// blank as it was.
+  /// The lines of a new frame, each prefixed with a change mark: `~` changed, `+` added, space
+  /// unchanged.
   ///
-  /// Lines are paired by the longest common subsequence; between two unchanged lines, the new ones
-  /// take the places of the old ones as changed, and those left over are new.
+  /// Lines are paired by the longest common subsequence. Between two unchanged lines, new lines
+  /// that replace old ones count as changed, and any further ones as added.
   public static func marked(from old: [String], to new: [String]) -> [String] {
     zip(marks(from: old, to: new), new).map { mark, line in
       line.isEmpty && mark == " " ? "" : "\(mark)\(line)"
     }
   }
 
-  /// A mark for each line of a new frame.
+  /// The change mark for each line of a new frame.
   public static func marks(from old: [String], to new: [String]) -> [Character] {
     guard !old.isEmpty else { return new.map { _ in " " } }
     var marks = [Character](repeating: "+", count: new.count)
@@ -27,8 +27,8 @@ public enum FrameDiff {
     return marks
   }
 
-  /// Pairs of equal lines, ascending on both sides, as many as possible.
-  /// - Complexity: O(n·m): frames have the height of a screen.
+  /// The longest common subsequence, as ascending pairs of line indexes.
+  /// - Complexity: O(n·m), which is acceptable because a frame is one screen high.
   private static func commonLines(_ old: [String], _ new: [String]) -> [(Int, Int)] {
     let width = new.count + 1
     var lengths = [Int](repeating: 0, count: (old.count + 1) * width)

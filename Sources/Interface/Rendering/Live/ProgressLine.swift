@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// A line that tells how far some work has come: for standard error, on a terminal.
+/// A progress indicator, written to standard error on a terminal.
 ///
 ///     recovering ▕███████████·············▏  46 %  4,600 of 10,000  about 3 s left
 public enum ProgressLine {
-  /// The line, at most `width` columns wide.
+  /// Formats the progress line, at most `width` columns wide.
   /// - Parameters:
-  ///   - total: nil where it is not known: then there is no bar, only a count and a rate.
-  ///   - elapsedNanoseconds: since the work began.
+  ///   - total: nil if unknown, in which case a count and a rate replace the bar.
+  ///   - elapsedNanoseconds: the time since the work began.
   public static func text(
     _ label: String, done: Int, of total: Int?, elapsedNanoseconds: UInt64, width: Int = 80,
     usesASCII: Bool = false
@@ -31,8 +31,8 @@ public enum ProgressLine {
     return "\(label) \(bar) \(tail)"
   }
 
-  /// What is said of a statement that takes long: how far it will go is not known.
-  /// - Parameter rowCount: 0 where none have come yet.
+  /// The status line for a long-running statement, whose total work is unknown.
+  /// - Parameter rowCount: the rows received so far; not shown if 0.
   public static func running(elapsedNanoseconds: UInt64, rowCount: Int, width: Int) -> String {
     let seconds = elapsedNanoseconds / 1_000_000_000
     var parts = ["running \(seconds < 60 ? "" : "\(seconds / 60) min ")\(seconds % 60) s"]
@@ -41,7 +41,7 @@ public enum ProgressLine {
     return fitting(parts.joined(separator: ", "), width, true)
   }
 
-  /// A number with a comma between groups of three digits.
+  /// Formats a number with commas as thousands separators.
   public static func grouped(_ number: Int) -> String {
     let digits = Array(String(number.magnitude))
     var result = number < 0 ? "-" : ""

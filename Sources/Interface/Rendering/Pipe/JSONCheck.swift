@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Tells whether a text is one JSON value on one line: what is can be sent as it stands.
+/// Checks that text is a single JSON value on one line, and so can be sent verbatim.
 struct JSONCheck {
   private var scanner: JSONScanner
-  /// What closes the arrays and objects that are open.
+  /// A stack of the closing brackets of the open arrays and objects.
   private var closings: [UInt8] = []
 
   static func isLine(_ text: [UInt8]) -> Bool {
@@ -18,7 +18,7 @@ struct JSONCheck {
   private mutating func run() -> Bool {
     while closings.count <= JSON.depthMax {
       guard let isClosed = takeValue() else { return false }
-      // An object or array that has just been opened goes on with what is in it.
+      // An object or array was just opened, so parse its first value next.
       guard isClosed else { continue }
       while true {
         guard let closing = closings.last else { return scanner.peek() == nil }
@@ -33,7 +33,7 @@ struct JSONCheck {
     return false
   }
 
-  /// - Returns: false if it goes on, nil if there is none.
+  /// - Returns: true for a complete value, false if it opened an array or object, nil if invalid.
   private mutating func takeValue() -> Bool? {
     switch scanner.peek() {
     case UInt8(ascii: "{"):

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension PipeAnswer {
-  /// A RESP reply as JSON, with nothing lost: what JSON lacks is an object of one member that names
-  /// it.
+  /// Encodes a RESP reply as JSON without loss. A type that JSON lacks becomes a single-member
+  /// object keyed by the type's name.
   public static func json(of reply: Reply) -> JSON {
     switch reply {
     case .status(let text): return ["status": .string(text)]
@@ -27,7 +27,7 @@ extension PipeAnswer {
     }
   }
 
-  /// A text, or `{"base64": …}` where the bytes are no UTF-8.
+  /// A JSON string, or `{"base64": …}` if the bytes are not valid UTF-8.
   static func json(ofBytes bytes: [UInt8]) -> JSON {
     if let text = String(validating: bytes, as: UTF8.self) { return .string(text) }
     return ["base64": .string(Base64.text(of: bytes))]

@@ -1,13 +1,12 @@
 import EngineAPI
 
-/// Outcomes as text at once, without a tree of values between: most answers are rows, and rows may
-/// be many.
+/// Serializes outcomes directly, without building a JSON tree, because result sets can be large.
 extension PipeAnswer {
-  /// A long answer polls the budget once for so many bytes.
+  /// The number of output bytes between checks of the statement budget.
   private static let pollIntervalBytes = 1 << 20
 
-  /// Appends an outcome as an object. Where its source fails, nothing is left of it.
-  /// - Parameter budget: can stop long rows, and a long string of kv.
+  /// Appends an outcome as a JSON object. If its source throws, the partial output is removed.
+  /// - Parameter budget: can cancel the output of a large result set or a long kv string.
   public static func write(
     _ outcome: Outcome, to output: inout [UInt8], budget: StatementBudget? = nil
   ) throws(EngineError) {
@@ -37,7 +36,7 @@ extension PipeAnswer {
     }
   }
 
-  /// Escapes UTF-8 piece by piece, without quotes. The zero bytes of a bitmap grow sixfold.
+  /// Escapes UTF-8 in chunks, without the enclosing quotes. A bitmap's zero bytes expand sixfold.
   private static func write(
     longText bytes: [UInt8], to output: inout [UInt8], _ budget: StatementBudget?
   ) throws(EngineError) {

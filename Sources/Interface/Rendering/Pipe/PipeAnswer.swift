@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Outcomes, errors and pushes as the JSON of the pipe protocol (`conformance/pipe-protocol.md`).
+/// Encodes outcomes, errors and pushes as pipe protocol JSON (`conformance/pipe-protocol.md`).
 ///
 /// | outcome | members |
 /// | --- | --- |
@@ -8,20 +8,19 @@ import EngineAPI
 /// | rows | `kind`, `columns`, `rows`, `tag` if there is one, `notices` if there are any |
 /// | documents | `kind`, `documents` |
 /// | value | `kind`, `value` |
-/// | written | those of the answer besides, and `written` |
+/// | written | the members of the wrapped result, plus `written` |
 /// | reply | `kind`, `reply` |
 /// | response | `kind`, `status`, `body` |
 /// | records | `kind`, `records` |
 /// | plan, view | `kind`, `view`, `data`, `text` |
-/// | blocked | `blocked`, `waitsFor` if known: members of the answer itself, without a `kind` |
+/// | blocked | `blocked`, `waitsFor` if known: top-level response members, without a `kind` |
 public enum PipeAnswer {
-  /// How wide views are drawn.
+  /// The width at which views are drawn.
   public static let viewColumns = 80
 
-  /// An outcome, its stream pulled to the end.
-  /// - Parameter pushes: what the session was sent without asking; added as `pushes` if there is
-  ///   any.
-  /// - Throws: what the source of a streamed result throws.
+  /// Encodes an outcome, reading a streamed result to its end.
+  /// - Parameter pushes: unsolicited messages for the session; added as `pushes` unless empty.
+  /// - Throws: any error from the source of a streamed result.
   public static func json(
     of outcome: Outcome, pushes: [Push] = []
   ) throws(EngineError) -> JSON {
@@ -30,12 +29,12 @@ public enum PipeAnswer {
     return .object(members)
   }
 
-  /// The `pushes` member of an outcome; alone in an object it answers an empty request.
+  /// The `pushes` member of an outcome. It is the only member of the response to an empty request.
   public static func pushes(_ pushes: [Push]) -> JSON.Member {
     JSON.Member("pushes", .array(pushes.map { json(of: $0) }))
   }
 
-  /// One message that was sent without asking: a reply or a record.
+  /// Encodes one push message: a reply or a record.
   public static func json(of push: Push) -> JSON {
     switch push {
     case .reply(let reply): json(of: reply)
@@ -43,9 +42,9 @@ public enum PipeAnswer {
     }
   }
 
-  /// The `error` of an answer.
+  /// Encodes the `error` member of a response.
   /// - Parameters:
-  ///   - text: of the whole request, in which positions are counted.
+  ///   - text: the whole request; error positions are relative to it.
   ///   - offset: where the failed statement starts in it, in UTF-8 bytes.
   public static func json(
     of error: EngineError, in text: String, at offset: Int = 0

@@ -1,7 +1,6 @@
 import EngineAPI
 
-/// Objects as rows: a column for each member that any of them has, in the order of first
-/// appearance.
+/// Converts JSON objects to rows, with one column per distinct key in order of first appearance.
 enum RecordTable {
   static func rows(of records: [JSON]) -> RowList {
     var names: [String] = []
@@ -9,7 +8,7 @@ enum RecordTable {
     for case .object(let members) in records {
       for member in members where known.insert(member.name).inserted { names.append(member.name) }
     }
-    // A record that is no object stands in a column of its own.
+    // Records that are not objects go in an extra `value` column.
     let hasBare = records.contains { if case .object = $0 { false } else { true } }
     if hasBare { names.append("value") }
     var batch = RowBatch(columnCount: names.count)

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension Renderer {
-  /// An outcome on one line: the cells of a row apart by ` | `, rows and lines by `; `.
+  /// Formats an outcome on one line. Cells are separated by ` | `, and rows and lines by `; `.
   public static func brief(_ outcome: Outcome) throws(EngineError) -> String {
     let renderer = Renderer(Presentation(format: .tsv))
     guard case .rows(let rows) = outcome else {

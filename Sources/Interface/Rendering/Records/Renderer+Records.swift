@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension Renderer {
-  /// Writes records: a table for people and for the formats that are tables, else one JSON object a
-  /// line.
+  /// Writes records as a table in human-readable and tabular formats, and otherwise as one JSON
+  /// object per line.
   func render(records: [JSON], to output: any TextOutput) {
     switch presentation.format {
     case .json:
@@ -23,14 +23,14 @@ extension Renderer {
         }
         return
       }
-      // A list in memory has nothing to throw.
+      // An in-memory row list never throws.
       try? render(RecordTable.rows(of: records), to: output)
     }
   }
 
-  /// Writes a command tag, and before it what the engine remarked, if a person reads both.
+  /// Writes a command tag, preceded on a terminal by the engine's notices.
   ///
-  /// Off a terminal remarks belong on standard error: see ``render(noticesOf:to:)``.
+  /// When output is not a terminal, notices go to standard error: see ``render(noticesOf:to:)``.
   func render(tag: String, notices: [String], to output: any TextOutput) {
     if presentation.isTerminal { write(notices: notices, to: output) }
     switch presentation.format {
@@ -40,7 +40,7 @@ extension Renderer {
         output.write(tag)
         return output.write(Self.newline)
       }
-      // A definition, as DESCRIBE answers with it, has several lines.
+      // The definition returned by DESCRIBE spans several lines.
       for line in VisibleText.lines(ArraySlice(tag.utf8)) {
         output.write(line)
         output.write("\n")
@@ -50,13 +50,12 @@ extension Renderer {
     }
   }
 
-  /// Writes the remarks of an outcome alone: for standard error where ``render(_:to:)`` leaves them
-  /// out.
+  /// Writes only an outcome's notices, for standard error when ``render(_:to:)`` omits them.
   public func render(noticesOf outcome: Outcome, to output: any TextOutput) {
     write(notices: outcome.notices, to: output)
   }
 
-  /// Writes what was remarked before a statement failed.
+  /// Writes the notices that a statement raised before it failed.
   public func render(noticesOf error: EngineError, to output: any TextOutput) {
     write(notices: error.notices, to: output)
   }
@@ -70,7 +69,7 @@ extension Renderer {
     }
   }
 
-  /// Writes that a statement waits.
+  /// Reports that a statement is blocked.
   func renderBlocked(waitingFor session: String?, to output: any TextOutput) {
     switch presentation.format {
     case .json, .jsonl:
@@ -83,7 +82,7 @@ extension Renderer {
     }
   }
 
-  /// Writes a plan: a drawing, or its shapes as JSON.
+  /// Writes a query plan as a figure, or the figure's structure as JSON.
   func render(plan figure: Figure, to output: any TextOutput) {
     switch presentation.format {
     case .json, .jsonl: write(line: JSON(reflecting: figure), to: output)
@@ -91,7 +90,7 @@ extension Renderer {
     }
   }
 
-  /// Writes a view: a drawing, or the snapshot itself as JSON.
+  /// Writes a view as a figure, or its data as JSON.
   func render(view name: String, _ snapshot: any Snapshot, to output: any TextOutput) {
     switch presentation.format {
     case .json, .jsonl:

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The first and the last elements of a list, as many as a window has room for, as lines.
+/// The first and last elements of a list reply that fit in the window, rendered as lines.
 struct ListEnds {
   private(set) var head: [[UInt8]] = []
   private(set) var tail: [[UInt8]] = []
-  /// Of all elements.
+  /// The total number of elements, including hidden ones.
   let count: Int
 
   var hiddenCount: Int { count - head.count - tail.count }
 
-  /// - Parameter width: of the window, in which longer lines take several rows.
-  /// - Returns: nil if nothing has to be hidden, or the reply is no list.
+  /// - Parameter width: the window width, at which longer lines wrap.
+  /// - Returns: nil if everything fits or the reply is not a list.
   init?(of reply: Reply, linesMax: Int, width: Int, _ writer: TerminalReply) {
     let write: (_ index: Int, _ bytes: inout [UInt8]) -> Void
     switch reply {
@@ -39,7 +39,7 @@ struct ListEnds {
       headLineCount += lineCount(of: head[head.count - 1])
     }
     guard headLineCount > linesMax else { return nil }
-    // One line is the mark of what is hidden.
+    // Reserve one line for the "not shown" marker.
     let tailMax = (linesMax - 1) / 2
     while head.count > 1, headLineCount > linesMax - 1 - tailMax {
       headLineCount -= lineCount(of: head.removeLast())

@@ -1,13 +1,12 @@
 import EngineAPI
 
-/// Replies as programs read them, without a line feed at the end.
+/// Writes replies in machine-readable formats, without a trailing newline.
 struct PlainReply {
   let interrupt: InterruptFlag
 
-  /// Bare strings one a line, nested ones flattened, nothing for nil.
+  /// Writes unquoted strings one per line. Nested replies are flattened, and nil prints nothing.
   ///
-  /// **Source:** Redis 7.0, `cliFormatReplyRaw`: an error inside an array brings a line feed of its
-  /// own.
+  /// **Source:** Redis 7.0, `cliFormatReplyRaw`: an error inside an array adds an extra newline.
   func writeRaw(_ reply: Reply, to output: inout [UInt8]) {
     switch reply {
     case .status(let text): output.append(contentsOf: text.utf8)
@@ -30,7 +29,7 @@ struct PlainReply {
     }
   }
 
-  /// Strings in quotes, everything on one line with commas between.
+  /// Writes the reply as one comma-separated line, with strings quoted.
   ///
   /// **Source:** Redis 7.0, `cliFormatReplyCSV`.
   func writeCSV(_ reply: Reply, to output: inout [UInt8]) {
@@ -52,8 +51,8 @@ struct PlainReply {
     }
   }
 
-  /// Plain JSON for programs that don't care about RESP's types: statuses are texts, maps objects,
-  /// doubles numbers. Bytes that are no UTF-8 become `{"base64": …}`, errors `{"error": …}`.
+  /// Writes plain JSON without RESP type information: statuses become strings, maps objects, and
+  /// doubles numbers. Invalid UTF-8 becomes `{"base64": …}`, and an error `{"error": …}`.
   func writeJSON(_ reply: Reply, to output: inout [UInt8]) {
     switch reply {
     case .array(let elements), .set(let elements), .push(let elements):
@@ -81,14 +80,14 @@ struct PlainReply {
     case .status(let text): return .string(text)
     case .null, .nullArray, .nothing: return .null
     case .double(let text), .big(let text):
-      // What JSON has no number for (`inf`, `nan`) stays a text.
+      // Values that are not JSON numbers (`inf`, `nan`) remain strings.
       return (try? JSON(parsing: text)) == .number(text) ? .number(text) : .string(text)
     case .verbatim(_, let bytes): return PipeAnswer.json(ofBytes: bytes)
     default: return PipeAnswer.json(of: reply)
     }
   }
 
-  /// A map's key as a member's name: its text, or what a pipe would show.
+  /// Converts a map key to a JSON key, using its raw output format.
   private func name(of key: Reply) -> String {
     var bytes: [UInt8] = []
     writeRaw(key, to: &bytes)

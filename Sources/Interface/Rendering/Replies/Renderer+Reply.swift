@@ -10,7 +10,7 @@ extension Renderer {
   /// | csv | `redis-cli --csv` |
   /// | tsv and the rest | `redis-cli` into a pipe |
   ///
-  /// Scripts get `OK` a million times: it is written from constants, before anything else is asked.
+  /// `OK` is by far the most common reply in scripts, so a fast path writes it from a constant.
   func render(_ reply: Reply, to output: any TextOutput) {
     if case .status("OK") = reply, presentation.format.writesBareStatus {
       output.write(Self.okLine)
@@ -27,7 +27,7 @@ extension Renderer {
     case .csv: plain.writeCSV(reply, to: &bytes)
     case .tsv, .markdown, .html, .insert: plain.writeRaw(reply, to: &bytes)
     }
-    // A part of a reply could be taken for all of it.
+    // Print nothing if interrupted: a partial reply could be mistaken for a complete one.
     guard !interrupt.isSet else { return }
     switch presentation.format {
     case .aligned, .box, .vertical, .graph: output.write(bytes)
@@ -37,7 +37,8 @@ extension Renderer {
     }
   }
 
-  /// At a prompt, where the rest can be asked for, of a long list the first and the last elements.
+  /// At an interactive prompt, shows only the head and tail of a long list; the user can request
+  /// the rest.
   private func write(terminal reply: Reply, to bytes: inout [UInt8]) {
     let writer = TerminalReply(palette: palette, interrupt: interrupt)
     guard presentation.hasPrompt, let linesMax = presentation.linesShownMax,
@@ -55,7 +56,7 @@ extension Renderer {
 }
 
 extension OutputFormat {
-  /// A status stands in the output as it is.
+  /// Whether this format prints a status reply verbatim.
   fileprivate var writesBareStatus: Bool {
     switch self {
     case .aligned, .box, .vertical, .graph, .tsv, .markdown, .html, .insert: true

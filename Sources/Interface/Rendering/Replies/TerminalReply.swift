@@ -1,18 +1,17 @@
 import EngineAPI
 
-/// Replies as a person reads them in `redis-cli`.
+/// Writes replies in the human-readable format of `redis-cli`.
 ///
 ///     1) "a"
 ///     2) 1) (integer) 1
 ///        2) (nil)
 ///     3) (empty array)
 ///
-/// Nested elements stand under the first: each level is indented by the digits of its parent's
-/// count and two more.
+/// Nested elements are aligned with the first one: each level is indented by the number of digits
+/// in its parent's count, plus two.
 ///
-/// **Source:** Redis 7.0, `cliFormatReplyTTY` in redis-cli.c. **Differs:** big numbers, on which
-/// redis-cli
-/// 7.0 gives up, are shown as `(big number) 123`.
+/// **Source:** Redis 7.0, `cliFormatReplyTTY` in redis-cli.c. **Differs:** big numbers, which
+/// redis-cli 7.0 cannot print, are shown as `(big number) 123`.
 struct TerminalReply {
   let palette: ResultPalette
   let interrupt: InterruptFlag
@@ -59,7 +58,7 @@ struct TerminalReply {
     }
   }
 
-  /// One element, with its number.
+  /// Writes one list element, preceded by its number.
   func write(
     _ elements: [Reply], at index: Int, mark: Unicode.Scalar, indentation: Int,
     to output: inout [UInt8]
@@ -69,7 +68,7 @@ struct TerminalReply {
     write(elements[index], indentation: indentation + digitCount + 2, to: &output)
   }
 
-  /// One key of a map with its value, and their number.
+  /// Writes one key-value pair of a map, preceded by its number.
   func write(map elements: [Reply], at index: Int, indentation: Int, to output: inout [UInt8]) {
     let digitCount = Self.digitCount(elements.count / 2)
     appendNumber(index, digitCount, "#", indentation: indentation, to: &output)
@@ -84,7 +83,7 @@ struct TerminalReply {
     write(value, indentation: indentation + digitCount + 2, to: &output)
   }
 
-  /// Whether a map's value starts on a line of its own: where it has several elements somewhere.
+  /// Whether a map value starts on a new line, because it has multiple elements at some depth.
   private static func takesLines(_ reply: Reply) -> Bool {
     switch reply {
     case .array(let elements), .set(let elements), .push(let elements):
@@ -94,7 +93,7 @@ struct TerminalReply {
     }
   }
 
-  /// The number before an element; the first one stands where its parent's number ends.
+  /// Writes an element's number. The first element continues the line of its parent's number.
   private func appendNumber(
     _ index: Int, _ digitCount: Int, _ mark: Unicode.Scalar, indentation: Int,
     to output: inout [UInt8]

@@ -26,7 +26,7 @@ extension Canvas {
     return text + "</g>\n</svg>\n"
   }
 
-  /// The stretches of a row in which each cell continues the one before it.
+  /// Splits a row into runs of adjacent cells for which `continues` is true.
   private func runs(inRow index: Int, continues: (Cell, Cell) -> Bool) -> [Range<Int>] {
     let row = rows[index]
     var runs: [Range<Int>] = []
@@ -66,7 +66,8 @@ extension Canvas {
   private func words(ofRow index: Int, _ theme: PictureTheme) -> String {
     let row = rows[index]
     var spans = ""
-    // A character beyond ASCII may come from a font with other widths, so it is placed by itself.
+    // A non-ASCII character may use a fallback font with other widths, so it is positioned
+    // separately.
     let runs = runs(inRow: index) {
       $0.style == $1.style && $0.character.isASCII && $1.character.isASCII && $0.width == $1.width
         && ($0.character != " " || $1.character != " ")
@@ -98,7 +99,7 @@ extension Canvas {
       case 0x26: result += "&amp;"
       case 0x3C: result += "&lt;"
       case 0x3E: result += "&gt;"
-      // XML does not allow these.
+      // These characters are not allowed in XML.
       case 0..<0x20, 0xFFFE, 0xFFFF: result += "\u{FFFD}"
       default: result.unicodeScalars.append(scalar)
       }

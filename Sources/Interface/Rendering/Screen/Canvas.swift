@@ -97,7 +97,7 @@ public struct Canvas {
   /// The escape sequences that turn the frame on the terminal into this one. Only the changed part
   /// of each row is written, and the screen is never cleared, so nothing flickers.
   /// - Parameter old: nil if the terminal's content is not known.
-  /// - Returns: an empty text if nothing has changed.
+  /// - Returns: an empty string if nothing has changed.
   public func controls(replacing old: Canvas?) -> String {
     let old = old?.area == area ? old : nil
     var text = ""

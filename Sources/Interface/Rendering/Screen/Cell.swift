@@ -13,7 +13,7 @@ struct Cell: Equatable {
 
   var character: Character = " "
   var style = Style()
-  /// 2 for a wide character, and 0 for the cell that it covers.
+  /// The width in columns: 2 for a wide character, and 0 for the cell that it covers.
   var width: UInt8 = 1
 
   /// The cells of a line with color sequences. Other control characters take no cells.
@@ -52,7 +52,7 @@ struct Cell: Equatable {
 }
 
 extension Cell.Style {
-  /// - Parameter parameters: of an SGR sequence: `1;38;5;25`.
+  /// - Parameter parameters: the parameters of an SGR sequence, such as `1;38;5;25`.
   init(_ parameters: String) {
     self.init()
     apply(parameters)
@@ -75,7 +75,7 @@ extension Cell.Style {
     }
   }
 
-  /// The escape sequence that selects this style, whatever was selected before.
+  /// The escape sequence that selects this style, regardless of the previous one.
   var sequence: String {
     var text = "\u{1B}[0"
     if isBold { text += ";1" }

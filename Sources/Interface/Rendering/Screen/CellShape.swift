@@ -22,7 +22,7 @@ struct CellShape {
   let path: String
   private let paint: Paint
 
-  /// Whether one shape can stand for a run of the character.
+  /// Whether a run of this character can be drawn as a single shape.
   static func repeats(_ character: Character) -> Bool {
     "─━┄═".contains(character) || shades[character] != nil
   }

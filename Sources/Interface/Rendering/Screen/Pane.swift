@@ -5,7 +5,7 @@ import EngineAPI
 ///     ╭ wal ─ kv:db0 ───────── 2 records ╮
 ///     │ 0/00  SET first 1              ✓ │
 ///     │+0/23  SET second 2             · │   + is new and ~ has changed since the last statement
-///     │ so: a crash would lose 1 record  │   stays in place while the rest scrolls
+///     │ so: a crash would lose 1 record  │   stays fixed while the rest scrolls
 ///     ╰─────────────────────── ↓ 3 more ─╯
 public final class Pane {
   /// The figure drawn for one size.
@@ -24,16 +24,16 @@ public final class Pane {
   private var top = 0
   /// The index of the selected line.
   private var selection: Int?
-  /// The lines of the body that were on the screen last, and the row of the first.
+  /// The number of body lines last drawn, and the screen row of the first one.
   private var shown = (count: 0, row: 0)
   private var followsChange = false
 
-  /// - Parameter title: for a figure that has none of its own.
+  /// - Parameter title: used if the figure has no title.
   public init(_ figure: Figure, title: String) { panel = Self.panel(of: figure, title: title) }
 
   /// Shows a new state.
-  /// - Parameter startsStep: a new statement has run, so changes are counted from the state that
-  ///   was shown until now.
+  /// - Parameter startsStep: a new statement has run, so the state shown so far becomes the
+  ///   baseline for change marks.
   public func update(_ figure: Figure, title: String, startsStep: Bool) {
     let new = Self.panel(of: figure, title: title)
     guard new != panel || startsStep && previous != nil else { return }
@@ -41,7 +41,7 @@ public final class Pane {
     (panel, drawing, followsChange) = (new, nil, true)
   }
 
-  /// Removes the marks of changes.
+  /// Clears the change marks.
   public func forgetChanges() {
     if previous != nil { (previous, drawing) = (nil, nil) }
   }
@@ -65,7 +65,7 @@ public final class Pane {
 
   /// Lays the figure out for a box.
   /// - Parameter room: the largest box that the pane can get.
-  /// - Returns: the rows of a box that shows all of it.
+  /// - Returns: the box height needed to show the whole figure.
   @discardableResult
   public func layOut(in room: Area, usesASCII: Bool) -> Int {
     let room = room.inner
@@ -98,14 +98,14 @@ public final class Pane {
       guard line.row != nil || !hasTable, !known.contains(content(line)) else { return nil }
       return line.row?.cells.first.map(names.contains) == false ? "+" : "~"
     }
-    // A drawing that has been replaced as a whole has nothing to point at.
+    // If most lines of a figure without a table changed, marks would be noise, so omit them.
     return hasTable || marks.count { $0 != nil } * 2 <= marks.count ? marks : new.map { _ in nil }
   }
 
   // Drawing.
 
   /// Draws the pane as ``layOut(in:usesASCII:)`` has laid it out.
-  /// - Parameter note: for the bottom border.
+  /// - Parameter note: text for the bottom border.
   public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool, note: String = "") {
     guard let drawing else { return }
     let inner = area.inner
@@ -172,7 +172,7 @@ public final class Pane {
   /// Whether the figure has a table.
   public var hasRows: Bool { !selectable.isEmpty }
 
-  /// What the selected row gives a key to act on, and what Enter says about it.
+  /// The selected row's item, which key commands act on, and the explanation that Enter shows.
   public var selectedRow: (item: String?, explanation: String)? {
     guard let selection, let body = drawing?.body, selection < body.count else { return nil }
     return body[selection].row.map { ($0.item, $0.explanation) }
@@ -198,7 +198,7 @@ public final class Pane {
   /// Scrolls by lines; a negative count scrolls up.
   public func scroll(by count: Int) { top = max(0, top + count) }
 
-  /// The lines that a page key scrolls.
+  /// The number of lines that Page Up and Page Down scroll.
   public var pageLines: Int { max(1, shown.count - 1) }
 
   private func reveal(_ line: Int) { top = min(line, max(top, line - shown.count + 1)) }

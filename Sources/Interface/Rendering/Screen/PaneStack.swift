@@ -1,11 +1,11 @@
 /// Divides an area among panes.
 public enum PaneStack {
-  /// A pane with fewer rows, including its border, shows too little.
+  /// The minimum useful height of a pane, including its border.
   private static let rowsMin = 7
   private static let columnsMin = 50
 
-  /// Puts the panes one under the other. If they do not all fit and the area is wide, the second
-  /// and later ones share a row. If the area is low, some panes are hidden.
+  /// Stacks the panes vertically. If they do not all fit and the area is wide, the second and later
+  /// ones share a row. If the area is too short, some panes are hidden.
   /// - Parameter preferred: the index of a pane that must not be hidden.
   /// - Returns: the box of each pane; nil for a hidden one.
   public static func stacked(_ panes: [Pane], in area: Area, preferred: Int, usesASCII: Bool)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The colors of a picture, in place of those that a terminal's settings would supply.
+/// The colors of an SVG picture, which a terminal would take from its own settings.
 struct PictureTheme {
   let isLight: Bool
 
@@ -19,13 +19,13 @@ struct PictureTheme {
       ?? (style.isFaint ? (isLight ? "#6e7781" : "#7a8394") : foreground)
   }
 
-  /// The color behind it; nil for the picture's background.
+  /// A cell's background color; nil for the picture's background.
   func fill(_ style: Cell.Style) -> String? {
     if style.isInverse { return foreground }
     return style.background == nil ? nil : isLight ? "#e7edf5" : "#283144"
   }
 
-  /// Beyond the first sixteen, xterm's color cube and gray ramp.
+  /// The color at a palette index. Indexes from 16 up use xterm's color cube and gray ramp.
   private static func color(at index: UInt8) -> String {
     guard index >= 16 else { return standardColors[Int(index)] }
     let cube = index - 16

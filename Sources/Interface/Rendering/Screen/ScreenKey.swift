@@ -1,4 +1,4 @@
-/// A key press or mouse action, as the screen needs to know it.
+/// A key press or mouse event delivered to the screen.
 public enum ScreenKey: Equatable, Sendable {
   case character(Character)
   case up, down, left, right, pageUp, pageDown, home, end
@@ -11,9 +11,9 @@ public enum ScreenKey: Equatable, Sendable {
   case wheel(row: Int, column: Int, count: Int)
 }
 
-/// What the prompt must do after the screen has been given a key.
+/// The action that the prompt must take after the screen has processed a key.
 public enum KeyResponse: Equatable, Sendable {
-  /// The key is for the line editor.
+  /// The key should be passed to the line editor.
   case ignored
   case handled
   /// Run a command as if it had been typed. A silent one is not shown in the transcript.
@@ -24,7 +24,7 @@ public enum KeyResponse: Equatable, Sendable {
 
 /// The statement that is being typed, laid out by the line editor.
 public struct PromptRows: Equatable, Sendable {
-  /// With the escape sequences of their colors.
+  /// The rows of text, including their color escape sequences.
   public var rows: [String]
   public var cursorRow: Int
   public var cursorColumn: Int

@@ -27,7 +27,7 @@ public final class Scrollback: TextOutput {
   public var sessions: [String] = [] { didSet { if sessions != oldValue { cache = nil } } }
   /// The label of the session that new lines belong to.
   public var session = ""
-  /// The newest rows first, wrapped for a width.
+  /// Rows wrapped to the width `columns`, newest first.
   private var cache: (columns: Int, lineCount: Int, rows: [(cells: [Cell], column: Int)])?
 
   public init() {}
@@ -82,7 +82,7 @@ public final class Scrollback: TextOutput {
   }
 
   /// Draws the newest lines, from the top of the areas.
-  /// - Parameter areas: one for each session, or a single one. They have the same rows.
+  /// - Parameter areas: one for each session, or a single one. All span the same rows.
   /// - Returns: how many rows were used.
   public func draw(in areas: [Area], on canvas: inout Canvas) -> Int {
     guard let first = areas.first, first.rows > 0, first.columns > 1 else { return 0 }
@@ -97,7 +97,7 @@ public final class Scrollback: TextOutput {
     return shown.count
   }
 
-  /// At least `count` of the newest rows, if there are so many. Older lines are not looked at.
+  /// At least `count` of the newest rows, if that many exist. Older lines are not processed.
   private func rows(count: Int, columns: Int) -> [(cells: [Cell], column: Int)] {
     var known =
       cache.flatMap { $0.columns == columns ? $0 : nil } ?? (

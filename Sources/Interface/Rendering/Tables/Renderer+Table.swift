@@ -1,14 +1,14 @@
 import EngineAPI
 
 extension Renderer {
-  /// Rows that are looked at before the width of the columns is settled.
+  /// The number of rows sampled to determine column widths.
   static let sampledRowCountMax = 1_000
 
-  /// Writes rows in columns, framed or not.
+  /// Writes rows as an aligned or boxed table.
   ///
-  /// Memory stays flat: widths come from a sample, and where only some rows are shown no more than
-  /// those are kept. A later value wider than its column is cut on a terminal; elsewhere it pushes
-  /// its neighbours aside and nothing is lost.
+  /// Memory use is constant: widths come from a sample, and only rows that will be shown are kept.
+  /// A later value that is wider than its column is truncated on a terminal; elsewhere it is
+  /// printed in full and shifts the following cells.
   func renderTable(_ source: any RowSource, to output: any TextOutput) throws(EngineError) {
     var sink = LineSink(output, interrupt: interrupt)
     let printed: (rowCount: Int, notes: [String])
@@ -51,7 +51,7 @@ extension Renderer {
     return (rowCount, withAdvice(printer.notes, source))
   }
 
-  /// Shows the first and the last rows; those between are counted and forgotten.
+  /// Prints the first and last rows. The rows in between are counted and discarded.
   private func printEnds(
     of source: any RowSource, linesMax: Int, to sink: inout LineSink
   ) throws(EngineError) -> (rowCount: Int, notes: [String]) {
@@ -76,10 +76,11 @@ extension Renderer {
     return (ends.rowCount, withAdvice(notes, source))
   }
 
-  /// `(3 rows)`.
+  /// The footer is the row count line, such as `(3 rows)`.
   private static let footerLineCount = 1
 
-  /// What is missing can be seen in another format or, at a prompt, by another command.
+  /// Appends a hint on how to see omitted output: with another format or, at a prompt, with
+  /// `\last`.
   private func withAdvice(_ notes: [String], _ source: any RowSource) -> [String] {
     let isKept =
       presentation.hasPrompt && (source as? any RepeatableRows)?.canRepeat ?? true

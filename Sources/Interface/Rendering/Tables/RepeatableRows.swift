@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Rows that are kept while they are shown, so that `\last` can show them again.
+/// A row source that retains its rows as they are read, so that `\last` can show them again.
 public protocol RepeatableRows: RowSource {
-  /// Known behind the last row: there may have been too many.
+  /// Whether all rows were retained. Valid only after the last row, since there may be too many.
   var canRepeat: Bool { get }
 }

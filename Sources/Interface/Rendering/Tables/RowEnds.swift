@@ -1,9 +1,9 @@
-/// The first and the last rows of a table, as many as a window has room for.
+/// The first and last rows of a table that fit in the window.
 ///
-///     head │ 1 2 3 4 … │ tail      rows are counted by the lines that they take
+///     head │ 1 2 3 4 … │ tail      a row counts as the number of lines it occupies
 ///
-/// A table that fits is all head. Otherwise two lines go to the mark of the missing rows and to the
-/// note below the table.
+/// If the table fits, all rows are in `head`. Otherwise two lines are reserved for the omitted-rows
+/// marker and the note below the table.
 struct RowEnds {
   private static let gapLineCount = 2
 
@@ -15,7 +15,7 @@ struct RowEnds {
   private(set) var rowCount = 0
   private var headLineCount = 0
 
-  /// - Parameter linesMax: for all rows together.
+  /// - Parameter linesMax: the number of lines available for all rows.
   init(linesMax: Int) {
     self.linesMax = max(2, linesMax)
     let shownMax = max(2, linesMax - Self.gapLineCount)
@@ -25,7 +25,7 @@ struct RowEnds {
 
   var hiddenCount: Int { rowCount - head.count - tail.count }
 
-  /// Adds the rows of a batch; only the cells of those that may be shown are asked for.
+  /// Adds the rows of a batch. Calls `cells` only for rows that might be shown.
   mutating func add(_ count: Int, cells: (_ row: Int) -> [TableCell]) {
     var row = 0
     while row < count, tail.isEmpty {
@@ -44,7 +44,7 @@ struct RowEnds {
     rowCount += count
   }
 
-  /// Brings both ends to their size: call it once, behind the last row.
+  /// Trims the head and tail to their final sizes. Call once, after the last row.
   mutating func finish() {
     guard !tail.isEmpty else { return }
     while head.count > 1, headLineCount > headMax {

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// A cell as lines of visible text.
+/// A table cell as lines of text, with control characters escaped.
 struct TableCell {
   var lines: [String]
-  /// The widest line.
+  /// The width of the widest line.
   var columns: Int
   var role: Figure.Role
 
-  /// NULL is dim and, on a terminal, the empty text is `''`, so that the two can be told apart.
+  /// NULL is dimmed, and on a terminal the empty string is shown as `''` to distinguish the two.
   init(_ bytes: ArraySlice<UInt8>?, _ presentation: Presentation) {
     role = .plain
     switch bytes {

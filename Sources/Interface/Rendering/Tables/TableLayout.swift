@@ -1,15 +1,15 @@
-/// How wide each column of a table is, and how many columns are shown.
+/// The width of each table column, and the number of columns shown.
 ///
-/// On a terminal a table never is wider than the screen. Texts are shortened first, the widest
-/// before the others; numbers never are. Only where that is not enough the last columns are hidden.
+/// On a terminal, a table is never wider than the screen. Text columns are narrowed first, starting
+/// with the widest; numeric columns never are. If that is not enough, trailing columns are hidden.
 struct TableLayout: Equatable {
-  /// Of the columns shown, from the left.
+  /// The widths of the visible columns, from left to right.
   private(set) var widths: [Int]
   let columnCount: Int
-  /// Some column is narrower than what stands in it.
+  /// Whether any column is narrower than its content.
   private(set) var cutsText = false
 
-  /// A shortened column keeps this many columns, or its heading if that is shorter.
+  /// The minimum width of a narrowed column, unless its natural width is smaller.
   static let shortenedColumnsMin = 8
 
   var hiddenCount: Int { columnCount - widths.count }
@@ -17,9 +17,9 @@ struct TableLayout: Equatable {
   /// - Parameters:
   ///   - natural: the width of each column's widest cell or heading.
   ///   - isShortenable: whether a column may be narrower than that.
-  ///   - limit: of the whole table, in columns; nil for none.
-  ///   - edge: columns of the frame apart from those between columns.
-  ///   - separator: columns between one column's text and the next.
+  ///   - limit: the maximum width of the whole table; nil for no limit.
+  ///   - edge: the combined width of the left and right borders.
+  ///   - separator: the width of the gap between adjacent columns.
   init(natural: [Int], isShortenable: [Bool], limit: Int?, edge: Int, separator: Int) {
     columnCount = natural.count
     widths = natural
@@ -32,7 +32,7 @@ struct TableLayout: Equatable {
       isShortenable ? min(width, Self.shortenedColumnsMin) : width
     }
     var shown = natural.count
-    // A hidden column leaves a mark of one column behind the last one shown.
+    // Hidden columns are indicated by a one-character column after the last visible one.
     while shown > 1, total(floors.prefix(shown) + (shown < natural.count ? [1] : [])) > limit {
       shown -= 1
     }
@@ -43,8 +43,8 @@ struct TableLayout: Equatable {
     cutsText = zip(widths, natural).contains { $0 < $1 }
   }
 
-  /// Takes columns from the widest until all fit, but leaves each its floor; a column alone takes
-  /// the room.
+  /// Narrows the widest columns until all fit, but not below their floors. A single column ignores
+  /// its floor.
   private static func shortened(_ natural: [Int], floors: [Int], to room: Int) -> [Int] {
     if natural.count == 1 { return [max(1, min(natural[0], room))] }
     var low = 1
@@ -55,7 +55,7 @@ struct TableLayout: Equatable {
       if widths(cap: middle).reduce(0, +) <= room { low = middle } else { high = middle - 1 }
     }
     var result = widths(cap: low)
-    // What the cap leaves over goes to the first columns that could use it.
+    // Distribute the leftover width to the first columns that can use it.
     var rest = room - result.reduce(0, +)
     for index in result.indices where rest > 0 && result[index] < natural[index] {
       result[index] += 1

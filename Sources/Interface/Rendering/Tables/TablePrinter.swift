@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Writes the lines of a table whose layout is settled.
+/// Prints a table whose layout has been computed.
 struct TablePrinter {
   private let columns: [Column]
   private let layout: TableLayout
   private let style: TableStyle
   private let presentation: Presentation
   private let palette: ResultPalette
-  /// With the mark of hidden columns, if there are any.
+  /// The column widths, including the marker column for hidden columns, if any.
   private let widths: [Int]
-  /// Some value has been shortened.
+  /// Whether any value has been truncated.
   private(set) var hasCut: Bool
 
   init(
@@ -31,7 +31,7 @@ struct TablePrinter {
     hasCut = layout.cutsText
   }
 
-  /// What the reader must know about what is missing.
+  /// Footer notes about hidden columns and truncated values.
   var notes: [String] {
     var notes: [String] = []
     if layout.hiddenCount > 0 {
@@ -55,12 +55,12 @@ struct TablePrinter {
     line(cells, isHeader: false, to: &sink)
   }
 
-  /// The place of rows that are not shown: `… 940 rows more`.
+  /// Prints the marker for omitted rows: `… 940 rows more`.
   func gap(_ hiddenCount: Int, to sink: inout LineSink) {
     let dots = presentation.usesASCII ? "..." : "…"
     let count = ProgressLine.grouped(hiddenCount)
     let inner = widths.reduce(0) { $0 + $1 + TableStyle.separatorColumns } - 3
-    // Without a frame nothing stands to the right of the note.
+    // Without a frame, the note may extend past the table's right edge.
     let room = style.isAligned ? max(inner, presentation.width - 2) : inner
     let text =
       ["\(dots) \(count) \(agreeing(hiddenCount, "row")) more", "\(dots) \(count)"]
@@ -100,7 +100,7 @@ struct TablePrinter {
     }
   }
 
-  /// One line of one cell, brought to the width of its column.
+  /// Appends one line of a cell, padded or truncated to its column's width.
   private mutating func append(
     _ cell: TableCell, _ lineIndex: Int, _ index: Int, _ width: Int, isHeader: Bool,
     to line: inout StyledLine

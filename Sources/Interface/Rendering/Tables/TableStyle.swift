@@ -12,14 +12,14 @@ struct TableStyle: Equatable {
     case top, middle, bottom
   }
 
-  /// Left end, between columns, right end of a line of cells.
+  /// The outer border character of a row; `separator` goes between its cells.
   let edge: String
   let separator: String
   private let dash: String
-  /// Left, crossing and right for the three rules; nil where the style draws none.
+  /// The left, crossing and right characters of each horizontal rule that this style draws.
   private let corners: [Rule: [String]]
-  /// Headings stand in the middle of their columns, and cut lines are marked in the gap behind the
-  /// cell.
+  /// True for psql's aligned style: headings are centered, and line breaks are marked in the gap
+  /// after the cell.
   let isAligned: Bool
 
   static let aligned = TableStyle(
@@ -33,17 +33,16 @@ struct TableStyle: Equatable {
     corners: [.top: ["+", "+", "+"], .middle: ["+", "+", "+"], .bottom: ["+", "+", "+"]],
     isAligned: false)
 
-  /// Columns that the frame takes outside the cells: a blank, and the edge if there is one, on each
-  /// side.
+  /// The combined width of both outer borders, including one space of padding on each side.
   var edgeColumns: Int { isAligned ? 2 : 4 }
 
-  /// Columns between the text of one cell and the next: a blank, the separator, a blank.
+  /// The width between adjacent cells: a space, the separator and a space.
   static let separatorColumns = 3
 
-  /// Lines of a table besides its rows: headings and rules.
+  /// The number of lines used by the heading and the rules.
   var frameLineCount: Int { corners.count + 1 }
 
-  /// A horizontal line; nil if this style has none there.
+  /// Draws a horizontal rule, or returns nil if this style omits it.
   func rule(_ rule: Rule, widths: [Int]) -> String? {
     guard let corners = corners[rule] else { return nil }
     let dashes = widths.map { String(repeating: dash, count: $0 + 2) }
@@ -52,7 +51,7 @@ struct TableStyle: Equatable {
 }
 
 extension TableStyle {
-  /// The frame that a presentation asks for.
+  /// Selects the style for a presentation's format and character set.
   init(_ presentation: Presentation) {
     self = presentation.format == .aligned ? .aligned : presentation.usesASCII ? .asciiBox : .box
   }

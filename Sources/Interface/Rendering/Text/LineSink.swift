@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Collects bytes and hands them to an output a few KiB at a time: many small appends, few writes.
+/// An output buffer that batches many small appends into a few large writes.
 struct LineSink {
-  /// So much is collected before it is handed on.
+  /// The buffer size that triggers a flush.
   static let pieceSizeBytes = 16 << 10
 
   private(set) var bytes: [UInt8] = []
@@ -14,10 +14,10 @@ struct LineSink {
     self.interrupt = interrupt
   }
 
-  /// The reader has gone, or wants no more of it: stop producing.
+  /// Whether the output was closed or the user interrupted. Callers should stop writing.
   var isClosed: Bool { interrupt.isSet || output.isClosed }
 
-  /// Makes room for a short answer, so that it need not grow.
+  /// Reserves enough capacity for a short result.
   mutating func reserve() { bytes.reserveCapacity(512) }
 
   mutating func append(_ byte: UInt8) { bytes.append(byte) }
@@ -26,14 +26,14 @@ struct LineSink {
 
   mutating func append(_ slice: ArraySlice<UInt8>) { bytes.append(contentsOf: slice) }
 
-  /// Lets a writer of bytes append in place.
+  /// Lets a closure append directly to the buffer.
   mutating func append<Result, Fault: Error>(
     _ write: (inout [UInt8]) throws(Fault) -> Result
   ) throws(Fault) -> Result {
     try write(&bytes)
   }
 
-  /// Ends a line; from time to time the lines so far move on.
+  /// Ends the line, and flushes the buffer if it is full.
   mutating func endLine() {
     bytes.append(0x0A)
     if bytes.count >= Self.pieceSizeBytes { finish() }
@@ -44,7 +44,7 @@ struct LineSink {
     endLine()
   }
 
-  /// Hands on what is left.
+  /// Flushes the buffer.
   mutating func finish() {
     if bytes.isEmpty { return }
     output.write(bytes)

@@ -3,7 +3,7 @@ import EngineAPI
 extension StyledLine {
   /// The line broken at blanks into lines of at most `width` columns. A word that is longer than a
   /// line is broken too, so nothing is lost.
-  /// - Parameter indentation: of all lines but the first.
+  /// - Parameter indentation: the indent of every line after the first.
   func wrapped(to width: Int, hanging indentation: Int = 0) -> [StyledLine] {
     guard columns > width else { return [self] }
     let characters = pieces.flatMap { piece in piece.text.map { (value: $0, role: piece.role) } }
@@ -36,7 +36,7 @@ extension StyledLine {
     return lines
   }
 
-  /// The line with each of the names in its own color, wherever it is a whole word in plain text.
+  /// Colors each participant's name wherever it appears as a whole word in plain text.
   func coloring(participants: Set<String>) -> StyledLine {
     rewritten { piece, line in
       guard piece.role == .plain else { return line.append(piece.text, piece.role) }

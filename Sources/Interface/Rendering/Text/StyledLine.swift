@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A line of pieces with roles: measured and cut before it is coloured.
+/// A line of text segments with roles, so it can be measured and truncated before it is colored.
 struct StyledLine: Equatable {
   struct Piece: Equatable {
     var text: String
@@ -9,12 +9,12 @@ struct StyledLine: Equatable {
 
   /// The table row that a line shows, which can be selected in a pane.
   struct Row: Equatable {
-    /// The headings, which tell the tables of a figure apart.
+    /// The column headings, which identify the table within its figure.
     var headings: [String]
     var cells: [String]
     var item: String?
     var explanation: String
-    /// The part of the line that the table takes.
+    /// The screen columns that the table occupies in this line.
     var columns: Range<Int>
   }
 
@@ -26,7 +26,7 @@ struct StyledLine: Equatable {
 
   init(_ text: String, _ role: Figure.Role = .plain) { append(text, role) }
 
-  /// - Parameter role: for the parts that have none of their own.
+  /// - Parameter role: the default for parts that have no role.
   init(_ text: FigureText, _ role: Figure.Role = .plain) {
     for piece in text.pieces {
       append(VisibleText.line(piece.text), piece.role == .plain ? role : piece.role)
@@ -53,7 +53,7 @@ struct StyledLine: Equatable {
     for piece in line.pieces { append(piece.text, piece.role) }
   }
 
-  /// Adds blanks up to a column.
+  /// Pads the line with spaces to `width`.
   mutating func pad(toColumns width: Int) {
     if columns < width { append(String(repeating: " ", count: width - columns)) }
   }
@@ -72,7 +72,7 @@ struct StyledLine: Equatable {
     return line
   }
 
-  /// The line cut to a width, marked where it was cut.
+  /// The line truncated to `width`, ending in an ellipsis if it was too long.
   func fitting(_ width: Int, ellipsis: String) -> StyledLine {
     if columns <= width { return self }
     var result = StyledLine()
@@ -83,7 +83,7 @@ struct StyledLine: Equatable {
         result.append(piece.text, piece.role)
         continue
       }
-      // A mark is owed even where this piece alone would just fit.
+      // The added space forces an ellipsis even if this piece alone would fit exactly.
       result.append(
         TextWidth.fitting(piece.text + " ", columns: room, ellipsis: ellipsis), piece.role)
       break

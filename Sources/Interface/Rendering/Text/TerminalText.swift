@@ -36,12 +36,12 @@ public enum TerminalText {
     return result + rest
   }
 
-  /// The same for a text.
+  /// Escapes control characters in a string.
   public static func escaped(_ text: String, keepsColors: Bool) -> String {
     String(decoding: escaped(Array(text.utf8), keepsColors: keepsColors), as: UTF8.self)
   }
 
-  /// Escaped text without its colors.
+  /// Removes the color sequences from escaped text.
   public static func uncolored(_ bytes: [UInt8]) -> [UInt8] {
     var result: [UInt8] = []
     var rest = bytes[...]

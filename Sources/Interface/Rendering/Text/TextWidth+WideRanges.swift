@@ -1,7 +1,7 @@
 extension TextWidth {
-  /// Code points that take two columns: first and last of each range in turn, ascending.
+  /// The code points that are two columns wide, as sorted pairs of inclusive range bounds.
   ///
-  /// **Source:** Unicode 17.0, EastAsianWidth.txt, classes W and F, unassigned gaps closed.
+  /// **Source:** Unicode 17.0, EastAsianWidth.txt, classes W and F, merged across unassigned gaps.
   static let wideRanges: [UInt32] = [
     0x1100, 0x115F, 0x231A, 0x231B, 0x2329, 0x232A, 0x23E9, 0x23EC, 0x23F0, 0x23F0,
     0x23F3, 0x23F3, 0x25FD, 0x25FE, 0x2614, 0x2615, 0x2630, 0x2637, 0x2648, 0x2653,

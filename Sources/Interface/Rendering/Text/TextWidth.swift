@@ -1,7 +1,7 @@
-/// How many columns of a terminal a text takes.
+/// Measures the width of text in terminal columns.
 ///
-/// The unit is the grapheme cluster, because terminals draw clusters: an emoji joined from five
-/// code points takes two columns, a letter with three accents one.
+/// The unit is the grapheme cluster, because terminals draw clusters: an emoji made of five code
+/// points is two columns wide, and a letter with three accents is one.
 ///
 /// | cluster | columns |
 /// | --- | --- |
@@ -14,8 +14,8 @@
 /// **Source:** Unicode Standard Annex #11 (widths) and #29 (clusters). **Differs:** ambiguous
 /// characters are narrow, as terminals draw them outside East Asian locales.
 public enum TextWidth {
-  /// The columns of a text without controls; a control takes none.
-  /// - Complexity: O(n); one comparison a byte for ASCII.
+  /// The display width of a string. Control characters have zero width.
+  /// - Complexity: O(n); one comparison per byte for ASCII.
   public static func columns(of text: String) -> Int {
     var text = text
     return text.withUTF8 { utf8 -> Int? in
@@ -42,7 +42,7 @@ public enum TextWidth {
     }
   }
 
-  /// The columns of one cluster: 0, 1 or 2.
+  /// The display width of one grapheme cluster: 0, 1 or 2.
   public static func columns(of character: Character) -> Int {
     if let ascii = character.asciiValue { return ascii >= 0x20 && ascii < 0x7F ? 1 : 0 }
     var sum = 0
@@ -51,7 +51,7 @@ public enum TextWidth {
       switch scalar.value {
       case 0xFE0F where sum > 0: return 2
       case 0x200D: isJoined = true
-      // A skin tone after a base colours the base.
+      // A skin tone modifier after a base emoji adds no width.
       case 0x1F3FB...0x1F3FF where sum > 0: break
       default:
         if !isJoined || sum == 0 { sum += columns(of: scalar) }
@@ -62,10 +62,9 @@ public enum TextWidth {
     return sum
   }
 
-  /// The start of a text that fits, with a mark where something was cut off.
-  /// - Parameter ellipsis: the mark, one column wide.
-  /// - Returns: the text itself if it fits; never more than `columns` columns, so nothing for
-  ///   `< 1`.
+  /// Truncates text to a display width, ending it with an ellipsis if anything was removed.
+  /// - Parameter ellipsis: must be one column wide.
+  /// - Returns: `text` if it fits. The result never exceeds `limit`, so it is empty if `limit < 1`.
   public static func fitting(_ text: String, columns limit: Int, ellipsis: String = "…") -> String {
     if text.utf8.count <= limit { return text }
     if columns(of: text) <= limit { return text }
@@ -82,7 +81,7 @@ public enum TextWidth {
     return kept < 0 ? "" : result + ellipsis
   }
 
-  /// A text filled up with blanks to a width; longer texts stay as they are.
+  /// Pads text with spaces to a display width. Longer text is returned unchanged.
   public static func padded(
     _ text: String, toColumns width: Int, alignsRight: Bool = false
   ) -> String {
@@ -98,7 +97,8 @@ public enum TextWidth {
       return value < 0x20 || (0x7F..<0xA0).contains(value) || value == 0xAD ? 0 : 1
     }
     if isWide(value) { return 2 }
-    // Vowels and finals of Hangul are drawn into the block of the consonant before them.
+    // Hangul vowels and final consonants combine with the preceding consonant into one syllable
+    // block.
     if (0x1160...0x11FF).contains(value) || (0xD7B0...0xD7FF).contains(value) { return 0 }
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .enclosingMark, .spacingMark, .format, .control, .surrogate,
@@ -108,7 +108,7 @@ public enum TextWidth {
     }
   }
 
-  /// Whether the last range that starts at or before a code point reaches it.
+  /// Whether a code point is two columns wide, by binary search in `wideRanges`.
   private static func isWide(_ value: UInt32) -> Bool {
     if value < wideRanges[0] { return false }
     var low = 0

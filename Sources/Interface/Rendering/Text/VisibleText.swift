@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Text in which nothing is invisible or steers the terminal.
+/// Escapes invisible characters and terminal control characters.
 ///
-/// Bytes from a database reach a screen only through here: a control becomes `\x1b`, a
-/// bidirectional override `\u202e`, a byte that is no UTF-8 `\xff`.
+/// Database content reaches the screen only through this type. A control character is shown as
+/// `\x1b`, a bidirectional override as `\u202e`, and an invalid UTF-8 byte as `\xff`.
 enum VisibleText {
-  /// The text of some bytes, on one line: a line feed becomes `\n`.
+  /// Escapes bytes as a single line; a line feed becomes `\n`.
   static func line(_ bytes: ArraySlice<UInt8>) -> String {
     if bytes.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) {
       return String(decoding: bytes, as: UTF8.self)
@@ -15,7 +15,7 @@ enum VisibleText {
 
   static func line(_ text: String) -> String { line(ArraySlice(text.utf8)) }
 
-  /// The text of some bytes, cut at its line feeds.
+  /// Escapes bytes and splits them at line feeds.
   static func lines(_ bytes: ArraySlice<UInt8>) -> [String] {
     if bytes.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) {
       return [String(decoding: bytes, as: UTF8.self)]
@@ -24,7 +24,7 @@ enum VisibleText {
       .split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
-  /// Whether all is ASCII that shows.
+  /// Whether all bytes are printable ASCII.
   static func isPlain(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
     bytes.allSatisfy { $0 &- 0x20 < 0x5F }
   }

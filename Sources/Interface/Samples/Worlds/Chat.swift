@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Rooms, who is in them, and what was said.
+/// Sample data: chat rooms with their members and messages.
 package struct Chat {
   package struct Room { package var name: String, members: [String] }
 
@@ -9,7 +9,7 @@ package struct Chat {
   }
 
   package let rooms: [Room]
-  /// By time.
+  /// All messages, in chronological order.
   package let messages: [Message]
 
   private static let sentences = [

@@ -1,4 +1,4 @@
-/// Names that samples draw from.
+/// The names and cities used in the sample data.
 package enum People {
   package static let names = [
     "Ada", "Ben", "Cleo", "Dan", "Eva", "Finn", "Gina", "Hugo", "Iris", "Jan", "Kim", "Leo", "Mia",
@@ -7,16 +7,16 @@ package enum People {
   package static let cities = ["Berlin", "Lyon", "Oslo", "Porto"]
 }
 
-/// A day of the year 2024, in which all samples happen.
+/// A day in 2024, the year of all sample data.
 package struct Day: Comparable {
-  /// From 0, the first of January.
+  /// The zero-based day of the year: 0 is January 1.
   package let number: Int
 
   package init(_ number: Int) { self.number = min(max(0, number), 365) }
 
   private static let monthLengths = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 
-  /// `2024-03-09`
+  /// The date in ISO format, such as `2024-03-09`.
   package var text: String {
     var (day, month) = (number, 0)
     while day >= Self.monthLengths[month] {
@@ -29,18 +29,18 @@ package struct Day: Comparable {
   package static func < (first: Day, second: Day) -> Bool { first.number < second.number }
 }
 
-/// A minute of a day of 2024.
+/// A timestamp in 2024, with one-minute precision.
 package struct Instant {
   private static let newYearMilliseconds: Int64 = 1_704_067_200_000
 
   package var day: Day
-  /// From 0, midnight.
+  /// Minutes since midnight.
   package var minute: Int
 
-  /// `2024-03-09 08:05:00`
+  /// The timestamp formatted like `2024-03-09 08:05:00`.
   package var text: String { "\(day.text) \(twoDigits(minute / 60)):\(twoDigits(minute % 60)):00" }
 
-  /// Since 1970.
+  /// Milliseconds since the Unix epoch.
   package var milliseconds: Int64 {
     Self.newYearMilliseconds + Int64(day.number * 1440 + minute) * 60_000
   }

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Five sensors that read temperature and humidity every five minutes, for a day.
+/// Sample data: one day of temperature and humidity readings from five sensors, five minutes apart.
 package struct Sensors {
   package struct Reading {
     package var sensor: Int, at: Instant
-    /// In tenths of a degree.
+    /// The temperature in tenths of a degree.
     package var temperature: Int
-    /// In per cent.
+    /// The relative humidity in percent.
     package var humidity: Int
   }
 
   package static let rooms = ["attic", "cellar", "hall", "kitchen", "office"]
   package static let day = Day(60)
 
-  /// By time, then sensor.
+  /// All readings, ordered by time and then by sensor.
   package let readings: [Reading]
 
   init(seed: UInt64) {
@@ -23,7 +23,7 @@ package struct Sensors {
     var readings: [Reading] = []
     for minute in stride(from: 0, to: 1440, by: 5) {
       for sensor in Self.rooms.indices {
-        // It is warmer by day: half a degree up or down in an hour.
+        // The temperature drifts up from 06:00 to 15:00, and down otherwise.
         let drift = minute / 60 >= 6 && minute / 60 < 15 ? 1 : -1
         temperatures[sensor] += random.below(3) - 1 + (minute % 30 == 0 ? drift : 0)
         humidities[sensor] = min(80, max(25, humidities[sensor] + random.below(3) - 1))
@@ -39,5 +39,5 @@ package struct Sensors {
   package var contents: String { "\(Self.rooms.count) sensors, \(readings.count) readings" }
 }
 
-/// Tenths as a number with one place: `21.5`.
+/// Formats a count of tenths with one decimal digit: 215 becomes `21.5`.
 package func tenths(_ value: Int) -> String { "\(value / 10).\(value % 10)" }

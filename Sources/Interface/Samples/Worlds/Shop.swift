@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A shop: of its customers some order often and some never.
+/// Sample data: a shop in which some customers order often and some never do.
 package struct Shop {
   package struct Customer { package var id: Int, name: String, city: String, joined: Day }
 
@@ -42,7 +42,7 @@ package struct Shop {
     }
     var orders: [Order] = []
     for id in 1...30 {
-      // The last two never order, the first ones often.
+      // Orders are skewed toward the first customers, and the last two never order.
       let customer = 1 + min(random.below(10), random.below(10))
       var items: [Item] = []
       for _ in 0...random.below(3) {
@@ -67,7 +67,7 @@ package struct Shop {
   }
 }
 
-/// An amount of money with two places: `12.50`.
+/// Formats cents with two decimal digits: 1250 becomes `12.50`.
 package func money(_ cents: Int) -> String {
   "\(cents / 100)." + (cents % 100 < 10 ? "0" : "") + "\(cents % 100)"
 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// People who follow each other, and what they post.
+/// Sample data: a social network of people, follows and posts.
 package struct Social {
   package struct Person { package var name: String, city: String, born: Int }
 
@@ -28,7 +28,8 @@ package struct Social {
     }
     var follows: [Follow] = []
     for (index, person) in people.enumerated() {
-      // Most know their neighbours in the list, and a few somebody far away.
+      // Each person is likely to follow the next two people in the list and one at a random
+      // distance.
       for distance in [1, 2, 3 + random.below(people.count - 3)] where random.chance(3, in: 4) {
         let other = people[(index + distance) % people.count]
         follows.append(

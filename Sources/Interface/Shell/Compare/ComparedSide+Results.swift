@@ -7,7 +7,7 @@ extension ComparedSide {
   /// Wide enough that the renderer shortens nothing.
   private static let unlimitedWidth = 1 << 20
 
-  /// A result as a person reads it. The column wraps lines that are too long.
+  /// Renders a result for display. The side's column wraps lines that are too long.
   func lines(of result: RecordedResult, as format: OutputFormat, usesASCII: Bool) -> [String] {
     let buffer = TextBuffer()
     let presentation = Presentation(
@@ -22,7 +22,7 @@ extension ComparedSide {
     }
   }
 
-  /// A result as a pipe gets it, with `; ` between its lines.
+  /// Renders a result in the piped output format, with its lines joined by `; `.
   func answer(of result: RecordedResult) -> String {
     let (buffer, renderer) = (TextBuffer(), Renderer(Presentation()))
     if let failure = result.failure { renderer.render(failure, in: "", to: buffer) }

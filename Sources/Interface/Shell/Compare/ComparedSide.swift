@@ -58,7 +58,7 @@ final class ComparedSide {
   }
 
   /// Tries the statements on a copy, to learn which of them affect only their session.
-  /// - Returns: the others, which change data.
+  /// - Returns: the remaining statements, which change data.
   private func classify(_ statements: [SideSetting.Statement]) throws(EngineError) -> [SideSetting
     .Statement]
   {
@@ -95,7 +95,7 @@ final class ComparedSide {
       family: family, session: isServed ? session : ClusterCommand.client(of: session))
   }
 
-  /// Brings the history in line with the undo history, after a move through time.
+  /// Synchronizes the history with the undo history after time travel.
   func followTravel() {
     if history.follow(workbench.newestUndoStep) { check.reset() }
   }
@@ -137,7 +137,8 @@ final class ComparedSide {
     return result
   }
 
-  /// Stands in for a step that only other sides could run, so that all sides go back together.
+  /// Adds a placeholder for a step that only other sides could run, so that all sides undo in
+  /// lockstep.
   func addEmptyUndoStep(named name: String) {
     guard let host = try? workbench.host(workbench.currentFamilyIndex),
       let session = try? host.hostedSession(named: ClusterCommand.sessionName)

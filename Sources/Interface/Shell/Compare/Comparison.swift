@@ -19,7 +19,7 @@ final class Comparison {
 
   let sides: [Side]
   unowned let console: Console
-  /// Where the user was before the comparison.
+  /// The family and session that were current before the comparison.
   private let origin: (family: Int, session: String)
   /// The session that lines without a prefix go to, while its family is the current one.
   private var chosen: (family: Int, session: String)
@@ -153,7 +153,7 @@ final class Comparison {
       })
   }
 
-  // Showing.
+  // Display.
 
   var snapshot: ComparisonSnapshot {
     ComparisonSnapshot(settings: sides.map(\.setting), verdicts: sides.map(\.verdict))

@@ -4,7 +4,7 @@ import EngineAPI
 struct ComparisonSnapshot: Snapshot, CustomReflectable {
   /// A statement or command with the result of each side.
   struct Step: Equatable, Sendable, CustomReflectable {
-    /// nil for a command that only shows something.
+    /// The step number; nil for a command that only displays something.
     var number: Int?
     /// The session, unless it is the main one.
     var client = ""
@@ -12,9 +12,10 @@ struct ComparisonSnapshot: Snapshot, CustomReflectable {
     /// Each side's result as lines of text.
     var results: [[String]]
     var failures: [Bool]
-    /// The recorded values differ.
+    /// Whether the sides' recorded values differ.
     var isDifferent = false
-    /// For `--json`: each side's result as a pipe gets it. Empty for a command that succeeded.
+    /// For `--json`: each side's result in the piped output format. Empty for a command that
+    /// succeeded.
     var answers: [String] = []
 
     var customMirror: Mirror {

@@ -13,13 +13,13 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   private static let intervalCountMax = 4
   private static let faultCountMax = 3
 
-  /// Statements that succeeded, and all statements.
+  /// The number of statements that succeeded, out of `count`.
   var answeredCount = 0
   var count = 0
-  /// Explicit transactions.
+  /// The number of explicit transactions that committed and that aborted.
   var committedCount = 0
   var abortedCount = 0
-  /// The step whose result is impossible, from 1.
+  /// The one-based number of the step whose result is impossible.
   var wrongStep: Int?
   var violation: Violation?
   /// Why the history, or a part of it, was not checked.

@@ -13,7 +13,7 @@ struct SideHistory {
   private var newestUndoStep: UInt64 = 0
   private var time = 0
   private var clusterMilliseconds: Int64 = 0
-  /// Changes whenever ``operations`` does.
+  /// A counter that changes whenever ``operations`` does.
   private(set) var revision = 0
 
   /// The number of the last step that is in effect.

@@ -9,7 +9,7 @@ import Workbench
 ///     CONFIG SET appendfsync no     a statement
 ///     default                       no change
 struct SideSetting {
-  /// A statement, and whether a name stood for it.
+  /// A setting's statement, and whether it was expanded from a named setting.
   struct Statement {
     var text: String
     var isNamed: Bool

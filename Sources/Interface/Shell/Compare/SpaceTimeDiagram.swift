@@ -33,7 +33,7 @@ public struct SpaceTimeDiagram: Equatable, Sendable {
 
   var intervals: [Interval]
   var faults: [Fault] = []
-  /// The witness in full, under the lanes.
+  /// The full description of the witness, shown under the lanes.
   var notes: [FigureNote]
 
   public init(_ intervals: [Interval], notes: [FigureNote]) {

@@ -32,7 +32,7 @@ struct CommandCompletion {
         .init("\\\($0.name)", summary: $0.summary)
       }
     }
-    // A path with blanks gets a quote that was not typed.
+    // A path containing spaces matches even if its opening quote was not typed.
     candidates = candidates.filter { $0.text.hasPrefix(word) || $0.text.hasPrefix("\"" + word) }
     let isCut = candidates.count > PromptAssistant.candidateCountMax
     return CompletionList(
@@ -92,7 +92,7 @@ struct CommandCompletion {
     }
   }
 
-  /// A file first, then options and their values in turn.
+  /// Completes `\import`: a file name first, then alternating options and values.
   private func importCandidates(after words: [String], _ word: String)
     -> [CompletionList.Candidate]
   {
@@ -117,7 +117,7 @@ struct CommandCompletion {
     }
   }
 
-  /// Names that the current session knows where a statement has begun so.
+  /// The names that the current session offers after the statement prefix `beginning`.
   private func names(_ word: String, after beginning: String) -> [CompletionList.Candidate] {
     guard let prompting = (try? workbench.currentSession())?.session.prompting else {
       return []
@@ -127,7 +127,7 @@ struct CommandCompletion {
     let kept = String(
       decoding: text.utf8.prefix(list.replaced.lowerBound).dropFirst(beginning.utf8.count),
       as: UTF8.self)
-    // Keywords have nothing to be said of them, names do.
+    // Drop keywords, which unlike names have no summary.
     return list.candidates.filter { !$0.summary.isEmpty }.map {
       let name = $0.text.hasSuffix("(") ? $0.text.dropLast() : $0.text[...]
       return .init(kept + String(name), summary: $0.summary)
@@ -161,7 +161,8 @@ struct CommandCompletion {
   }
 
   private func topics(options: Bool) -> [CompletionList.Candidate] {
-    // A family that can't be opened has no topics; opening it by hand says why.
+    // A family that fails to open offers no topics. The error is reported when it is opened
+    // explicitly.
     let topics = (try? workbench.topics()) ?? []
     let family = workbench.currentFamily?.name ?? ""
     let short = topics.map {
@@ -172,7 +173,7 @@ struct CommandCompletion {
     return short + extra.map { .init($0) }
   }
 
-  /// Topics of several words (`XGROUP CREATE`) are offered word by word.
+  /// Multiword topics, such as `XGROUP CREATE`, are completed one word at a time.
   private func helpTopics(after words: [String]) -> [CompletionList.Candidate] {
     let prefix = words.isEmpty ? "" : words.joined(separator: " ") + " "
     var seen: Set<String> = []

@@ -3,14 +3,14 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// What the prompt asks while a person types: whether the text is whole, its colours, the grey rest
-/// of a syntax, and what Tab offers.
+/// Supports the line editor while the user types: statement completeness, syntax highlighting,
+/// inline syntax hints and Tab completion.
 ///
-/// A text that starts with a backslash is answered from the table of commands; one that starts with
-/// a family's name by that family's session, with offsets moved; anything else by the current
+/// Input that starts with a backslash is handled using the command table. Input with a family
+/// prefix goes to that family's session, with adjusted offsets. Anything else goes to the current
 /// session.
 public final class PromptAssistant {
-  /// No more candidates than this are offered.
+  /// The maximum number of completion candidates.
   static let candidateCountMax = 200
 
   private let console: Console
@@ -18,10 +18,10 @@ public final class PromptAssistant {
 
   public init(_ console: Console) { self.console = console }
 
-  /// The part of a text that a family's session reads, and the session.
+  /// The input without its routing prefix, and the session that parses it.
   private struct Body {
     var session: any Session
-    /// Where the part starts in the text, in bytes.
+    /// The byte offset of the body in the input.
     var offset: Int
     var text: String
   }
@@ -30,7 +30,7 @@ public final class PromptAssistant {
     if isCommand(text) || Self.isBlank(text) || commandRoute(of: text) != nil { return true }
     guard let body = body(of: text) else { return true }
     var bytes = Array(body.text.utf8)
-    // Enter ends the line.
+    // Add the newline that pressing Enter would insert.
     bytes.append(0x0A)
     var start = 0
     while start < bytes.count {
@@ -45,7 +45,7 @@ public final class PromptAssistant {
     return true
   }
 
-  /// In order and without overlap.
+  /// The tokens to highlight, in order and non-overlapping.
   public func tokens(in text: String) -> [Token] {
     if isCommand(text) { return commandTokens(in: text) }
     guard let body = body(of: text) else { return [] }
@@ -66,7 +66,7 @@ public final class PromptAssistant {
     return body.session.prompting?.hint(after: body.text)
   }
 
-  /// - Parameter offset: of the cursor, in UTF-8 bytes of `text`.
+  /// - Parameter offset: the cursor position, in UTF-8 bytes of `text`.
   public func completions(in text: String, at offset: Int) -> CompletionList {
     if isCommand(text) { return CommandCompletion(console).completions(in: text, at: offset) }
     if let list = routedCommandCompletions(in: text, at: offset) { return list }
@@ -83,7 +83,7 @@ public final class PromptAssistant {
   /// Whether a text holds a secret that must not be written to the history file.
   public func isSensitive(_ text: String) -> Bool { workbench.hasPassword(inLines: text) }
 
-  // Parts.
+  // Helpers.
 
   private func isCommand(_ text: String) -> Bool {
     text.utf8.first { !Whitespace.contains($0) } == UInt8(ascii: "\\")
@@ -148,7 +148,7 @@ public final class PromptAssistant {
     list.candidates += families.map { .init($0.name, summary: $0.system) }
   }
 
-  // Commands.
+  // Backslash commands.
 
   private func commandTokens(in text: String) -> [Token] {
     let bytes = Array(text.utf8)

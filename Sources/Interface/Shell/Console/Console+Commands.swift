@@ -5,7 +5,7 @@ import Rendering
 import Workbench
 
 extension Console {
-  /// Runs a line that starts with a backslash.
+  /// Runs a backslash command.
   func runCommand(_ line: String, at place: Place?) -> ExitStatus {
     if runDepth <= 1 { echo?(line, nil) }
     observer?(.started(line, label: workbench.currentLabel))
@@ -42,8 +42,8 @@ extension Console {
     if watch.isOn, call.command.name != "watch" { showWatched() }
   }
 
-  /// Runs the statements of a file; at the prompt a long one is quiet.
-  /// - Returns: what is to be said of a file that was.
+  /// Runs a script file. At the prompt, the results of a long script are hidden.
+  /// - Returns: a summary of the run if its results were hidden.
   func runFile(_ path: String, showsAnswers: Bool) throws(EngineError) -> Outcome? {
     guard runDepth < Self.runDepthMax else {
       throw .usage("scripts are nested more than \(Self.runDepthMax) levels deep")
@@ -69,8 +69,8 @@ extension Console {
     return .said(quietRun.summary(of: status, nowNanoseconds: stopwatch.monotonicNanoseconds))
   }
 
-  /// Plays a file; `-` is standard input.
-  /// - Throws: if the file can't be opened; what its statements did is in the status.
+  /// Runs a script file; `-` means standard input.
+  /// - Throws: only if the file cannot be opened. Statement failures are reported in the status.
   public func play(_ path: String) throws(EngineError) -> ExitStatus {
     play(try openScript(path), named: path)
   }
@@ -106,8 +106,9 @@ extension Console {
     return status
   }
 
-  /// Runs a text as if it had been typed: one entry of the prompt, a `-c`.
-  /// - Parameter keepsGoing: goes on after a statement that failed; nil as the console says.
+  /// Runs text as if it had been typed, such as one prompt entry or a `-c` argument.
+  /// - Parameter keepsGoing: whether to continue after a failed statement; nil uses the console's
+  ///   setting.
   public func runText(_ text: String, keepsGoing: Bool? = nil) -> ExitStatus {
     var runner = ScriptRunner(
       self, source: MemoryInput(text), name: nil, keepsGoing: keepsGoing)
@@ -116,7 +117,7 @@ extension Console {
 }
 
 extension Console {
-  /// A path as the file means it that runs: from its own folder.
+  /// Resolves a relative path against the directory of the running script.
   func beside(_ path: String) -> String {
     guard !path.hasPrefix("/"), let script = scriptPaths.last,
       let slash = script.lastIndex(of: "/")
@@ -124,7 +125,7 @@ extension Console {
     return String(script[...slash]) + path
   }
 
-  /// Variables that do something.
+  /// Applies the side effect of setting a special variable, such as `ON_ERROR_STOP`.
   func obey(variable name: String) throws(EngineError) {
     let isOn = Conditions.truth(of: variables[name] ?? "") ?? false
     switch name {

@@ -5,7 +5,7 @@ import Workbench
 
 /// Asynchronous events: finished waits and incoming messages.
 extension Console {
-  /// Shows waits that have ended and messages that have come.
+  /// Shows the results of unblocked statements and any incoming messages.
   func showEvents(of conversation: HostedSession) {
     show(conversation.host.takeEvents(), beside: conversation)
   }
@@ -18,8 +18,8 @@ extension Console {
     show(workbench.takeEvents(), beside: nil)
   }
 
-  /// Lets time act while a person types.
-  /// - Returns: what came of it, as lines to show above the prompt.
+  /// Processes due timers while the prompt is idle.
+  /// - Returns: the resulting output, as lines to show above the prompt.
   public func takeIdleLines() -> [String] {
     let buffer = TextBuffer()
     showPlayedLines(to: buffer)
@@ -59,7 +59,7 @@ extension Console {
     }
   }
 
-  /// - Parameter output: nil for where errors go.
+  /// - Parameter output: nil means the error output.
   private func showRemarksOfServers(to output: (any TextOutput)?) {
     for remark in workbench.servers.flatMap({ $0.engine.takeRemarks() }) {
       self.output.flush()
@@ -68,8 +68,7 @@ extension Console {
     }
   }
 
-  /// Writes lines with the name of their session in front, unless it is the one that was just typed
-  /// to.
+  /// Writes lines prefixed with their session's label, unless it is the current session.
   private func write(
     of conversation: HostedSession, _ current: HostedSession?, to output: any TextOutput,
     _ write: (any TextOutput) throws(EngineError) -> Void
@@ -95,9 +94,10 @@ extension Console {
     return true
   }
 
-  // Waiting.
+  // Blocked statements.
 
-  /// Before the next statement of a session that waits: sleeps until its time-out ends the wait.
+  /// Sleeps until a blocked session's statement completes or times out, so that its next statement
+  /// can run.
   func awaitAnswer(of conversation: HostedSession, at place: Place?) -> ExitStatus? {
     while conversation.isWaiting {
       guard let milliseconds = workbench.millisecondsToDeadline else {
@@ -115,7 +115,7 @@ extension Console {
     return nil
   }
 
-  /// At the end of a script: sees waits with a time-out to their end.
+  /// At the end of a script, waits for all blocked statements to complete or time out.
   public func awaitAll() -> ExitStatus {
     for host in workbench.spokenHosts {
       for conversation in host.hostedSessions where conversation.isWaiting {

@@ -10,20 +10,20 @@ extension Console {
     comparison?.switchTo(family: family, session: session)
   }
 
-  /// What stands before the cursor: `kv> `, `kv~try/B[3]*12…> `.
+  /// The prompt text, such as `kv> ` or `kv~try/B[3]*12…> `.
   ///
-  ///     kv      the family            [3]  what the session says of its state
-  ///     ~try    the fork, if in one   *12  acknowledged records that a power cut would lose
+  ///     kv      the family            [3]  the session's state
+  ///     ~try    the current fork      *12  acknowledged records that a power failure would lose
   ///     @raft   or the cluster
   ///     =db:80  or the server
-  ///     /B      the session           …    its last statement waits
+  ///     /B      the session           …    its last statement is blocked
   ///
-  /// A family that has not been used has no marks, and is opened only if it has a saved cluster.
+  /// An unused family has no markers, and is opened only if it has a saved cluster.
   public var prompt: String {
     if let comparison { return comparison.prompt }
     guard let family = workbench.currentFamily else { return "> " }
     var text = family.name
-    // The first statement reports an error.
+    // Ignore an error here: the first statement will report it.
     try? workbench.openSavedCluster(workbench.currentFamilyIndex)
     let fork = workbench.forks(of: workbench.currentFamilyIndex).current
     if let server = workbench.chosenServer(of: workbench.currentFamilyIndex) {
@@ -41,7 +41,7 @@ extension Console {
     return TerminalText.escaped(text, keepsColors: false) + "> "
   }
 
-  /// Has the width of the prompt, so that the lines of a statement are aligned.
+  /// The continuation prompt. It is as wide as `prompt`, so that a statement's lines align.
   public var continuationPrompt: String {
     String(repeating: ".", count: max(1, prompt.count - 2)) + "> "
   }

@@ -62,7 +62,7 @@ extension Console {
     }
   }
 
-  /// One line a column, where results are tables.
+  /// Runs `work` with tables in the vertical format, one line per column.
   private func inColumns<T, Failure>(_ work: () throws(Failure) -> T) throws(Failure) -> T {
     let before = presentation.format
     if [.aligned, .box, .tsv].contains(before) { presentation.format = .vertical }
@@ -133,7 +133,7 @@ extension Console {
     try render(.rows(RowList(columns: columns, batch: batch)), to: target)
   }
 
-  /// Until Ctrl-C, a failure or a closed output.
+  /// Repeats a statement until Ctrl-C, a failure or a closed output.
   func `repeat`(
     _ statement: Span<UInt8>, every text: String, in conversation: HostedSession, at place: Place?
   ) throws(EngineError) -> ExitStatus? {

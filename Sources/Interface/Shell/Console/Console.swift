@@ -3,25 +3,26 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// The workbench as people see it: statements run, their answers rendered, what happened on the way
-/// shown.
+/// The user-facing front end of the workbench: runs statements, and renders their results and
+/// events.
 ///
-/// Results go to `output` and nothing else does; errors, timing and progress go to `errors`.
+/// Only results go to `output`; errors, timing and progress go to `errors`.
 public final class Console {
-  /// `\run` within `\run` goes no deeper.
+  /// The maximum nesting depth of `\run`.
   static let runDepthMax = 16
 
   public let workbench: Workbench
   public let output: any TextOutput
   public let errors: any TextOutput
   public let files: any FileStore
-  /// For measuring; never read by an engine.
+  /// The clock for timing statements. Engines never read it.
   let stopwatch: any TimeSource
-  /// The presentation of results; `\format` and `\x` change it.
+  /// The display settings for results; `\format` and `\x` change them.
   public var presentation: Presentation {
     didSet { renderer = Renderer(presentation, interrupt: workbench.interrupt) }
   }
-  /// The presentation of errors, whose stream may be a terminal where that of results is none.
+  /// A separate renderer for errors, because standard error may be a terminal when standard output
+  /// is not.
   public var errorRenderer: Renderer
   public var variables = Variables()
   /// The key given to `\restrict`. While it is set, `\unrestrict` is the only command allowed.
@@ -30,9 +31,9 @@ public final class Console {
   public var keepsGoing = false
   /// The value of `\set ON_ERROR_STOP`; nil if it is not set.
   var stopsOnError: Bool?
-  /// Which lines of scripts run.
+  /// The `\if` stack, which determines whether script lines are run or skipped.
   var conditions = Conditions()
-  /// The files that run, outermost first.
+  /// The paths of the running scripts, outermost first.
   var scriptPaths: [String] = []
   /// The output that `\o` redirects results to.
   var redirection: (any TextOutput)? {
@@ -40,12 +41,12 @@ public final class Console {
   }
   /// The last statement typed, which `\watch 2` repeats.
   var lastStatement: (text: [UInt8], conversation: HostedSession)?
-  /// Text in another encoding than UTF-8 has been reported.
+  /// Whether the warning about non-UTF-8 input has been shown.
   private var hasToldOfEncoding = false
   public var showsTiming = false
-  /// `\quit` has been typed.
+  /// Whether `\quit` has been entered.
   public internal(set) var isQuitting = false
-  /// Set when the time allowed for the whole run is over.
+  /// Set when the time limit for the whole run has expired.
   public let timeLimit: InterruptFlag
   /// The keys and their effects, for `\help keys`.
   public var keyBindings: [(keys: String, effect: String)] = []
@@ -61,7 +62,8 @@ public final class Console {
   public internal(set) var lastScriptFamilyIndex: Int?
   /// The full-screen workbench, open or not; nil where there is neither a terminal nor a picture.
   weak var screen: Screen?
-  /// Gets each statement and command of a script, with the label of its session, for a picture.
+  /// Receives each statement and command of a script, with its session label, for rendering a
+  /// picture.
   var echo: ((_ text: String, _ label: String?) -> Void)?
   package var observer: ((ConsoleEvent) -> Void)?
   /// The terms that `\help` defines. They are parsed on first use.
@@ -71,22 +73,22 @@ public final class Console {
   /// Reads a reply from the user, completing from `choices`. It returns nil after Ctrl-C, and is
   /// nil if the session is not interactive.
   public var readAnswer: ((_ prompt: String, _ choices: [String]) -> String?)?
-  /// Lets a person read a long text: the terminal's part of `\last --pager`.
+  /// Shows long output in a pager, for `\last --pager`. Provided by the terminal layer.
   public var page:
     ((_ write: (any TextOutput) throws(EngineError) -> Void) throws(EngineError) -> Void)?
-  /// Plays lessons until the learner leaves: the terminal's part of `\learn`.
+  /// Runs lessons until the learner quits, for `\learn`. Provided by the terminal layer.
   public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
-  /// Replays a recorded lesson so that it contains the results that a lesson would get, and reports
-  /// the outcome.
+  /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
   public var settleDraft: ((_ path: String) throws(EngineError) -> String)?
   /// Restores or discards the statements of a lost session, for `\recover`.
   public var recover: ((_ isDropped: Bool) throws(EngineError) -> Outcome)?
   /// Set in interactive sessions while data is only in memory.
   public var statementLog: (any StatementLog)?
   public var progress: Progress?
-  /// Tells how long a statement has been running, where a person waits for it.
+  /// Shows the elapsed time of a running statement in interactive sessions.
   public var runMeter: (any RunMeter)?
-  /// Waits until input comes, an interrupt, or a moment: for waits with a time-out in scripts.
+  /// Sleeps until the timeout, input or an interrupt. Used when a script's statement blocks with a
+  /// timeout.
   public var sleep: (_ milliseconds: Int) -> Void = { _ in }
 
   public internal(set) var renderer: Renderer
@@ -94,12 +96,12 @@ public final class Console {
   var player = Player()
   var watch = Watch()
   var recorder: Recorder?
-  /// A file of `\record` does not hold everything.
+  /// Whether a `\record` file is incomplete because a write failed.
   public internal(set) var hasLostRecording = false
   var runDepth = 0
   /// Set while a file runs with its results hidden.
   var quietRun: QuietRun?
-  /// Set while `\compare` plays a file.
+  /// Set while `\compare` runs a file.
   var comparedRun: ComparedRun?
   /// Set while `\compare` sends the input to copies under different settings.
   var comparison: Comparison?
@@ -122,9 +124,9 @@ public final class Console {
     errorRenderer = Renderer(presentation)
   }
 
-  // Statements.
+  // Statement execution.
 
-  /// Takes a statement's result in place of the output.
+  /// Receives a statement's result instead of the output.
   typealias Consumer = (Outcome) throws(EngineError) -> Void
 
   /// Runs one statement and shows its result, or passes it to a consumer.
@@ -204,7 +206,7 @@ public final class Console {
     return runExactly(statement, in: conversation, at: place)
   }
 
-  /// Values of variables may hold several statements.
+  /// Runs text after variable substitution, which may have produced several statements.
   private func runReplaced(_ text: [UInt8], in conversation: HostedSession, at place: Place?)
     -> ExitStatus?
   {
@@ -267,7 +269,7 @@ public final class Console {
   /// The destination of results: standard output, plus any recording.
   var target: any TextOutput { redirection ?? recorder?.tee ?? output }
 
-  /// A statement as errors show it: without the line's end.
+  /// A statement's text for error messages, without trailing whitespace.
   private func text(_ statement: Span<UInt8>) -> String {
     var end = statement.count
     while end > 0, Whitespace.contains(statement[end - 1]) { end -= 1 }
@@ -284,10 +286,10 @@ public final class Console {
     errors.flush()
   }
 
-  // Errors.
+  // Error reporting.
 
-  /// Shows an error.
-  /// - Returns: the status that it ends a script with.
+  /// Prints an error.
+  /// - Returns: the exit status for a script that stops at this error.
   @discardableResult
   public func report(_ error: EngineError, in statement: String, at place: Place?) -> ExitStatus {
     observer?(.failed)
@@ -307,7 +309,8 @@ public final class Console {
     if let hint = PastedText.hint(for: shown, in: statement) { shown.hint = hint }
     errorRenderer.render(shown, in: statement, to: errors)
     errors.flush()
-    // A statement may also end by itself, when its own time or the memory comes to an end.
+    // Check the flag, because a statement can also be canceled by its own timeout or the memory
+    // limit.
     if error.category == .interrupted, workbench.interrupt.isSet {
       return timeLimit.isSet ? .timeLimit : .interrupted
     }
@@ -340,7 +343,7 @@ public final class Console {
       try workbench.settle()
       settlingFailure = nil
     } catch {
-      // A disk that stays full is told of once, not before every line.
+      // Report a persistent error, such as a full disk, only once instead of before every prompt.
       if error != settlingFailure { report(error, in: "", at: nil) }
       settlingFailure = error
     }
@@ -351,7 +354,7 @@ public final class Console {
 }
 
 extension Outcome {
-  /// Ctrl-C may have ended its writing.
+  /// Whether the output can be long enough for Ctrl-C to have cut it short.
   fileprivate var mayBeLong: Bool {
     switch self {
     case .rows, .documents, .records, .reply(.array), .reply(.map), .reply(.set): true

@@ -1,4 +1,5 @@
-/// What a console reports to its observer, such as a lesson that judges the learner's statements.
+/// An event that a console reports to its observer, such as a lesson that checks the learner's
+/// input.
 package enum ConsoleEvent {
   /// A statement or command is about to run in the session with this label.
   case started(String, label: String)

@@ -4,7 +4,7 @@ import ImportExport
 
 /// Data files, which may be compressed with gzip or Zstandard.
 extension FileStore {
-  /// Reads a whole file, and decompresses it if its first bytes say that it is compressed.
+  /// Reads a whole file, and decompresses it if it starts with a compression format's magic bytes.
   public func contents(of path: String, after prefix: [UInt8] = [], _ budget: StatementBudget)
     throws(EngineError) -> [UInt8]
   {

@@ -1,24 +1,25 @@
 import EngineAPI
 import Workbench
 
-/// Files that people name: scripts to run, recordings to write. The shell itself opens none.
+/// Access to user-specified files, such as scripts and recordings. The shell never opens files
+/// directly.
 public protocol FileStore: AnyObject {
   func open(_ path: String) throws(EngineError) -> any InputSource
-  /// Makes a file, or empties the one that is there.
+  /// Creates a file, or truncates an existing one.
   func create(_ path: String) throws(EngineError) -> any TextOutput
   /// A file that is created or replaced only when it is finished. Until then, an existing file is
   /// untouched.
   func replace(_ path: String) throws(EngineError) -> any TextOutput
-  /// Whether writing to a path would replace something: a file with a content.
+  /// Whether a nonempty file exists at the path.
   func hasContent(_ path: String) -> Bool
   /// The absolute path of a file, without symbolic links; nil if there is no such file.
   func realPath(_ path: String) -> String?
-  /// Paths that start with a text, folders with a `/` at their end; a bounded number of them.
+  /// A bounded list of the paths that start with `prefix`. Directories end with `/`.
   func paths(startingWith prefix: String) -> [String]
-  /// Begins a folder for data, which has its name when it is finished.
-  /// - Throws: if something is there already, or nothing can be written there.
+  /// Starts creating a data directory, which gets its final name only when it is finished.
+  /// - Throws: if the path already exists or is not writable.
   func createFolder(_ path: String) throws(EngineError) -> DataFolder
-  /// A folder with data that is there.
+  /// Opens an existing data directory.
   func openFolder(_ path: String) throws(EngineError) -> DataFolder
 }
 
@@ -38,7 +39,7 @@ extension FileStore {
   public func realPath(_ path: String) -> String? { nil }
 }
 
-/// No files at all.
+/// A file store for consoles that have no file access.
 public final class NoFiles: FileStore {
   public init() {}
 

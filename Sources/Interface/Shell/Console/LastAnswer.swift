@@ -2,10 +2,10 @@ import EngineAPI
 import Rendering
 import Workbench
 
-/// The last table or list that was answered at the prompt, for `\last`.
+/// The last table or list returned at the prompt, for `\last`.
 ///
-/// Rows are kept as they pass to the screen: so nothing runs twice, and what was cut there is whole
-/// here. An answer that is longer than ``sizeBytesMax`` is not kept.
+/// Rows are retained as they are displayed, so `\last` can show them in full without running the
+/// statement again. A result larger than ``sizeBytesMax`` is not retained.
 final class LastAnswer {
   static let sizeBytesMax = 64 << 20
 
@@ -17,9 +17,10 @@ final class LastAnswer {
 
   private var content = Content.none
 
-  /// Remembers an answer that is about to be shown; a mere status leaves the one before.
-  /// - Parameter meter: is told of rows as they pass.
-  /// - Returns: what to show in its place.
+  /// Retains a result that is about to be shown. A status reply does not replace the previous
+  /// result.
+  /// - Parameter meter: receives row counts as rows are read.
+  /// - Returns: the outcome to render instead of the original.
   func keeping(_ outcome: Outcome, _ meter: (any RunMeter)?) -> Outcome {
     switch outcome {
     case .rows(let source):
@@ -39,7 +40,7 @@ final class LastAnswer {
     if case .rows(let rows) = content { rows.end() }
   }
 
-  /// - Throws: `usage` if there is no answer, or not all of it.
+  /// - Throws: `usage` if there is no retained result, or it is incomplete.
   func again() throws(EngineError) -> Outcome {
     switch content {
     case .none: throw .usage("no statement has returned a table or list yet")
@@ -57,7 +58,7 @@ final class LastAnswer {
   }
 }
 
-/// Rows that are kept as they pass, and can then be read again.
+/// A row source that retains rows as they are read, so that they can be replayed.
 private final class KeptRows: RepeatableRows {
   enum State {
     case passing, whole, tooLong, broken
@@ -65,7 +66,7 @@ private final class KeptRows: RepeatableRows {
 
   let columns: [Column]
   private(set) var state = State.passing
-  /// Nil when there is nothing more to take from it.
+  /// The underlying source; nil once it is exhausted or released.
   private var source: (any RowSource)?
   private var batches: [RowBatch] = []
   private var readCount = 0
@@ -134,7 +135,7 @@ extension RowBatch {
   fileprivate var sizeBytes: Int {
     var cellCount = rowCount * columnCount
     let endsSizeBytes = cellCount * MemoryLayout<Int>.size
-    // The texts lie one behind the other, so the last one ends where all do.
+    // Cells are stored contiguously, so the end of the last one is the total size.
     while cellCount > 0 {
       cellCount -= 1
       if let last = cell(row: cellCount / columnCount, column: cellCount % columnCount) {

@@ -1,12 +1,12 @@
 import EngineAPI
 import Rendering
 
-/// How far a long script has come: a line on standard error, if that is a terminal.
+/// Shows the progress of a long script on standard error, if that is a terminal.
 public struct Progress {
-  /// Work that is done sooner shows nothing.
+  /// The delay before progress appears, so that short scripts show none.
   public static let delayNanoseconds: UInt64 = 1_000_000_000
   private static let intervalNanoseconds: UInt64 = 250_000_000
-  /// The clock is read once in so many lines.
+  /// The number of lines between reads of the clock.
   private static let stride = 1024
 
   private let stopwatch: any TimeSource
@@ -23,7 +23,7 @@ public struct Progress {
     nextShown = start + Self.delayNanoseconds
   }
 
-  /// - Returns: what to write, nil for nothing.
+  /// - Returns: the updated progress line, or nil if no update is due.
   mutating func text(_ label: String, done: Int, of total: Int?) -> String? {
     countdown -= 1
     guard countdown <= 0 else { return nil }

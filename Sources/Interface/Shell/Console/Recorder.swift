@@ -4,20 +4,20 @@ import Simulation
 import Topologies
 import Workbench
 
-/// Writes a session down while it is typed.
+/// Records an interactive session to a file.
 ///
-/// As a script: each statement on its line, with its session in front. As a draft of a lesson: a
-/// `console` session with prompts and answers, to which prose can be added.
+/// In script form, each statement is written on its own line with a session prefix. In lesson form,
+/// the file is a draft with a `console` block of prompts and results, to which prose can be added.
 ///
-/// A backslash command has no prefix, so the recording switches to the command's session first: a
-/// script by a line of its own, a lesson by the command's prompt.
+/// A backslash command has no prefix, so the recording first switches to the command's session:
+/// with a separate line in a script, and through the command's prompt in a lesson.
 final class Recorder {
   enum Form {
     case script, lesson
   }
 
   private static let omission = "# a statement with a password was not recorded\n"
-  /// Commands that do the same in every family and session.
+  /// Commands that behave the same in every family and session.
   private static let sessionFreeCommands: Set = [
     "timing", "format", "x", "pset", "o", "echo", "qecho", "warn", "unset", "history", "clock",
     "quit",
@@ -29,7 +29,7 @@ final class Recorder {
   /// The output since the last statement; nil for a script.
   let transcript: Transcript
   private(set) var tee: TeeOutput?
-  /// A recorded statement that waits to be written, as whether it fails is part of its form.
+  /// A statement that is not written yet, because its recorded form depends on whether it fails.
   private var pending: (prompt: String, text: String)?
   /// The last statement had a password. Its result is omitted too, because an error could quote it.
   private var isOmitting = false
@@ -201,7 +201,7 @@ final class Recorder {
   /// Whether the recording can no longer be written.
   var isBroken: Bool { file.isClosed }
 
-  /// - Throws: why not everything is in the file.
+  /// - Throws: the write error, if the file is incomplete.
   func end() throws(EngineError) {
     writePlayed()
     if form == .lesson {
@@ -212,7 +212,7 @@ final class Recorder {
   }
 }
 
-/// Text without the escape sequences that colour it.
+/// An output that collects text and strips its color escape sequences.
 final class Transcript: TextOutput {
   private var bytes: [UInt8] = []
   private var isInEscape = false
@@ -220,7 +220,7 @@ final class Transcript: TextOutput {
   func write(_ newBytes: [UInt8]) {
     for byte in newBytes {
       if isInEscape {
-        // A sequence ends with its first letter.
+        // An escape sequence ends at its first letter.
         isInEscape = byte == UInt8(ascii: "[") || byte < 0x40
       } else if byte == 0x1B {
         isInEscape = true
@@ -242,7 +242,7 @@ final class Transcript: TextOutput {
   }
 }
 
-/// Writes everything twice.
+/// Duplicates every write to two outputs.
 final class TeeOutput: TextOutput {
   private let first: any TextOutput
   private let second: any TextOutput
@@ -268,7 +268,7 @@ final class TeeOutput: TextOutput {
 }
 
 extension Console {
-  /// `\record`.
+  /// Implements `\record`.
   func record(to name: String) throws(EngineError) -> Outcome? {
     if name == "off" {
       guard let recorder else { throw .usage("nothing is being recorded") }

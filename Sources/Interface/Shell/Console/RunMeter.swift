@@ -1,4 +1,4 @@
-/// Tells a person how long a statement has been running: the terminal's part.
+/// Shows how long a statement has been running. Implemented by the terminal layer.
 public protocol RunMeter: AnyObject {
   /// Marks the start of a statement. All earlier results have been written.
   func begin()

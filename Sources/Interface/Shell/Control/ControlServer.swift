@@ -11,7 +11,7 @@ import Workbench
 /// While a long command holds the shared console, other requests get a temporary one with the same
 /// variables.
 public final class ControlServer {
-  /// Collects the text of the running command.
+  /// Collects the output of the running command.
   private final class Capture: TextOutput {
     var bytes: [UInt8] = []
     var willFlush: () -> Void = {}
@@ -183,7 +183,7 @@ public final class ControlServer {
     }
   }
 
-  /// Lends a console to a request for one command.
+  /// Runs one command of a request on a borrowed console.
   private func step(_ call: Call, on terminal: Terminal) {
     let (console, output, errors) = (terminal.console, terminal.output, terminal.errors)
     (terminal.call, call.isRunning) = (call, true)

@@ -4,10 +4,10 @@ import Workbench
 
 /// A table of the guide. It links only to the families in this build.
 struct GuideSnapshot: Snapshot {
-  /// Which table.
+  /// The guide table to show.
   enum Table: Equatable {
     case uses, systems, ideas
-    /// One system, with where each statement about it can be seen.
+    /// The page for one system, with a way to observe each claim about it.
     case system(family: String)
     /// One of ``Guide/comparisons``.
     case comparison(Int)
@@ -16,7 +16,7 @@ struct GuideSnapshot: Snapshot {
   private static let notYet = "not available"
 
   var table: Table
-  /// By name.
+  /// The names of the families in this build.
   var families: [String]
 
   private func sight(_ cell: Guide.Cell, of family: String) -> String? {
@@ -97,7 +97,7 @@ struct GuideSnapshot: Snapshot {
 }
 
 extension MetaCommand {
-  /// `\guide`: which system for what, and why.
+  /// `\guide` explains which database suits which use case, and why.
   static let guideCommand = MetaCommand(
     name: "guide", group: .session,
     syntax: "[systems | ideas | messages | shop | social | FAMILY]",

@@ -9,9 +9,9 @@ struct Versus: Snapshot {
   struct Side: Equatable, Sendable {
     var family: String
     var statement: String
-    /// On one line.
+    /// The query's result, on one line.
     var answer: String
-    /// What `\why` says of it; empty where it says nothing.
+    /// The `\why` explanation of the query; empty if there is none.
     var work: String
     /// The size of the sample on disk.
     var sizeBytes: Int

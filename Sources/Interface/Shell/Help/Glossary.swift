@@ -15,9 +15,9 @@ public struct Glossary: Sendable {
     var term: String
     var definition = ""
     var synonyms: [String] = []
-    /// The name of the lesson that teaches it.
+    /// The name of the lesson that teaches the term.
     public var lesson: String?
-    /// The command that shows it.
+    /// The command that demonstrates the term.
     var view: String?
   }
 
@@ -40,7 +40,7 @@ public struct Glossary: Sendable {
     }
   }
 
-  /// A term without differences of case, punctuation or a plural ending.
+  /// Normalizes a term for lookup, ignoring case, punctuation and plural endings.
   public static func key(_ term: String) -> String {
     let words = term.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "+" }
     return words.map { $0.count > 3 && $0.hasSuffix("s") ? $0.dropLast() : $0 }.joined(

@@ -1,7 +1,7 @@
 import EngineAPI
 import Rendering
 
-/// A page of help: lines of words.
+/// A help page, as lines of text.
 struct HelpPage: Snapshot {
   var lines: [String]
 
@@ -22,7 +22,7 @@ extension MetaCall {
   }
 }
 
-/// Two columns of words, the first as wide as it needs to be.
+/// Formats two-column text, sizing the first column to its content.
 enum HelpColumns {
   static let firstWidthMax = 34
   static let width = 78
@@ -48,7 +48,7 @@ enum HelpColumns {
     }
   }
 
-  /// Breaks a paragraph at blanks.
+  /// Word-wraps a paragraph.
   static func wrap(_ text: String, to width: Int) -> [String] {
     var lines: [String] = []
     var line = ""

@@ -1,8 +1,7 @@
 import EngineAPI
 import Workbench
 
-/// Answers `\help TOPIC`: from the table of commands, the manuals of the families, and the keys of
-/// the prompt.
+/// Implements `\help TOPIC` using the command table, the families' manuals and the key bindings.
 struct HelpSystem {
   private let workbench: Workbench
   private let console: Console?
@@ -12,7 +11,7 @@ struct HelpSystem {
     self.console = console
   }
 
-  /// - Throws: `reference` if there is no such topic, with the nearest one.
+  /// - Throws: `reference` for an unknown topic, suggesting the closest match.
   func page(_ words: [String]) throws(EngineError) -> Outcome {
     guard !words.isEmpty else { return view(overview) }
     let (glossary, term) = (
@@ -73,7 +72,7 @@ struct HelpSystem {
     return (try? page(words, in: family)) != nil
   }
 
-  /// Everything that `\help` takes in the current family, for completion.
+  /// All `\help` topics available in the current family, for completion.
   var topics: [(name: String, summary: String)] {
     let commands = MetaCommand.all.map { ($0.name, $0.summary) }
     let families = workbench.families.map { ($0.name, $0.summary) }
@@ -87,11 +86,11 @@ struct HelpSystem {
     .view(name: "help", HelpPage(lines: lines))
   }
 
-  // Pages.
+  // Help pages.
 
-  /// One screen of 80 by 24, which leads to all others.
+  /// The top-level help page, which fits an 80×24 screen and points to all other pages.
   private var overview: [String] {
-    // One screen has no room for all that can go wrong; \help topology leads there.
+    // The fault commands are omitted to fit one screen; \help topology refers to them.
     let groups = MetaCommand.Group.allCases.filter { $0 != .faults }.map { group in
       let names = MetaCommand.all.filter { $0.group == group }.map { "\\\($0.name)" }
       return (group.rawValue, names.joined(separator: " "))
@@ -108,7 +107,7 @@ struct HelpSystem {
       ]
   }
 
-  /// Two families on a line, if that is needed to fit the screen.
+  /// The family list, with two families per line if needed to fit the screen.
   private var familyLines: [String] {
     let lines = HelpColumns.lines(workbench.families.map { ($0.name, $0.system) })
     guard lines.count > 4 else { return lines }
@@ -167,7 +166,7 @@ struct HelpSystem {
     return lines
   }
 
-  /// Groups in the order of their first page.
+  /// A manual's pages by group, with groups in order of first appearance.
   private func groups(of manual: Manual) -> [(String, [ManualPage])] {
     var groups: [(String, [ManualPage])] = []
     for page in manual.pages {
@@ -183,7 +182,7 @@ struct HelpSystem {
   private func page(_ words: [String], in family: Family) throws(EngineError) -> [String] {
     let wanted = words.joined(separator: " ").lowercased()
     let manual = family.manual()
-    // A method is found without what stands before it: `find` is `db.collection.find()`.
+    // A method also matches by its unqualified name: `find` matches `db.collection.find()`.
     let found =
       manual.pages.first { $0.name.lowercased() == wanted }
       ?? manual.pages.first { $0.name.lowercased().hasSuffix(".\(wanted)()") }

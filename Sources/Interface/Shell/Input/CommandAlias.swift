@@ -6,8 +6,8 @@ struct CommandAlias: Sendable {
   var typed: [String]
   /// Set where the equivalent depends on the family.
   var intent: CommandIntent?
-  /// The equivalent in families that have none of their own, as in ``CommandEquivalent/line(_:)``.
-  /// If it is empty, there is no hint.
+  /// The fallback for families that have no equivalent of their own, in the form of
+  /// ``CommandEquivalent/line(_:)``. An empty string suppresses the hint.
   var otherwise: String?
 
   init(_ typed: [String], _ line: String) { (self.typed, otherwise) = (typed, line) }
@@ -18,9 +18,9 @@ struct CommandAlias: Sendable {
 
   private static let spoken = "`\\help` lists the statements of this family."
 
-  /// The first match counts.
+  /// All aliases. The first match wins.
   static let all: [CommandAlias] = [
-    // Lists.
+    // Catalog listings.
     CommandAlias(
       [
         ".tables", "show tables", "show full tables", "show collections", "list tables", "\\dt",
@@ -36,19 +36,19 @@ struct CommandAlias: Sendable {
     CommandAlias(["show index** from *", ".indexes**"], .listIndexes),
     CommandAlias(["show users", "show roles"], .listUsers),
     CommandAlias(["show processlist", "\\conninfo"], "\\sessions"),
-    // Places.
+    // Switching databases and connections.
     CommandAlias(["use *"], .useDatabase),
     CommandAlias(["\\c **://**", "\\connect **://**"], ""),
     CommandAlias(
       ["\\c", "\\c *", "\\connect**", "connect**"],
       "`\\session NAME` opens another session. `\\connect ADDRESS` connects to a real server."),
-    // How results look.
+    // Output formatting.
     CommandAlias(
       ["**\\g", "**\\gx"], "`\\x` shows one line per column. End a statement with `;`."),
     CommandAlias([".mode *", "\\pset format *"], "\\format *"),
     CommandAlias([".mode", "\\pset**", "\\a", ".headers**"], "\\format"),
     CommandAlias([".timer**"], "\\timing"),
-    // Editing.
+    // Editing and shell control.
     CommandAlias(
       ["\\e", "\\e *", "\\edit**", "edit"],
       "Press Up to recall and edit the last statement."),
@@ -61,7 +61,7 @@ struct CommandAlias: Sendable {
         ".quit", ".exit", "/quit", "/exit", "bye", "logout", ":q", "exit()", "quit()", "exti",
         "qiut",
       ], "\\q"),
-    // Files.
+    // Scripts, import and export.
     CommandAlias([".read *", "source *", "\\. *", "\\ir *"], "\\run *"),
     CommandAlias([".import * **"], "\\import *"),
     CommandAlias(["load data **"], "\\import FILE"),
@@ -69,7 +69,7 @@ struct CommandAlias: Sendable {
     CommandAlias([".save *", ".backup *"], "\\save *"),
     CommandAlias([".open *"], "\\open *"),
     CommandAlias(["\\o *", ".output *", ".once *"], "\\export NAME to *"),
-    // Another language.
+    // Statements in another query language.
     CommandAlias(["db.*.find**", "db.*.count**", "db.*.aggregate**"], .findDocuments),
     CommandAlias(["db.*.insert**"], .insertDocuments),
     CommandAlias(["db.**"], .otherMongoCall, otherwise: spoken),

@@ -7,17 +7,17 @@ import Workbench
 ///
 /// It only adds hints to failed statements, so it never changes what a valid statement does.
 struct CommandAliases {
-  /// A longer text is not repeated in a hint.
+  /// The longest statement that is quoted in a hint.
   private static let shownSizeBytesMax = 60
-  /// A longer text is not treated as a mistyped command.
+  /// The longest input that is checked for a command from another shell or family.
   private static let sizeBytesMax = 4096
 
   private let workbench: Workbench
 
   init(_ workbench: Workbench) { self.workbench = workbench }
 
-  /// An error with the line to type as its hint, where one is known.
-  /// - Parameter statement: a statement of the family, or a command with its backslash.
+  /// Adds a hint with the equivalent Loupe command to an error, if one is known.
+  /// - Parameter statement: a statement of the family, or a command including its backslash.
   func improving(_ error: EngineError, of statement: String, in family: Family?) -> EngineError {
     guard let family, statement.utf8.count <= Self.sizeBytesMax else { return error }
     let text = Self.normalized(statement)
@@ -76,7 +76,7 @@ struct CommandAliases {
     return nil
   }
 
-  /// Another family that has a statement of this beginning, which this one has not.
+  /// Another family that recognizes the text's first keyword, if `family` does not.
   func home(of text: String, from family: Family) -> Family? {
     guard let word = text.split(separator: " ").first?.lowercased(),
       !family.hasStatement(startingWith: word)
@@ -87,7 +87,7 @@ struct CommandAliases {
     return found.first { $0.shellSupport.ownsSharedKeywords } ?? found.first
   }
 
-  /// `;` where the family waits for one.
+  /// The terminator that the text needs in a family: `;` or the empty string.
   private func end(of text: String, in family: Family) -> String {
     guard let index = workbench.families.firstIndex(where: { $0.name == family.name }),
       let conversation = try? workbench.hostedSession(family: index, session: Workbench.mainSession)
@@ -97,7 +97,7 @@ struct CommandAliases {
     return extent == .incomplete ? ";" : ""
   }
 
-  /// On one line, without the `;` at its end.
+  /// Collapses whitespace into single spaces and strips the trailing `;`.
   static func normalized(_ text: String) -> String {
     var text = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     while text.last == ";" || text.last == " " { text.removeLast() }
@@ -106,7 +106,7 @@ struct CommandAliases {
 }
 
 extension String {
-  /// The last of a character replaced by a text, unless that is empty.
+  /// Replaces the last occurrence of a character with `text`. Does nothing if `text` is empty.
   fileprivate func replacingLast(_ character: Character, with text: String) -> String {
     guard !text.isEmpty, let index = lastIndex(of: character) else { return self }
     return self[..<index] + text + self[self.index(after: index)...]

@@ -3,10 +3,10 @@ import EngineHost
 import RegularExpressions
 import Workbench
 
-/// Tells the author of a script that a failed statement looks like another family's, and how to
-/// run it there. At the prompt, ``CommandAliases`` does that.
+/// Adds a hint when a failed script statement looks like another family's, explaining how to run it
+/// there. At the prompt, ``CommandAliases`` does this.
 public struct FamilyHints {
-  /// How much of a statement is looked at.
+  /// The length of the statement prefix that is examined.
   private static let lengthMax = 200
 
   /// Searching the manuals is too slow for every error of a long run with `--keep-going`.

@@ -1,23 +1,23 @@
 import EngineAPI
 import Workbench
 
-/// What a person types at the prompt, made into what runs.
+/// Rewrites interactive input into the statement or command to run.
 ///
 ///     help, exit, quit, ?                     \help, \quit
-///     \view, in the middle of a statement     the command runs; the statement is still there
-///     exit, in the middle of a statement      a line that says how to leave
-///     SHOW TABLES, GET a (to sql)             runs without `;`: its error has the line to type
-///     all else                                a statement
+///     \view, in the middle of a statement     the command runs; the unfinished statement is kept
+///     exit, in the middle of a statement      prints a hint on how to quit
+///     SHOW TABLES, GET a (to sql)             runs without `;`; the error suggests an equivalent
+///     anything else                           a statement
 ///
-/// Scripts and pipes don't pass here: there a statement is what its family takes for one.
+/// Scripts and pipes bypass this class: there, the family alone decides what a statement is.
 public final class InputRewriter {
   private let console: Console
   private let assistant: PromptAssistant
   private let aliases: CommandAliases
   private var begun = (text: "", listener: "")
 
-  /// The beginning of a statement in the middle of which something else was typed. It is gone
-  /// when that has led to another family or server, for which the statement was not meant.
+  /// An unfinished statement that was interrupted by a command. It is discarded if that command
+  /// switched to another family or server.
   private var draft: String {
     get { begun.text.isEmpty || begun.listener == listener ? begun.text : "" }
     set { begun = (newValue, listener) }
@@ -34,11 +34,11 @@ public final class InputRewriter {
     aliases = CommandAliases(console.workbench)
   }
 
-  /// Stands before the first line that is typed next.
+  /// The prompt for the next line: the continuation prompt if a statement is unfinished.
   public var prompt: String { draft.isEmpty ? console.prompt : console.continuationPrompt }
 
-  /// Takes in what Enter has ended.
-  /// - Returns: what is to be run and remembered; nil if there is nothing yet.
+  /// Processes input submitted with Enter.
+  /// - Returns: the text to run and add to the history; nil if there is nothing to run yet.
   public func take(_ text: String) -> String? {
     let whole = draft + text
     draft = ""
@@ -47,7 +47,7 @@ public final class InputRewriter {
         draft = aside.beginning
         return aside.line
       }
-      // The line may be part of the statement: `help` is a name like any other.
+      // Keep the line as part of the statement, since `help` may be an ordinary identifier.
       draft = whole + "\n"
       let command = PlainWord(aside.line) == .leave ? "\\q to leave" : "\\help for help"
       console.output.write("Use \(command), or Ctrl-C to discard the statement\n")
@@ -64,7 +64,7 @@ public final class InputRewriter {
   /// Handles Ctrl-C by discarding the unfinished statement.
   public func drop() { draft = "" }
 
-  // What stands alone, or in the middle.
+  // Commands typed on their own or in the middle of a statement.
 
   /// Also applies after a family name: `sql help` means `\help sql`.
   private func plainWord(_ text: String) -> PlainWord? {
@@ -77,8 +77,7 @@ public final class InputRewriter {
     return .help(topic: topic.isEmpty ? family : "\(family) \(topic)")
   }
 
-  /// The last line, if it is for the workbench and the lines above it are a statement that has not
-  /// come to its end.
+  /// Splits off the last line if it is a shell command that follows an unfinished statement.
   private func aside(in text: String) -> (beginning: String, line: String)? {
     guard let lineFeed = text.lastIndex(of: "\n") else { return nil }
     let beginning = String(text[...lineFeed])
@@ -89,8 +88,8 @@ public final class InputRewriter {
     return hasOpenText(beginning) ? nil : (beginning, line)
   }
 
-  /// Whether a text ends within quotes, a comment or rows of data, where a backslash is a character
-  /// like others: then no `;` would end it, with all brackets closed.
+  /// Whether text ends inside quotes, a comment or inline data, where a backslash is literal. That
+  /// is the case if closing all parentheses and adding `;` does not complete it.
   private func hasOpenText(_ text: String) -> Bool {
     let brackets = String(repeating: ")", count: text.count { $0 == "(" })
     return !assistant.isComplete(text + brackets + ";")
@@ -112,7 +111,7 @@ extension InputRewriter {
       || assistant.isComplete(whole) || aliases.isForeign(whole)
   }
 
-  /// In order and without overlap.
+  /// The tokens to highlight, in order and non-overlapping.
   public func tokens(in text: String) -> [Token] {
     let size = draft.utf8.count
     guard size > 0 else { return assistant.tokens(in: text) }
@@ -123,7 +122,7 @@ extension InputRewriter {
     }
   }
 
-  /// The rest of a syntax; on an empty line within a statement, how it comes to its end.
+  /// The inline syntax hint. On an empty continuation line, it explains how to end the statement.
   public func hint(after text: String) -> String? {
     let whole = draft + text
     guard whole.hasSuffix("\n"), !whole.allSatisfy(\.isWhitespace) else {
@@ -134,7 +133,7 @@ extension InputRewriter {
     return "a quote, bracket or comment is open; Ctrl-C discards it"
   }
 
-  /// - Parameter offset: of the cursor, in UTF-8 bytes of `text`.
+  /// - Parameter offset: the cursor position, in UTF-8 bytes of `text`.
   public func completions(in text: String, at offset: Int) -> CompletionList {
     let size = draft.utf8.count
     var list = assistant.completions(in: draft + text, at: offset + size)
@@ -143,6 +142,6 @@ extension InputRewriter {
     return list
   }
 
-  /// Whether a text holds a secret that must not be written to a file.
+  /// Whether text contains a secret that must not be written to a file.
   public func isSensitive(_ text: String) -> Bool { assistant.isSensitive(text) }
 }

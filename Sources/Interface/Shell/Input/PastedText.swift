@@ -13,8 +13,9 @@ enum PastedText {
     ("\u{1B}", "a terminal escape code", "nothing"),
   ]
 
-  /// Names such a character where an error is; without a place it may be anywhere outside quotes.
-  /// - Returns: nil if there is none, or the error has a hint.
+  /// A hint that names such a character in the error's span or, if the error has no span, anywhere
+  /// outside quotes.
+  /// - Returns: nil if there is no such character, or the error already has a hint.
   static func hint(for error: EngineError, in statement: String) -> String? {
     guard error.hint == nil, error.category == .syntax || error.category == .reference else {
       return nil
@@ -22,7 +23,7 @@ enum PastedText {
     let bytes = Array(statement.utf8)
     let text: String
     if let span = error.span, span.start <= span.end, span.end <= bytes.count {
-      // What was not understood may end right before it.
+      // Include three more bytes, because the error's span may end just before the character.
       text = String(decoding: bytes[span.start..<min(span.end + 3, bytes.count)], as: UTF8.self)
     } else {
       text = unquoted(statement)

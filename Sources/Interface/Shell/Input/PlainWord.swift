@@ -1,11 +1,11 @@
-/// A word that explains or leaves in most shells, typed without a backslash.
+/// A help or quit keyword that most shells accept, typed without a backslash.
 enum PlainWord: Equatable {
   /// `help` or `?`, with an optional topic: `help SELECT`.
   case help(topic: String)
-  /// `exit`, `quit`.
+  /// `exit` or `quit`.
   case leave
 
-  /// - Returns: nil if the text is anything else.
+  /// - Returns: nil if the text is not one of these keywords.
   init?(_ text: some StringProtocol) {
     let words = text.split { $0.isWhitespace || $0 == ";" }
     guard let first = words.first else { return nil }
@@ -17,7 +17,7 @@ enum PlainWord: Equatable {
     }
   }
 
-  /// The command of the workbench that does it.
+  /// The equivalent backslash command.
   var command: String {
     switch self {
     case .help(let topic): topic.isEmpty ? "\\help" : "\\help \(topic)"

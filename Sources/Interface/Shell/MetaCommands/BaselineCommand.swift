@@ -1,7 +1,7 @@
 import EngineAPI
 import Workbench
 
-/// `\baseline`.
+/// Implements `\baseline`.
 enum BaselineCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let words = call.arguments

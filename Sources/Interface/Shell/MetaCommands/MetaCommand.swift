@@ -1,10 +1,9 @@
 import EngineAPI
 import Workbench
 
-/// A command of the workbench, typed behind a backslash: what it does and what is said about it.
+/// A backslash command, with its implementation and help text.
 ///
-/// The table of all of them (``all``) is what the prompt runs, completes and explains; there is no
-/// other list.
+/// The command table (``all``) is the single source for execution, completion and help.
 struct MetaCommand: Sendable {
   /// A command category. The raw value is a `\help` topic, and must differ from every family's
   /// topics.
@@ -44,9 +43,9 @@ struct MetaCommand: Sendable {
     case changeSource(or: [String])
     /// A file name followed by options.
     case importedFile
-    /// A name that could follow these words of a statement.
+    /// A name that the session would complete after this statement prefix.
     case name(after: String)
-    /// A table or query, one of some directions, a file.
+    /// A table or query, then one of these direction keywords, then a file name.
     case transfer([String])
   }
 
@@ -60,27 +59,28 @@ struct MetaCommand: Sendable {
     }
   }
 
-  /// Without the backslash.
+  /// The command name, without the backslash.
   var name: String
   var aliases: [String] = []
   var group: Group
   /// The argument syntax, such as `[FAMILY]`.
   var syntax: String = ""
-  /// One line.
+  /// A one-line description for command lists.
   var summary: String
-  /// More, a paragraph each.
+  /// Further help text, one paragraph per element.
   var details: [String] = []
   var examples: [Example] = []
   var argument: ArgumentKind = .none
   var run: @Sendable (MetaCall) throws(EngineError) -> Outcome?
 
-  /// Whether it may start while a client's statement is paused. Such a command uses no engine, or
-  /// waits for the one that it uses. All others wait for every engine.
+  /// Whether the command may start while a client's statement is paused. Such a command uses no
+  /// engine, or waits for the one that it uses. All others wait for every engine.
   var runsBesideStatements: Bool {
     [.results, .engine, .faults].contains(group) || Self.independentNames.contains(name)
   }
 
-  /// Whether it neither needs nor changes a console's settings, so that any console can run it.
+  /// Whether the command neither reads nor changes console settings, so that any console can run
+  /// it.
   var leavesConsoleUnchanged: Bool {
     [.engine, .faults].contains(group)
       || ["clients", "echo", "families", "help", "view"].contains(name)
@@ -101,7 +101,7 @@ struct MetaCommand: Sendable {
     + engineCommands
     + catalogCommands + psqlCommands + clusterCommands + patternCommands
 
-  /// The command of a name or an alias.
+  /// Looks up a command by name or alias.
   static func named(_ name: String) -> MetaCommand? {
     all.first { $0.name == name || $0.aliases.contains(name) }
   }
@@ -123,8 +123,8 @@ struct MetaCall {
   /// Whether the name was followed by `+`.
   let isLong: Bool
 
-  /// Reads a line that starts with a backslash.
-  /// - Throws: `usage` for a name that is not known, with the nearest one.
+  /// Parses a line that starts with a backslash.
+  /// - Throws: `usage` for an unknown command, suggesting the closest match.
   init(parsing line: String, workbench: Workbench, console: Console?, files: any FileStore)
     throws(EngineError)
   {
@@ -156,7 +156,7 @@ struct MetaCall {
     return try command.run(self)
   }
 
-  /// Words split at blanks; single or double quotes hold blanks together.
+  /// Splits text at whitespace, except inside single or double quotes.
   static func words(of text: String) -> [String] {
     var words: [String] = []
     var word: String?
@@ -178,9 +178,9 @@ struct MetaCall {
     return words
   }
 
-  // What commands ask for.
+  // Helpers for command implementations.
 
-  /// The console, for commands that have no meaning without one.
+  /// The console, for commands that require one. Throws in pipe mode.
   func needConsole() throws(EngineError) -> Console {
     guard let console else {
       throw .usage("\\\(command.name) works at the prompt and in scripts, but not in pipe mode")
@@ -195,7 +195,7 @@ struct MetaCall {
     return try workbench.familyIndex(named: arguments[index])
   }
 
-  /// - Throws: `usage` with the syntax if there are more or fewer arguments.
+  /// - Throws: `usage`, showing the syntax, if the argument count is out of range.
   func expect(_ count: ClosedRange<Int>) throws(EngineError) {
     guard count.contains(arguments.count) else { throw wrongUsage() }
   }
@@ -218,6 +218,6 @@ struct MetaCall {
 }
 
 extension Outcome {
-  /// One line said by the workbench.
+  /// A one-line message from the workbench.
   static func said(_ text: String) -> Outcome { .tag(text, notices: []) }
 }

@@ -23,7 +23,7 @@ extension MetaCommand {
     catalog("l", "", "databases", after: nil), dumpCommand,
   ]
 
-  /// A database as a script.
+  /// `\dump`: writes the current database as a script.
   private static let dumpCommand = MetaCommand(
     name: "dump", group: .data, syntax: "[FILE]",
     summary: "write the current database as a script that recreates it",
@@ -70,8 +70,8 @@ extension MetaCommand {
     return count
   }
 
-  /// - Parameter beginning: of a statement that goes on with a name of the kind that is listed; nil
-  ///   where no name is completed.
+  /// - Parameter beginning: a statement prefix used to complete names of the listed kind; nil
+  ///   disables completion.
   private static func catalog(
     _ name: String, _ syntax: String, _ what: String,
     after beginning: String? = CommandCompletion.beforeRelation

@@ -48,7 +48,7 @@ extension MetaCommand {
   ]
 }
 
-/// `\clients`.
+/// Implements `\clients`.
 private enum ClientList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     guard !workbench.clients.isEmpty else {
@@ -83,7 +83,7 @@ private enum ClientList {
   }
 }
 
-/// `\fault`.
+/// Implements `\fault`.
 private enum FaultList {
   static func fault(_ call: MetaCall) throws(EngineError) -> ClientFault {
     guard call.arguments.count >= 3 else { throw call.wrongUsage() }

@@ -183,7 +183,7 @@ extension MetaCommand {
   }
 }
 
-/// `\topology`.
+/// Implements `\topology`.
 private enum TopologyCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench

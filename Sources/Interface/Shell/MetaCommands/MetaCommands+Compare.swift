@@ -38,7 +38,7 @@ extension MetaCommand {
   ) { (call) throws(EngineError) in try CompareCommand.run(call) }
 }
 
-/// `\compare`.
+/// Implements `\compare`.
 private enum CompareCommand {
   private static let sideCountMax = 4
 

@@ -5,7 +5,7 @@ import ImportExport
 import Workbench
 
 extension MetaCommand {
-  /// `\copy`: data between files and statements of the current session.
+  /// `\copy`: transfers data between a file and the current session.
   static let copyCommand = MetaCommand(
     name: "copy", group: .data,
     syntax: "TABLE [(COLUMNS)] | (QUERY) FROM | TO FILE [OPTIONS]",

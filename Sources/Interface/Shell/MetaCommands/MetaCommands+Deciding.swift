@@ -63,13 +63,13 @@ extension MetaCommand {
   }
 }
 
-/// Asks a person one question after the other.
+/// Asks the `\decide` questions interactively, one at a time.
 struct Questionnaire {
   let output: any TextOutput
   /// Reads a reply, given the prompt and the valid choices.
   let read: (_ prompt: String, _ choices: [String]) -> String?
 
-  /// - Returns: the words of `\decide`; nil if the person has given up.
+  /// - Returns: the arguments for `\decide`; nil if the user cancels.
   func answers() -> [String]? {
     var words: [String] = []
     for question in DecisionQuestion.all where question.matters(after: words) {

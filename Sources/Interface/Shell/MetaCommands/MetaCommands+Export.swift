@@ -6,7 +6,7 @@ import Rendering
 import Workbench
 
 extension MetaCommand {
-  /// `\export`: the way back of `\import`.
+  /// `\export`: the inverse of `\import`.
   static let exportCommand = MetaCommand(
     name: "export", group: .data,
     syntax: "NAME | QUERY to FILE [separator C] [header no] [sheet NAME]",
@@ -51,7 +51,7 @@ extension MetaCommand {
 
 /// The parsed arguments of `\export`.
 private struct ExportRequest {
-  /// How a file is written, by its ending.
+  /// The output file format, selected by the file extension.
   private enum Form {
     case delimited(UInt8)
     case workbook
@@ -65,7 +65,7 @@ private struct ExportRequest {
     ("html", .rendered(.html)), ("sql", .rendered(.insert)),
   ]
 
-  /// A table's name, or a query.
+  /// A table name or a query.
   let source: String
   let path: String
   private let form: Form
@@ -97,7 +97,7 @@ private struct ExportRequest {
     self.form = form
   }
 
-  /// Writes a file whose form the family knows itself; nil if it does not.
+  /// Exports to a file format that the family writes natively; returns nil for other formats.
   static func whole(
     _ call: MetaCall, in conversation: HostedSession
   ) throws(EngineError) -> Outcome? {
@@ -118,7 +118,7 @@ private struct ExportRequest {
     return .tag("\(counted(content.count, "byte")) to \(path)", notices: notices)
   }
 
-  /// Splits at the last `to` outside of quotes.
+  /// Splits at the last `to` outside quotes.
   private static func split(_ text: String) -> (source: String, rest: String)? {
     let bytes = Array(text.utf8)
     var found: Int?
@@ -159,7 +159,7 @@ private struct ExportRequest {
     }
   }
 
-  /// - Returns: how many rows there were, and notices about how they were written.
+  /// - Returns: the row count, and notices about how the rows were written.
   func write(_ rows: any RowSource, to output: any TextOutput, _ workbench: Workbench)
     throws(EngineError) -> (count: Int, notices: [String])
   {

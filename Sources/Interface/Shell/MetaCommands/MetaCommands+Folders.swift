@@ -48,7 +48,7 @@ extension MetaCommand {
       ], argument: .words(["drop"])
     ) { (call) throws(EngineError) in
       guard call.arguments.isEmpty || call.arguments == ["drop"] else { throw call.wrongUsage() }
-      // What was typed to the engines here must not reach a server.
+      // Statements logged for the local engines must not be replayed on a real server.
       for server in call.workbench.servers {
         try call.workbench.expectOwnEngine(server.familyIndex)
       }
@@ -61,6 +61,6 @@ extension MetaCommand {
 }
 
 extension Outcome {
-  /// The same outcome, preceded by some whole lines.
+  /// This outcome, preceded by the given complete lines of output.
   func after(_ lines: String) -> Outcome { lines.isEmpty ? self : .written(lines, then: self) }
 }

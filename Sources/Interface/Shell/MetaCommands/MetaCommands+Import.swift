@@ -69,7 +69,7 @@ extension MetaCall {
   }
 }
 
-/// Moves the rows of one file into a family.
+/// Imports the rows of one file into a family.
 private struct ImportRun {
   private let workbench: Workbench
   private let conversation: HostedSession
@@ -209,7 +209,7 @@ struct ImportReport: Snapshot {
   var file: String
   var target: String
   var rowCount: Int
-  /// Empty for whole documents.
+  /// The imported columns; empty if whole documents were imported.
   var columns: [Column]
   var assumptions: [Assumption]
 

@@ -27,7 +27,7 @@ extension MetaCommand {
 }
 
 extension Console {
-  /// Wide enough for any table: a pager moves sideways.
+  /// A width that fits any table, since a pager scrolls horizontally.
   private static let pagerWidth = 100_000
 
   /// Shows the last result again. Only content wider than the window is hidden.

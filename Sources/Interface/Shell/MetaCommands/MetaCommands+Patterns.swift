@@ -4,7 +4,7 @@ import Simulation
 import Workbench
 
 extension MetaCommand {
-  /// Commands about databases that work together, and the choice among them.
+  /// Commands for combining databases and choosing among them.
   static let patternCommands: [MetaCommand] = [
     flowCommand, versusCommand, decideCommand,
     demonstrationCommand(
@@ -12,7 +12,7 @@ extension MetaCommand {
     demonstrationCommand("pool", "measure how long clients wait for a pooled connection"),
   ]
 
-  /// A demonstration with a name of its own at the prompt.
+  /// Creates a command that is a shortcut for `\demo NAME`.
   private static func demonstrationCommand(_ name: String, _ summary: String) -> MetaCommand {
     MetaCommand(
       name: name, group: .cluster, syntax: "[SEED] [PARAMETER=VALUE …]", summary: summary,
@@ -22,7 +22,7 @@ extension MetaCommand {
     }
   }
 
-  /// Plays a demonstration until Ctrl-C.
+  /// Runs a demo. Ctrl-C cancels it.
   /// - Parameter words: the parameters, and at most one seed.
   static func playDemonstration(_ name: String, _ words: [String], _ call: MetaCall)
     throws(EngineError) -> Outcome

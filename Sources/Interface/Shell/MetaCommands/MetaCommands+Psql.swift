@@ -3,7 +3,7 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// Words that people know from psql.
+/// Commands for compatibility with psql.
 extension MetaCommand {
   static let psqlCommands: [MetaCommand] =
     conditionCommands + sendingHelp + [
@@ -89,7 +89,7 @@ extension MetaCommand {
       },
     ]
 
-  /// Known by ``ScriptRunner``, which runs lines or leaves them out.
+  /// The `\if` commands. ``ScriptRunner`` implements them by running or skipping lines.
   private static let conditionCommands: [MetaCommand] = [
     ("if", "TEXT", "start a conditional block that runs only if TEXT is true"),
     ("elif", "TEXT", "start a branch that runs if TEXT is true and no earlier branch ran"),
@@ -102,7 +102,8 @@ extension MetaCommand {
     }
   }
 
-  /// Behind a statement they are run by ``Console/send(_:as:in:at:)``.
+  /// Help entries for the commands that follow a statement. ``Console/send(_:as:in:at:)`` runs
+  /// them.
   private static let sendingHelp: [MetaCommand] = [
     ("g", "[FILE]", "run the preceding statement, optionally writing the result to FILE"),
     ("gx", "[FILE]", "run the preceding statement with expanded output"),
@@ -117,7 +118,7 @@ extension MetaCommand {
   }
 }
 
-/// `\pset`.
+/// Implements `\pset`.
 private enum PrintSetting {
   private static let withoutEffect = [
     "border", "columns", "csv_fieldsep", "fieldsep", "fieldsep_zero", "footer", "linestyle",

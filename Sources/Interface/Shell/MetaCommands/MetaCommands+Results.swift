@@ -41,7 +41,7 @@ extension MetaCommand {
 }
 
 extension OutputFormat {
-  /// - Throws: `usage`, with the nearest format's name.
+  /// - Throws: `usage` for an unknown format, suggesting the closest match.
   public static func named(_ name: String) throws(EngineError) -> OutputFormat {
     if let format = OutputFormat(rawValue: name) { return format }
     let known = allCases.map(\.rawValue)

@@ -4,7 +4,7 @@ import Samples
 import Workbench
 
 extension MetaCommand {
-  /// `\sample`: data to try things on.
+  /// `\sample`: loads sample data.
   static let sampleCommand = MetaCommand(
     name: "sample", group: .data, syntax: "[NAME [SEED]]",
     summary: "load sample data into the current family",
@@ -39,7 +39,7 @@ extension MetaCommand {
 }
 
 extension Workbench {
-  /// Puts a sample into the current family, as one step.
+  /// Loads a sample into the current family as a single undo step.
   fileprivate func add(_ sample: Sample, seed: UInt64) throws(EngineError) -> SampleScript {
     let conversation = try currentSession()
     let family = conversation.host.family

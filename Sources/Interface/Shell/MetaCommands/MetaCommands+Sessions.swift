@@ -67,7 +67,7 @@ extension MetaCommand {
   ]
 }
 
-/// `\families`.
+/// Implements `\families`.
 private enum FamilyList {
   static func page(_ workbench: Workbench) -> Outcome {
     let rows = workbench.families.enumerated().map { index, family in
@@ -92,7 +92,7 @@ private enum FamilyList {
   }
 }
 
-/// `\sessions` and `\close`.
+/// Implements `\sessions` and `\close`.
 private enum SessionList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     var batch = RowBatch(columnCount: 3)

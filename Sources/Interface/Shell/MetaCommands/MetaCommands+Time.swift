@@ -103,7 +103,7 @@ extension MetaCommand {
   ]
 }
 
-/// `\fork`.
+/// Implements `\fork`.
 private enum ForkCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
@@ -124,7 +124,7 @@ private enum ForkCommand {
   private static func go(_ name: String, _ workbench: Workbench, _ family: Int) throws(EngineError)
     -> Outcome?
   {
-    // The state to copy has to be there, and so has main to go back to.
+    // Open the engine first: a fork needs state to copy, and a main fork to return to.
     _ = try workbench.host(family)
     if try workbench.switchFork(family, to: name) {
       return Outcome.said("now in \(name)").after(workbench.unsavedWarnings(of: [family]))
@@ -158,7 +158,7 @@ private enum ForkCommand {
   }
 }
 
-/// `\clock`.
+/// Implements `\clock`.
 private enum ClockCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     try call.expect(0...1)
@@ -176,9 +176,9 @@ private enum ClockCommand {
   }
 }
 
-/// Durations as they are typed: `500ms`, `60s`, `1.5h`.
+/// Parses durations such as `500ms`, `60s` and `1.5h`.
 enum Duration {
-  /// - Returns: nil if the text is no duration, or one of more than a thousand years.
+  /// - Returns: nil if the text is not a duration, or exceeds a thousand years.
   static func milliseconds(_ text: Substring) -> Int64? {
     let digits = text.prefix { $0.isNumber || $0 == "." }
     guard let number = Double(digits), number >= 0 else { return nil }

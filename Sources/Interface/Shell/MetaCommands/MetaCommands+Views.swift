@@ -66,7 +66,7 @@ extension MetaCommand {
   ]
 }
 
-/// `\view` and `\watch`.
+/// Implements `\view` and `\watch`.
 private enum ViewCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     var words = call.arguments
@@ -120,7 +120,7 @@ private enum ViewCommand {
     }
     var typed: [(found: Workbench.FoundTopic, words: [String])] = []
     for word in call.arguments {
-      // A word that names no topic is an argument of the topic before it.
+      // A word that is not a topic is an argument of the preceding topic.
       do throws(EngineError) { typed.append((try call.workbench.findTopic(word), [])) } catch {
         guard let last = typed.indices.last else { throw error }
         typed[last].words.append(word)

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// The request that programs send most, read without a tree of values between.
+/// A fast path that parses the most common request shape without building a JSON tree.
 extension PipeRequest {
-  /// - Returns: nil for any other request, and for whatever is wrong: both are read at length.
+  /// - Returns: nil for any other or malformed request, which the general parser then handles.
   init?(usual line: [UInt8]) {
-    // Bytes that are no letters of their own may be wrong.
+    // Non-ASCII bytes would need UTF-8 validation, so use the general parser.
     guard line.allSatisfy({ $0 < 0x80 }) else { return nil }
     var scanner = JSONScanner(line)
     guard scanner.skip(UInt8(ascii: "{")) else { return nil }
@@ -50,7 +50,7 @@ extension PipeRequest {
     return try? scanner.takeNumber()
   }
 
-  /// An object of numbers and texts.
+  /// Parses a flat object whose values are numbers or strings.
   private static func plainMembers(_ scanner: inout JSONScanner) -> [JSON.Member]? {
     guard scanner.skip(UInt8(ascii: "{")) else { return nil }
     var members: [JSON.Member] = []

@@ -1,7 +1,7 @@
 import EngineAPI
 import Workbench
 
-/// One line of the pipe protocol, read.
+/// A parsed request line of the pipe protocol.
 struct PipeRequest: Equatable {
   enum Body: Equatable {
     case text([UInt8])
@@ -18,7 +18,7 @@ struct PipeRequest: Equatable {
   /// The reason that a line is not a valid request.
   struct Refusal: Error, Equatable {
     var message: String
-    /// The id, as far as it could be read.
+    /// The request ID, if it could be parsed.
     var id: [UInt8]
   }
 

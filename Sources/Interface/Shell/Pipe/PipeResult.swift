@@ -3,7 +3,7 @@ import Rendering
 
 /// The result of a request, before it is serialized.
 struct PipeResult {
-  /// Objects of JSON with commas between them.
+  /// The serialized outcomes, as comma-separated JSON objects.
   private(set) var outcomes: [UInt8] = []
   var error: JSON?
   var isBlocked = false
@@ -16,13 +16,13 @@ struct PipeResult {
 
   mutating func add(_ outcome: Outcome, _ budget: StatementBudget) throws(EngineError) {
     if outcomes.isEmpty { return try PipeAnswer.write(outcome, to: &outcomes, budget: budget) }
-    // One that fails on the way leaves nothing, its comma neither.
+    // Use a temporary buffer, so that a failure leaves neither partial output nor the comma.
     var text = [UInt8(ascii: ",")]
     try PipeAnswer.write(outcome, to: &text, budget: budget)
     outcomes += text
   }
 
-  /// Adds a member to the last outcome, or an object with it alone.
+  /// Adds a member to the last outcome, or appends a new object that contains only this member.
   mutating func add(_ member: JSON.Member) {
     if error == nil, outcomes.last == UInt8(ascii: "}") {
       outcomes[outcomes.count - 1] = UInt8(ascii: ",")
@@ -35,8 +35,8 @@ struct PipeResult {
     outcomes.append(UInt8(ascii: "}"))
   }
 
-  /// Appends the answer's line. The id goes back as the bytes that came.
-  /// - Parameter completed: answers to earlier requests, as ``completed(id:)`` gives them.
+  /// Appends the response line. The request ID is echoed byte for byte.
+  /// - Parameter completed: responses to earlier requests, as returned by ``completed(id:)``.
   func write(id: [UInt8], completed: [[UInt8]], to answer: inout [UInt8]) {
     answer.append(contentsOf: "{\"id\":".utf8)
     answer.append(contentsOf: id)

@@ -3,10 +3,11 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// `loupe pipe`: one JSON object a line in, one out, in the same order.
+/// Implements `loupe pipe`: reads one JSON request per line, and writes one response per line in
+/// the same order.
 ///
-/// Between requests it sleeps until input comes or an engine's deadline does, so a wait ends when
-/// its time-out says so; what ended is told in the answer after it.
+/// Between requests it sleeps until input arrives or an engine's deadline passes, so blocked
+/// statements time out on schedule. Their results are reported in the next response.
 public final class PipeServer {
   private let workbench: Workbench
   private let output: any TextOutput
@@ -27,8 +28,8 @@ public final class PipeServer {
     reader = LineReader(input)
   }
 
-  /// Serves until the input ends, nobody reads the answers, or the process is asked to end.
-  /// - Returns: why the input ended early; nil if it did not.
+  /// Serves requests until the input ends, the output is closed, or the process is asked to exit.
+  /// - Returns: the read error that ended the input, if any.
   @discardableResult
   public func run() -> EngineError? {
     while !output.isClosed, !workbench.interrupt.isFinal {
@@ -42,11 +43,11 @@ public final class PipeServer {
     return reader.source.failure
   }
 
-  /// Flushes and lets time act if no request is there yet.
+  /// If no request is buffered, flushes the output and runs timers until one arrives.
   private func waitForRequest() {
-    // To ask whether more is there already would cost as much as writing.
+    // Check only the buffer: polling for more input would cost as much as the write it saves.
     guard reader.bufferedLineEnd == nil else { return }
-    // No answer depends on this or on the timers below. The next change reports a failing disk.
+    // No response depends on this or on the timers below. The next write reports a failing disk.
     try? workbench.settle()
     output.flush()
     while let milliseconds = workbench.millisecondsToDeadline {
@@ -73,7 +74,7 @@ public final class PipeServer {
     output.write(answer)
   }
 
-  // Statements.
+  // Statement requests.
 
   private func serveStatements(_ request: PipeRequest) {
     var result = PipeResult()
@@ -110,8 +111,8 @@ public final class PipeServer {
     }
   }
 
-  /// Runs statements until the end, an error, or one that waits.
-  /// - Returns: what is left to run after the wait; nil if there is none.
+  /// Runs statements until all are done, one fails or one blocks.
+  /// - Returns: the statements to run after a blocked one completes; nil if none blocked.
   private func runStatements(
     _ statements: PipeStatements, in conversation: HostedSession, _ result: inout PipeResult
   ) -> PipeStatements? {
@@ -131,7 +132,7 @@ public final class PipeServer {
     return nil
   }
 
-  /// - Returns: false if the statement waits.
+  /// - Returns: false if the statement is blocked.
   private func add(_ outcome: Outcome, to result: inout PipeResult) throws(EngineError) -> Bool {
     if case .blocked(let session) = outcome {
       result.isBlocked = true
@@ -164,7 +165,7 @@ public final class PipeServer {
     }
   }
 
-  // Waits.
+  // Blocked statements.
 
   /// Matches finished waits with their requests, and runs the statements that they blocked.
   private func collectFinished() {
@@ -195,7 +196,7 @@ public final class PipeServer {
     completed.append(result.completed(id: wait.id))
   }
 
-  // The workbench's own commands.
+  // Backslash command requests.
 
   private func serveCommands(_ request: PipeRequest) {
     var result = PipeResult()
@@ -221,7 +222,7 @@ public final class PipeServer {
     write(result, id: request.id)
   }
 
-  // Answers.
+  // Responses.
 
   private func write(_ result: PipeResult, id: [UInt8]) {
     result.write(id: id, completed: completed, to: &answer)

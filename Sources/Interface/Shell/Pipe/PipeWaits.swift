@@ -2,11 +2,11 @@ import EngineAPI
 import EngineHost
 import Workbench
 
-/// Requests whose statement waits, by session, oldest first.
+/// The requests that have a blocked statement, with their sessions, oldest first.
 struct PipeWaits {
   struct Wait {
     var id: [UInt8]
-    /// Of the statements before the one that waits.
+    /// The serialized outcomes of the statements before the blocked one.
     var outcomes: [UInt8] = []
     /// The statements to run when the wait ends.
     var rest: PipeStatements?
@@ -38,7 +38,7 @@ struct PipeStatements {
   let text: [UInt8]
   let parameters: Parameters
   private(set) var start = 0
-  /// Where the statement that ran last starts.
+  /// The byte offset of the most recently run statement.
   private(set) var lastStart = 0
 
   init(text: [UInt8], parameters: Parameters) {
@@ -55,7 +55,7 @@ struct PipeStatements {
     switch conversation.session.extent(of: rest, isAtEnd: true) {
     case .statement(let byteCount), .statementUnlessContinued(let byteCount): count = byteCount
     case .blank: return nil
-    // Nothing more will come: the session says what is wrong with it.
+    // No more input will follow, so pass the rest on and let the session report the error.
     case .incomplete: count = text.count - start
     }
     lastStart = start

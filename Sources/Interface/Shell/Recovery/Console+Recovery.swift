@@ -11,8 +11,8 @@ extension Console {
     "close", "set", "unset", "back", "forward", "baseline",
   ]
 
-  /// Writes a statement down, unless it holds a secret or goes to a real server, which keeps it.
-  /// - Returns: whether it did.
+  /// Logs a statement for recovery, unless it contains a password or is sent to a real server.
+  /// - Returns: whether the statement was logged.
   func log(_ statement: Span<UInt8>, in conversation: HostedSession) -> Bool {
     guard let statementLog, !workbench.isAtServer(conversation) else { return false }
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
@@ -21,7 +21,7 @@ extension Console {
     return true
   }
 
-  /// - Returns: whether the command was written down.
+  /// - Returns: whether the command was logged.
   func log(_ call: MetaCall) -> Bool {
     guard let statementLog, let family = workbench.currentFamily else { return false }
     guard !isAboutPlaying(call) else { return false }
@@ -36,13 +36,13 @@ extension Console {
     statementLog.append([
       LoggedStatement(
         session: session == Workbench.mainSession ? family.name : "\(family.name)/\(session)",
-        // A second power cut would lose more than the first: all runs again in a moment.
+        // Log \crash as \restart: replay is faster, so a replayed crash would lose more writes.
         text: "\\\(name == "crash" ? "restart" : name) \(call.rest)")
     ])
     return true
   }
 
-  /// Without it a wait that had timed out would be served when everything runs again.
+  /// Logs the end of a wait. Otherwise a statement that had timed out could succeed on replay.
   func logEndOfWait(of conversation: HostedSession) {
     guard !workbench.isAtServer(conversation) else { return }
     statementLog?.append([LoggedStatement(session: conversation.label, text: "")])
@@ -55,8 +55,8 @@ extension Console {
     statementLog = nil
   }
 
-  /// Runs what another process had written down, without showing answers.
-  /// - Returns: whether all of it ran: Ctrl-C ends it.
+  /// Replays the statements logged by another process, without showing results.
+  /// - Returns: false if Ctrl-C interrupted the replay.
   public func takeUp(_ entries: [LoggedStatement]) -> Bool {
     let answers = TextBuffer()
     let quiet = Console(
@@ -89,13 +89,13 @@ extension Console {
     } else if entry.wasInterrupted {
       interruptAgain(entry)
     } else {
-      // Statements were written down with the values of variables in them: `quiet` has none.
+      // Logged statements already have variables substituted, so `quiet` must not define any.
       let isVariable = entry.text.hasPrefix("\\set ") || entry.text.hasPrefix("\\unset ")
       _ = (isVariable ? self : quiet).runText(entry.text, keepsGoing: true)
     }
   }
 
-  /// Stops a statement at its first poll, as the journal's replay does.
+  /// Interrupts a statement at its first cancellation check, as journal replay does.
   private func interruptAgain(_ entry: LoggedStatement) {
     workbench.interrupt.set()
     defer { workbench.interrupt.clear() }
@@ -103,7 +103,7 @@ extension Console {
       _ = try workbench.execute(
         Array(entry.text.utf8).span, in: try workbench.currentSession())
     } catch {
-      // That is what happened.
+      // Expected: the original statement was interrupted too.
     }
   }
 
@@ -115,13 +115,14 @@ extension Console {
 }
 
 extension MetaCall {
-  /// Whether the family in `\reset kv` is with its own engine; nil if the command names none.
+  /// Whether the family named in a command such as `\reset kv` uses its local engine rather than a
+  /// server; nil if the command names no family.
   fileprivate var namesOwnEngine: Bool? {
     guard [.time, .engine].contains(command.group) else { return nil }
     let family = arguments.last.flatMap(workbench.families.index(named:))
     return family.map { workbench.chosenServer(of: $0) == nil }
   }
 
-  /// `\copy … TO FILE`.
+  /// Whether this is `\copy … TO FILE`.
   fileprivate var writesFile: Bool { arguments.contains { $0.lowercased() == "to" } }
 }

@@ -2,8 +2,8 @@ import EngineAPI
 import EngineHost
 import Workbench
 
-/// Recognizes a password in a statement or command of any family, also in one that is mistyped or
-/// sent to the wrong family. A column that is only named `password` is none.
+/// Detects a password in a statement or command of any family, even if it is mistyped or sent to
+/// the wrong family. A column that is merely named `password` does not count.
 enum PasswordText {
   static let placeholder = "(a statement with a password)"
 
@@ -88,8 +88,8 @@ extension Session {
 }
 
 extension Workbench {
-  /// A past statement as it may be shown again. It may be of any family, so each session that is
-  /// open is asked, and none is opened.
+  /// Redacts a past statement for display. It may belong to any family, so every open session
+  /// checks it, but no new session is opened.
   func hidingPassword(_ text: String) -> String {
     let sessions = spokenHosts.compactMap(\.hostedSessions.first?.session)
     let rest = String(text.drop { $0 != " " }.dropFirst())

@@ -1,31 +1,31 @@
-/// Keeps what was done to data that is in memory only, in case that the process ends unexpectedly.
+/// A recovery log for in-memory data, in case the process exits unexpectedly.
 ///
-/// An entry is written before it runs: what was answered is always there.
+/// Each entry is written before it runs, so every acknowledged statement is in the log.
 public protocol StatementLog: AnyObject {
   func append(_ entries: [LoggedStatement])
-  /// The newest entry was stopped before it had done anything.
+  /// Marks the newest entry as interrupted before it had any effect.
   func noteInterrupt()
-  /// The newest entry is running now, or has ended. If the process dies meanwhile, the entry is not
-  /// recovered: it would end the next process, too.
+  /// Marks the newest entry as running or finished. An entry that is running when the process dies
+  /// is not replayed, because it would crash the next process too.
   func note(isRunning: Bool)
   /// Returns a problem to report to the user, once; nil if there is none.
   func takeProblem() -> String?
-  /// Nothing of it is needed any more.
+  /// Discards the log, which is no longer needed.
   func end()
 }
 
-/// A statement, or a command with its backslash, and the session at whose prompt it would be typed.
+/// A recovery log entry: a statement or backslash command, and the session that ran it.
 ///
-///     session   text          is
+///     session   text          meaning
 ///     kv/B      SET a 1       a statement
-///     kv/B                    the end of the session's wait, whatever ended it
-///               \run shop     the beginning of many that are one step for \undo
-///                             the end of those
+///     kv/B                    the session's wait ended, for any reason
+///               \run shop     the start of a group that is one step for \undo
+///                             the end of that group
 public struct LoggedStatement: Equatable, Sendable {
-  /// As a prompt shows it: `kv`, `kv/B`.
+  /// The session label as shown in the prompt: `kv`, `kv/B`.
   public var session: String
   public var text: String
-  /// It has done nothing but end an open transaction.
+  /// Whether the statement was interrupted, and so had no effect except to end an open transaction.
   public var wasInterrupted: Bool
 
   public init(session: String, text: String, wasInterrupted: Bool = false) {
@@ -34,6 +34,6 @@ public struct LoggedStatement: Equatable, Sendable {
     self.wasInterrupted = wasInterrupted
   }
 
-  /// It was typed, or stood in a file that was run.
+  /// Whether the entry is a typed or scripted statement or command, rather than a marker.
   public var isStatement: Bool { !session.isEmpty && !text.isEmpty }
 }

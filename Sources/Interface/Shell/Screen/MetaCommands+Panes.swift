@@ -41,7 +41,7 @@ extension MetaCommand {
   ]
 }
 
-/// `\panes`, `\pane` and `\screenshot`.
+/// Implements `\panes`, `\pane` and `\screenshot`.
 private enum PaneCommand {
   private static let paneCountMax = 12
 

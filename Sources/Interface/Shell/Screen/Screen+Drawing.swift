@@ -1,9 +1,9 @@
 import EngineAPI
 import Rendering
 
-/// How the screen is put together.
+/// Lays out and draws the screen.
 extension Screen {
-  /// One frame.
+  /// Draws one frame.
   /// - Parameter prompt: nil while a statement runs.
   public func draw(_ prompt: PromptRows?) -> Canvas {
     var canvas = Canvas(rows: size.rows, columns: size.columns, like: console.presentation)

@@ -5,7 +5,8 @@ import Rendering
 extension Screen {
   private typealias Hint = (keys: String, effect: String)
 
-  /// The keys that work now. Those that do not fit are left out, but never the last two.
+  /// The key bindings that currently apply. Those that do not fit are omitted, except for the last
+  /// two.
   var keyLine: FigureText {
     if let notice { return " \(notice, .warning)" }
     var hints = showsKeys ? [("any key", "close")] : focus == nil ? promptHints : paneHints

@@ -65,7 +65,7 @@ extension Screen {
     return console.workbench.openHosts.contains { $0.isBusy && $0.family.name == name }
   }
 
-  /// Everything that can have the focus.
+  /// All panes that can have the focus.
   var panes: [Pane] { slots.map(\.pane) + [verdict].compactMap { $0 } }
 
   /// The views that the panes show: those that the user chose, or the defaults.

@@ -8,7 +8,7 @@ import Workbench
 ///                                  ▲
 ///     keys ──respond(to:)──────────┴──► a command for the prompt
 ///
-/// It knows no terminal, so `--svg` and tests use it as the prompt does.
+/// It does not depend on a terminal, so `--svg` and tests use it the same way as the prompt.
 ///
 /// Invariants:
 /// 1. Only ``refresh()`` reads the engines. Drawing uses what it has stored, so a key press costs
@@ -41,11 +41,12 @@ public final class Screen {
   public var lessonLines: [String]? { didSet { fitPresentation() } }
   /// The default panes show the family that external clients have changed last.
   public var followsClients = false
-  /// The screen is drawn for a picture, which has a transcript even while no panes are open.
+  /// Whether the screen is drawn for a picture, which has a transcript even while no panes are
+  /// open.
   var isPicture = false
   public private(set) var size: Area
 
-  // What `refresh()` has read.
+  // The state captured by `refresh()`.
   var slots: [Slot] = []
   var verdict: Pane?
   var heading: FigureText = ""
@@ -61,7 +62,7 @@ public final class Screen {
   var showsKeys = false
   /// `\view --live` opened the screen, so leaving the pane closes it.
   var closesWithFocus = false
-  /// Shown in place of the key line until the next key.
+  /// A message that replaces the key line until the next key press.
   var notice: String?
   /// The names of the sessions that have columns, and their family.
   var sessions: (familyIndex: Int, names: [String])?
@@ -71,7 +72,7 @@ public final class Screen {
   var followedFamilyIndex: Int?
   /// A statement has run since the last refresh, so the highlights must be recomputed.
   var startsStep = false
-  /// The typed command changes a cluster, whose nodes the default panes show already.
+  /// Whether the typed command changes a cluster, whose nodes the default panes already show.
   private var runsClusterCommand = false
   /// The layout of the last frame, for mouse handling.
   var drawn = ScreenLayout()
@@ -123,14 +124,14 @@ public final class Screen {
     didToggle()
   }
 
-  /// Follows the window to another size.
+  /// Adapts the screen to a new window size.
   public func resize(rows: Int, columns: Int) {
     guard rows != size.rows || columns != size.columns else { return }
     size = Area(rows: rows, columns: columns)
     fitPresentation()
   }
 
-  /// The room that results and the prompt have.
+  /// The area available for results and the prompt.
   public var textArea: Area {
     isOpen ? ScreenLayout(size, mode: currentMode).textArea : size
   }
@@ -145,7 +146,7 @@ public final class Screen {
     console.errorRenderer = Renderer(console.presentation)
   }
 
-  // Statements.
+  // Statement execution.
 
   /// Called before typed text runs, with its lines as the prompt has shown them.
   public func begin(_ text: String, shownAs lines: [String]) {
@@ -173,7 +174,7 @@ public final class Screen {
   ]
   private static let timeCommands: Set = ["back", "forward", "step", "play"]
 
-  /// Looks at a result before it is written.
+  /// Inspects a result before it is written.
   /// - Returns: whether the screen shows it instead of the transcript.
   func takes(_ outcome: Outcome) -> Bool {
     guard isOpen else { return false }
@@ -196,7 +197,7 @@ public final class Screen {
     return true
   }
 
-  // Time.
+  // Cluster time and playback.
 
   /// The consoles whose time the keys control.
   var timedConsoles: [Console] {

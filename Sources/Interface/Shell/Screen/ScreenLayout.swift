@@ -1,6 +1,6 @@
 import Rendering
 
-/// Where the parts of the screen are.
+/// The positions of the screen's regions.
 ///
 ///     from 120 columns       narrower               comparison
 ///     ┌────────┬───────┐     ┌────────────────┐     ┌───────┬────────┐
@@ -28,14 +28,14 @@ struct ScreenLayout {
   /// Nil if the window is too small for panes.
   private(set) var panes: Area?
   private(set) var verdict: Area?
-  /// The boxes that the panes have been given, in the order of the focus; nil for a hidden one.
+  /// The box assigned to each pane, in focus order; nil for a hidden one.
   var boxes: [Area?] = []
 
   init() {}
 
   /// - Parameters:
   ///   - paneRows: how many rows the panes of a comparison need.
-  ///   - verdictRows: how many its verdict needs.
+  ///   - verdictRows: how many rows the verdict pane needs.
   init(_ size: Area, mode: Mode, paneRows: Int = .max, verdictRows: Int = .max) {
     guard size.rows >= Self.sizeMin.rows, size.columns >= Self.sizeMin.columns else {
       body = size.split(rows: size.rows - 1).0

@@ -60,7 +60,8 @@ struct TimelineBar {
     }
   }
 
-  /// The command that goes to the step at a column; nil if there is none, or it is the present.
+  /// The command that travels to the step at a column; nil if there is no step or it is the current
+  /// one.
   func command(atColumn column: Int) -> String? {
     guard let mark = marks.min(by: { abs($0.column - column) < abs($1.column - column) }),
       abs(mark.column - column) <= 2, mark.distance != 0

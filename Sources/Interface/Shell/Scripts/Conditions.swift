@@ -1,7 +1,7 @@
-/// Which lines between `\if` and `\endif` run.
+/// The stack of open `\if` blocks, which determines whether script lines run.
 ///
 ///     \if :is_new   … runs if the text is true
-///     \elif …       … if nothing before has run
+///     \elif …       … runs if the text is true and no earlier branch ran
 ///     \else
 ///     \endif
 struct Conditions {
@@ -30,7 +30,7 @@ struct Conditions {
     branches.append(Branch(isActive: isReached && holds, isSettled: !isReached || holds))
   }
 
-  /// - Returns: false if there is no `\if` that it belongs to.
+  /// - Returns: false if there is no matching `\if`, or it already has an `\else`.
   mutating func `else`(_ holds: Bool, isLast: Bool) -> Bool {
     guard let last = branches.last, !last.hasElse else { return false }
     let place = branches.count - 1
@@ -42,7 +42,8 @@ struct Conditions {
 
   mutating func end() -> Bool { branches.popLast() != nil }
 
-  /// Beginnings of true and false, on, off, 1 and 0; nil for anything else.
+  /// Parses a Boolean: a prefix of true, false, yes or no, or on, off, 1 or 0. Returns nil
+  /// otherwise.
   static func truth(of text: String) -> Bool? {
     let word = text.lowercased()
     guard !word.isEmpty else { return nil }

@@ -1,7 +1,6 @@
-/// How a run of loupe ends.
+/// The process exit status.
 public enum ExitStatus: Int32, Sendable {
   case ok = 0
-  /// A statement failed.
   case statementFailed = 1
   /// The command line is invalid.
   case usage = 2

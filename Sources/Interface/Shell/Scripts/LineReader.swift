@@ -1,23 +1,24 @@
 import EngineAPI
 import ImportExport
 
-/// Reads a stream in 64 KiB pieces and finds its lines, without a `String` or a copy for each.
+/// Reads a stream in 64 KiB chunks and splits it into lines, without copying them or creating
+/// strings.
 ///
 ///     buffer   … consumed │ start … line … LF │ more lines … end │ free
 ///
-/// The buffer grows only if one line, or one statement of several lines, does not fit.
+/// The buffer grows only if a single line or multiline statement does not fit.
 public struct LineReader {
   public static let bufferSizeBytes = 64 << 10
-  /// A line or a statement that is longer ends here, as if the input did.
+  /// The maximum size of a line or statement. Longer input is cut off as if at end of file.
   public static let lineSizeBytesMax = 1 << 30
 
-  /// The bytes read; those of `start ..< end` are not consumed yet.
+  /// The read buffer. The bytes in `start ..< end` are not yet consumed.
   private(set) var buffer: [UInt8]
   private(set) var start = 0
   private(set) var end = 0
-  /// The source has nothing more.
+  /// Whether the source has reached end of file.
   private(set) var isAtEnd = false
-  /// Bytes taken from the source.
+  /// The total number of bytes read from the source.
   private(set) var readSizeBytes = 0
   let source: any InputSource
 
@@ -26,7 +27,7 @@ public struct LineReader {
     buffer = [UInt8](repeating: 0, count: Self.bufferSizeBytes)
   }
 
-  /// The end of the line that starts at `start`, with its line feed; nil at the end of the input.
+  /// The offset just past the current line, including its line feed; nil at the end of the input.
   mutating func nextLineEnd() -> Int? {
     if let bufferedLineEnd { return bufferedLineEnd }
     var searched = end - start
@@ -37,8 +38,9 @@ public struct LineReader {
     return start < end ? end : nil
   }
 
-  /// The end of the text after at least so many more bytes, whole lines only unless the input ends.
-  /// It may be fewer bytes if the input pauses, because the writer may be waiting for a result.
+  /// Extends the text by at least `count` bytes, to a line boundary or the end of the input, and
+  /// returns its new end. It may add fewer if the input pauses, because the writer may be waiting
+  /// for a result.
   mutating func extend(beyond lineEnd: Int, byAtLeast count: Int) -> Int {
     let have = lineEnd - start
     let wanted = have + max(1, count)
@@ -66,10 +68,10 @@ public struct LineReader {
     return !isAtEnd && (source.sizeBytes != nil || source.waitForInput(milliseconds: 0))
   }
 
-  /// The end of the next line if that is in the buffer already, so that no waiting is needed.
+  /// The end of the next line if it is already fully buffered; otherwise nil.
   var bufferedLineEnd: Int? { lineFeed(from: start).map { $0 + 1 } }
 
-  /// Goes on at an offset of the buffer.
+  /// Marks the buffer as consumed up to `offset`.
   mutating func consume(to offset: Int) { start = offset }
 
   /// Removes a processed range from the middle of the text.

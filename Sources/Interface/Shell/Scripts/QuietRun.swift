@@ -1,11 +1,11 @@
 import EngineAPI
 import Rendering
 
-/// A long file that is run at the prompt: answers are not shown, only what it did at its end.
+/// The state of a long script run from the prompt, whose results are replaced by a final summary.
 ///
 ///     shop.sql: 1,204 statements in 0.8 s (\run --echo shows all)
 ///
-/// Errors, notices and what `\echo` writes are shown as ever.
+/// Errors, notices and `\echo` output are still shown.
 struct QuietRun {
   /// About two screens of text. A shorter file has its results printed.
   static let fileSizeBytesMin = 4 << 10

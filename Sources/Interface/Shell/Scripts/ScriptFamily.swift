@@ -7,7 +7,7 @@ import Workbench
 /// The current family is kept if it is connected to a real server, if the extension is common for
 /// it too, or if the script is written for several families and counts on the current one.
 struct ScriptFamily {
-  /// The lines of the script's beginning that are looked at.
+  /// The number of leading script lines that are examined.
   private static let lineCountMax = 200
   private static let commentMarks = ["--", "#", "//", "/*"]
 

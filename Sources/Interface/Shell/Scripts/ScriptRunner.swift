@@ -2,15 +2,15 @@ import EngineAPI
 import EngineHost
 import Workbench
 
-/// Plays a stream of lines: statements, routed lines and workbench commands.
+/// Runs a script: a stream of statements, lines with a family prefix, and backslash commands.
 ///
-/// Nothing is held but the reader's buffer, so a script of any length runs in flat memory.
+/// Only the reader's buffer is held, so a script of any length runs in constant memory.
 ///
-///     line ─► blank? ─► `\…`? ─► family's name in front? ─► extent(of:) ─► statement
-///                                                               └ incomplete: take in more lines
+///     line ─► blank? ─► `\…`? ─► family prefix? ─► extent(of:) ─► statement
+///                                                       └ incomplete: read more lines
 public struct ScriptRunner {
-  /// Statements of up to so many lines are offered line by line; longer ones by doubling, so that
-  /// finding their end stays linear.
+  /// An incomplete statement is extended one line at a time up to this many lines, and then by
+  /// doubling, so that finding its end takes linear time.
   private static let singleLineCountMax = 16
 
   private let console: Console
@@ -19,11 +19,12 @@ public struct ScriptRunner {
   private let name: String?
   private let keepsGoing: Bool
   private var lineNumber = 1
-  /// Bytes of the input that a session has heard of ahead of their time.
+  /// The number of upcoming input bytes that the session has already prefetched.
   private var foreseenCount = 0
   private var status = ExitStatus.ok
 
-  /// - Parameter keepsGoing: goes on after a statement that failed; nil as the console says.
+  /// - Parameter keepsGoing: whether to continue after a failed statement; nil uses the console's
+  ///   setting.
   public init(
     _ console: Console, source: any InputSource, name: String?, keepsGoing: Bool? = nil
   ) {
@@ -39,13 +40,13 @@ public struct ScriptRunner {
     return reader.buffer[reader.start..<reader.end]
   }
 
-  /// Runs to the end, or to the first error if the console stops there.
+  /// Runs the script to its end, or to the first error if it should stop on errors.
   public mutating func run() -> ExitStatus {
     while !console.isQuitting {
       let buffered = reader.bufferedLineEnd
       if buffered == nil { console.flushBeforeWaiting() }
       let lineEnd = buffered ?? reader.nextLineEnd()
-      // What was read of a line when the input was cut short is no line.
+      // After an interrupt the line may be incomplete, so do not run it.
       if console.workbench.interrupt.isSet {
         if status == .ok { status = console.report(.interrupted(), in: "", at: place) }
         break
@@ -58,7 +59,7 @@ public struct ScriptRunner {
     return status
   }
 
-  /// - Returns: false if the script stops here.
+  /// - Returns: false if the script must stop.
   private mutating func runLine(to lineEnd: Int) -> Bool {
     guard let first = firstNonBlank(to: lineEnd) else {
       reader.consume(to: lineEnd)
@@ -116,7 +117,7 @@ public struct ScriptRunner {
     }
   }
 
-  /// `\if` and its kin.
+  /// Handles `\if`, `\elif`, `\else` and `\endif`.
   private mutating func decide(_ word: Substring, _ line: String, at place: Place?) -> Bool {
     let text = MetaCall.words(of: console.variables.substituting(line)).dropFirst()
       .joined(separator: " ")
@@ -146,8 +147,8 @@ public struct ScriptRunner {
     return min(end + 1, windowEnd)
   }
 
-  /// Runs what stands before a command as the command wants it.
-  /// - Returns: false if the script stops here.
+  /// Runs a backslash command that follows statement text. A command such as `\g` sends that text.
+  /// - Returns: false if the script must stop.
   private mutating func runSent(
     _ count: Int, in conversation: HostedSession, commandEnd end: Int
   ) -> Bool {
@@ -155,7 +156,7 @@ public struct ScriptRunner {
     let bytes = reader.buffer
     let line = String(decoding: bytes[(start + count)..<end], as: UTF8.self)
     guard Console.sends(line) else {
-      // The statement goes on behind the command.
+      // The statement continues after the command.
       let status = console.runCommand(line, at: place)
       reader.remove(start + count..<end)
       return status == .ok || note(status)
@@ -167,7 +168,8 @@ public struct ScriptRunner {
     return failure.map { note($0) } ?? true
   }
 
-  /// Whether a statement ends with its line: then a command in the next one comes after it.
+  /// Whether a statement is complete at the end of its line, so that a command on the next line is
+  /// separate from it.
   private func isOver(_ statement: Span<UInt8>, in conversation: HostedSession) -> Bool {
     guard statement.count > 0, statement[statement.count - 1] == 0x0A else { return false }
     switch conversation.session.extent(of: statement, isAtEnd: false) {
@@ -229,7 +231,7 @@ public struct ScriptRunner {
     let origin = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
     workbench.switchTo(family: route.familyIndex, session: session)
     let label = workbench.currentLabel
-    // A command that switches to another session stays there.
+    // If the command switched to another session, do not switch back.
     defer {
       if workbench.currentLabel == label {
         workbench.returnTo(family: origin.family, session: origin.session)
@@ -246,14 +248,14 @@ public struct ScriptRunner {
     reader.buffer[range].allSatisfy(Whitespace.contains)
   }
 
-  /// Runs the statements of a line, and the lines after it that the last of them needs.
+  /// Runs the statements on a line, reading further lines if the last statement is incomplete.
   private mutating func runStatements(of conversation: HostedSession, _ lineEnd: Int) -> Bool {
     var (conversation, windowEnd, extensionCount) = (conversation, lineEnd, 0)
     while reader.start < windowEnd {
       // A command within the line, such as `\undo`, may have replaced the engine.
       if !conversation.isOpen, !reopen(&conversation) { return note(.statementFailed) }
       let isAtEnd = reader.isAtEnd && windowEnd == reader.end
-      // An input that was cut short ends within a statement, not behind one.
+      // Interrupted input may end in the middle of a statement, so discard the rest.
       if isAtEnd, console.workbench.interrupt.isSet {
         reader.consume(to: windowEnd)
         return true
@@ -283,7 +285,8 @@ public struct ScriptRunner {
         if let failure, !note(failure) { return false }
         if bytes[start + count - 1] == 0x0A { return true }
         guard extensionCount > 0 else {
-          // Most lines have one statement, and nobody need be asked about their end.
+          // Fast path: most lines hold one statement, so skip trailing whitespace without calling
+          // the session.
           if passBlanks(to: windowEnd) { return true }
           continue
         }
@@ -322,7 +325,7 @@ public struct ScriptRunner {
     }
   }
 
-  /// - Returns: false if there is more than blanks.
+  /// - Returns: false if anything other than whitespace remains.
   private mutating func passBlanks(to end: Int) -> Bool {
     guard isBlank(reader.start..<end) else { return false }
     countLines(reader.buffer, reader.start..<end)
@@ -342,8 +345,8 @@ public struct ScriptRunner {
     return mayContinue ? .incomplete : .statement(byteCount: count)
   }
 
-  /// Counts the lines that have been passed, if errors are to be placed in one.
-  /// - Parameter isOfOneLine: only its last byte can end a line.
+  /// Advances the line number over consumed input. Only named files need it, for error locations.
+  /// - Parameter isOfOneLine: the range is a single line, so only its last byte can be a line feed.
   private mutating func countLines(_ bytes: [UInt8], _ range: Range<Int>, isOfOneLine: Bool = false)
   {
     guard name != nil else { return }
@@ -358,7 +361,7 @@ public struct ScriptRunner {
     }
   }
 
-  /// Tells a session of the lines that have been read ahead, some at a time.
+  /// Passes buffered upcoming lines to the session in batches, so that it can prefetch their data.
   private mutating func prefetch(in conversation: HostedSession, _ lineEnd: Int) {
     if foreseenCount <= 0 {
       let (bytes, ahead) = (reader.buffer, reader.start..<reader.end)
@@ -373,7 +376,7 @@ public struct ScriptRunner {
     note(console.report(error, in: "", at: place))
   }
 
-  /// - Returns: whether the script goes on.
+  /// - Returns: whether the script continues.
   private mutating func note(_ failure: ExitStatus) -> Bool {
     if status == .ok || failure != .statementFailed { status = failure }
     let goesOn = console.stopsOnError.map { !$0 } ?? keepsGoing
@@ -384,6 +387,6 @@ public struct ScriptRunner {
 /// A position in a script.
 public struct Place: Equatable, Sendable {
   public var file: String
-  /// From 1.
+  /// The line number, starting at 1.
   public var line: Int
 }

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Variables of scripts, put into statements as psql does it.
+/// Script variables, substituted into statements as in psql.
 ///
-///     :name      the value as it is
-///     :'name'    the value as a quoted text
-///     :{name}    the value as it is, where letters follow
-///     :"name"    the value as a name of SQL
+///     :name      the value, verbatim
+///     :'name'    the value as a string literal
+///     :{name}    the value, verbatim, for use when letters follow
+///     :"name"    the value as a quoted SQL identifier
 ///     :{?name}   TRUE if it is set, else FALSE
 ///
-/// Only names that are set are replaced, and nothing within quotes. `::` is never a variable.
+/// Undefined names and quoted text are left unchanged. `::` is never a variable.
 public struct Variables {
   private var values: [String: String] = [:]
 
@@ -16,7 +16,7 @@ public struct Variables {
 
   public var isEmpty: Bool { values.isEmpty }
 
-  /// Names and values, by name.
+  /// All variables, sorted by name.
   public var sorted: [(name: String, value: String)] {
     values.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
   }
@@ -26,12 +26,12 @@ public struct Variables {
     set { values[name] = newValue }
   }
 
-  /// Letters, digits and `_`.
+  /// Whether text is a valid variable name: letters, digits and `_`.
   public static func isName(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.allSatisfy(ASCII.isWord)
   }
 
-  /// A text with its variables replaced; nil if there are none in it.
+  /// Substitutes variables into text; returns nil if it references none.
   func substituting(_ text: Span<UInt8>) -> [UInt8]? {
     guard Self.contains(UInt8(ascii: ":"), text) else { return nil }
     var result: [UInt8] = []
@@ -64,7 +64,7 @@ public struct Variables {
     return result
   }
 
-  /// A text with the values of variables in place of their names.
+  /// Replaces variable references with their values.
   public func substituting(_ text: String) -> String {
     let bytes = Array(text.utf8)
     guard let result = substituting(bytes.span) else { return text }
@@ -100,7 +100,7 @@ public struct Variables {
     )
   }
 
-  /// `:{?name}`, from its name on.
+  /// Evaluates `:{?name}`. `start` is the offset of the name.
   private func question(_ text: Span<UInt8>, from start: Int) -> (value: [UInt8], end: Int)? {
     var end = start
     while end < text.count, ASCII.isWord(text[end]) { end += 1 }
@@ -111,9 +111,7 @@ public struct Variables {
     return (Array((values[name] == nil ? "FALSE" : "TRUE").utf8), end + 1)
   }
 
-  /// A text in single quotes. A quote in it is doubled, as in SQL, unless it holds a backslash
-  /// sequence of its own; families that quote otherwise take `:name` within their own quotes'
-  /// place.
+  /// Encloses a value in `quote`, doubling any embedded quotes as in SQL.
   private static func quoted(_ value: String, with quote: UInt8) -> [UInt8] {
     Array(QuotedText.quoted(value, with: quote).utf8)
   }

@@ -56,7 +56,7 @@ extension MetaCommand {
         let connection = try workbench.connect(to: word)
         return .said("\(workbench.currentFamily?.name ?? "") is connected to \(connection.words)")
       }
-      // Without a server they are names of databases like others.
+      // Without a server connection, `here` and `there` are ordinary database names.
       if ["here", "there"].contains(call.rest),
         workbench.server(of: try call.family(at: .max)) != nil
       {

@@ -14,14 +14,14 @@ final class ComparedRun {
 
   let output = TextBuffer()
   private let family: String
-  /// Statements of other families are run by the first side alone.
+  /// Whether this side runs the statements of other families. Only the first side does.
   private let runsOthers: Bool
   private var steps: [Step] = []
   private var isCompared = false
 
   init(family: String, runsOthers: Bool) { (self.family, self.runsOthers) = (family, runsOthers) }
 
-  /// - Returns: whether the statement is to be run.
+  /// - Returns: whether the statement should run.
   func begin(_ statement: String, in conversation: HostedSession, at place: Place?) -> Bool {
     endStep()
     isCompared = conversation.host.family.name == family
@@ -32,7 +32,7 @@ final class ComparedRun {
     return true
   }
 
-  /// Hints and places are each side's own, and are not compared.
+  /// Records an error without its hint and position, which are not compared between sides.
   func note(_ error: EngineError) {
     let isCoded = error.message.hasPrefix(error.code)
     output.write("error: " + (isCoded ? "" : "\(error.code) ") + error.message + "\n")
@@ -49,7 +49,7 @@ final class ComparedRun {
   }
 }
 
-/// The same file, played by the family's own engine and by its server.
+/// The differences between running a file on the local engine and on a real server.
 struct ServerComparison: Snapshot {
   struct Difference: Equatable, Sendable {
     var line: Int

@@ -24,7 +24,7 @@ extension Console {
       }, earlierCount: start, laterCount: count - end, position: index + 1 - start)
   }
 
-  /// Nil without a cluster.
+  /// The cluster's current time; nil if there is no cluster.
   var clusterTimeMilliseconds: Int64? {
     workbench.clusterTime.map { Int64(($0.now + Ticks.millisecond / 2) / Ticks.millisecond) }
   }
@@ -55,7 +55,7 @@ extension Console {
     }
   }
 
-  // Playing.
+  // Playing and pausing.
 
   /// - Throws: `usage` if nothing would call ``tick()``, or if there is nothing to play.
   func startPlaying() throws(EngineError) {

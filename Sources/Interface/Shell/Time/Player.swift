@@ -26,9 +26,10 @@ struct Player {
   private static let messageTimeMax = 4 * Ticks.millisecond
 
   var isPlaying = false
-  /// Another console's screen calls `tick()`, so `\play` works without a prompt.
+  /// Whether another console's screen calls `tick()`, so that `\play` works without a prompt.
   var isDriven = false
-  /// Other clusters play beside this one, so the speed must not depend on its topology or state.
+  /// Whether other clusters play alongside this one. If so, the speed must not depend on its
+  /// topology or state.
   var isInLockstep = false
   /// Cluster time per real time; nil for the topology's default.
   var speed: Double?
@@ -50,7 +51,8 @@ struct Player {
 
   static func text(ofSpeed speed: Double) -> String { decimal(speed, digitCount: 5) + "×" }
 
-  /// A duration as `\advance` takes it. Ticks are whole microseconds, so it is exact.
+  /// Formats a duration as an argument for `\advance`. It is exact, because ticks are whole
+  /// microseconds.
   static func text(ofDuration duration: Tick) -> String {
     decimal(Ticks.inMilliseconds(duration), digitCount: 3) + "ms"
   }
@@ -69,7 +71,7 @@ struct Player {
   /// The speed while a message is about to arrive; nil if time does not slow down for it.
   func messageSpeed(at time: ClusterTime?) -> Double? {
     let base = baseSpeed(at: time)
-    // At real time or faster, the user wants to get somewhere.
+    // At real-time speed or faster, the user is skipping ahead, so do not slow down.
     guard slowsForMessages, !isInLockstep, base < 1, time?.isRaft == true else { return nil }
     return base / Self.messageSlowdown
   }

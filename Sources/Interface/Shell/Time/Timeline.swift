@@ -4,7 +4,7 @@ import Workbench
 
 /// The statements and faults around the present, or the frames of a playback.
 struct Timeline: Equatable, Sendable {
-  /// One step.
+  /// One step of the timeline.
   struct Entry: Equatable, Sendable {
     enum Kind: String, Sendable {
       case statement, fault, clock
@@ -18,7 +18,7 @@ struct Timeline: Equatable, Sendable {
 
   static let entryCountMax = 200
 
-  /// The oldest first.
+  /// The visible steps, oldest first.
   var entries: [Entry] = []
   /// How many steps precede `entries`, and how many follow them. Unless 0, these are estimates.
   var earlierCount = 0

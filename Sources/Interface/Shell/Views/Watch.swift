@@ -3,10 +3,10 @@ import EngineHost
 import Rendering
 import Workbench
 
-/// Views that are drawn again after each statement, with what has changed marked.
+/// Views that are redrawn after each statement, with their changes marked.
 ///
-/// A file that is run while one watches counts as one statement: what a thousand insertions did is
-/// seen at their end. A file that watches by itself shows its own statements.
+/// A script run during a watch counts as one statement, so a thousand inserts cause one redraw at
+/// the end. A script that sets its own watch redraws after each of its statements.
 struct Watch {
   struct View {
     var familyIndex: Int
@@ -27,7 +27,7 @@ struct Watch {
     }
   }
 
-  /// Which of a family's default panes are meant.
+  /// The set of default panes to show for a family.
   enum Defaults {
     case family, sessions
   }
@@ -62,7 +62,7 @@ struct Watch {
 extension Console {
   package func stopWatching() { watch = Watch() }
 
-  /// Draws the watched views; those that did not change are not drawn again.
+  /// Redraws the watched views that have changed.
   func showWatched() {
     observer?(.willShowWatched)
     guard runDepth <= watch.runDepth, screen?.isOpen != true else { return }
@@ -72,7 +72,7 @@ extension Console {
         .map { view in old.first { $0.name == view.name } ?? view }
     }
     var marked = presentation
-    // The mark of a change takes a column.
+    // Reserve one column for the change marks.
     marked.width -= 1
     for (index, view) in watch.views.enumerated() {
       let lines = Renderer(marked).lines(of: view.figure(in: workbench))

@@ -1,4 +1,4 @@
-/// Calls and `new`.
+/// Compiles function calls and `new` expressions.
 extension Compiler {
   func call(_ expression: Expression) throws(Fault) -> Evaluation {
     let place = place(expression.range)
@@ -51,7 +51,7 @@ extension Compiler {
       if case .function(let function) = object.content, case .script(let code) = function.kind,
         code.takesPlainArguments
       {
-        // The arguments go straight to their places.
+        // Evaluate the arguments directly into the callee's slots.
         let inner = Scope(count: code.slotCount, parent: function.scope, realm: realm)
         inner.values[0] = this
         for (index, argument) in plain.enumerated() {
@@ -70,7 +70,7 @@ extension Compiler {
     }
   }
 
-  /// Arguments without a spread among them; nil if there is one.
+  /// Compiles an argument list; returns nil if it contains a spread.
   private func plainArguments(_ arguments: [Expression]) throws(Fault) -> [Part]? {
     for argument in arguments { if case .spread = argument.kind { return nil } }
     return try values(arguments)
@@ -136,10 +136,11 @@ extension Compiler {
     }
   }
 
-  /// The variable of a class that holds the prototype, for `super`. No script can name it.
+  /// The hidden class variable that holds the prototype, for `super`. Scripts cannot spell this
+  /// name.
   static let homeName = " home"
 
-  /// Where `super` looks: the prototype of the class, or the class for static methods.
+  /// Compiles the home object for `super`: the class's prototype, or the class in a static method.
   func home() -> Evaluation {
     guard let home = names?.binding(of: isInStaticMethod ? Self.staticHomeName : Self.homeName)
     else { return { _ in .undefined } }

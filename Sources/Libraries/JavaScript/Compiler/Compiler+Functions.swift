@@ -1,6 +1,6 @@
-/// Functions and classes.
+/// Compiles functions and classes.
 extension Compiler {
-  /// A function each time it is evaluated, with the scope around it.
+  /// Compiles a function expression. Each evaluation creates a closure over the current scope.
   func function(_ syntax: FunctionSyntax, named name: String = "") throws(Fault) -> Evaluation {
     let code = try code(of: syntax)
     let name = syntax.name.isEmpty ? name : syntax.name
@@ -48,7 +48,8 @@ extension Compiler {
       source: String(decoding: text[syntax.range], as: UTF8.self))
   }
 
-  /// The names at the beginning of the parameters: they have the places behind `this`.
+  /// Declares the leading simple parameters, which occupy the slots after `this`. Returns their
+  /// count.
   private func declarePlainParameters(_ syntax: FunctionSyntax, _ own: Names) -> Int {
     var count = 0
     for parameter in syntax.parameters {
@@ -59,7 +60,7 @@ extension Compiler {
     return count
   }
 
-  /// Defaults, structures and the rest, taken out of the arguments.
+  /// Compiles the prologue that binds default, destructuring and rest parameters.
   private func preparation(_ syntax: FunctionSyntax, _ plainCount: Int, _ own: Names) throws(Fault)
     -> FunctionCode.Preparation?
   {
@@ -95,7 +96,7 @@ extension Compiler {
     where own.bindings[name] == nil || own.bindings[name]?.slot == layout.slots.callee {
       own.declare(name, Binding(layout))
     }
-    // Names of the body hide the parameters.
+    // The body's lexical declarations shadow the parameters.
     return try openNames(
       lexical: Declarations.lexical(in: body.statements), functions: [], isOwnScope: false)
   }
@@ -108,7 +109,7 @@ extension Compiler {
       functions.isEmpty ? statements : Self.sequence(functions + [Step(run: statements)]), inner)
   }
 
-  // Classes.
+  // Class definitions.
 
   func classDeclaration(_ syntax: ClassSyntax) throws(Fault) -> Execution {
     let make = try classValue(syntax, named: "")
@@ -119,13 +120,13 @@ extension Compiler {
     }
   }
 
-  /// A class each time it is evaluated.
+  /// Compiles a class expression. Each evaluation creates a new class.
   func classValue(_ syntax: ClassSyntax, named name: String) throws(Fault) -> Evaluation {
     let name = syntax.name ?? name
     let parent = try value(ifAny: syntax.parent)
     let outer = (layout, names)
     defer { (layout, names) = outer }
-    // Methods keep these names, so each evaluation has a scope for them.
+    // Methods capture these bindings, so each evaluation needs its own scope.
     layout = Layout(parent: outer.0, isFunction: false)
     let own = Names(parent: outer.1)
     names = own

@@ -1,4 +1,4 @@
-/// The bodies of generator functions.
+/// Compiles the bodies of generator functions.
 ///
 /// `yield` may be a statement, or the whole value of a declaration, an assignment or a `return`.
 extension Compiler {

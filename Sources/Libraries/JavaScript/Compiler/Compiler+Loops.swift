@@ -1,9 +1,10 @@
-/// Loops.
+/// Compiles loops.
 extension Compiler {
-  /// What a loop does after its body has ended.
+  /// A loop's next action after its body completes: iterate, exit, or propagate the completion
+  /// outward.
   enum Turn { case goOn, end, leave }
 
-  /// - Parameter labels: those of the loop itself.
+  /// - Parameter labels: the labels attached to this loop.
   @inline(__always)
   static func turn(after end: Completion, _ labels: [Int]) -> Turn {
     switch end {
@@ -60,13 +61,13 @@ extension Compiler {
     }
   }
 
-  // for (a; b; c)
+  // Compiles `for (init; test; update)`.
 
   func forLoop(_ loop: ForLoop) throws(Fault) -> Execution {
     let labels = takeLoopLabels()
     var lexical: [(name: String, isConstant: Bool)] = []
     if let start = loop.start { lexical = Declarations.lexical(in: [start]) }
-    // Each turn has variables of its own only if a function may keep them.
+    // Per-iteration bindings are needed only if a closure may capture them.
     let isFresh = loop.hasFunctions && !lexical.isEmpty
     return try inOwnNames(
       lexical: lexical, functions: [], hasFunctions: loop.hasFunctions, isFresh: true
@@ -118,7 +119,7 @@ extension Compiler {
     }
   }
 
-  /// Each turn runs in a copy of the scope of the one before it.
+  /// Runs each iteration in a copy of the previous iteration's scope.
   private static func freshTurns(_ parts: LoopParts) -> Execution {
     let (test, body, labels) = (parts.test, parts.body, parts.labels)
     let step = parts.step ?? { _ in .undefined }
@@ -142,7 +143,7 @@ extension Compiler {
     }
   }
 
-  // for (a of b), for (a in b)
+  // Compiles `for (a of b)` and `for (a in b)`.
 
   func forEach(_ loop: ForEach) throws(Fault) -> Execution {
     let labels = takeLoopLabels()
@@ -182,7 +183,7 @@ extension Compiler {
     }
   }
 
-  /// One turn: the value goes into the pattern, then the body runs.
+  /// Compiles one iteration, which binds the value to the pattern and then runs the body.
   private func forEachTurn(_ loop: ForEach) throws(Fault) -> (Scope, ScriptValue)
     throws(ScriptFault) -> Completion
   {
@@ -210,7 +211,7 @@ extension Compiler {
       }
     }
     return { scope, value throws(ScriptFault) in
-      // The value passes by the realm into the scope that the turn may have.
+      // Pass the value through the realm, because the iteration may run in a new scope.
       scope.realm.returned = value
       return try run(scope)
     }

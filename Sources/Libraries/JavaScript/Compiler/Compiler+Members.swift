@@ -1,13 +1,14 @@
 import EngineAPI
 
-/// Members, and calls of them.
+/// Compiles property access and method calls.
 extension Compiler {
-  /// Where an object with the same names kept a member the last time.
+  /// An inline cache: the property's index in the last key list seen at this access site.
   final class MemberSite {
     var keys: KeyList?
     var place = 0
 
-    /// The member of an object, if it is a plain one of its own.
+    /// Looks up an own data property; returns nil for accessors and inherited or missing
+    /// properties.
     @inline(__always)
     func find(_ name: String, in object: ScriptObject) -> ScriptValue? {
       let keys = object.keys
@@ -75,7 +76,7 @@ extension Compiler {
     }
   }
 
-  /// `?.`: leaves the whole chain if there is nothing.
+  /// Compiles `?.`, which short-circuits the whole chain if the base is null or undefined.
   private static func optional(
     _ base: @escaping Evaluation,
     _ next: @escaping (ScriptValue, Scope) throws(ScriptFault) -> ScriptValue
@@ -87,8 +88,8 @@ extension Compiler {
     }
   }
 
-  /// A chain that has `?.` in it. Behind one that found nothing, no member is looked for: the value
-  /// is ``ScriptValue/absent`` until the chain ends.
+  /// Compiles an optional chain. After a `?.` short-circuits, ``ScriptValue/absent`` is passed
+  /// along to the end of the chain, where it becomes `undefined`.
   func chain(_ expression: Expression) throws(Fault) -> Evaluation {
     let evaluate = try link(expression)
     return { scope throws(ScriptFault) in
@@ -98,7 +99,8 @@ extension Compiler {
     }
   }
 
-  /// One link of a chain: members and calls behind a link that gave nothing give nothing, too.
+  /// Compiles one link of an optional chain. It propagates `absent` from a short-circuited earlier
+  /// link.
   private func link(_ expression: Expression) throws(Fault) -> Evaluation {
     let place = place(expression.range)
     switch expression.kind {
@@ -161,7 +163,7 @@ extension Compiler {
     }
   }
 
-  /// A function, and the object that it is called on.
+  /// Compiles a callee into code that yields the function and its `this` value.
   func callee(_ expression: Expression) throws(Fault) -> Callee {
     let place = place(expression.range)
     switch expression.kind {
@@ -202,7 +204,7 @@ extension Compiler {
     return { scope in (try evaluate(scope), .undefined) }
   }
 
-  /// A callee as errors name it: `db.users.find(...).foo`.
+  /// A callee as shown in error messages: `db.users.find(...).foo`.
   static func text(of expression: Expression) -> String {
     switch expression.kind {
     case .name(let name): name
@@ -239,7 +241,7 @@ extension Realm {
     }
   }
 
-  /// `x is not a function`, with the method that may have been meant.
+  /// The error `x is not a function`, with a hint naming the closest method.
   func notCallable(_ name: String, _ this: ScriptValue) -> ScriptFault {
     let typed = name.split(separator: ".").last.map(String.init) ?? name
     var hint: String?
@@ -249,7 +251,7 @@ extension Realm {
     return typeError("\(name) is not a function", hint: hint)
   }
 
-  /// The functions that an object or its prototypes have, sorted.
+  /// The sorted names of an object's own and inherited methods.
   public func methodNames(of object: ScriptObject) -> [String] {
     var names: Set<String> = []
     var holder: ScriptObject? = object

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Reading and setting variables.
+/// Compiles variable reads and assignments.
 extension Compiler {
-  /// How many scopes lie between the code that is compiled and a variable.
+  /// The number of run-time scopes between the current code and the scope `target`.
   func distance(to target: Layout) -> Int {
     var distance = 0
     var current: Layout? = layout
@@ -13,7 +13,7 @@ extension Compiler {
     return distance
   }
 
-  /// Remembers where a global name leads to, once it is there.
+  /// An inline cache for a global variable, filled once the variable exists.
   final class GlobalSite {
     var variable: Realm.Variable?
   }
@@ -37,7 +37,7 @@ extension Compiler {
       site.variable = try scope.realm.variable(name)
       guard let variable = site.variable else { throw scope.realm.undefinedName(name) }
       if case .absent = variable.value {
-        // A statement that failed may have left it without a value.
+        // An earlier statement that failed may have left the variable uninitialized.
         throw variable.textNumber == place.textNumber
           ? scope.realm.readTooEarly(name) : scope.realm.undefinedName(name)
       }
@@ -67,7 +67,7 @@ extension Compiler {
     }
   }
 
-  /// The function around the place whose `this` holds; nil at the top of a script.
+  /// The layout of the enclosing function that provides `this`; nil at the top level.
   var functionLayout: Layout? {
     var current: Layout? = layout
     while let layout = current, !layout.isFunction { current = layout.parent }
@@ -86,9 +86,10 @@ extension Compiler {
     }
   }
 
-  // Setting.
+  // Assignment to variables.
 
-  /// - Parameter isDeclaration: it gets its first value, so constants do, too.
+  /// - Parameter isDeclaration: true for the initializing assignment, which is allowed for
+  ///   constants.
   func assignment(to name: String, _ range: Range<Int>, isDeclaration: Bool) throws(Fault)
     -> Assignment
   {
@@ -130,7 +131,7 @@ extension Compiler {
         variable = known
       } else {
         scope.realm.place = place
-        // A name that nobody declared becomes a global one, as in scripts without 'use strict'.
+        // Assigning to an undeclared name creates a global, as in sloppy mode.
         variable = try scope.realm.variable(name) ?? Realm.Variable(.undefined)
         if variable.textNumber < 0 { variable.textNumber = place.textNumber }
         scope.realm.globals[name] = variable
@@ -150,7 +151,7 @@ extension Realm {
     referenceError("Cannot access '\(name)' before initialization")
   }
 
-  /// Names that Node.js has and that can't mean anything here.
+  /// Node.js globals that are not supported, each with an explanatory hint.
   private static let missing: [String: String] = [
     "require": "scripts cannot load modules", "module": "scripts cannot load modules",
     "exports": "scripts cannot load modules",
@@ -168,7 +169,7 @@ extension Realm {
       "\(name) is not defined", hint: NearestName.hint(name, among: known))
   }
 
-  /// Global names, those that were not used yet too.
+  /// All global names, including built-ins that have not been instantiated yet.
   public func nameCandidates() -> [String] {
     Array(Set(globals.keys).union(Self.standardNames).union(hostNames)).sorted()
   }

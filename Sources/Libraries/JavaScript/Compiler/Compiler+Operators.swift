@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Operators.
+/// Compiles operators.
 extension Compiler {
   typealias Test = (Scope) throws(ScriptFault) -> Bool
 
@@ -89,9 +89,10 @@ extension Compiler {
     }
   }
 
-  // Between two values.
+  // Binary operators.
 
-  /// A row of many operands: one loop, so that a sum of thousands goes no deeper.
+  /// Compiles a long operator chain as one loop, so that thousands of operands do not overflow the
+  /// stack.
   private func longInfix(
     _ first: Expression, _ operations: [(sign: Expression.Operator, Expression)],
     _ range: Range<Int>
@@ -99,7 +100,7 @@ extension Compiler {
     let start = try value(first)
     var steps: [InfixStep] = []
     for (sign, operand) in operations {
-      // The value so far takes the place of the left operand.
+      // The accumulated value is the left operand of each step.
       steps.append(
         InfixStep(operand: try value(operand), apply: try infix(sign, place(range))))
     }
@@ -188,7 +189,7 @@ extension Compiler {
     }
   }
 
-  /// The commonest operators without a call between.
+  /// Specialized closures for the most common operators, which avoid an indirect call.
   private static func quick(
     _ sign: ScriptSign, _ left: @escaping Evaluation, _ right: @escaping Evaluation,
     _ place: ScriptPlace
@@ -251,9 +252,9 @@ extension Compiler {
     }
   }
 
-  // Conditions.
+  // Boolean tests.
 
-  /// A value of which only matters whether it is true.
+  /// Compiles an expression that is used only for its truthiness.
   func test(_ expression: Expression) throws(Fault) -> Test {
     switch expression.kind {
     case .enclosed(let inner): return try test(inner)

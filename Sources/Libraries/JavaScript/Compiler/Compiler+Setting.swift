@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Assignments: to names, to members, and by patterns.
+/// Compiles assignments to variables, properties and destructuring patterns.
 extension Compiler {
   func setting(_ expression: Expression, named name: String) throws(Fault) -> Evaluation {
     switch expression.kind {
@@ -20,7 +20,7 @@ extension Compiler {
     }
   }
 
-  /// A place's object and key are found before its value is.
+  /// Compiles a property assignment. The object and key are evaluated before the value.
   private func assignMember(_ target: Expression, _ evaluate: @escaping Evaluation) throws(Fault)
     -> Evaluation
   {
@@ -33,9 +33,10 @@ extension Compiler {
     }
   }
 
-  // Places.
+  // Property references.
 
-  /// A member whose object and key are found once, then read and set.
+  /// A property reference whose object and key are evaluated once, and which can then be read and
+  /// written.
   struct Reference {
     var find: (Scope) throws(ScriptFault) -> (ScriptValue, ScriptValue)
     var place: ScriptPlace
@@ -76,7 +77,7 @@ extension Compiler {
     }
   }
 
-  // `+=` and its kin.
+  // Compiles compound assignments such as `+=`.
 
   private func update(_ sign: ScriptSign, _ target: Expression, _ value: Expression) throws(Fault)
     -> Evaluation
@@ -103,7 +104,8 @@ extension Compiler {
     }
   }
 
-  /// The new value; nil if `&&=`, `||=` and `??=` leave the old one.
+  /// Compiles a compound assignment's new value, which is nil if `&&=`, `||=` or `??=`
+  /// short-circuits.
   private func combination(_ sign: ScriptSign, _ value: Expression) throws(Fault) -> (
     Scope, ScriptValue
   ) throws(ScriptFault) -> ScriptValue? {
@@ -127,7 +129,7 @@ extension Compiler {
     }
   }
 
-  /// `sum += more` for a local variable, which needs none of the checks of an assignment.
+  /// A fast path for `+=` on a local variable, which needs none of the usual assignment checks.
   private func localAddition(
     _ sign: ScriptSign, _ name: String, _ value: Expression, _ range: Range<Int>
   ) throws(Fault) -> Evaluation? {
@@ -153,7 +155,7 @@ extension Compiler {
     }
   }
 
-  // `++` and `--`.
+  // Compiles `++` and `--`.
 
   private func step(_ difference: Double, _ isPrefix: Bool, _ target: Expression) throws(Fault)
     -> Evaluation
@@ -190,7 +192,7 @@ extension Compiler {
     }
   }
 
-  // Patterns.
+  // Destructuring.
 
   func assignment(to pattern: Pattern, isDeclaration: Bool) throws(Fault) -> Assignment {
     switch pattern {
@@ -218,7 +220,7 @@ extension Compiler {
     }
   }
 
-  /// nil where there is no pattern.
+  /// Compiles the assignment to a rest element; nil if there is none.
   func assignment(toRest pattern: Pattern?, isDeclaration: Bool) throws(Fault) -> Assignment? {
     guard let pattern else { return nil }
     return try assignment(to: pattern, isDeclaration: isDeclaration)
@@ -297,7 +299,7 @@ extension Compiler {
 }
 
 extension Realm {
-  /// A number before and after `++` or `--`.
+  /// The numeric value before and after `++` or `--`.
   func stepped(_ value: ScriptValue, _ difference: Double) throws(ScriptFault) -> (
     old: ScriptValue, new: ScriptValue
   ) {

@@ -1,8 +1,8 @@
-/// Statements but loops.
+/// Compiles all statements except loops.
 extension Compiler {
   func statement(_ statement: Statement) throws(Fault) -> Execution {
     try checkDepth(statement.start..<statement.start)
-    // Labels count for the loop directly behind them.
+    // A label applies to a loop only if the loop immediately follows it.
     switch statement.kind {
     case .whileLoop, .doLoop, .forLoop, .forEach, .labelled: break
     default: loopLabels = []
@@ -94,7 +94,8 @@ extension Compiler {
     return Self.sequence(parts)
   }
 
-  /// A function without a name has that of the variable it is given to.
+  /// Compiles an initializer. An anonymous function takes the name of the variable it is assigned
+  /// to.
   func named(_ value: Expression, _ pattern: Pattern) throws(Fault) -> Evaluation {
     guard case .name(let name, _) = pattern else { return try self.value(value) }
     return try self.value(value, named: name)
@@ -147,7 +148,7 @@ extension Compiler {
           result = .success(try handle(scope, realm.thrown))
         }
       } catch {
-        // A statement that was stopped does nothing more.
+        // Only JavaScript exceptions run `finally`; a canceled script stops immediately.
         guard case .thrown = error else { throw error }
         let thrown = realm.thrown
         let completion = try end(scope)
@@ -172,7 +173,7 @@ extension Compiler {
     }
     var names: [String] = []
     pattern.collectNames(into: &names)
-    // The value passes by the realm into the scope that the block may have.
+    // Pass the exception through the realm, because the catch block may run in a new scope.
     let run = try inOwnNames(
       lexical: names.map { ($0, false) }, functions: [], hasFunctions: handler.block.hasFunctions
     ) { () throws(Fault) in
@@ -225,7 +226,7 @@ extension Compiler {
       }
     }
     return { scope throws(ScriptFault) in
-      // The value passes by the realm into the scope that the cases may have.
+      // Pass the value through the realm, because the cases may run in a new scope.
       scope.realm.returned = try evaluate(scope)
       return try run(scope)
     }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Values of every kind.
+/// Compiles expressions and literals.
 extension Compiler {
-  /// - Parameter name: what a function or class without a name gets for one.
+  /// - Parameter name: the name to give an anonymous function or class.
   func value(_ expression: Expression, named name: String = "") throws(Fault) -> Evaluation {
     try checkDepth(expression.range)
     switch expression.kind {
@@ -58,7 +58,8 @@ extension Compiler {
     }
   }
 
-  /// An object that is data alone: this one, or what stands at its place in the text that runs.
+  /// Compiles a constant object or array literal. If it is parameterized, the data comes from the
+  /// running statement.
   private func data(_ data: any DeferredProperties, isArray: Bool, _ range: Range<Int>)
     -> Evaluation
   {
@@ -69,7 +70,7 @@ extension Compiler {
     guard let number = dataNumber(at: range) else {
       return { scope throws(ScriptFault) in try object(data, scope.realm) }
     }
-    // What is kept for other texts does not keep the data of this one.
+    // The cached closure must not capture this statement's data.
     return { scope throws(ScriptFault) in
       guard case .object(let data)? = scope.realm.shape?.literals[number].data else {
         return .undefined
@@ -78,7 +79,7 @@ extension Compiler {
     }
   }
 
-  /// A number: this one, or what stands at its place in the text that runs.
+  /// Compiles a number literal. If it is parameterized, the value comes from the running statement.
   private func number(_ number: Double, _ range: Range<Int>) -> Evaluation {
     guard let place = dataNumber(at: range) else { return constant(.number(number)) }
     return { scope throws(ScriptFault) in
@@ -89,7 +90,7 @@ extension Compiler {
     }
   }
 
-  /// nil where there is no expression.
+  /// Compiles an optional expression.
   func value(ifAny expression: Expression?) throws(Fault) -> Evaluation? {
     guard let expression else { return nil }
     return try value(expression)
@@ -111,7 +112,7 @@ extension Compiler {
     return read(slot: slot, distance: distance(to: function))
   }
 
-  // Texts.
+  // Template and regular expression literals.
 
   private func template(_ texts: [String], _ values: [Expression]) throws(Fault) -> Evaluation {
     if values.isEmpty { return constant(.string(texts[0])) }
@@ -169,7 +170,7 @@ extension Compiler {
     }
   }
 
-  // Arrays.
+  // Array literals.
 
   private func array(_ elements: [Expression?]) throws(Fault) -> Evaluation {
     var parts: [Part] = []
@@ -203,7 +204,7 @@ extension Compiler {
     }
   }
 
-  // Objects.
+  // Object literals.
 
   private func object(_ parts: [ObjectPart], _ range: Range<Int>) throws(Fault) -> Evaluation {
     if let plain = try plainObject(parts) { return plain }
@@ -218,7 +219,7 @@ extension Compiler {
 
   private struct ObjectStep { let add: (Scope, ScriptObject) throws(ScriptFault) -> Void }
 
-  /// An object whose names are all known: every one that it makes shares them.
+  /// Compiles an object literal with constant keys, so that all its instances share one key list.
   private func plainObject(_ parts: [ObjectPart]) throws(Fault) -> Evaluation? {
     var keys: [PropertyKey] = []
     var members: [(value: Expression, name: String)] = []
@@ -285,7 +286,7 @@ extension Compiler {
     }
   }
 
-  /// A property's name, computed or not.
+  /// Compiles a literal or computed property key.
   func key(_ key: ObjectPart.Key) throws(Fault) -> (Scope) throws(ScriptFault) -> PropertyKey {
     switch key {
     case .name(let name), .privateName(let name): return { _ in .name(name) }
@@ -297,7 +298,7 @@ extension Compiler {
 }
 
 extension ScriptObject {
-  /// Adds a function that reads or sets a property, next to the other one.
+  /// Defines a getter or setter, keeping the property's other accessor if it has one.
   func defineAccessor(
     _ key: PropertyKey, _ function: ScriptObject, isGetter: Bool, flags: PropertyFlags,
     in realm: Realm

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Turns statements into closures that run them.
+/// Compiles a syntax tree into nested closures that execute it.
 ///
 ///     a + 1   ─►   { scope in scope.values[3] + 1 }
 ///
-/// Names become places before anything runs. A block has places in the scope of its function; it
-/// gets a ``Scope`` of its own only where each turn of a loop makes functions that keep its names.
+/// Variables are resolved to slots at compile time. A block's variables use slots in the enclosing
+/// function's scope; the block gets its own ``Scope`` only if closures capture them in a loop.
 ///
 /// **Source:** Feeley & Lapalme, "Using closures for code generation", 1987.
 final class Compiler {
@@ -14,7 +14,7 @@ final class Compiler {
   typealias Execution = FunctionCode.Execution
   typealias Assignment = (Scope, ScriptValue) throws(ScriptFault) -> Void
 
-  /// Closures stand in arrays as parts of a struct: only so are they called without a detour.
+  /// Closures are wrapped in structs, because a bare closure in an array is called through a thunk.
   struct Step { let run: Execution }
   struct Part {
     let value: Evaluation
@@ -27,19 +27,19 @@ final class Compiler {
   let textNumber: Int32
   let stack: StackMeter
   var layout = Layout(parent: nil, isFunction: true)
-  /// nil at the top of the script, whose names are global.
+  /// The innermost symbol table; nil at the top level, where variables are global.
   var names: Names?
-  /// Code may run more than once in the scope of the function that is compiled.
+  /// Whether the code being compiled is inside a loop of the current function.
   var isInLoop = false
   var isInFunction = false
   var isInStaticMethod = false
-  /// Labels around the place, and those that stand directly before the next loop.
+  /// The enclosing statement labels. `loopLabels` holds those attached to the next loop.
   var labels: [(name: String, number: Int)] = []
   var loopLabels: [Int] = []
   private var labelCount = 0
-  /// Where data stands that other texts may have in another way.
+  /// The source ranges of the literals that may differ between statements of the same shape.
   private let dataRanges: [Range<Int>]
-  /// What of it the script makes objects of.
+  /// The indexes in `literalRanges` that the compiled code reads at run time.
   private(set) var usedData: Set<Int> = []
 
   init(
@@ -63,7 +63,7 @@ final class Compiler {
     }
   }
 
-  /// The number of the data at a place; nil if all texts have the same.
+  /// The index of the parameterized literal at `range`; nil if it is not parameterized.
   func dataNumber(at range: Range<Int>) -> Int? {
     guard let number = dataRanges.firstIndex(where: { $0.lowerBound == range.lowerBound }) else {
       return nil
@@ -78,9 +78,9 @@ final class Compiler {
     return labelCount
   }
 
-  // Scripts.
+  // Top-level scripts.
 
-  /// A whole script: its names become global.
+  /// Compiles a whole script. Its top-level declarations become globals.
   func script(_ block: Block) throws(Fault) -> (run: Execution, slotCount: Int) {
     try declareGlobals(block.statements)
     let functions = try functionDeclarations(block.statements)
@@ -102,16 +102,16 @@ final class Compiler {
       guard seen.insert(name).inserted, !hoisted.contains(name) else {
         throw Fault(message: "Identifier '\(name)' has already been declared", range: 0..<0)
       }
-      // What was declared by an earlier statement is declared anew, as at every prompt.
+      // As in other REPLs, a variable from an earlier statement may be redeclared.
       let variable = realm.globals[name] ?? Realm.Variable(.absent)
       (variable.value, variable.isConstant, variable.textNumber) = (.absent, isConstant, textNumber)
       realm.globals[name] = variable
     }
   }
 
-  // Blocks.
+  // Block scoping.
 
-  /// Statements in a block with names of its own.
+  /// Compiles a block with its own lexical declarations.
   func block(_ block: Block) throws(Fault) -> Execution {
     try inOwnNames(
       lexical: Declarations.lexical(in: block.statements),
@@ -123,7 +123,8 @@ final class Compiler {
     }
   }
 
-  /// Compiles something that declares names, in a scope of its own if functions may keep them.
+  /// Compiles code in a new lexical scope. A run-time scope is allocated only if closures may
+  /// capture its variables per iteration.
   func inOwnNames(
     lexical: [(name: String, isConstant: Bool)], functions: [FunctionSyntax], hasFunctions: Bool,
     isFresh: Bool = false, _ compile: () throws(Fault) -> Execution
@@ -143,7 +144,7 @@ final class Compiler {
     }
   }
 
-  /// Makes new names visible. The caller restores ``names`` and ``layout``.
+  /// Opens a lexical scope with these declarations. The caller restores ``names`` and ``layout``.
   func openNames(
     lexical: [(name: String, isConstant: Bool)], functions: [FunctionSyntax], isOwnScope: Bool
   ) throws(Fault) -> Names {
@@ -164,7 +165,7 @@ final class Compiler {
     }
   }
 
-  /// Marks variables as not set yet, where something looks.
+  /// Wraps `body` to mark as uninitialized the variables that need a temporal dead zone check.
   func guarded(_ body: @escaping Execution, _ own: Names) -> Execution {
     let slots = own.all.filter(\.isReadEarly).map(\.slot)
     if slots.isEmpty { return body }
@@ -174,7 +175,7 @@ final class Compiler {
     }
   }
 
-  /// Functions are there before the first statement of their block runs.
+  /// Compiles hoisted function declarations, which run before the block's first statement.
   func functionDeclarations(_ statements: [Statement]) throws(Fault) -> [Step] {
     var result: [Step] = []
     for function in Declarations.functions(in: statements) {

@@ -1,9 +1,9 @@
-/// The places of one ``Scope``: what the compiler knows of it beforehand.
+/// The compile-time slot layout of one ``Scope``.
 final class Layout {
   let parent: Layout?
-  /// Has a `this` and `arguments` of its own.
+  /// Whether this is a function's scope, with its own `this` and `arguments`.
   let isFunction: Bool
-  /// Place 0 is `this`.
+  /// The number of slots. Slot 0 holds `this`.
   private(set) var count = 1
   var slots = SpecialSlots()
 
@@ -18,14 +18,15 @@ final class Layout {
   }
 }
 
-/// A variable, as the compiler sees it.
+/// A variable's compile-time information.
 final class Binding {
   let layout: Layout
   let slot: Int
   let isConstant: Bool
-  /// Its declaration has been compiled, so what comes later in the text finds it set.
+  /// Whether the declaration has been compiled, so that later references need no initialization
+  /// check.
   var isDeclared: Bool
-  /// Something before its declaration refers to it, and must look whether it is set.
+  /// Whether a reference precedes the declaration, and so needs a temporal dead zone check.
   var isReadEarly = false
 
   init(_ layout: Layout, isConstant: Bool = false, isDeclared: Bool = true) {
@@ -36,11 +37,11 @@ final class Binding {
   }
 }
 
-/// The names that a part of the text can see.
+/// The symbol table of one lexical scope.
 final class Names {
   let parent: Names?
   private(set) var bindings: [String: Binding] = [:]
-  /// In the order of their declaration.
+  /// The bindings, in declaration order.
   private(set) var all: [Binding] = []
 
   init(parent: Names?) { self.parent = parent }
@@ -60,9 +61,9 @@ final class Names {
   }
 }
 
-/// Finds what statements declare before they run.
+/// Collects the declarations in statements, for hoisting.
 enum Declarations {
-  /// Names of `let`, `const`, `class` and functions that stand in a block itself.
+  /// The names that a block declares directly with `let`, `const` or `class`.
   static func lexical(in statements: [Statement]) -> [(name: String, isConstant: Bool)] {
     var result: [(name: String, isConstant: Bool)] = []
     for statement in statements {
@@ -83,7 +84,7 @@ enum Declarations {
     statements.compactMap { if case .function(let function) = $0.kind { function } else { nil } }
   }
 
-  /// Names of `var`, also in blocks and loops.
+  /// Collects the names declared with `var`, including those in nested blocks and loops.
   static func hoisted(in statements: [Statement], into names: inout [String]) {
     for statement in statements { hoisted(in: statement, into: &names) }
   }

@@ -9,9 +9,10 @@ indirect enum Resumable {
     var step: Evaluation?
     var body: Resumable
     var labels: [Int]
-    /// `do … while`
+    /// True for a `do … while` loop.
     var startsWithBody = false
-    /// Each turn runs in a copy of the scope, because functions may keep its variables.
+    /// Whether each iteration runs in a copy of the scope, because closures may capture its
+    /// variables.
     var copiesScope = false
   }
 
@@ -23,10 +24,10 @@ indirect enum Resumable {
   /// Runs the parts from the chosen one on, or only that one.
   case choice((Scope) throws(ScriptFault) -> Int, [Resumable], fallsThrough: Bool)
   case loop(Loop)
-  /// The body finds each value in ``Realm/returned``.
+  /// A `for … of` or `for … in` loop. The body reads each value from ``Realm/returned``.
   case each((Scope) throws(ScriptFault) -> ScriptIterator, body: Resumable, labels: [Int])
-  /// The handler finds the exception in ``Realm/returned``.
+  /// A `try` statement. The handler reads the exception from ``Realm/returned``.
   case trying(Resumable, handler: Resumable?, finally: Resumable?)
-  /// Ends normally after a `break` with this label; 0 stands for a `switch`.
+  /// Completes normally after a `break` with this label; label 0 denotes a `switch`.
   case breakable(Int, Resumable)
 }

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Where a statement typed at a prompt ends: at `;` or the end of a line, when all brackets are
-/// closed and neither side of the line's end leaves something open.
+/// Finds the end of a statement typed at the prompt: a `;` or a line end, provided that all
+/// brackets are closed and the statement does not continue across the line break.
 ///
-///     db.users          ┐ one statement: nothing begins with `.`
+///     db.users          ┐ one statement: a statement cannot start with `.`
 ///       .find()         ┘
 ///     if (a) {          ┐
-///       b()             │ one statement: `else` goes on
+///       b()             │ one statement: `else` continues it
 ///     } else { c() }    ┘
 public enum ScriptExtent {
   /// - Parameter isAtEnd: no more text will follow.
@@ -16,10 +16,11 @@ public enum ScriptExtent {
     var token = lexer.next()
     if token.kind == .end { return .blank }
     var doCount = 0
-    /// How many brackets were open at the `while` that ends a `do`.
+    /// The bracket depth at the `while` that ends a `do` loop.
     var doEndDepth: Int?
     var last = token
-    // Up to here no bracket is skipped as a whole: something in it needs a closer look.
+    // Before this offset, brackets are tokenized rather than skipped, because the fast scan gave up
+    // there.
     var doubt = 0
     while true {
       if lexer.offset >= doubt, isOpening(token) { doubt = lexer.skipToClosingBracket() ?? doubt }
@@ -53,8 +54,8 @@ public enum ScriptExtent {
     }
   }
 
-  /// Behind the `;` of names and calls in a row, which most statements are: `db.a.find({…});`. nil
-  /// if the text begins with anything else.
+  /// A fast path for a chain of names and calls, such as `db.a.find({…});`. Returns the offset
+  /// after the `;`, or nil if the text has another form.
   private static func endOfChain(_ text: UnsafeBufferPointer<UInt8>) -> Int? {
     var lexer = ScriptLexer(text)
     while lexer.offset < text.count {
@@ -78,7 +79,7 @@ public enum ScriptExtent {
     token.isSign(.openBrace) || token.isSign(.openParenthesis) || token.isSign(.openBracket)
   }
 
-  /// Whether a line that begins so belongs to the statement before it.
+  /// Whether a line that starts with `token` continues the previous statement.
   private static func goesOn(
     _ token: ScriptToken, behind last: ScriptToken, _ text: UnsafeBufferPointer<UInt8>,
     isInDo: Bool
@@ -103,7 +104,7 @@ public enum ScriptExtent {
       && text[token.range].elementsEqual(word.utf8)
   }
 
-  /// Behind the line feed that follows an offset.
+  /// The offset just past the first line feed at or after `offset`.
   private static func lineEnd(_ text: UnsafeBufferPointer<UInt8>, from offset: Int) -> Int {
     var offset = offset
     while offset < text.count, text[offset] != 0x0A { offset += 1 }

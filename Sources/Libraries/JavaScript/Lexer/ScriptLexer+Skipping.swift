@@ -1,7 +1,7 @@
-/// What a lexer passes over as a whole.
+/// Skips whitespace, comments, literals and bracketed text.
 extension ScriptLexer {
-  /// Skips blanks and comments.
-  /// - Returns: false if a comment does not end.
+  /// Skips whitespace and comments.
+  /// - Returns: false if a comment is unterminated.
   mutating func skipBlanks(_ startsLine: inout Bool) -> Bool {
     while offset < text.count {
       switch text[offset] {
@@ -45,7 +45,7 @@ extension ScriptLexer {
     return false
   }
 
-  /// - Returns: false if it does not end on its line.
+  /// - Returns: false if the string is not terminated on its line.
   mutating func skipString(_ quote: UInt8) -> Bool {
     move(1)
     while offset < text.count {
@@ -62,7 +62,7 @@ extension ScriptLexer {
     return false
   }
 
-  /// - Returns: false if it does not end on its line.
+  /// - Returns: false if the regular expression is not terminated on its line.
   mutating func skipRegularExpression() -> Bool {
     move(1)
     var isInClass = false
@@ -84,10 +84,10 @@ extension ScriptLexer {
 }
 
 extension ScriptLexer {
-  /// Moves from behind an opening bracket in front of the one that closes it, or to the end of the
-  /// text. What is in between is looked at no closer than for texts and brackets.
-  /// - Returns: where something needs a closer look, with nothing moved: a `/` may begin a comment
-  ///   or a regular expression, a backtick a template. nil if it has moved.
+  /// Skips from just after an opening bracket to its closing bracket, or to the end of the text.
+  /// The scan recognizes only strings and brackets.
+  /// - Returns: nil on success. Otherwise the offset of a `/` or backtick, which may start a
+  ///   comment, regular expression or template and needs full lexing; the lexer has then not moved.
   mutating func skipToClosingBracket() -> Int? {
     var place = offset
     var openCount = 1

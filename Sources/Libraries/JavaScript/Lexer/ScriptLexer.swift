@@ -1,37 +1,38 @@
 import EngineAPI
 
-/// Cuts a script into tokens, one when asked.
+/// Splits a script into tokens on demand.
 ///
-/// The parser, the end of a statement and the colours of the prompt all read these tokens. So it is
-/// decided here, from the tokens before alone, whether `/` divides or begins a regular expression,
-/// and whether `}` ends a block, an object or a piece of a template.
+/// The parser, statement splitting and syntax highlighting all use these tokens. The lexer
+/// therefore decides, from the preceding tokens alone, whether `/` is division or starts a regular
+/// expression, and whether `}` closes a block, an object or a template substitution.
 ///
 /// **Source:** ECMAScript 2024, chapter 12.
-/// **Differs:** the goal symbol of the grammar is guessed from the token before and the open
-/// brackets. The guess is wrong only where a function's or object's `}` is divided by something.
+/// **Differs:** the grammar's goal symbol is inferred from the previous token and the open
+/// brackets. This fails only if a division directly follows the `}` of a function or an object.
 public struct ScriptLexer {
-  /// What an open bracket is for.
+  /// The syntactic role of an open bracket.
   public enum Bracket: Sendable {
     case parenthesis
-    /// `(` behind `if`, `for`, `while`, `function f`: a statement or a body follows its end.
+    /// The `(` after `if`, `for`, `while` or `function f`. A statement or body follows its `)`.
     case head
     case square, block, object
-    /// `${`: a piece of the template follows its end.
+    /// The `${` of a template substitution. The template continues after its `}`.
     case template
   }
 
   let text: UnsafeBufferPointer<UInt8>
   public internal(set) var offset: Int
-  /// The brackets that are open, the innermost last.
+  /// The stack of open brackets, innermost last.
   public private(set) var brackets: [Bracket] = []
-  /// The last token leaves an expression to be begun: what it joins, or what it is the head of.
+  /// Whether an operand is expected next, as after an operator or a statement header.
   public private(set) var needsOperand = true
-  /// A function's or class's head has been read, and its body has not been begun.
+  /// Whether a function or class header has been read but its body has not started.
   public private(set) var needsBody = false
-  /// The last token.
+  /// The most recently returned token.
   private(set) var previous = ScriptToken(kind: .end, range: 0..<0, startsLine: false)
   private var wasDot = false
-  /// `if`, `for` and their kin, or a function's head, stand before the next `(`.
+  /// Whether the next `(` follows a keyword such as `if` or `for`, or starts a function's
+  /// parameters.
   private var isHead = false
 
   /// - Parameter text: must outlive the lexer.
@@ -74,7 +75,7 @@ public struct ScriptLexer {
     }
   }
 
-  /// Ends a token that is an operand.
+  /// Finishes an operand token and updates the lexer state.
   private mutating func ended(
     _ kind: ScriptToken.Kind, from start: Int, _ startsLine: Bool, at end: Int? = nil
   ) -> ScriptToken {
@@ -85,7 +86,7 @@ public struct ScriptLexer {
     return token
   }
 
-  // Names.
+  // Identifiers and keywords.
 
   static func isNameStart(_ byte: UInt8) -> Bool {
     ASCII.isLetter(byte) || byte == UInt8(ascii: "_") || byte == UInt8(ascii: "$") || byte >= 0x80
@@ -124,13 +125,13 @@ public struct ScriptLexer {
     case "return", "typeof", "instanceof", "in", "new", "delete", "void", "throw", "case",
       "do", "else", "yield", "try", "finally", "extends":
       needsOperand = true
-    // The name of a function stands before its parameters.
+    // A function's name comes before its parameter list, so keep the header state.
     default: isHead = wasHead
     }
     return token
   }
 
-  // Numbers.
+  // Numeric literals.
 
   private mutating func number(from start: Int, _ startsLine: Bool) -> ScriptToken {
     let letter = byte(1) | 0x20
@@ -170,7 +171,7 @@ public struct ScriptLexer {
     while ASCII.isDigit(byte()) || byte() == UInt8(ascii: "_") { offset += 1 }
   }
 
-  // Signs.
+  // Punctuators.
 
   private mutating func sign(from start: Int, _ startsLine: Bool) -> ScriptToken {
     let first = text[start]
@@ -182,7 +183,7 @@ public struct ScriptLexer {
       offset += 1
       return ended(.invalid, from: start, startsLine)
     }
-    // `a ?.5 : b`
+    // In `a ?.5 : b`, the `?.` is a conditional operator followed by a number.
     if sign == .optionalDot, ASCII.isDigit(byte(2)) { (bytes, sign) = ([first], .question) }
     offset += bytes.count
     note(sign)
@@ -191,7 +192,7 @@ public struct ScriptLexer {
     return token
   }
 
-  /// Keeps the open brackets, and what may follow.
+  /// Updates the bracket stack and the expected next token after a punctuator.
   private mutating func note(_ sign: ScriptSign) {
     let wasOperandNeeded = needsOperand
     let wasHead = isHead
@@ -208,15 +209,15 @@ public struct ScriptLexer {
       needsOperand = false
     case .closeBrace: needsOperand = brackets.popLast() != .object
     case .increment, .decrement: needsOperand = wasOperandNeeded
-    // `function* f(`
+    // Keep the header state across the `*` in `function* f(`.
     case .times: isHead = wasHead
-    // `{class: 1}`: the word was a key.
+    // In `{class: 1}`, the keyword was a property key, so no body follows.
     case .colon: needsBody = false
     default: break
     }
   }
 
-  /// Whether `{` begins an object here, and no block.
+  /// Whether a `{` here starts an object literal rather than a block.
   private var isBehindOperator: Bool {
     switch previous.kind {
     case .sign(let sign):
@@ -232,7 +233,7 @@ public struct ScriptLexer {
     }
   }
 
-  /// Reads a piece of a template, its first byte a backtick or `}`.
+  /// Scans one template segment, which starts with a backtick or `}`.
   private mutating func templatePiece(from start: Int, _ startsLine: Bool) -> ScriptToken {
     if text[start] == UInt8(ascii: "}") { _ = brackets.popLast() }
     offset += 1
@@ -251,7 +252,7 @@ public struct ScriptLexer {
       default: offset += 1
       }
     }
-    // Goes on in the next line.
+    // The template is unterminated and continues on the next line.
     brackets.append(.template)
     return ended(.invalid, from: start, startsLine)
   }

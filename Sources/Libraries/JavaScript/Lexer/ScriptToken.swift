@@ -1,26 +1,26 @@
-/// A word, number, text or sign of a script: where it stands, not what it means.
+/// A token of a script: its kind and source range, without a parsed value.
 public struct ScriptToken: Equatable, Sendable {
-  /// What a token is.
+  /// The lexical category of a token.
   public enum Kind: Equatable, Sendable {
     /// An identifier or a keyword.
     case name
-    /// `#count` in a class.
+    /// A private class member, such as `#count`.
     case privateName
     case number, bigInteger
     case string
-    /// A piece of a template: from a backtick or `}` to `${` or the closing backtick.
+    /// A template segment: from a backtick or `}` to `${` or the closing backtick.
     case template(isLast: Bool)
     case regularExpression
     case sign(ScriptSign)
-    /// A comment or literal that does not end, or a character that begins nothing.
+    /// An unterminated comment or literal, or a character that cannot start a token.
     case invalid
     case end
   }
 
   public var kind: Kind
-  /// In UTF-8 offsets.
+  /// The token's source range, in UTF-8 offsets.
   public var range: Range<Int>
-  /// A line ends between the token before and this one.
+  /// Whether a line break precedes this token.
   public var startsLine: Bool
 
   func isSign(_ sign: ScriptSign) -> Bool { kind == .sign(sign) }
@@ -86,7 +86,7 @@ public enum ScriptSign: String, Sendable, CaseIterable {
   case assignOr = "||="
   case assignCoalesce = "??="
 
-  /// Signs by their first byte, the longest first.
+  /// The punctuators indexed by their first byte, longest first.
   static let byFirstByte: [[(bytes: [UInt8], sign: ScriptSign)]] = {
     var table = [[(bytes: [UInt8], sign: ScriptSign)]](repeating: [], count: 128)
     for sign in allCases {
@@ -96,7 +96,7 @@ public enum ScriptSign: String, Sendable, CaseIterable {
     return table.map { $0.sorted { $0.bytes.count > $1.bytes.count } }
   }()
 
-  /// The operator that is applied before an assignment: `+` of `+=`.
+  /// The binary operator of a compound assignment: `+` for `+=`.
   var assignedOperator: ScriptSign? {
     switch self {
     case .assignPlus: .plus
@@ -118,7 +118,7 @@ public enum ScriptSign: String, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it can only stand between two operands.
+  /// Whether this punctuator can appear only between two operands.
   var isInfix: Bool {
     switch self {
     case .openBrace, .closeBrace, .openParenthesis, .closeParenthesis, .openBracket, .closeBracket,

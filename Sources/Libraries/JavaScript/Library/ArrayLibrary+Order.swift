@@ -1,4 +1,4 @@
-/// Folding, sorting, and methods that leave their array as it was.
+/// Array reduction, sorting, and methods that return a modified copy.
 extension Realm {
   static var arrayFolds: KeyValuePairs<String, NativeFunction> {
     [
@@ -48,11 +48,11 @@ extension Realm {
     ]
   }
 
-  /// In the order of a callback, or of their texts; equal ones keep theirs.
+  /// A stable sort by a comparator or, without one, by the elements' string values.
   func sorted(_ elements: [ScriptValue], by callback: ScriptValue) throws(ScriptFault)
     -> [ScriptValue]
   {
-    // Holes come last, behind `undefined`.
+    // Holes sort last, after `undefined`.
     var values: [ScriptValue] = []
     var nothingCount = 0
     var holeCount = 0
@@ -79,7 +79,7 @@ extension Realm {
       + Array(repeating: .absent, count: holeCount)
   }
 
-  /// Merge sort, from the bottom up: an inconsistent callback can do no harm.
+  /// A bottom-up merge sort, which is safe even with an inconsistent comparator.
   private func merged<Element>(
     _ elements: [Element], isInOrder: (Element, Element) throws(ScriptFault) -> Bool
   ) throws(ScriptFault) -> [Element] {

@@ -1,4 +1,4 @@
-/// `Array`.
+/// Implements the built-in `Array`.
 extension Realm {
   func addArrayMethods(to prototype: ScriptObject) {
     addMethods(to: prototype, Self.arrayChanges)
@@ -41,7 +41,7 @@ extension Realm {
       ])
   }
 
-  /// The values of an array, of anything that can be looped over, or of an object with a length.
+  /// The elements of an array, an iterable or an array-like object.
   func elements(of value: ScriptValue) throws(ScriptFault) -> [ScriptValue] {
     guard case .object(let object) = value else {
       if ScriptString(value) != nil { return try values(of: value) }
@@ -64,13 +64,13 @@ extension Realm {
     return try values(of: value)
   }
 
-  /// The same without copying an array, whose holes remain.
+  /// Like `elements(of:)`, but does not copy an array and preserves its holes.
   private func list(of value: ScriptValue) throws(ScriptFault) -> ElementList {
     if case .object(let object) = value, object.isArray { return object.elements }
     return ElementList(try elements(of: value))
   }
 
-  /// The array that a method changes.
+  /// The receiver of a mutating array method. Throws if it is not an array or is frozen.
   private static func array(_ call: Invocation) throws(ScriptFault) -> ScriptObject {
     guard case .object(let object) = call.this, case .array = object.content else {
       throw call.realm.typeError("this method needs an array")
@@ -307,7 +307,7 @@ extension Realm {
     ]
   }
 
-  /// The first element that a callback says yes to.
+  /// The first element for which the callback returns a truthy value, with its index.
   private static func found(_ call: Invocation, backwards: Bool) throws(ScriptFault) -> (
     Int, ScriptValue
   )? {
@@ -326,7 +326,7 @@ extension Realm {
     try call.realm.call(call[0], this: call[1], [element, .number(Double(index)), call.this])
   }
 
-  /// Calls back for each element that is there.
+  /// Invokes the callback for each element, skipping holes.
   private static func each(
     _ call: Invocation, _ body: (ScriptValue, ScriptValue) throws(ScriptFault) -> Bool
   ) throws(ScriptFault) {

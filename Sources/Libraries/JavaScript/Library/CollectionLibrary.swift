@@ -1,4 +1,4 @@
-/// `Map`, `Set`, iterators and promises.
+/// Implements `Map`, `Set`, iterators and promises.
 extension Realm {
   private static func table(_ call: Invocation, _ name: String) throws(ScriptFault) -> ScriptTable {
     switch call.this.object?.content {
@@ -9,7 +9,7 @@ extension Realm {
     }
   }
 
-  /// What both have.
+  /// Adds the methods that `Map` and `Set` share.
   private func addTableMethods(to prototype: ScriptObject, _ name: String) {
     addMethods(
       to: prototype,
@@ -120,7 +120,7 @@ extension Realm {
     }
   }
 
-  /// The values of a set that another one has, or has not.
+  /// The intersection with another set if `keeps` is true, and otherwise the difference.
   private func filtered(_ call: Invocation, keeps: Bool) throws(ScriptFault) -> ScriptValue {
     let others = ScriptTable()
     for value in try values(of: call[0]) { others.set(try flattened(value), value) }
@@ -160,7 +160,7 @@ extension Realm {
     prototype.define(.symbol(iteratorSymbol), .object(itself), .isHidden)
   }
 
-  // Promises.
+  // Promise methods.
 
   func addPromiseMethods(to prototype: ScriptObject) {
     addMethods(
@@ -252,7 +252,8 @@ extension Realm {
     return .object(try resolvedPromise(.object(try array(results))))
   }
 
-  /// All has run that could settle them, so the first in the row is as good as any.
+  /// Implements `Promise.race` and `Promise.any`. Everything that could settle the promises has
+  /// already run, so they are simply taken in order.
   private func firstSettled(_ promises: ScriptValue, isAny: Bool) throws(ScriptFault) -> ScriptValue
   {
     var reasons: [ScriptValue] = []

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `Date`. Its clock is the environment's, its time zone UTC.
+/// Implements the built-in `Date`, using the environment's clock and the UTC time zone.
 extension Realm {
   private static func time(_ call: Invocation) throws(ScriptFault) -> Double {
     guard case .date(let time)? = call.this.object?.content else {
@@ -41,7 +41,7 @@ extension Realm {
     return numbers
   }
 
-  /// What `new Date(…)` stands for.
+  /// The time value for the arguments of `new Date(…)`.
   private func time(from call: Invocation) throws(ScriptFault) -> Double {
     switch call.count {
     case 0: return now
@@ -88,7 +88,7 @@ extension Realm {
   }
 
   private func addDateSetters(to prototype: ScriptObject) {
-    // The place of a setter's first argument among year, month, day, hour, …
+    // The index of each setter's first argument among the fields year, month, day, hour, …
     let places = [
       ("FullYear", 0), ("Month", 1), ("Date", 2), ("Hours", 3), ("Minutes", 4), ("Seconds", 5),
       ("Milliseconds", 6),
@@ -101,7 +101,7 @@ extension Realm {
           var parts = [
             now.year, now.month, now.day, now.hour, now.minute, now.second, now.millisecond,
           ].map(Double.init)
-          // A setter takes the parts from its own to the day, or to the milliseconds.
+          // A setter accepts the fields from its own through the day, or through the milliseconds.
           for index in 0..<min(max(call.count, 1), (place < 3 ? 3 : 7) - place) {
             parts[place + index] = try call.realm.number(of: call[index])
           }
@@ -114,7 +114,7 @@ extension Realm {
     }
   }
 
-  /// A method that writes a date; what is no time is `Invalid Date`.
+  /// Creates a date formatting method, which returns `Invalid Date` for NaN.
   private static func text(_ write: @escaping (Double) -> String) -> NativeFunction {
     { call throws(ScriptFault) in
       let time = try time(call)

@@ -1,15 +1,16 @@
 import DateTime
 import EngineAPI
 
-/// Moments as scripts write and read them. The only time zone is UTC, so that answers repeat.
+/// Formats and parses JavaScript dates. The time zone is always UTC, so that results are
+/// reproducible.
 public enum DateText {
-  /// Moments further from 1970 are no dates.
+  /// The maximum distance of a valid date from the Unix epoch.
   static let millisecondsMax = 8.64e15
 
-  /// The parts of a moment.
+  /// The calendar and clock fields of a time value.
   struct Parts {
     var year = 1970
-    /// From 0.
+    /// The zero-based month: 0 is January.
     var month = 0
     var day = 1
     var hour = 0
@@ -31,8 +32,8 @@ public enum DateText {
     }
   }
 
-  /// The moment of some parts, each of which may be out of its range.
-  /// - Parameter isYearFull: years below 100 do not stand for the twentieth century.
+  /// Computes a time value from date fields, carrying over any that are out of range.
+  /// - Parameter isYearFull: if true, years below 100 are not mapped to 1900–1999.
   static func time(_ parts: [Double], isYearFull: Bool = false) -> Double {
     guard parts.allSatisfy({ $0.isFinite && $0.magnitude < 1e15 }) else { return .nan }
     func part(_ index: Int, _ missing: Double) -> Double {
@@ -54,7 +55,7 @@ public enum DateText {
     time.magnitude <= millisecondsMax ? time.rounded(.towardZero) + 0 : .nan
   }
 
-  /// `2024-01-15T10:30:00.000Z`
+  /// Formats a time as `toISOString` does: `2024-01-15T10:30:00.000Z`.
   public static func iso(_ time: Double) -> String {
     InstantText.text(ofMilliseconds: Int64(time), extendsYear: true)
   }
@@ -70,29 +71,29 @@ public enum DateText {
   static let months = Calendar.monthNames.map { String($0.prefix(3)) }
   static let weekdays = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"]
 
-  /// `Mon Jan 15 2024`
+  /// Formats a time as `toDateString` does: `Mon Jan 15 2024`.
   static func day(_ time: Double) -> String {
     let parts = Parts(time)
     return "\(weekdays[parts.weekday]) \(months[parts.month]) \(padded(parts.day)) "
       + padded(parts.year, 4)
   }
 
-  /// `10:30:00 GMT+0000 (Coordinated Universal Time)`
+  /// Formats a time as `toTimeString` does: `10:30:00 GMT+0000 (Coordinated Universal Time)`.
   static func timeOfDay(_ time: Double) -> String {
     "\(clock(Parts(time))) GMT+0000 (Coordinated Universal Time)"
   }
 
-  /// `Mon, 15 Jan 2024 10:30:00 GMT`
+  /// Formats a time as `toUTCString` does: `Mon, 15 Jan 2024 10:30:00 GMT`.
   static func utc(_ time: Double) -> String {
     let parts = Parts(time)
     return "\(weekdays[parts.weekday]), \(padded(parts.day)) \(months[parts.month]) "
       + "\(padded(parts.year, 4)) \(clock(parts)) GMT"
   }
 
-  // Reading.
+  // Parsing.
 
-  /// What a text says; NaN if it is no date. Forms with `-` are ISO's; others are read by their
-  /// words and numbers: `Jan 15, 2024 10:30`, `1/15/2024`.
+  /// Parses a date string, or returns NaN. ISO 8601 is tried first, then free-form dates such as
+  /// `Jan 15, 2024 10:30` and `1/15/2024`.
   public static func time(of text: String) -> Double {
     isoTime(text) ?? looseTime(text) ?? .nan
   }

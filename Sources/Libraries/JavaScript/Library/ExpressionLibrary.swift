@@ -35,7 +35,7 @@ final class CompiledExpression: Sendable {
   }
 }
 
-/// A regular expression as an object: it remembers where to go on.
+/// The state of a `RegExp` object: its compiled pattern and `lastIndex`.
 public final class ScriptExpression {
   let compiled: CompiledExpression
   var lastIndex = 0
@@ -60,7 +60,8 @@ struct SearchedText {
 
   func unit(at offset: Int) -> Int { index(offset).utf16Offset(in: text) }
 
-  /// Past the end if the index is, and after the character if the index is inside one.
+  /// Converts a UTF-16 index to a byte offset. An index past the end stays past the end, and one
+  /// inside a character rounds up.
   func offset(ofUnit unit: Int) -> Int {
     guard unit <= text.unitCount else { return count + 1 }
     let index = text.utf16.index(text.startIndex, offsetBy: unit)
@@ -94,7 +95,7 @@ extension Realm {
     return found
   }
 
-  /// What `exec` answers.
+  /// Builds the result array of `exec`.
   func matchObject(_ match: Match, _ text: SearchedText, _ compiled: CompiledExpression)
     throws(ScriptFault) -> ScriptValue
   {
@@ -132,7 +133,7 @@ extension Realm {
     return pieces
   }
 
-  // RegExp.
+  // `RegExp` methods.
 
   private static func subject(expression call: Invocation) throws(ScriptFault) -> ScriptExpression {
     guard case .regularExpression(let expression)? = call.this.object?.content else {
@@ -141,7 +142,7 @@ extension Realm {
     return expression
   }
 
-  /// One search; with the flags `g` and `y` it goes on where the last one ended.
+  /// Runs one match. With the `g` or `y` flag, it starts at `lastIndex` and updates it.
   private func search(_ expression: ScriptExpression, _ text: SearchedText) throws(ScriptFault)
     -> Match?
   {
@@ -162,7 +163,7 @@ extension Realm {
     }
   }
 
-  /// A regular expression of the host's making.
+  /// Creates a `RegExp` object for the host application.
   public func regularExpression(_ pattern: String, flags: String) throws(ScriptFault)
     -> ScriptValue
   { try newExpression(pattern, flags) }

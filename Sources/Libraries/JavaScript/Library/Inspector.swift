@@ -1,9 +1,10 @@
-/// Values as `print` and `console.log` show them.
+/// Formats values for `print` and `console.log`.
 ///
 ///     { name: 'Ann', tags: [ 'a', 'b' ] }
 ///
 /// **Source:** Node.js, `util.inspect` with `compact: 3`, `breakLength: 80`.
-/// **Differs:** nothing is left out above 100 levels, and long arrays are not laid out as a grid.
+/// **Differs:** nothing is elided in the first 100 nesting levels, and long arrays are not laid out
+/// as a grid.
 public struct Inspector {
   private static let breakColumns = 80
   private static let levelsOnOneLineMax = 3
@@ -18,11 +19,11 @@ public struct Inspector {
 
   private struct Piece {
     var text: String
-    /// Levels of objects that the last object within goes down.
+    /// The nesting depth of the last object inside this value.
     var depth = 0
   }
 
-  /// - Parameter isTop: a text stands without quotes.
+  /// - Parameter isTop: if true, a string is printed without quotes.
   public mutating func text(of value: ScriptValue, isTop: Bool = false) throws(ScriptFault)
     -> String
   {
@@ -30,7 +31,7 @@ public struct Inspector {
     return try piece(value, indentation: 0).text
   }
 
-  /// A text in the quotes that need no escape if possible.
+  /// Quotes a string, choosing a quote character that needs no escaping if possible.
   static func quoted(_ text: String) -> String {
     let mark: Character =
       !text.contains("'") ? "'" : !text.contains("\"") ? "\"" : !text.contains("`") ? "`" : "'"
@@ -47,7 +48,8 @@ public struct Inspector {
     return result + String(mark)
   }
 
-  /// Counts output. A value that is referred to many times is written as many times.
+  /// Accounts for output size. A shared value is written once per reference, so output can grow
+  /// quickly.
   private mutating func count(bytes: Int) throws(ScriptFault) {
     try realm.checkGrowth(from: sizeBytes, by: bytes)
     sizeBytes += bytes
@@ -110,7 +112,7 @@ public struct Inspector {
     return Piece(text: "<ref *1> \(joined.text)", depth: joined.depth)
   }
 
-  /// The name of a class in front of its objects.
+  /// The class name to print before an object; empty for plain objects and arrays.
   private func prefix(of object: ScriptObject) -> String {
     guard object.prototype != nil else { return "[Object: null prototype] " }
     let name = realm.className(of: object)
@@ -186,7 +188,7 @@ public struct Inspector {
     return Piece(text: "\(start)\n\(blanks)  \(body)\n\(blanks)\(end)", depth: depth + 1)
   }
 
-  /// Objects that are shown as one word.
+  /// Formats objects that print without their properties, such as dates; nil for other objects.
   private func scalar(_ object: ScriptObject) throws(ScriptFault) -> String? {
     switch object.content {
     case .host(let host): return try host.inspected(in: realm)
@@ -223,13 +225,14 @@ public struct Inspector {
 }
 
 extension Realm {
-  /// A value as `print` shows it within others.
+  /// Formats a value as `print` shows it when nested, with strings quoted.
   public func inspected(_ value: ScriptValue) throws(ScriptFault) -> String {
     var inspector = Inspector(self)
     return try inspector.text(of: value)
   }
 
-  /// What `print` writes for some values: texts as they are, all else as an object's text.
+  /// The line that `print` writes for its arguments. Strings are unquoted; other values are
+  /// inspected.
   public func line(of values: [ScriptValue]) throws(ScriptFault) -> String {
     var line = ""
     for (index, value) in values.enumerated() {

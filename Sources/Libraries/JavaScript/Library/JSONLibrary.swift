@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `JSON`.
+/// Implements the built-in `JSON` object.
 extension Realm {
   func makeJSON() -> ScriptObject {
     let json = ScriptObject(keys: noKeys, prototype: objectPrototype)
@@ -28,7 +28,7 @@ extension Realm {
     return json
   }
 
-  /// What a function makes of each value, those within first.
+  /// Applies the reviver of `JSON.parse` to each value, bottom-up.
   private func revived(_ holder: ScriptObject, _ name: String, _ reviver: ScriptValue)
     throws(ScriptFault) -> ScriptValue
   {
@@ -48,7 +48,7 @@ extension Realm {
   }
 }
 
-/// Reads JSON into values of a script.
+/// The parser for `JSON.parse`.
 private struct JSONReader {
   private let text: [UInt8]
   private let realm: Realm
@@ -178,12 +178,12 @@ private struct JSONReader {
   }
 }
 
-/// Writes values as JSON.
+/// The serializer for `JSON.stringify`.
 private struct JSONText {
   private(set) var output: [UInt8] = []
   private let realm: Realm
   private var replacer: ScriptValue?
-  /// The only names that are written; nil for all.
+  /// The allowlist of property names from an array replacer; nil to write all.
   private var names: [String]?
   private var indentation = ""
   private var currentIndentation = "\n"
@@ -210,7 +210,7 @@ private struct JSONText {
     }
   }
 
-  /// - Returns: false for what JSON has no form for.
+  /// - Returns: false if the value has no JSON representation.
   mutating func write(_ value: ScriptValue, named name: String, in holder: ScriptObject)
     throws(ScriptFault) -> Bool
   {

@@ -22,8 +22,8 @@ struct LocaleDate {
   private var zone = TimeZone.utc
 
   /// - Parameters:
-  ///   - hasDate: the method shows the date by default.
-  ///   - hasTime: the method shows the time by default.
+  ///   - hasDate: whether the method shows the date by default.
+  ///   - hasTime: whether the method shows the time by default.
   init(_ call: Invocation, _ method: String, hasDate: Bool, hasTime: Bool) throws(ScriptFault) {
     try LocaleOptions.read(call, of: method) { options throws(ScriptFault) in
       guard options.locale == "en-us" else { throw options.unsupportedLocale }

@@ -1,5 +1,5 @@
-/// The locale and the options of a method such as `toLocaleString`. An option that the method does
-/// not read is refused, so that none is ignored.
+/// The locale and the options of a method such as `toLocaleString`. Options that the method does
+/// not read are rejected rather than silently ignored.
 struct LocaleOptions {
   /// The language and the region in lower case, such as `en-us`.
   let locale: String
@@ -7,13 +7,13 @@ struct LocaleOptions {
   private let method: String
   private var unread: [(name: String, value: ScriptValue)] = []
 
-  /// - Parameter position: of the argument with the locale. The options follow it.
+  /// - Parameter position: the index of the locale argument. The options follow it.
   static func read<Result>(
     _ call: Invocation, of method: String, at position: Int = 0,
     _ body: (inout LocaleOptions) throws(ScriptFault) -> Result
   ) throws(ScriptFault) -> Result {
     let realm = call.realm
-    // Of a list, the first locale counts.
+    // If a list of locales is given, only the first is used.
     let given = call[position].isNothing ? "" : try realm.text(of: call[position])
     let first = given.prefix { $0 != "," }.lowercased()
     var options = LocaleOptions(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `Math`.
+/// Implements the built-in `Math` object.
 extension Realm {
   func makeMath() -> ScriptObject {
     let math = ScriptObject(keys: noKeys, prototype: objectPrototype)
@@ -24,7 +24,7 @@ extension Realm {
 
   private static let plainMath: KeyValuePairs<String, @Sendable (Double) -> Double> = [
     "abs": { $0.magnitude }, "floor": { $0.rounded(.down) }, "ceil": { $0.rounded(.up) },
-    // Halves go up, also below zero.
+    // Ties round toward positive infinity, also for negative numbers.
     "round": { $0.magnitude < 4_503_599_627_370_496 ? ($0 + 0.5).rounded(.down) : $0 },
     "trunc": { $0.rounded(.towardZero) }, "sqrt": { $0.squareRoot() }, "cbrt": Math.cubeRoot,
     "sign": { $0.isNaN || $0 == 0 ? $0 : $0 < 0 ? -1 : 1 },
@@ -46,7 +46,7 @@ extension Realm {
     "clz32": { Double(UInt32(bitPattern: Realm.int32($0)).leadingZeroBitCount) },
   ]
 
-  /// Powers of ten have whole logarithms.
+  /// The base-10 logarithm, corrected to be exact for powers of ten.
   private static func log10(_ x: Double) -> Double {
     let value = Math.log(x) / 2.302_585_092_994_046
     let whole = value.rounded()

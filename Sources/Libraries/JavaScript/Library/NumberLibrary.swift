@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `Number`, `BigInt`, `Boolean`, `Symbol`, `Math` and errors.
+/// Implements `Number`, `BigInt`, `Boolean`, `Symbol` and the error classes.
 extension Realm {
   private static func subject(number call: Invocation) throws(ScriptFault) -> Double {
     if case .number(let number) = call.this { return number }
@@ -196,7 +196,7 @@ extension Realm {
     }
   }
 
-  // Errors.
+  // Error classes.
 
   func addErrorMethods(to prototype: ScriptObject, name: String) {
     prototype.defineHidden("name", .string(name))
@@ -230,7 +230,7 @@ extension Realm {
     }
   }
 
-  /// `TypeError: x is not a function`
+  /// Formats an error as `toString` does: `TypeError: x is not a function`.
   func errorText(of error: ScriptObject) throws(ScriptFault) -> String {
     let name = try get(error, "name")
     let title = name.isNothing ? "Error" : try text(of: name)
@@ -241,7 +241,7 @@ extension Realm {
 }
 
 extension NumberText {
-  /// `toExponential`
+  /// Implements `Number.prototype.toExponential`.
   static func exponential(_ number: Double, decimals: Int?) -> String {
     guard number.isFinite else { return text(of: number) }
     let digits = decimals.map { $0 + 1 } ?? max(1, shortestDigits(of: number))
@@ -251,7 +251,7 @@ extension NumberText {
       + "\(exponent < 0 ? "-" : "+")\(abs(exponent))"
   }
 
-  /// `toPrecision`
+  /// Implements `Number.prototype.toPrecision`.
   static func precise(_ number: Double, _ count: Int) -> String {
     let (digits, exponent) = scientific(number.magnitude, count)
     let sign = number < 0 ? "-" : ""
@@ -270,7 +270,7 @@ extension NumberText {
     return digits.count - digits.reversed().prefix { $0 == "0" }.count
   }
 
-  /// So many digits, and the power of ten of the first.
+  /// Rounds to `count` significant digits, and returns them with the decimal exponent of the first.
   private static func scientific(_ number: Double, _ count: Int) -> (digits: String, exponent: Int)
   {
     guard number > 0 else { return (String(repeating: "0", count: count), 0) }
@@ -278,7 +278,7 @@ extension NumberText {
     let exact = Math.format(number, decimals: 330)
     guard let value = BigDecimal(exact.utf8) else { return ("", 0) }
     var digits = ""
-    // A number just below a power of ten may be rounded up to it.
+    // Rounding may carry into the next power of ten, so also try the adjacent exponents.
     for attempt in [exponent, exponent + 1, exponent - 1] {
       let shifted = value.shifted(by: count - 1 - attempt).cut(toScale: 0, .halfUp)
       digits = String(decoding: shifted.text, as: UTF8.self)

@@ -1,4 +1,4 @@
-/// `Object`, `Function` and what all objects inherit.
+/// Implements `Object`, `Function` and their prototypes.
 extension Realm {
   func addObjectMethods() {
     addMethods(
@@ -267,7 +267,7 @@ extension Realm {
     ]
   }
 
-  // Functions.
+  // `Function.prototype` methods.
 
   func addFunctionMethods() {
     addMethods(
@@ -305,7 +305,7 @@ extension Realm {
 }
 
 extension ScriptFunction {
-  /// What was written, or what Node.js shows for functions of the library.
+  /// The function's source text, or Node.js's `[native code]` placeholder for a built-in.
   public var source: String {
     if case .script(let code) = kind { code.source } else { "function \(name)() { [native code] }" }
   }

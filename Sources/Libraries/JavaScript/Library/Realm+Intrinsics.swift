@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The library: every prototype, and the global names that scripts expect.
+/// Creates the built-in prototypes and the standard globals.
 extension Realm {
-  /// The prototype of a type, made when it is first needed.
+  /// The prototype of a built-in type, created on first use.
   public func prototype(_ intrinsic: Intrinsic) -> ScriptObject {
     if let known = prototypes[intrinsic] { return known }
     var parent = objectPrototype
@@ -34,7 +34,7 @@ extension Realm {
     }
   }
 
-  /// A class of the library or the host: its prototype, and what stands on the class itself.
+  /// Defines a built-in or host class with its constructor, prototype and static members.
   @discardableResult
   public func addClass(
     _ name: String, _ parameterCount: Int, to prototype: ScriptObject,
@@ -49,7 +49,7 @@ extension Realm {
     return constructor
   }
 
-  /// Global names that the library has.
+  /// The names of the standard globals.
   static let standardNames: [String] =
     Array(classes.keys) + [
       "Object", "Function", "Math", "JSON", "globalThis", "NaN", "Infinity", "undefined",
@@ -66,7 +66,7 @@ extension Realm {
     "EvalError": .evalError, "URIError": .uriError, "AggregateError": .aggregateError,
   ]
 
-  /// Makes what a name of the library stands for; nil if there is none.
+  /// Creates the value of a standard global; nil if the name is not one.
   func standardGlobal(_ name: String) -> ScriptValue? {
     if let intrinsic = Self.classes[name] { return prototype(intrinsic).own("constructor") }
     switch name {
@@ -129,7 +129,7 @@ extension Realm {
     }
   }
 
-  /// A copy of everything below a value.
+  /// A deep copy of a value, for `structuredClone`.
   private func cloned(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
     guard case .object(let object) = value else { return value }
     try checkDepth()
@@ -160,7 +160,7 @@ extension Realm {
   }
 }
 
-/// `globalThis`: global names as properties.
+/// Implements `globalThis`, which exposes globals as properties.
 private final class GlobalObject: HostObject {
   let className = "global"
 
@@ -169,7 +169,7 @@ private final class GlobalObject: HostObject {
   }
 }
 
-/// Texts in addresses: `%20`.
+/// Percent-encoding for URIs, such as `%20`.
 enum URIText {
   static let reserved = ";/?:@&=+$,#"
   private static let plain = "-_.!~*'()"
@@ -191,7 +191,7 @@ enum URIText {
     return result
   }
 
-  /// - Returns: nil if a `%` has no two digits behind it, or the bytes are no text.
+  /// - Returns: nil if a `%` is not followed by two hex digits, or the result is not valid UTF-8.
   static func decoded(_ text: String, keeping kept: String) -> String? {
     let bytes = Array(text.utf8)
     var result: [UInt8] = []

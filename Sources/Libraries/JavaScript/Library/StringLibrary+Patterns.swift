@@ -1,4 +1,4 @@
-/// Methods of texts that take regular expressions.
+/// Implements the string methods that take regular expressions.
 extension Realm {
   static var stringPatterns: KeyValuePairs<String, NativeFunction> {
     [
@@ -99,7 +99,7 @@ extension Realm {
       start = end
       if !isAll { break }
       if pattern.isEmpty {
-        // Between all characters.
+        // An empty pattern matches between all characters, so advance by one.
         start += 1
         while start < text.count, text[start] & 0xC0 == 0x80 { start += 1 }
       }
@@ -109,12 +109,12 @@ extension Realm {
     return .string(String(decoding: result, as: UTF8.self))
   }
 
-  /// A match that something takes the place of.
+  /// A match to be replaced, with its capture groups.
   private struct Replacement {
     var groups: [String?]
     var names: [(name: String, index: Int)]
     var subject: String
-    /// In units.
+    /// The matched range, in UTF-16 code units.
     var range: Range<Int>
   }
 
@@ -137,7 +137,7 @@ extension Realm {
     return try filled(template, match)
   }
 
-  /// `$1`, `$&` and their kin in the text that takes a match's place.
+  /// Expands `$1`, `$&` and similar patterns in a replacement string.
   private func filled(_ template: String, _ match: Replacement) throws(ScriptFault) -> String {
     let signs = Array(template.unicodeScalars)
     var result = ""

@@ -1,6 +1,6 @@
 import UnicodeText
 
-/// `String`.
+/// Implements the built-in `String`.
 extension Realm {
   func addStringMethods(to prototype: ScriptObject) {
     addMethods(to: prototype, Self.stringParts)
@@ -57,7 +57,7 @@ extension Realm {
       ])
   }
 
-  /// The text that a method is called on.
+  /// A string method's `this` value, converted to a string.
   static func subject(_ call: Invocation) throws(ScriptFault) -> String {
     if case .string(let text) = call.this { return text }
     if call.this.isNothing {
@@ -69,7 +69,8 @@ extension Realm {
     return try call.realm.text(of: call.this)
   }
 
-  /// The same for a method that reads only a part of it, so that a shared string is not copied.
+  /// Like `receiver(_:)`, but avoids copying a shared string, for methods that read only part of
+  /// it.
   private static func indexed(_ call: Invocation) throws(ScriptFault) -> ScriptString {
     if let text = ScriptString(call.this) { return text }
     return .flat(try subject(call))
@@ -194,7 +195,7 @@ extension Realm {
     ]
   }
 
-  /// The string of a case conversion. Languages with their own rules for case are refused.
+  /// The receiver of a locale case conversion. Locales with their own case rules are rejected.
   private static func localeSubject(_ call: Invocation, _ method: String) throws(ScriptFault)
     -> String
   {
@@ -264,7 +265,7 @@ extension Realm {
     ]
   }
 
-  /// What is missing to a length.
+  /// The receiver of `padStart` or `padEnd`, and the padding needed to reach the target length.
   private static func padding(_ call: Invocation) throws(ScriptFault) -> (String, String) {
     let text = try subject(call)
     let missing = try call.realm.integer(of: call[0]) - Double(text.unitCount)

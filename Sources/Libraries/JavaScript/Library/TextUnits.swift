@@ -1,6 +1,6 @@
 import RegularExpressions
 
-/// Places in texts, counted in units of UTF-16 as the language does.
+/// String operations indexed by UTF-16 code units, as in JavaScript.
 extension String {
   var unitCount: Int { utf16.count }
 
@@ -8,20 +8,20 @@ extension String {
     utf16.index(startIndex, offsetBy: offset, limitedBy: endIndex) ?? endIndex
   }
 
-  /// The text between two places.
+  /// The substring for a range of UTF-16 offsets.
   func units(_ range: Range<Int>) -> String {
     if range.isEmpty { return "" }
     if range.lowerBound == 0, range.upperBound >= unitCount { return self }
     return String(self[index(ofUnit: range.lowerBound)..<index(ofUnit: range.upperBound)])
   }
 
-  /// Where another text begins first.
+  /// The UTF-16 offset of the first occurrence of `other`.
   func firstUnit(of other: String) -> Int? {
     Self.search(Array(other.utf8), in: Array(utf8), from: 0)
       .map { utf16.distance(from: startIndex, to: utf8.index(startIndex, offsetBy: $0)) }
   }
 
-  /// Where another text begins last, at or before a place.
+  /// The UTF-16 offset of the last occurrence of `other` that starts at or before `start`.
   func lastUnit(of other: String, upTo start: Int) -> Int? {
     let text = utf16.prefix(start + other.unitCount).reversed().map { UInt32($0) }
     let wanted = other.utf16.reversed().map { UInt32($0) }
@@ -33,7 +33,7 @@ extension String {
     SubstringSearch.firstIndex(of: wanted, in: text, from: Swift.min(start, text.count))
   }
 
-  /// The pieces between every place where another text stands.
+  /// Splits the string at each occurrence of `separator`.
   func pieces(between separator: String) -> [String] {
     if separator.isEmpty { return unicodeScalars.map { String(Character($0)) } }
     let (text, wanted) = (Array(utf8), Array(separator.utf8))

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// What stands behind a backslash in a text.
+/// Decodes the escape sequences of string literals.
 public enum ScriptEscape {
-  /// Reads an escape from behind its backslash.
+  /// Decodes one escape sequence and appends the result to `output`.
   /// - Parameters:
-  ///   - index: moved behind the escape.
-  ///   - end: of the text.
-  /// - Returns: false if it means nothing.
+  ///   - index: the offset after the backslash; advanced past the sequence.
+  ///   - end: the offset at which the literal's content ends.
+  /// - Returns: false if the sequence is invalid.
   public static func append(
     _ text: UnsafeBufferPointer<UInt8>, at index: inout Int, to end: Int, _ output: inout [UInt8]
   ) -> Bool {
@@ -78,7 +78,7 @@ public enum ScriptEscape {
     return code
   }
 
-  /// Half of a pair stands for no character.
+  /// Appends a code point as UTF-8. A lone surrogate becomes U+FFFD.
   private static func append(_ code: UInt32, to output: inout [UInt8]) {
     output.append(contentsOf: String(Character(Unicode.Scalar(code) ?? "\u{FFFD}")).utf8)
   }

@@ -1,6 +1,6 @@
-/// Functions, objects and classes.
+/// Parses functions, object literals and classes.
 extension ScriptParser {
-  /// `function`, with what may stand before it.
+  /// Parses a `function` declaration or expression, including an `async` prefix.
   mutating func parseFunction(isDeclaration: Bool) throws(Fault) -> FunctionSyntax {
     let start = token.range.lowerBound
     let isAsynchronous = skipWord("async")
@@ -11,7 +11,7 @@ extension ScriptParser {
       name: name, form: .plain, isAsynchronous: isAsynchronous, isGenerator: isGenerator, start)
   }
 
-  /// Parameters and body.
+  /// Parses a function's parameters and body.
   mutating func parseFunctionRest(
     name: String, form: FunctionSyntax.Form, isAsynchronous: Bool = false,
     isGenerator: Bool = false, _ start: Int
@@ -50,7 +50,7 @@ extension ScriptParser {
     return (parameters, rest)
   }
 
-  /// `=>` and what follows it.
+  /// Parses the `=>` and the body of an arrow function.
   mutating func parseArrow(
     _ parameters: [Pattern], rest: Pattern?, _ start: Int, isAsynchronous: Bool
   ) throws(Fault) -> Expression {
@@ -78,9 +78,9 @@ extension ScriptParser {
     return Expression(.function(function), function.range)
   }
 
-  // Objects.
+  // Object literals.
 
-  /// A property's name; what follows is still to be read.
+  /// Parses a property key, leaving its value unparsed.
   mutating func parseKey() throws(Fault) -> ObjectPart.Key {
     let found = token
     let key: ObjectPart.Key
@@ -142,10 +142,10 @@ extension ScriptParser {
       key: key, value: .shorthand(Expression(.defaulted(name, initial), first.range)))
   }
 
-  /// What may stand before a method's name.
+  /// A modifier before a method's name.
   enum MethodPrefix { case getter, setter, asynchronous, generator, asynchronousGenerator }
 
-  /// `get`, `set`, `async` and `*`, where the name of a method follows.
+  /// Parses `get`, `set`, `async` or `*`, if a method name follows.
   mutating func parseMethodPrefix() throws(Fault) -> MethodPrefix? {
     if skip(.times) { return .generator }
     guard isWord("get") || isWord("set") || isWord("async") else { return nil }
@@ -175,7 +175,7 @@ extension ScriptParser {
       isGenerator: prefix == .generator || prefix == .asynchronousGenerator, start)
   }
 
-  // Classes.
+  // Class definitions.
 
   mutating func parseClass(isDeclaration: Bool) throws(Fault) -> ClassSyntax {
     let start = token.range.lowerBound

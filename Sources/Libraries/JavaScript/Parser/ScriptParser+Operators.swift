@@ -1,6 +1,6 @@
-/// Expressions with operators.
+/// Parses operator expressions.
 extension ScriptParser {
-  /// With commas.
+  /// Parses a full expression, including the comma operator.
   mutating func parseExpression() throws(Fault) -> Expression {
     let start = token.range.lowerBound
     let first = try parseAssignment()
@@ -64,7 +64,7 @@ extension ScriptParser {
     return Expression(.conditional(condition, first, second), start..<previousEnd)
   }
 
-  // Infix operators, from the loosest to the tightest.
+  // Binary operators, from lowest to highest precedence.
 
   private static let powerRank = 12
 
@@ -92,8 +92,8 @@ extension ScriptParser {
     return allowsIn && isWord("in") ? (.isIn, 8) : nil
   }
 
-  /// Reads operators that bind at least so tightly. Those of one rank stand in one row, so that a
-  /// sum of thousands of texts is no deeper than one of two.
+  /// Parses binary operators with a precedence of at least `precedenceMin`. Operators of equal
+  /// precedence form one flat list, so a sum of thousands of strings does not deepen the tree.
   private mutating func parseInfix(from rankMin: Int) throws(Fault) -> Expression {
     let start = token.range.lowerBound
     var left = try parsePrefix()

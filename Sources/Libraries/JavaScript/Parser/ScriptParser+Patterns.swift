@@ -1,6 +1,7 @@
-/// Patterns: read as such in declarations, and made of values elsewhere.
+/// Parses destructuring patterns: directly in declarations, and by converting expressions
+/// elsewhere.
 extension ScriptParser {
-  /// A name or structure that is declared, without a default.
+  /// Parses a binding identifier or pattern, without its default value.
   mutating func parseBinding() throws(Fault) -> Pattern {
     try checkDepth()
     let start = token.range.lowerBound
@@ -56,7 +57,7 @@ extension ScriptParser {
     return (key, skip(.assign) ? .defaulted(pattern, try parseAssignment()) : pattern)
   }
 
-  /// The pattern that was read as a value.
+  /// Converts an expression into the assignment pattern that it denotes.
   func pattern(from expression: Expression) throws(Fault) -> Pattern {
     switch expression.kind {
     case .name(let name): return .name(name, expression.range)
@@ -87,7 +88,7 @@ extension ScriptParser {
       return .array(parts, rest: rest, expression.range)
     case .object(let members): return try pattern(from: members, expression.range)
     case .data(_, let isArray):
-      // `[{}, x] = …` takes something apart. That is seen behind it, so it is read once more.
+      // In `[{}, x] = …` a constant literal turns out to be a pattern, so parse it again normally.
       var parser = self
       parser.literalReader = nil
       parser.lexer.offset = expression.range.lowerBound

@@ -1,4 +1,4 @@
-/// Statements.
+/// Parses statements.
 extension ScriptParser {
   mutating func parseStatement() throws(Fault) -> Statement {
     try checkDepth()
@@ -20,7 +20,7 @@ extension ScriptParser {
     return .expression(expression)
   }
 
-  /// A statement that begins with a word of its own.
+  /// Parses a statement that starts with a keyword; nil for any other.
   private mutating func parseKeyword() throws(Fault) -> Statement.Kind? {
     switch word(of: token) {
     case "const": return try parseVariables(.constant)
@@ -80,7 +80,7 @@ extension ScriptParser {
     return Block(statements: statements, hasFunctions: functionCount > before)
   }
 
-  /// `let a = 1, {b} = c;`
+  /// Parses a variable declaration such as `let a = 1, {b} = c;`.
   private mutating func parseVariables(_ kind: VariableKind) throws(Fault) -> Statement.Kind {
     let variables = try parseDeclarators(kind)
     try endStatement()
@@ -142,7 +142,7 @@ extension ScriptParser {
       return .doLoop(body, condition)
     }
     advance()
-    // `for await`: the values are there already.
+    // `for await` is treated as a plain `for`, because scripts run synchronously.
     _ = skipWord("await")
     let before = functionCount
     try expect(.openParenthesis)
@@ -198,7 +198,7 @@ extension ScriptParser {
         hasFunctions: functionCount > functionsBefore))
   }
 
-  /// `return`, `break`, `continue`, `throw`.
+  /// Parses `return`, `break`, `continue` or `throw`.
   private mutating func parseLeaving() throws(Fault) -> Statement.Kind {
     let word = word(of: token)
     let range = token.range

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Texts with their escapes resolved.
+/// Decodes string, template and number literals.
 extension ScriptParser {
-  /// The content of a string, without its quotes.
+  /// The value of a string literal, without its quotes.
   func stringValue(of token: ScriptToken) throws(Fault) -> String {
     let range = token.range.lowerBound + 1..<token.range.upperBound - 1
     let bytes = UnsafeBufferPointer(rebasing: text[range])
@@ -10,13 +10,13 @@ extension ScriptParser {
     return try unescaped(range, isTemplate: false) ?? ""
   }
 
-  /// A piece of a template: its value, nil if an escape is none, and its text as written.
+  /// A template segment's cooked value (nil if it has an invalid escape) and its raw text.
   func templatePiece(of token: ScriptToken) throws(Fault) -> (cooked: String?, raw: String) {
     guard case .template(let isLast) = token.kind else { throw unexpected(token) }
     let range = token.range.lowerBound + 1..<token.range.upperBound - (isLast ? 1 : 2)
     var raw: [UInt8] = []
     for (index, byte) in zip(range, text[range]) {
-      // A line ends with one byte, whatever the file has.
+      // Normalize CRLF and CR to LF.
       if byte == 0x0D, index + 1 < range.upperBound, text[index + 1] == 0x0A { continue }
       raw.append(byte == 0x0D ? 0x0A : byte)
     }
@@ -26,7 +26,7 @@ extension ScriptParser {
     return (cooked, String(decoding: raw, as: UTF8.self))
   }
 
-  /// - Returns: nil if a template has an escape that means nothing.
+  /// - Returns: nil if a template contains an invalid escape.
   func unescaped(_ range: Range<Int>, isTemplate: Bool) throws(Fault) -> String? {
     var units: [UInt8] = []
     var index = range.lowerBound
@@ -45,7 +45,7 @@ extension ScriptParser {
     return String(decoding: units, as: UTF8.self)
   }
 
-  /// The value of a number as written: `0x1F`, `1_000`, `.5e3`.
+  /// The value of a number literal, such as `0x1F`, `1_000` or `.5e3`.
   func numberValue(of token: ScriptToken) throws(Fault) -> Double {
     let digits = text[token.range].filter { $0 != UInt8(ascii: "_") }
     if digits.count > 1, digits[0] == 0x30 {
@@ -66,7 +66,7 @@ extension ScriptParser {
         }
         return value
       }
-      // `010` is eight.
+      // A legacy octal literal: `010` is eight.
       if digits.allSatisfy({ (0x30...0x37).contains($0) }) {
         return digits.reduce(0) { $0 * 8 + Double($1 - 0x30) }
       }

@@ -1,6 +1,6 @@
-/// Values, and what follows them.
+/// Parses primary expressions, member accesses and calls.
 extension ScriptParser {
-  /// A value with its members and calls.
+  /// Parses a primary expression followed by any member accesses and calls.
   mutating func parseMembers() throws(Fault) -> Expression {
     let start = token.range.lowerBound
     var value = isWord("new") ? try parseNew() : try parseValue()
@@ -14,7 +14,7 @@ extension ScriptParser {
     return isChain ? Expression(.chain(value), start..<previousEnd) : value
   }
 
-  /// One member, element or call of a value; nil if none follows.
+  /// Parses one member access, subscript or call after `value`; nil if none follows.
   private mutating func parseMember(
     of value: Expression, _ start: Int, allowsCalls: Bool, _ isChain: inout Bool
   ) throws(Fault) -> Expression? {
@@ -37,7 +37,7 @@ extension ScriptParser {
     case .sign(.openParenthesis) where allowsCalls:
       let arguments = try parseArguments()
       return Expression(.call(value, arguments, isOptional: false), start..<previousEnd)
-    // The next piece of a template around this value begins with `}`.
+    // Only a backtick starts a tagged template; a `}` continues an enclosing template.
     case .template where text[token.range.lowerBound] == UInt8(ascii: "`"):
       return try parseTemplate(tag: value, start)
     default: return nil
@@ -111,7 +111,7 @@ extension ScriptParser {
     return Expression(.new(callee, arguments), start..<previousEnd)
   }
 
-  // Values.
+  // Primary expressions.
 
   private mutating func parseValue() throws(Fault) -> Expression {
     let found = token
@@ -178,7 +178,7 @@ extension ScriptParser {
     return Expression(.function(function), function.range)
   }
 
-  /// `async function`, `async x =>` and `async (…) =>`; nil where `async` is a name.
+  /// Parses `async function`, `async x =>` or `async (…) =>`; nil if `async` is an identifier.
   private mutating func parseAsynchronous() throws(Fault) -> Expression? {
     let start = token.range.lowerBound
     let next = peek()
@@ -217,7 +217,7 @@ extension ScriptParser {
     return Expression(.superMember(name), found.range.lowerBound..<previousEnd)
   }
 
-  /// `(a, b)`, or an arrow function with such parameters.
+  /// Parses a parenthesized expression or an arrow function with parenthesized parameters.
   private mutating func parseGroup() throws(Fault) -> Expression {
     let start = token.range.lowerBound
     if isArrowGroup(at: start, before: lexer) {
@@ -233,8 +233,8 @@ extension ScriptParser {
     return Expression(.enclosed(value), start..<previousEnd)
   }
 
-  /// Whether `=>` follows the end of the parentheses that begin at `start`. One look ahead
-  /// answers for all parentheses within, too.
+  /// Whether `=>` follows the parentheses that open at `start`. One lookahead also caches the
+  /// result for all nested parentheses.
   /// - Parameter rest: a lexer that has just read the opening parenthesis.
   private mutating func isArrowGroup(at start: Int, before rest: ScriptLexer) -> Bool {
     if let known = arrowGroups[start] { return known }

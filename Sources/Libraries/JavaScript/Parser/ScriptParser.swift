@@ -1,31 +1,31 @@
 import EngineAPI
 
-/// Reads literals that are data alone into a form of the host's.
+/// Parses constant object and array literals directly into the host's own representation.
 public protocol LiteralReader: AnyObject {
-  /// - Parameter offset: of the opening bracket. Moved behind the closing one, or to where it
-  ///   turned out that this is more than data.
-  /// - Returns: nil if it is.
+  /// - Parameter offset: the offset of the opening bracket. It is advanced past the closing
+  ///   bracket, or to the point where the literal turned out not to be constant.
+  /// - Returns: nil if the literal is not constant.
   func read(_ text: UnsafeBufferPointer<UInt8>, at offset: inout Int) -> (any DeferredProperties)?
 }
 
-/// Reads a script into statements.
+/// Parses a script into a syntax tree.
 ///
 ///     bytes ─► ScriptLexer ─► ScriptParser ─► [Statement] ─► Compiler ─► closures
 ///
-/// What looks like a value and turns out to be a pattern (`[a, b] = …`, `({a}) => …`) is read as a
-/// value and changed into the pattern afterwards.
+/// An expression that turns out to be a destructuring pattern (`[a, b] = …`, `({a}) => …`) is
+/// parsed as an expression and converted afterward.
 ///
-/// **Source:** ECMAScript 2024, chapters 13 to 16; messages as Node.js 20 has them.
+/// **Source:** ECMAScript 2024, chapters 13 to 16; error messages follow Node.js 20.
 struct ScriptParser {
-  /// Why a text is no script, and where.
+  /// A syntax error and its source range.
   struct Fault: Error {
     var message: String
     var range: Range<Int>
-    /// It is nested deeper than the stack reaches.
+    /// Whether the error is caused by nesting too deep for the stack.
     var isTooDeep = false
   }
 
-  /// What the function around a place allows in it.
+  /// The enclosing function, loops and labels, which determine the statements that are allowed.
   struct Surroundings {
     var isFunction = false
     var isAsynchronous = true
@@ -35,7 +35,7 @@ struct ScriptParser {
     var labels: [String] = []
   }
 
-  /// Members in a row: each is one more call when they are evaluated.
+  /// The maximum length of a member chain. Each link adds a stack frame when it is evaluated.
   static let chainLengthMax = 1000
 
   let text: UnsafeBufferPointer<UInt8>
@@ -43,17 +43,17 @@ struct ScriptParser {
   private(set) var token: ScriptToken
   private(set) var previousEnd = 0
   var around = Surroundings()
-  /// Functions read so far: tells whether there are some in a block.
+  /// The number of functions parsed so far, used to detect whether a block contains any.
   var functionCount = 0
-  /// `in` is an operator; not in the head of a `for`.
+  /// Whether `in` is parsed as an operator. It is not in the head of a `for`.
   var allowsIn = true
   let stack: StackMeter
-  /// For each `(` that was looked at: whether `=>` follows its end.
+  /// Cached lookahead results: for the offset of each `(`, whether `=>` follows its `)`.
   var arrowGroups: [Int: Bool] = [:]
   var literalReader: (any LiteralReader)?
-  /// What has been read of the text's data.
+  /// The script's shape, which holds the literals that have already been parsed.
   private let shape: ScriptShape?
-  /// What the reader of literals has read in vain.
+  /// The number of bytes that the literal reader scanned in failed attempts.
   private var vainSizeBytes = 0
 
   /// - Parameter text: must outlive the parser.
@@ -75,7 +75,7 @@ struct ScriptParser {
     return Block(statements: statements, hasFunctions: functionCount > 0)
   }
 
-  // Tokens.
+  // Token handling.
 
   mutating func advance() {
     previousEnd = token.range.upperBound
@@ -107,24 +107,25 @@ struct ScriptParser {
     return true
   }
 
-  /// The token after this one.
+  /// Returns the next token without consuming the current one.
   func peek() -> ScriptToken {
     var ahead = lexer
     return ahead.next()
   }
 
-  /// The end of a statement: `;`, or a place where one may be left out.
+  /// Consumes a statement's `;`, or applies automatic semicolon insertion.
   mutating func endStatement() throws(Fault) {
     if skip(.semicolon) || token.startsLine || token.kind == .end || isSign(.closeBrace) { return }
     throw unexpected()
   }
 
-  // Data.
+  // Constant literals.
 
-  /// An array or object that begins here and is data alone, read past lexer and parser: thousands
-  /// of documents in one statement are nothing else. nil if the parser is to read it.
+  /// A fast path that reads a constant array or object literal without the lexer and parser, for
+  /// statements with thousands of documents. Returns nil if normal parsing is needed.
   ///
-  /// Where code may run again it is left to the parser, whose objects know their names at once.
+  /// Literals in functions and loops are parsed normally, because they may run repeatedly and
+  /// compiled literals have precomputed keys.
   mutating func parseData() -> Expression? {
     guard let literalReader, !around.isFunction, around.loopCount == 0,
       vainSizeBytes <= 2 * text.count
@@ -138,7 +139,7 @@ struct ScriptParser {
       data = literalReader.read(text, at: &end)
     }
     guard let data else {
-      // What fails within brackets fails again within each pair of them.
+      // Nested brackets would be rescanned after a failure, so count the wasted work to bound it.
       vainSizeBytes += end - start
       return nil
     }
@@ -149,7 +150,7 @@ struct ScriptParser {
     return Expression(.data(data, isArray: isArray), start..<end)
   }
 
-  // Faults.
+  // Syntax errors.
 
   func unexpected(_ found: ScriptToken? = nil) -> Fault {
     let found = found ?? token
@@ -183,7 +184,7 @@ struct ScriptParser {
     Fault(message: message, range: range)
   }
 
-  /// Asked at every level of a nested text.
+  /// Guards against stack overflow. Called at every nesting level.
   func checkDepth() throws(Fault) {
     if stack.isExhausted { throw tooDeep }
   }
@@ -192,7 +193,7 @@ struct ScriptParser {
     Fault(message: "Maximum call stack size exceeded", range: token.range, isTooDeep: true)
   }
 
-  // Names.
+  // Identifiers.
 
   static let reserved: Set<String> = [
     "break", "case", "catch", "class", "const", "continue", "debugger", "default", "delete", "do",
@@ -201,7 +202,7 @@ struct ScriptParser {
     "typeof", "var", "void", "while", "with",
   ]
 
-  /// The name of a variable.
+  /// Parses a variable name, rejecting reserved words.
   mutating func parseName() throws(Fault) -> String {
     guard token.kind == .name else { throw unexpected() }
     let name = try nameText(of: token)
@@ -210,7 +211,7 @@ struct ScriptParser {
     return name
   }
 
-  /// A name with its escapes resolved.
+  /// An identifier's text, with its escapes decoded.
   func nameText(of token: ScriptToken) throws(Fault) -> String {
     let bytes = text[token.range]
     guard bytes.contains(UInt8(ascii: "\\")) else { return String(decoding: bytes, as: UTF8.self) }

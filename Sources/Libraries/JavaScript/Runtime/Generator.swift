@@ -1,7 +1,7 @@
 /// A call of a generator function, between its `yield`s.
 ///
-/// At a `yield`, each enclosing statement saves its position on a stack while the run unwinds. To
-/// resume, each takes its position back, from the outermost in, until the `yield` is reached again.
+/// At a `yield`, each enclosing statement saves its position on a stack while execution unwinds. To
+/// resume, each restores its position, from the outermost in, until the `yield` is reached again.
 ///
 /// **Source:** ECMA-262, "Generator Objects".
 final class Generator {
@@ -99,7 +99,7 @@ final class Generator {
     }
   }
 
-  /// Continues after a `yield` as the caller asks.
+  /// Resumes after a `yield` according to the caller's request.
   private func receive() throws(ScriptFault) -> Completion {
     if request.kind == .raise { throw realm.throwing(request.value) }
     realm.returned = request.value
@@ -177,7 +177,7 @@ final class Generator {
   {
     var frame = start
     for position in start.position..<3 {
-      // A pending end of nil stands for an exception.
+      // A pending `end` of nil represents an exception.
       guard let part = parts[position], position != 1 || frame.pending.end == nil else { continue }
       frame.position = position
       if frames.isEmpty { realm.returned = frame.pending.value }

@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// Numbers as texts, and texts as numbers.
+/// Converts between JavaScript numbers and strings.
 ///
 /// **Source:** ECMAScript 2024, 6.1.6.1.20 (Number::toString) and 7.1.4.1 (StringToNumber).
 public enum NumberText {
-  /// `1`, `0.5`, `1e+21`
+  /// Formats a number as `toString` does: `1`, `0.5`, `1e+21`.
   public static func text(of number: Double) -> String {
     if let whole = Int64(exactly: number), whole.magnitude < 1 << 53 { return String(whole) }
     if number.isNaN { return "NaN" }
     if number.isInfinite { return number < 0 ? "-Infinity" : "Infinity" }
     let (digits, exponent) = parts(of: number.magnitude)
     let sign = number < 0 ? "-" : ""
-    // `exponent` is the place of the point in the digits.
+    // `exponent` is the position of the decimal point within the digits.
     if exponent > 21 || exponent < -5 {
       let fraction = digits.count > 1 ? "." + digits.dropFirst() : ""
       let power = exponent - 1
@@ -26,8 +26,7 @@ public enum NumberText {
     return "\(sign)\(digits.prefix(exponent)).\(digits.dropFirst(exponent))"
   }
 
-  /// The shortest digits that are read as the same number, and how many of them stand before the
-  /// point.
+  /// The shortest digits that round-trip, and the position of the decimal point within them.
   private static func parts(of number: Double) -> (digits: String, exponent: Int) {
     let text = number.description
     let pieces = text.split(separator: "e")
@@ -43,10 +42,10 @@ public enum NumberText {
     return (digits, exponent)
   }
 
-  /// What `Number(text)` gives.
+  /// Converts a string as `Number(text)` does.
   public static func number(of text: String) -> Double {
     var bytes = Array(text.utf8)[...]
-    // Blanks of other scripts are rare; the standard library knows them.
+    // Non-ASCII whitespace is rare, so leave it to the slower Unicode-aware trimming.
     if bytes.contains(where: { $0 >= 0x80 }) { bytes = Array(trimmed(text).utf8)[...] }
     while let first = bytes.first, ASCII.isSpace(first) { bytes.removeFirst() }
     while let last = bytes.last, ASCII.isSpace(last) { bytes.removeLast() }
@@ -70,7 +69,7 @@ public enum NumberText {
     }
   }
 
-  /// - Returns: nil if there is a sign that is no digit, or none.
+  /// - Returns: nil if there are no digits, or any character is not a digit in this radix.
   private static func whole(_ digits: ArraySlice<UInt8>, radix: Int) -> Double? {
     var value = 0.0
     for digit in digits {
@@ -90,7 +89,7 @@ public enum NumberText {
     return String(rest)
   }
 
-  /// `parseInt`: as many digits as there are.
+  /// Implements `parseInt`, which parses the longest prefix of digits.
   static func leadingInteger(_ text: String, radix: Int) -> Double {
     var bytes = Array(trimmed(text).utf8)[...]
     let isNegative = bytes.first == UInt8(ascii: "-")
@@ -120,7 +119,7 @@ public enum NumberText {
     return ASCII.isLetter(byte) ? Int((byte | 0x20) - 0x61) + 10 : nil
   }
 
-  /// `parseFloat`: the longest numeral at the beginning.
+  /// Implements `parseFloat`, which parses the longest numeric prefix.
   static func leadingNumber(_ text: String) -> Double {
     let bytes = Array(trimmed(text).utf8)
     var end = 0
@@ -154,7 +153,7 @@ public enum NumberText {
     return Double(String(decoding: numeral, as: UTF8.self)) ?? .nan
   }
 
-  /// `toString(radix)`, with as many digits behind the point as tell the number from others.
+  /// Implements `toString(radix)`, with just enough fractional digits to identify the number.
   static func text(of number: Double, radix: Int) -> String {
     guard number.isFinite else { return text(of: number) }
     var whole = number.magnitude.rounded(.down)
@@ -186,7 +185,7 @@ public enum NumberText {
     UInt8(digit < 10 ? 0x30 + digit : 0x57 + digit)
   }
 
-  /// `toFixed`: halves go away from zero, as the number's exact digits say.
+  /// Implements `toFixed`. It rounds the exact decimal value, with ties away from zero.
   static func fixed(_ number: Double, decimals: Int) -> String {
     let exact = Math.format(number.magnitude, decimals: decimals + 30)
     let rounded = BigDecimal(exact.utf8)?.cut(toScale: decimals, .halfUp) ?? .zero

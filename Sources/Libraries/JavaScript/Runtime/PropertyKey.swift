@@ -1,4 +1,4 @@
-/// What a property is found by.
+/// A property key: a string or a symbol.
 public enum PropertyKey: Hashable {
   case name(String)
   case symbol(ScriptSymbol)
@@ -18,7 +18,7 @@ public enum PropertyKey: Hashable {
     }
   }
 
-  /// The place in an array that a name stands for: `"12"`, not `"012"`.
+  /// The array index that a property name denotes, if it is canonical: `"12"`, but not `"012"`.
   public static func index(of name: String) -> Int? {
     var value = 0
     var count = 0
@@ -31,28 +31,29 @@ public enum PropertyKey: Hashable {
   }
 }
 
-/// What may be done with a property.
+/// Property attributes: the negations of enumerable, writable and configurable.
 struct PropertyFlags: OptionSet {
   let rawValue: UInt8
 
   static let isHidden = PropertyFlags(rawValue: 1)
   static let isReadOnly = PropertyFlags(rawValue: 2)
   static let isPermanent = PropertyFlags(rawValue: 4)
-  /// Its value is an ``Accessor``.
+  /// The property's value is an ``Accessor``.
   static let isAccessor = PropertyFlags(rawValue: 8)
 }
 
-/// The names of an object's properties in their order, shared by objects that were made alike.
+/// An object's property keys in order, shared by objects with the same structure (a hidden class).
 ///
-///     {a: 1, b: 2}  ─► KeyList [a, b] ◄─ every object that this literal makes
-///     o.c = 3       ─► KeyList [a, b, c], remembered as `next` for those that follow
+///     {a: 1, b: 2}  ─► KeyList [a, b] ◄─ every object created by this literal
+///     o.c = 3       ─► KeyList [a, b, c], cached as the `next` transition
 ///
 /// Invariants:
-/// 1. A key's place never changes while the list lives. So code may remember list and place.
-/// 2. A list that is shared is never changed; one that is not only grows.
-/// 3. Removed keys leave a gap, whose value is ``ScriptValue/absent``.
+/// 1. A key's slot never changes during the list's lifetime, so code may cache the list and the
+///    slot.
+/// 2. A shared list is immutable, and an unshared list only grows.
+/// 3. A deleted key leaves a hole, whose value is ``ScriptValue/absent``.
 final class KeyList {
-  /// Lists that are longer belong to one object: it is used as a map.
+  /// Longer lists are not shared, because their object is probably used as a dictionary.
   static let sharedCountMax = 24
   private static let searchedCountMax = 8
 
@@ -60,9 +61,10 @@ final class KeyList {
   private(set) var flags: [PropertyFlags]
   private var places: [PropertyKey: Int] = [:]
   let isShared: Bool
-  /// A name is a number, and those come first.
+  /// Whether any key is an array index. Such keys are enumerated first.
   private(set) var hasNumbers: Bool
-  /// Some properties can't simply be set.
+  /// Whether any property needs a check before it is assigned, because it is read-only or an
+  /// accessor.
   private(set) var hasGuards: Bool
   private var next: KeyList?
 
@@ -83,7 +85,7 @@ final class KeyList {
 
   private func index() {
     places.reserveCapacity(keys.count + 1)
-    // A key that was removed and came back has its last place.
+    // A key that was deleted and added again maps to its latest slot.
     for (place, key) in keys.enumerated() { places[key] = place }
   }
 
@@ -102,7 +104,7 @@ final class KeyList {
     return nil
   }
 
-  /// The list with one more key: itself, if it belongs to one object.
+  /// Returns the list with one more key. An unshared list is extended and returned itself.
   func adding(_ key: PropertyKey, _ flag: PropertyFlags) -> KeyList {
     if !isShared {
       append(key, flag)
@@ -126,7 +128,7 @@ final class KeyList {
     }
   }
 
-  /// A list of one object's own with other flags.
+  /// Returns an unshared copy with modified flags.
   func changing(_ change: (Int, PropertyFlags) -> PropertyFlags) -> KeyList {
     KeyList(keys, flags.indices.map { change($0, flags[$0]) }, isShared: false)
   }

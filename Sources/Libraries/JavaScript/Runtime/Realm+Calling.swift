@@ -1,4 +1,4 @@
-/// Calls and `new`.
+/// Function calls and object construction.
 extension Realm {
   public func call(_ callee: ScriptValue, this: ScriptValue, _ arguments: [ScriptValue])
     throws(ScriptFault) -> ScriptValue
@@ -24,7 +24,7 @@ extension Realm {
     }
   }
 
-  /// The scope of a call, with its arguments in place.
+  /// Creates the scope for a call and binds its arguments.
   func enter(
     _ code: FunctionCode, _ function: ScriptFunction, _ object: ScriptObject, this: ScriptValue,
     _ arguments: [ScriptValue], newTarget: ScriptObject? = nil
@@ -53,7 +53,7 @@ extension Realm {
     typeError("Class constructor \(function.name) cannot be invoked without 'new'")
   }
 
-  /// Runs a function's body in a scope that has its arguments.
+  /// Runs a function's body in a scope whose arguments are already bound.
   func run(_ code: FunctionCode, _ scope: Scope) throws(ScriptFault) -> ScriptValue {
     try step()
     try checkDepth()
@@ -80,7 +80,7 @@ extension Realm {
     }
   }
 
-  /// `new callee(…)`
+  /// Evaluates `new callee(…)`.
   public func construct(
     _ callee: ScriptValue, _ arguments: [ScriptValue], newTarget: ScriptObject? = nil
   ) throws(ScriptFault) -> ScriptValue {
@@ -118,13 +118,13 @@ extension Realm {
         + " derived constructor")
   }
 
-  /// The prototype for objects that a class makes.
+  /// The prototype for a constructor's instances.
   func prototype(behind constructor: ScriptObject) throws(ScriptFault) -> ScriptObject {
     if case .object(let prototype) = try get(constructor, "prototype") { return prototype }
     return objectPrototype
   }
 
-  /// The same for a class of the library, or one derived from it.
+  /// The prototype for an instance of a built-in class, or of the subclass given by `new.target`.
   public func prototype(of call: Invocation, default usual: ScriptObject) throws(ScriptFault)
     -> ScriptObject
   {
@@ -141,7 +141,7 @@ extension Realm {
     }
   }
 
-  /// `super(…)` in a constructor.
+  /// Evaluates `super(…)` in a constructor.
   func constructParent(
     of constructor: ScriptObject, _ arguments: [ScriptValue], newTarget: ScriptValue
   ) throws(ScriptFault) -> ScriptValue {

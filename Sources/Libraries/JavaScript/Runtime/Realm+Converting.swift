@@ -1,9 +1,9 @@
-/// One type of value as another.
+/// Type conversions.
 extension Realm {
-  /// What an object should rather become.
+  /// The preferred type for converting an object to a primitive.
   public enum Preference: Sendable { case number, string, none }
 
-  /// The value of an object as operators see it.
+  /// Converts a value to a primitive (ECMAScript's ToPrimitive).
   public func primitive(of value: ScriptValue, prefers preference: Preference) throws(ScriptFault)
     -> ScriptValue
   {
@@ -25,7 +25,7 @@ extension Realm {
     throw typeError("Cannot convert object to primitive value")
   }
 
-  /// `Number(value)`
+  /// Converts a value as `Number(value)` does.
   public func number(of value: ScriptValue) throws(ScriptFault) -> Double {
     switch value {
     case .number(let number): return number
@@ -40,13 +40,13 @@ extension Realm {
     }
   }
 
-  /// Without its fraction; 0 for NaN.
+  /// Converts a value to an integer by truncation; NaN becomes 0.
   func integer(of value: ScriptValue) throws(ScriptFault) -> Double {
     let number = try number(of: value)
     return number.isNaN ? 0 : number.rounded(.towardZero)
   }
 
-  /// A place in something with so many elements; below 0 counts from the end.
+  /// Converts an argument to an index clamped to `0...count`. Negative values count from the end.
   func place(of value: ScriptValue, in count: Int, default missing: Int) throws(ScriptFault) -> Int
   {
     if case .undefined = value { return missing }
@@ -66,7 +66,7 @@ extension Realm {
     return Int32(truncatingIfNeeded: Int64(rest))
   }
 
-  /// `String(value)`
+  /// Converts a value as `String(value)` does.
   public func text(of value: ScriptValue) throws(ScriptFault) -> String {
     switch value {
     case .string(let text): return text

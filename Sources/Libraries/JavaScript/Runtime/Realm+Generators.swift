@@ -30,7 +30,7 @@ extension Realm {
       to: prototype, ["next": method(.next), "throw": method(.raise), "return": method(.finish)])
   }
 
-  /// The values of anything iterable, on demand.
+  /// A lazy iterator over any iterable value.
   func iterator(of subject: ScriptValue) throws(ScriptFault) -> ScriptIterator {
     switch subject.object?.content {
     case .iterator(let iterator)?: return iterator
@@ -62,7 +62,7 @@ extension Realm {
     return iterator
   }
 
-  /// Tells an iterator that a loop ends early, so that its `finally` blocks run.
+  /// Closes an iterator when a loop exits early, so that its `finally` blocks run.
   func close(_ iterator: ScriptIterator) throws(ScriptFault) {
     let saved = (returned, thrown)
     try iterator.close?()

@@ -1,14 +1,14 @@
-/// Values one after the other.
+/// A native iterator over JavaScript values.
 public final class ScriptIterator {
-  /// nil after the last.
+  /// Produces the next value, or nil at the end.
   let next: () throws(ScriptFault) -> ScriptValue?
 
   /// The object that `next` holds, so that ``Release`` can follow it.
   let source: ScriptObject?
-  /// Is called when a loop ends before the last value.
+  /// Called when a loop exits before the last value.
   var close: (() throws(ScriptFault) -> Void)?
   var generator: Generator?
-  /// Its `next` method returns promises.
+  /// Whether the iterator's `next` method returns promises.
   var isAsynchronous = false
 
   init(over source: ScriptObject?, _ next: @escaping () throws(ScriptFault) -> ScriptValue?) {
@@ -17,9 +17,9 @@ public final class ScriptIterator {
   }
 }
 
-/// Going through the values and names of objects.
+/// Iteration and property enumeration.
 extension Realm {
-  /// Gives a function each value of something that can be looped over, until it says no.
+  /// Calls `body` with each value of an iterable, until it returns false.
   public func forEach(
     of subject: ScriptValue, _ body: (ScriptValue) throws(ScriptFault) -> Bool
   ) throws(ScriptFault) {
@@ -33,7 +33,7 @@ extension Realm {
       switch object.content {
       case .array:
         var index = 0
-        // The array may change on the way.
+        // Check the length on every iteration, because the body may modify the array.
         while index < object.elements.count {
           guard try body(object.elements[index].present) else { return }
           index += 1
@@ -68,7 +68,7 @@ extension Realm {
     }
   }
 
-  /// All values at once.
+  /// Collects all values of an iterable.
   public func values(of subject: ScriptValue) throws(ScriptFault) -> [ScriptValue] {
     if case .object(let object) = subject, case .array = object.content {
       try take(bytes: 24 * object.elements.count)
@@ -83,16 +83,16 @@ extension Realm {
     return result
   }
 
-  /// An object that gives values one by one.
+  /// Creates a JavaScript iterator object from a closure.
   func iterator(
     over source: ScriptObject? = nil, _ next: @escaping () throws(ScriptFault) -> ScriptValue?
   ) -> ScriptValue {
     .object(object(.iterator(ScriptIterator(over: source, next)), .iterator))
   }
 
-  // Names.
+  // Property names.
 
-  /// The names of an object's own properties, in the order of loops.
+  /// The names of an object's own properties, in enumeration order.
   public func ownNames(of object: ScriptObject, includesHidden: Bool = false) -> [String] {
     var names: [String] = []
     switch object.content {
@@ -115,7 +115,7 @@ extension Realm {
     return names
   }
 
-  /// Also those of the prototypes: what `for (a in b)` goes through.
+  /// The own and inherited enumerable names, which `for (a in b)` visits.
   func enumerableNames(of object: ScriptObject) -> [String] {
     var names = ownNames(of: object)
     var holder = object.prototype
@@ -132,7 +132,7 @@ extension Realm {
     return names
   }
 
-  /// Gives a function each own property that loops see, getters called.
+  /// Calls `body` for each own enumerable property, invoking getters.
   public func forEachProperty(
     of object: ScriptObject, _ body: (String, ScriptValue) throws(ScriptFault) -> Void
   ) throws(ScriptFault) {
@@ -149,7 +149,7 @@ extension Realm {
     }
   }
 
-  /// `{...source}`
+  /// Copies properties for the spread syntax `{...source}`.
   func copyProperties(of source: ScriptValue, to target: ScriptObject, except: [PropertyKey])
     throws(ScriptFault)
   {

@@ -1,21 +1,21 @@
 import EngineAPI
 
-/// New objects and errors.
+/// Factory methods for objects and errors.
 extension Realm {
-  /// An object without properties.
+  /// Creates an empty object.
   public func object() throws(ScriptFault) -> ScriptObject {
     try take(bytes: 96)
     return ScriptObject(keys: noKeys, prototype: objectPrototype)
   }
 
-  /// An object with some properties.
+  /// Creates an object with the given properties.
   public func object(_ members: KeyValuePairs<String, ScriptValue>) -> ScriptObject {
     let object = ScriptObject(keys: noKeys, prototype: objectPrototype)
     for (name, value) in members { object.define(name, value) }
     return object
   }
 
-  /// An array of some values.
+  /// Creates an array with the given elements.
   public func array(_ elements: [ScriptValue]) throws(ScriptFault) -> ScriptObject {
     try take(bytes: 96 + elements.count * 24)
     let array = ScriptObject(keys: noKeys, prototype: arrayPrototype, .array)
@@ -23,19 +23,19 @@ extension Realm {
     return array
   }
 
-  /// An object or array whose properties are made when somebody looks at them.
+  /// Creates an object or array whose properties are materialized on first access.
   public func object(deferring source: any DeferredProperties, isArray: Bool) -> ScriptObject {
     ScriptObject(
       keys: noKeys, prototype: isArray ? arrayPrototype : objectPrototype,
       isArray ? .array : .plain, deferred: source)
   }
 
-  /// An object of the host's.
+  /// Wraps a host object.
   public func object(of host: any HostObject, prototype: ScriptObject) -> ScriptObject {
     ScriptObject(keys: noKeys, prototype: prototype, .host(host))
   }
 
-  /// A moment, in milliseconds since 1970. Beyond the language's calendar there is none.
+  /// Creates a `Date` from milliseconds since 1970. An out-of-range value gives an invalid date.
   public func date(_ milliseconds: Double) -> ScriptObject {
     ScriptObject(keys: noKeys, prototype: prototype(.date), .date(DateText.clipped(milliseconds)))
   }
@@ -44,7 +44,7 @@ extension Realm {
     ScriptObject(keys: noKeys, prototype: prototype(intrinsic), content)
   }
 
-  /// A function of the library or the host.
+  /// Creates a built-in or host function.
   public func function(
     _ name: String, _ parameterCount: Int = 0, isConstructor: Bool = false,
     _ run: @escaping NativeFunction
@@ -54,16 +54,16 @@ extension Realm {
     return ScriptObject(keys: noKeys, prototype: functionPrototype, .function(function))
   }
 
-  /// Adds methods that loops don't see.
+  /// Adds non-enumerable methods to an object.
   public func addMethods(
     to object: ScriptObject, _ methods: KeyValuePairs<String, NativeFunction>
   ) {
     for (name, run) in methods { object.defineHidden(name, .object(function(name, 0, run))) }
   }
 
-  // Errors.
+  // Error objects and exceptions.
 
-  /// An error object.
+  /// Creates an error object without throwing it.
   public func error(
     _ name: String, _ message: String, origin: EngineError? = nil, hint: String? = nil
   ) -> ScriptObject {
@@ -78,18 +78,18 @@ extension Realm {
     return error
   }
 
-  /// Throws a value, as `throw` does.
+  /// Stores `value` as the pending exception, and returns the Swift error to throw.
   public func throwing(_ value: ScriptValue) -> ScriptFault {
     thrown = value
     return .thrown
   }
 
-  /// Something is of the wrong type.
+  /// Raises a `TypeError`.
   public func typeError(_ message: String, hint: String? = nil) -> ScriptFault {
     throwing(.object(error("TypeError", message, hint: hint)))
   }
 
-  /// A number is out of its range.
+  /// Raises a `RangeError`.
   public func rangeError(_ message: String) -> ScriptFault {
     throwing(.object(error("RangeError", message)))
   }
@@ -102,14 +102,14 @@ extension Realm {
     throwing(.object(error("SyntaxError", message)))
   }
 
-  /// Something that is meant to be missing, by its name.
+  /// Raises an error for a feature that is deliberately unsupported.
   public func unsupported(_ message: String) -> ScriptFault {
     let origin = EngineError("unsupported", .unsupported, message)
     return throwing(.object(error("Error", message, origin: origin)))
   }
 }
 
-/// The library's prototypes. They are made when they are first needed.
+/// The built-in prototypes, which are created on first use.
 public enum Intrinsic: Int, CaseIterable, Sendable {
   case array, string, number, boolean, symbol, bigInteger, date, regularExpression, map, set
   case promise, iterator, generator
@@ -146,7 +146,7 @@ public enum Intrinsic: Int, CaseIterable, Sendable {
 }
 
 extension ScriptObject {
-  /// A plain object of a realm, as the prototype of the host's objects is.
+  /// Creates a plain object in a realm, such as a prototype for host objects.
   public convenience init(in realm: Realm) {
     self.init(keys: realm.noKeys, prototype: realm.objectPrototype)
   }

@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// Operators between two values, where numbers alone don't do.
+/// The general implementations of binary operators, for operands that are not both numbers.
 extension Realm {
   func add(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> ScriptValue {
     if case .number(let x) = a, case .number(let y) = b { return .number(x + y) }
-    // Beside a string, a host's number keeps the digits that a double would lose.
+    // Converts an operand of `+`. When concatenated with a string, a host number keeps the digits
+    // that a double would lose.
     func operand(_ value: ScriptValue, beside other: ScriptValue) throws(ScriptFault) -> ScriptValue
     {
       guard let object = value.object else { return value }
@@ -140,9 +141,9 @@ extension Realm {
     return .bigInteger(BigInteger(BigDecimal(value)))
   }
 
-  // Comparisons.
+  // Comparison operators.
 
-  /// `a < b` and its kin.
+  /// Evaluates `<`, `<=`, `>` and `>=`.
   func compare(_ sign: ScriptSign, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> Bool {
     let left = try primitive(of: a, prefers: .number)
     let right = try primitive(of: b, prefers: .number)
@@ -172,13 +173,13 @@ extension Realm {
     }
   }
 
-  /// By units of UTF-16: below 0, 0, or above.
+  /// Compares strings by UTF-16 code units, and returns -1, 0 or 1.
   static func order(_ a: String, _ b: String) -> Int {
     if a.isSame(as: b) { return 0 }
     return a.utf16.lexicographicallyPrecedes(b.utf16) ? -1 : 1
   }
 
-  /// `==`
+  /// Evaluates loose equality (`==`).
   func isEqual(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> Bool {
     switch (a, b) {
     case (.number, .number), (.string, .string), (.boolean, .boolean), (.object, .object),

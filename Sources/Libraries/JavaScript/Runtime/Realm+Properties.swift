@@ -1,6 +1,6 @@
-/// Reading and writing properties.
+/// Property reads.
 extension Realm {
-  /// `value.name`
+  /// Evaluates `base.name`.
   public func get(_ base: ScriptValue, _ name: String) throws(ScriptFault) -> ScriptValue {
     switch base {
     case .object(let object): return try get(object, name, for: base)
@@ -32,7 +32,7 @@ extension Realm {
     }
   }
 
-  /// A property of an object or its prototypes, functions behind it called for a receiver.
+  /// Looks up a property along the prototype chain. A getter is called with `receiver` as `this`.
   public func get(_ object: ScriptObject, _ name: String, for receiver: ScriptValue? = nil)
     throws(ScriptFault) -> ScriptValue
   {
@@ -66,7 +66,7 @@ extension Realm {
     return try call(.object(getter), this: receiver, [])
   }
 
-  /// Properties that are kept otherwise than the others.
+  /// Reads a virtual property that is not in the key list, such as an array's `length`.
   func special(_ object: ScriptObject, _ name: String) -> ScriptValue? {
     switch object.content {
     case .array:
@@ -97,7 +97,7 @@ extension Realm {
     }
   }
 
-  /// `value[key]`
+  /// Evaluates `base[key]`.
   public func get(_ base: ScriptValue, key: ScriptValue) throws(ScriptFault) -> ScriptValue {
     if case .number(let number) = key, let index = Self.index(of: number) {
       if case .object(let object) = base, index < object.elements.count {
@@ -128,7 +128,7 @@ extension Realm {
     return .undefined
   }
 
-  /// The place in an array that a number stands for.
+  /// The array index that a number denotes; nil if it is not a valid index.
   @inline(__always)
   static func index(of number: Double) -> Int? {
     guard number >= 0, number < 4_294_967_295 else { return nil }
@@ -136,7 +136,7 @@ extension Realm {
     return Double(index) == number ? index : nil
   }
 
-  /// What a value between brackets finds a property by.
+  /// Converts a value to a property key (ECMAScript's ToPropertyKey).
   public func propertyKey(_ value: ScriptValue) throws(ScriptFault) -> PropertyKey {
     switch value {
     case .string(let name): return .name(name)

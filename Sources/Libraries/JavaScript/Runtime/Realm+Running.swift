@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Scripts as a whole.
+/// Compiles and runs whole scripts.
 extension Realm {
-  /// Runs a script and gives the value of its last statement.
-  /// - Throws: what was thrown and not caught, with its place in the text.
+  /// Runs a script and returns the value of its last statement.
+  /// - Throws: an uncaught exception, with its position in the text.
   public func run(_ text: [UInt8]) throws(EngineError) -> ScriptValue {
     begin()
     let number = textCount
@@ -21,13 +21,13 @@ extension Realm {
     }
   }
 
-  /// How many texts have run, those within others too.
+  /// The number of scripts that have run, including nested ones.
   public var scriptCount: Int32 { textCount }
 
-  /// The last statement ran what was compiled for another text.
+  /// Whether the last statement reused a cached script.
   public var hasReused: Bool { reuse != nil }
 
-  /// Runs a script within another one: `load()`.
+  /// Runs a script from within another one, as `load()` does.
   public func evaluate(_ text: [UInt8]) throws(ScriptFault) -> ScriptValue {
     let number = textCount
     textCount &+= 1
@@ -63,7 +63,7 @@ extension Realm {
   private func compile(_ text: UnsafeBufferPointer<UInt8>, _ number: Int32)
     throws(ScriptParser.Fault) -> CompiledScript
   {
-    // What reading a level takes of the stack, running it may take, too.
+    // Parse with half the stack, because running a nesting level may need as much as parsing it.
     let meter = StackMeter(sizeBytes: stackSizeBytes / 2)
     var parser = ScriptParser(text, stack: meter, literalReader, shape)
     var block = try parser.parseObjectAlone()
@@ -76,7 +76,7 @@ extension Realm {
       if case .expression(let first)? = script.statements.first?.kind,
         case .string("use strict") = first.kind
       { true } else { false }
-    // Names that are declared, and functions, belong to one text.
+    // Only scripts without declarations or functions can be reused for other source text.
     let isPlain = parser.functionCount == 0 && script.statements.allSatisfy(\.isExpression)
     let places = isPlain ? shape?.dataRanges ?? [] : []
     let compiler = Compiler(self, text, textNumber: number, stack: meter, dataRanges: places)
@@ -90,12 +90,12 @@ extension Realm {
     return made
   }
 
-  /// What a fault outside of ``run(_:)`` means.
+  /// Converts an exception raised outside ``run(_:)`` to an engine error.
   public func uncaught(_ fault: ScriptFault) -> EngineError {
     engineError(fault, textNumber: ScriptPlace.nowhere.textNumber)
   }
 
-  /// An error as the workbench shows it.
+  /// Converts a script error to the engine error that the workbench displays.
   private func engineError(_ fault: ScriptFault, textNumber: Int32) -> EngineError {
     if case .ended(let error) = fault { return error }
     let value = thrown
@@ -114,7 +114,7 @@ extension Realm {
     return error
   }
 
-  /// nil if a place lies in another text.
+  /// The offset of a position in the given script's text; nil if it belongs to another script.
   private func offset(of place: ScriptPlace, in textNumber: Int32) -> Int? {
     if place.textNumber == textNumber { return Int(place.offset) }
     guard let reuse, reuse.textNumber == textNumber, reuse.script.textNumber == place.textNumber
@@ -122,7 +122,8 @@ extension Realm {
     return reuse.offset(of: Int(place.offset))
   }
 
-  /// Why a host's function did not do what it was asked: an error that scripts can catch.
+  /// Raises a host function's failure as an exception that scripts can catch. An interrupt cannot
+  /// be caught.
   public func throwing(_ error: EngineError, named name: String) -> ScriptFault {
     if error.category == .interrupted { return .ended(error) }
     return throwing(.object(self.error(name, error.message, origin: error)))
@@ -130,7 +131,7 @@ extension Realm {
 }
 
 extension ScriptParser {
-  /// A script that is an object and nothing else: `{a: 1}` typed at a prompt. nil if it is none.
+  /// Parses a script that is a single object literal, such as `{a: 1}` at a prompt; otherwise nil.
   fileprivate mutating func parseObjectAlone() throws(Fault) -> Block? {
     guard isSign(.openBrace) else { return nil }
     do throws(Fault) {

@@ -1,6 +1,6 @@
-/// Writing properties.
+/// Property assignment and deletion.
 extension Realm {
-  /// `base[key] = value`
+  /// Evaluates `base[key] = value`.
   public func set(_ base: ScriptValue, key: ScriptValue, _ value: ScriptValue) throws(ScriptFault) {
     if case .object(let object) = base, case .array = object.content,
       case .number(let number) = key, let index = Self.index(of: number)
@@ -83,8 +83,8 @@ extension Realm {
     holder.values[place] = value
   }
 
-  /// Sets what is kept otherwise than other properties.
-  /// - Returns: false if there is nothing of the kind.
+  /// Sets a virtual property that is not in the key list, such as an array's `length`.
+  /// - Returns: false if `name` is not such a property.
   private func setSpecial(_ object: ScriptObject, _ name: String, _ value: ScriptValue)
     throws(ScriptFault) -> Bool
   {
@@ -145,7 +145,7 @@ extension Realm {
     }
   }
 
-  /// `delete base[key]`
+  /// Evaluates `delete base[key]`.
   func delete(_ base: ScriptValue, _ key: PropertyKey) throws(ScriptFault) -> Bool {
     guard case .object(let object) = base else {
       if base.isNothing { throw typeError("Cannot convert undefined or null to object") }
@@ -173,7 +173,7 @@ extension Realm {
     typeError("Cannot delete property '\(Self.shown(key))' of \(shortText(of: base))")
   }
 
-  /// How errors name a value.
+  /// A short description of a value for error messages.
   func shortText(of value: ScriptValue) -> String {
     switch value {
     case .object(let object):
@@ -187,7 +187,7 @@ extension Realm {
     }
   }
 
-  /// The name of the class that made an object.
+  /// The name of an object's constructor.
   public func className(of object: ScriptObject) -> String {
     var holder = object.prototype
     while let current = holder {

@@ -2,13 +2,14 @@ import EngineAPI
 
 /// Time within a statement.
 ///
-/// With a real clock, it passes, and each reading is recorded so that a replay gets the same ones.
-/// With a virtual clock, only ``sleep(milliseconds:)`` moves it, until the statement ends.
+/// With a real clock, time advances, and each reading is recorded so that a replay gets the same
+/// values. With a virtual clock, only ``sleep(milliseconds:)`` advances it, until the statement
+/// ends.
 extension Realm {
   /// The longest wait between two checks for an interrupt.
   private static let waitMillisecondsMax: Int64 = 20
 
-  /// Milliseconds since 1970.
+  /// The current time, in milliseconds since 1970.
   public var nowMilliseconds: Int64 {
     time.nowMilliseconds + (readElapsed() ?? sleptMilliseconds)
   }

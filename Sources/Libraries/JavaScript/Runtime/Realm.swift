@@ -1,30 +1,30 @@
 import EngineAPI
 
-/// A world of its own for scripts: global names, the library's prototypes, and what runs in it.
+/// An isolated JavaScript environment: its globals, built-in prototypes and execution state.
 ///
 ///     text ─► parser ─► compiler ─► closures ─► run(…) ─► value, or an EngineError
 ///                                       │
 ///                                       └─► host objects: collections, cursors, BSON values
 ///
 /// Invariants:
-/// 1. Nothing waits. A promise that nothing in the script settles is an error that says so.
-/// 2. Every loop and every call polls the budget (``step()``), and objects that are made count as
-///    memory taken (``take(bytes:)``).
-/// 3. Objects refer to their realm by nothing: it outlives all code that runs in it.
+/// 1. Execution never blocks. Awaiting a promise that the script never settles is an error.
+/// 2. Every loop iteration and call polls the budget (``step()``), and every new object is charged
+///    to it (``charge(bytes:)``).
+/// 3. Objects do not retain their realm, which outlives all code that runs in it.
 public final class Realm {
-  /// Between two polls of the budget.
+  /// The number of steps between polls of the statement budget.
   private static let pollStepCount = 1024
   static let textLengthMax = 0x1FFF_FFE8
   /// About 2^20 bits, the limit of the JavaScript engine in MongoDB's server.
   static let bigIntegerDigitCountMax = 315_654
-  /// Beyond so many compiled scripts all are forgotten.
+  /// The capacity of the compiled script cache, which is cleared when it overflows.
   static let scriptCountMax = 64
 
-  /// A global name.
+  /// A global variable.
   final class Variable {
     var value: ScriptValue
     var isConstant = false
-    /// The text that declared it last.
+    /// The number of the script that last declared the variable; -1 if no script did.
     var textNumber: Int32 = -1
 
     init(_ value: ScriptValue) { self.value = value }
@@ -32,53 +32,53 @@ public final class Realm {
 
   public let budget: StatementBudget
   public let time: any TimeSource
-  /// Gives each statement that asks for randomness a seed.
+  /// Provides a seed for each statement that uses random numbers.
   private let makeSeed: () -> UInt64
   private var generator: SeededRandom?
   /// How long the statement has slept under a virtual clock.
   var sleptMilliseconds: Int64 = 0
-  /// Is told the real time that has passed within the statement, whenever a script reads it.
+  /// Called with the real time elapsed in the statement whenever a script reads the clock.
   public var noteElapsed: ((Int64) -> Void)?
   let stackSizeBytes: Int
   var stack: StackMeter
 
-  /// What was thrown last, for whoever catches it.
+  /// The most recently thrown value, for the `catch` clause that handles it.
   public internal(set) var thrown = ScriptValue.undefined
-  /// The script began with `'use strict'`: what can't be set is an error.
+  /// Whether the script starts with `'use strict'`, which makes a failed assignment an error.
   var isStrict = false
-  /// What the function that just ended gave.
+  /// The return value of the function that just finished.
   var returned = ScriptValue.undefined
-  /// The value of the last statement that has one.
+  /// The completion value: that of the last statement that produced one.
   var completion = ScriptValue.undefined
-  /// The call that runs, for errors.
+  /// The source position being executed, for error messages.
   var place = ScriptPlace.nowhere
   var textCount: Int32 = 0
 
   private var stepCount = 0
-  /// Memory taken since the last poll.
+  /// The bytes allocated since the last poll.
   var takenBytes = 0
 
   var globals: [String: Variable] = [:]
-  /// What was compiled, by its shape.
+  /// The cache of compiled scripts, keyed by shape.
   var scripts: [[UInt8]: CompiledScript] = [:]
-  /// The shape of the script that runs, with its data.
+  /// The shape of the running script, including its literal values.
   var shape: ScriptShape?
-  /// The statement runs a script that was compiled for another text.
+  /// Set when the statement reuses a cached script that was compiled from different source text.
   var reuse: ScriptReuse?
-  /// Dates are shown as MongoDB writes them: `ISODate(…)`.
+  /// Whether dates are printed as in the MongoDB shell: `ISODate(…)`.
   public var showsDatesAsCalls = false
-  /// Reads literals that are data and nothing else into the host's own form.
+  /// Parses constant literals directly into the host's own representation.
   public var literalReader: (any LiteralReader)?
-  /// Names that the host makes when they are first used.
+  /// Creates a host-defined global on first use; returns nil for an unknown name.
   public var makeGlobal: ((String) throws(ScriptFault) -> ScriptValue?)?
-  /// Those names, for completion and hints.
+  /// The names of the host-defined globals, for completion and hints.
   public var hostNames: [String] = []
-  /// What was written since it was last taken.
+  /// The output written since the last call of `takeOutput()`.
   public private(set) var output = ""
-  /// Work that promises have put off to the end of the statement.
+  /// The microtask queue: promise jobs that run at the end of the statement.
   var jobs: [Job] = []
   var jobsDone = 0
-  /// Promises that were rejected, as far as nobody had looked.
+  /// Promises that had no handler when they were rejected.
   var rejections: [(promise: ScriptPromise, reason: ScriptValue)] = []
 
   let noKeys = KeyList()
@@ -106,7 +106,7 @@ public final class Realm {
   }
 
   deinit {
-    // Prototypes and constructors hold each other.
+    // Break the reference cycles between prototypes and constructors.
     var all = prototypes.sorted { $0.key.rawValue < $1.key.rawValue }.map(\.value)
     all += [objectPrototype, functionPrototype]
     for variable in globals.values {
@@ -118,14 +118,14 @@ public final class Realm {
     }
   }
 
-  /// The next draw of `Math.random`.
+  /// The next random value for `Math.random`.
   func nextRandom() -> UInt64 {
     var current = generator ?? SeededRandom(seed: makeSeed())
     defer { generator = current }
     return current.next()
   }
 
-  /// A new statement begins: how deep it may go, and what it draws, is its own.
+  /// Resets the per-statement state, including the stack limit and the random number generator.
   func begin() {
     stack = StackMeter(sizeBytes: stackSizeBytes)
     generator = nil
@@ -133,17 +133,17 @@ public final class Realm {
     reuse = nil
   }
 
-  // What a script may use up.
+  // Resource limits.
 
-  /// Counts a turn of a loop or a call.
+  /// Counts one loop iteration or call, and periodically polls the budget.
   @inline(__always)
   func step() throws(ScriptFault) {
     stepCount &+= 1
     if stepCount & (Self.pollStepCount - 1) == 0 { try poll(taking: takenBytes) }
   }
 
-  /// Calls a function of the library. One such call may take as long as its arguments are large,
-  /// so each one looks for an interrupt, and a string that it returns counts as memory taken.
+  /// Calls a built-in function. Its running time can grow with its arguments, so every call checks
+  /// for an interrupt, and a returned string is charged to the memory budget.
   @inline(__always)
   func run(native: NativeFunction, _ call: Invocation) throws(ScriptFault) -> ScriptValue {
     if budget.interrupt.isSet { try poll(taking: takenBytes) }
@@ -153,7 +153,7 @@ public final class Realm {
     return result
   }
 
-  /// Counts elements that are about to be appended. A full array moves to twice its memory.
+  /// Charges for elements that are about to be appended. A full array doubles its capacity.
   @inline(__always)
   func makeRoom(for count: Int, in elements: [ScriptValue]) throws(ScriptFault) {
     try makeRoom(for: count, in: ElementList(elements))
@@ -174,11 +174,11 @@ public final class Realm {
   /// Checks that a string that is being built may grow.
   func checkGrowth(from count: Int, by added: Int) throws(ScriptFault) {
     try step()
-    // A string that grows may be copied as a whole.
+    // Growing a string may copy all of it, so check its length at every MiB boundary.
     if count >> 20 != (count + added) >> 20 { try checkTextLength(count + added) }
   }
 
-  /// Counts memory that is about to be taken.
+  /// Charges an upcoming allocation to the memory budget.
   @inline(__always)
   public func take(bytes count: Int) throws(ScriptFault) {
     takenBytes &+= count
@@ -202,13 +202,13 @@ public final class Realm {
     }
   }
 
-  /// Asked before anything goes one level down.
+  /// Guards against stack overflow. Call it before every recursion.
   @inline(__always)
   public func checkDepth() throws(ScriptFault) {
     if stack.isExhausted { throw rangeError("Maximum call stack size exceeded") }
   }
 
-  // Names.
+  // Global variables.
 
   func variable(_ name: String) throws(ScriptFault) -> Variable? {
     if let known = globals[name] { return known }
@@ -220,38 +220,38 @@ public final class Realm {
     return variable
   }
 
-  /// Sets a name for all scripts.
+  /// Sets a global variable.
   public func setGlobal(_ name: String, _ value: ScriptValue) {
     if let known = globals[name] { known.value = value } else { globals[name] = Variable(value) }
   }
 
-  /// The value of a global name; nil if there is none.
+  /// The value of a global variable; nil if it is not defined.
   public func global(_ name: String) throws(ScriptFault) -> ScriptValue? {
     try variable(name)?.value
   }
 
-  /// What scripts have declared or set, by name.
+  /// The globals that scripts have declared or assigned, sorted by name.
   public var ownVariables: [(name: String, value: ScriptValue)] {
     globals.filter { $0.value.textNumber >= 0 }.sorted { $0.key < $1.key }
       .map { ($0.key, $0.value.value) }
   }
 
-  /// Sets a variable as if a script had.
+  /// Sets a global as if a script had declared it.
   public func setOwnVariable(_ name: String, _ value: ScriptValue) {
     setGlobal(name, value)
     globals[name]?.textNumber = 0
   }
 
-  // Output.
+  // Script output.
 
-  /// Adds a line to what the script writes.
+  /// Appends a line to the script's output.
   public func write(line: String) throws(ScriptFault) {
     try take(bytes: line.utf8.count + 1)
     output += line
     output += "\n"
   }
 
-  /// What was written; the next line begins anew.
+  /// Returns and clears the buffered output.
   public func takeOutput() -> String {
     defer { output = "" }
     return output

@@ -1,5 +1,5 @@
-/// Lets go of what objects hold without recursion: a list of a million objects, each in the one
-/// before it, would otherwise need as many calls.
+/// Deallocates object graphs iteratively. Releasing a linked list of a million objects recursively
+/// would overflow the stack.
 struct Release {
   private var objects: [ScriptObject] = []
   private var scopes: [Scope] = []

@@ -1,17 +1,16 @@
-/// The variables of one call, or of one turn of a loop whose functions keep them.
+/// The variables of one function call, or of one loop iteration if closures capture them.
 ///
-///     values: [this, parameters …, variables …]      places are given out by the compiler
-///     parent: where the function was made            so `a` is "one scope out, place 3"
+///     values: [this, parameters …, variables …]      slots are assigned by the compiler
+///     parent: the function's defining scope          so `a` is "one scope out, slot 3"
 ///
-/// A function that is kept in a variable and uses that variable's scope would hold itself. So a
-/// call that ends lets go of such functions if nothing else holds the scope
-/// (``releaseOwnFunctions()``).
+/// A closure stored in a variable of the scope that it captures forms a reference cycle. When a
+/// call ends, ``releaseOwnFunctions()`` breaks such cycles if nothing else references the scope.
 final class Scope {
   let values: UnsafeMutablePointer<ScriptValue>
   let count: Int
   private(set) var parent: Scope?
   unowned(unsafe) let realm: Realm
-  /// Functions and scopes that hold this one.
+  /// The number of closures and child scopes that reference this scope.
   var holderCount = 0
 
   init(count: Int, parent: Scope?, realm: Realm) {
@@ -36,28 +35,29 @@ final class Scope {
     return false
   }
 
-  /// Gives up the scope outside; only while it is let go of.
+  /// Detaches and returns the parent scope. Used only during deallocation.
   func takeParent() -> Scope? {
     parent?.holderCount -= 1
     defer { parent = nil }
     return parent
   }
 
-  /// A new scope with the same values, for the next turn of a loop.
+  /// A new scope with the same values, for the next loop iteration.
   func copy() -> Scope {
     let next = Scope(count: count, parent: parent, realm: realm)
     next.values.update(from: values, count: count)
     return next
   }
 
-  /// The scope so many steps outside.
+  /// The scope `distance` levels up the parent chain.
   func outer(_ distance: Int) -> Scope {
     var scope = self
     for _ in 0..<distance { if let parent = scope.parent { scope = parent } }
     return scope
   }
 
-  /// At the end of a call: forgets functions that only this scope holds and that hold only it.
+  /// Breaks reference cycles at the end of a call, by clearing closures that only this scope
+  /// references, provided that nothing else references the scope.
   func releaseOwnFunctions() {
     guard holderCount > 0 else { return }
     var ownCount = 0
@@ -68,7 +68,7 @@ final class Scope {
 
   private func isOwnFunction(_ index: Int) -> Bool {
     guard case .object(var object) = values[index] else { return false }
-    // The variable is held here, too, while the object is looked at.
+    // Clear the slot temporarily, so that its reference does not defeat the uniqueness check.
     values[index] = .undefined
     defer { values[index] = .object(object) }
     guard isKnownUniquelyReferenced(&object), case .function(let function) = object.content else {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Why a script does not go on.
+/// The reason that a script stopped executing.
 public enum ScriptFault: Error {
-  /// Something was thrown, and a `catch` may take it: ``Realm/thrown``.
+  /// A JavaScript exception, which `catch` can handle. Its value is in ``Realm/thrown``.
   case thrown
-  /// The statement was stopped: no `catch` sees it.
+  /// The statement was canceled. Scripts cannot catch this.
   case ended(EngineError)
 }

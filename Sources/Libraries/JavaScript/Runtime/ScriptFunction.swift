@@ -1,12 +1,12 @@
-/// What a function of the library, or of the host, does.
+/// The Swift implementation of a built-in or host function.
 public typealias NativeFunction = (Invocation) throws(ScriptFault) -> ScriptValue
 
-/// A call, as a native function sees it.
+/// The receiver and arguments of a call to a native function.
 public struct Invocation {
   public let realm: Realm
   public let this: ScriptValue
   public let arguments: [ScriptValue]
-  /// The class behind `new`; nil for a plain call.
+  /// The value of `new.target`; nil for a plain call.
   public let newTarget: ScriptObject?
 
   public init(
@@ -34,7 +34,7 @@ public struct Invocation {
   public var count: Int { arguments.count }
 }
 
-/// A function: of the script, of the library, or another one with some arguments given.
+/// A JavaScript function: script-defined, native or bound.
 public final class ScriptFunction {
   enum Kind {
     case script(FunctionCode)
@@ -43,15 +43,15 @@ public final class ScriptFunction {
   }
 
   public let name: String
-  /// How many arguments it expects.
+  /// The number of declared parameters.
   let parameterCount: Int
   let kind: Kind
-  /// Where it was made.
+  /// The captured scope in which the function was created.
   private(set) var scope: Scope?
-  /// Of a class: what a new object gets before the constructor's body runs, each with the function
-  /// that makes its value.
+  /// A class's instance fields and their initializer functions, which run before the constructor's
+  /// body.
   var fields: [(key: PropertyKey, value: ScriptObject?)] = []
-  /// `new` works with it.
+  /// Whether the function can be called with `new`.
   let isConstructor: Bool
 
   init(
@@ -68,7 +68,8 @@ public final class ScriptFunction {
 
   deinit { scope?.holderCount -= 1 }
 
-  /// What was written makes the same function anywhere: it keeps no variables of others.
+  /// Whether the function can be recreated from its source text alone, because it captures no
+  /// variables.
   public var isAlone: Bool {
     guard case .script(let code) = kind, scope?.parent == nil, scope?.count == 1 else {
       return false
@@ -78,7 +79,7 @@ public final class ScriptFunction {
     return true
   }
 
-  /// Gives up its scope; only while it is let go of.
+  /// Detaches and returns the captured scope. Used only during deallocation.
   func takeScope() -> Scope? {
     scope?.holderCount -= 1
     defer { scope = nil }
@@ -86,22 +87,22 @@ public final class ScriptFunction {
   }
 }
 
-/// Where a call keeps what no parameter or variable is; nil where the function does not ask for it.
+/// The slots of a call's implicit bindings. Each is nil if the function does not use it.
 struct SpecialSlots {
   var newTarget: Int?
-  /// The function itself, by the name that it has for itself.
+  /// The slot for a named function expression's reference to itself.
   var callee: Int?
   var arguments: Int?
 }
 
-/// A function of the script, made ready to run.
+/// The compiled code of a script-defined function.
 final class FunctionCode {
   typealias Evaluation = (Scope) throws(ScriptFault) -> ScriptValue
   typealias Execution = (Scope) throws(ScriptFault) -> Completion
   typealias Preparation = (Scope, [ScriptValue]) throws(ScriptFault) -> Void
 
   enum Body {
-    /// `x => x + 1`
+    /// An arrow function's expression body, as in `x => x + 1`.
     case value(Evaluation)
     case statements(Execution)
     case generator(Resumable)
@@ -113,16 +114,17 @@ final class FunctionCode {
   let isGenerator: Bool
   let parameterCount: Int
   let slotCount: Int
-  /// Parameters that are plain names: arguments go straight into the slots behind `this`.
+  /// The number of leading simple parameters, whose arguments go directly into the slots after
+  /// `this`.
   let plainCount: Int
-  /// Takes the other parameters out of all arguments; nil if all are plain.
+  /// Binds the remaining parameters from the argument list; nil if all parameters are simple.
   let prepare: Preparation?
   let slots: SpecialSlots
   let body: Body
   let hasFunctions: Bool
   let source: String
 
-  /// Nothing but plain names wants the arguments.
+  /// Whether calls can use the fast path, which evaluates arguments directly into slots.
   let takesPlainArguments: Bool
 
   init(
@@ -149,12 +151,12 @@ final class FunctionCode {
   }
 }
 
-/// How a statement ended.
+/// How a statement completed (ECMAScript's completion type).
 enum Completion {
   case normal
-  /// `break` and `continue`, with the number of the loop's label; 0 means the innermost loop.
+  /// `break` and `continue`, with the number of the target label; 0 means the innermost loop.
   case breaking(Int)
   case continuing(Int)
-  /// The value is in ``Realm/returned``.
+  /// A `return`, whose value is in ``Realm/returned``.
   case returning
 }

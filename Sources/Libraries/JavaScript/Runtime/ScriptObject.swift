@@ -1,38 +1,38 @@
 import EngineAPI
 
-/// An object of a script: properties in their order, a prototype, and what kind of object it is.
+/// A JavaScript object: ordered properties, a prototype, and kind-specific content.
 public final class ScriptObject {
-  /// What an object is besides its properties.
+  /// An object's kind and its internal state.
   public enum Content {
     case plain
-    /// Its elements are in ``ScriptObject/elements``.
+    /// An array, whose elements are in ``ScriptObject/elements``.
     case array
     case function(ScriptFunction)
-    /// The value of a property that functions read and write.
+    /// The getter and setter of an accessor property.
     case accessor(Accessor)
     case error(ErrorOrigin)
-    /// `new Number(1)` and its kin.
+    /// A boxed primitive, such as `new Number(1)`.
     case wrapper(WrappedValue)
-    /// Milliseconds since 1970; NaN is no time.
+    /// A `Date`, in milliseconds since 1970. NaN is an invalid date.
     case date(Double)
     case regularExpression(ScriptExpression)
     case map(ScriptTable)
     case set(ScriptTable)
     case promise(ScriptPromise)
     case iterator(ScriptIterator)
-    /// Something that the script's host has made.
+    /// An object provided by the host application.
     case host(any HostObject)
   }
 
-  /// What may still be done to an object.
+  /// An object's integrity level, as set by `Object.preventExtensions`, `seal` or `freeze`.
   public enum Integrity: Comparable, Sendable { case open, fixed, sealed, frozen }
 
-  /// What the properties are made of when somebody first looks at one; nil once they are there.
+  /// The source from which properties are materialized on first access; nil after that.
   public private(set) var deferred: (any DeferredProperties)?
   private var ownKeys: KeyList
   private var ownValues: [ScriptValue]
   private var ownElements = ElementList()
-  /// Properties that were removed and still have their place.
+  /// The number of deleted properties that still occupy a slot.
   private var gapCount = 0
   public internal(set) var prototype: ScriptObject?
   public var content: Content
@@ -75,7 +75,7 @@ public final class ScriptObject {
     }
   }
 
-  /// Of an array; ``ScriptValue/absent`` is a hole.
+  /// An array's elements. ``ScriptValue/absent`` marks a hole.
   public internal(set) var elements: ElementList {
     @inline(__always) get {
       if deferred != nil { makeProperties() }
@@ -94,7 +94,7 @@ public final class ScriptObject {
     source.fill(self)
   }
 
-  /// Objects in an object may hold others without end: these are let go of one by one.
+  /// Whether the object may start a long reference chain, which must be released iteratively.
   private var mayHoldChains: Bool {
     for value in ownValues { if case .object = value { return true } }
     for value in ownElements { if case .object = value { return true } }
@@ -117,23 +117,23 @@ public final class ScriptObject {
 
   public var host: (any HostObject)? { if case .host(let host) = content { host } else { nil } }
 
-  // Own properties, without any function called.
+  // Direct access to own properties, which never calls getters or setters.
 
-  /// A property's value as it is kept.
+  /// An own property's stored value and flags.
   func stored(_ key: PropertyKey) -> (value: ScriptValue, flags: PropertyFlags)? {
     guard let place = keys.place(of: key) else { return nil }
     if case .absent = values[place] { return nil }
     return (values[place], keys.flags[place])
   }
 
-  /// The value of a plain own property.
+  /// The value of an own data property; nil if it is missing or an accessor.
   public func own(_ name: String) -> ScriptValue? {
     guard let place = keys.place(of: name) else { return nil }
     if case .absent = values[place] { return nil }
     return keys.flags[place].contains(.isAccessor) ? nil : values[place]
   }
 
-  /// Sets or adds a property, whatever its flags say.
+  /// Defines or overwrites a property, ignoring its current flags.
   func define(_ key: PropertyKey, _ value: ScriptValue, _ flags: PropertyFlags = []) {
     if let place = keys.place(of: key) {
       if case .absent = values[place] {
@@ -149,21 +149,21 @@ public final class ScriptObject {
     values.append(value)
   }
 
-  /// Sets or adds a plain property.
+  /// Defines or overwrites an ordinary data property.
   public func define(_ name: String, _ value: ScriptValue) { define(.name(name), value) }
 
-  /// Gives an object that nobody has looked into other properties.
+  /// Replaces the deferred properties of an object that has not been materialized.
   public func define(deferred source: any DeferredProperties) { deferred = source }
 
-  /// Gives an array its elements.
+  /// Replaces an array's elements.
   public func define(elements: [ScriptValue]) { self.elements = ElementList(elements) }
 
-  /// Sets or adds a property that no loop over the object sees.
+  /// Defines or overwrites a non-enumerable property.
   public func defineHidden(_ name: String, _ value: ScriptValue) {
     define(.name(name), value, .isHidden)
   }
 
-  /// - Returns: false if there was none.
+  /// - Returns: false if the property did not exist.
   func remove(_ key: PropertyKey) -> Bool {
     guard let place = keys.place(of: key) else { return false }
     if case .absent = values[place] { return false }
@@ -177,8 +177,8 @@ public final class ScriptObject {
     return true
   }
 
-  /// The places of the properties that are there, as a loop sees them: numbers first, in their
-  /// order, then names as they were added.
+  /// The slots of the existing properties in enumeration order: integer keys ascending, then other
+  /// keys in insertion order.
   func places(where isWanted: (PropertyFlags) -> Bool) -> [Int] {
     var result: [Int] = []
     result.reserveCapacity(values.count)
@@ -196,18 +196,18 @@ public final class ScriptObject {
   }
 }
 
-/// What an object of the host's data is made of when a script first looks into it.
+/// Host data that is converted into an object's properties when a script first accesses them.
 ///
-/// Most of what scripts hand on, from a literal to a command or from a cursor to the screen, nobody
-/// looks into: it stays in the host's own form.
+/// Scripts mostly pass data along without reading it, from a literal to a command or from a cursor
+/// to the screen. Such data stays in the host's own representation.
 public protocol DeferredProperties: AnyObject {
-  /// What the properties take once they are made, about.
+  /// The approximate size of the properties once they are materialized.
   var sizeBytes: Int { get }
-  /// Gives an object that has none its properties, or its elements.
+  /// Materializes the properties or elements into an empty object.
   func fill(_ object: ScriptObject)
 }
 
-/// The functions behind a property.
+/// The getter and setter of an accessor property.
 public final class Accessor {
   var getter: ScriptObject?
   var setter: ScriptObject?
@@ -218,11 +218,11 @@ public final class Accessor {
   }
 }
 
-/// Where an error comes from.
+/// The origin of an error object.
 public final class ErrorOrigin {
-  /// The statement's text, and the place in it.
+  /// The source position at which the error was created.
   let place: ScriptPlace
-  /// What the host refused; nil for an error of the script.
+  /// The underlying host error; nil if the error originated in the script.
   public let error: EngineError?
 
   init(place: ScriptPlace, error: EngineError? = nil) {
@@ -231,37 +231,37 @@ public final class ErrorOrigin {
   }
 }
 
-/// A place in one of the texts that a realm has read.
+/// A position in one of the scripts that a realm has run.
 struct ScriptPlace: Equatable {
   var textNumber: Int32
-  /// In UTF-8 bytes.
+  /// The offset in the script's text, in UTF-8 bytes.
   var offset: Int32
 
   static let nowhere = ScriptPlace(textNumber: -1, offset: 0)
 }
 
-/// A value that is an object.
+/// The primitive value inside a wrapper object.
 public final class WrappedValue {
   let value: ScriptValue
 
   init(_ value: ScriptValue) { self.value = value }
 }
 
-/// An object that a script's host brings along: a collection, a cursor, a BSON value.
+/// An object provided by the host application, such as a collection, a cursor or a BSON value.
 ///
-/// Its methods stand in a prototype, as those of all objects do.
+/// Its methods are stored in a prototype, as for any other object.
 public protocol HostObject: AnyObject {
-  /// As `Object.prototype.toString` and error messages name it.
+  /// The class name used by `Object.prototype.toString` and in error messages.
   var className: String { get }
-  /// A property that neither the object nor its prototypes have: `db.users`.
+  /// Resolves a property that neither the object nor its prototypes have, such as `db.users`.
   func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue?
-  /// What `print` shows for it; nil for an ordinary object.
+  /// The text that `print` shows for the object; nil to format it as an ordinary object.
   func inspected(in realm: Realm) throws(ScriptFault) -> String?
-  /// The value that operators and `===` of keys use; nil for an ordinary object.
+  /// The primitive value used by operators and key comparisons; nil for an ordinary object.
   func primitive(in realm: Realm) -> ScriptValue?
-  /// The next value for a loop over it; nil if it can't be looped over.
+  /// A function that yields the object's successive values; nil if the object is not iterable.
   func iterator(in realm: Realm) -> (() throws(ScriptFault) -> ScriptValue?)?
-  /// Called as a function; nil if it is none.
+  /// Whether the object can be called as a function.
   var isCallable: Bool { get }
   func call(_ call: Invocation) throws(ScriptFault) -> ScriptValue
 }

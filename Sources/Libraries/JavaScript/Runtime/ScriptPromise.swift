@@ -1,5 +1,4 @@
-/// A value that a script may only have later. Here all that can settle it has run when the
-/// statement ends.
+/// A JavaScript promise. Everything that can settle it has run by the end of the statement.
 public final class ScriptPromise {
   enum State {
     case pending
@@ -11,7 +10,8 @@ public final class ScriptPromise {
 
   fileprivate(set) var state = State.pending
   fileprivate var reactions: [Reaction] = []
-  /// Somebody looks at what becomes of it.
+  /// Whether the promise has a handler or has been awaited, so that its rejection counts as
+  /// handled.
   fileprivate(set) var isObserved = false
 
   /// The promises that its reactions hold.
@@ -38,7 +38,7 @@ public final class ScriptPromise {
   }
 }
 
-/// Something that promises have put off to the end of the statement.
+/// A microtask, which is deferred until the end of the statement.
 enum Job {
   case react(ScriptPromise.Reaction, ScriptPromise.State)
   case call(ScriptValue)
@@ -57,7 +57,7 @@ extension Realm {
     return (object(.promise(promise), .promise), promise)
   }
 
-  /// A promise of a value; of what it is a promise of, if it is one.
+  /// Implements `Promise.resolve`: wraps a value in a promise, unless it is one already.
   func resolvedPromise(_ value: ScriptValue) throws(ScriptFault) -> ScriptObject {
     if case .object(let object) = value, case .promise = object.content { return object }
     let (object, promise) = newPromise()
@@ -71,7 +71,7 @@ extension Realm {
     return object
   }
 
-  /// Settles a promise with a value, or with what another promise comes to.
+  /// Resolves a promise with a value, adopting the state of another promise or thenable.
   func resolve(_ promise: ScriptPromise, _ value: ScriptValue) throws(ScriptFault) {
     guard case .pending = promise.state else { return }
     guard case .object(let object) = value else { return settle(promise, .fulfilled(value)) }
@@ -96,7 +96,7 @@ extension Realm {
     }
   }
 
-  /// The two functions that a promise's maker gets.
+  /// The `resolve` and `reject` functions that are passed to a promise's executor.
   func settlers(of promise: ScriptPromise) -> (fulfil: ScriptValue, reject: ScriptValue) {
     let fulfil = function("resolve", 1) { call throws(ScriptFault) in
       try call.realm.resolve(promise, call[0])
@@ -109,7 +109,7 @@ extension Realm {
     return (.object(fulfil), .object(reject))
   }
 
-  /// Does something once a promise is settled, behind all that runs now.
+  /// Registers a reaction, which is queued as a microtask once the promise is settled.
   /// - Parameter dependent: the promise that the reaction settles.
   func observe(
     _ promise: ScriptPromise, for dependent: ScriptPromise? = nil,
@@ -124,12 +124,12 @@ extension Realm {
     }
   }
 
-  /// Runs what promises have put off.
+  /// Drains the microtask queue.
   func runJobs() throws(ScriptFault) {
     while jobsDone < jobs.count {
       let job = jobs[jobsDone]
       jobsDone += 1
-      // Jobs that have run stay in the list until its end.
+      // Finished jobs stay in the list until it is drained, so charge for their memory.
       try take(bytes: 256)
       try step()
       try job.run(in: self)
@@ -139,7 +139,7 @@ extension Realm {
 
   func dropJobs() { (jobs, jobsDone) = ([], 0) }
 
-  /// The value behind a promise: `await`.
+  /// Implements `await`: returns a promise's value, or throws its rejection reason.
   public func settled(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
     guard case .object(let object) = value, case .promise(let promise) = object.content else {
       return value
@@ -155,7 +155,7 @@ extension Realm {
     }
   }
 
-  /// The reason of a promise that was rejected while nobody looked, at the end of a statement.
+  /// The reason of the first unhandled rejection, checked at the end of a statement.
   func takeRejection() -> ScriptValue? {
     defer { rejections = [] }
     return rejections.first { !$0.promise.isObserved }?.reason

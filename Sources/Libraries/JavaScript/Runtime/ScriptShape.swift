@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// A script without its data: `db.a.find({n: 5})` and `db.a.find({n: 6})` have the same shape.
+/// A script with its literals factored out: `db.a.find({n: 5})` and `db.a.find({n: 6})` have the
+/// same shape.
 ///
 ///     db.a.find({n: 5})       ─►   db.a.find(¤)       and   {n: 5}
 ///     db.a.find({n: i + 5})   ─►   db.a.find({n: i + ¤})   and   5
 ///
-/// So a script that differs from an earlier one in its data alone need not be compiled.
+/// A script that differs from an earlier one only in its literals can reuse the compiled code.
 final class ScriptShape {
-  /// What stands for itself.
+  /// The value of a parameterized literal.
   enum Data {
-    /// An object or array that is data alone.
+    /// A constant object or array literal.
     case object(any DeferredProperties)
     case number(Double)
   }
@@ -19,19 +20,19 @@ final class ScriptShape {
     let range: Range<Int>
   }
 
-  /// Longer shapes are programs, which seldom come twice.
+  /// The maximum size of a cached shape. Longer scripts are rarely repeated.
   private static let sizeBytesMax = 512
-  /// Longer numbers are not exact.
+  /// The maximum number of digits that a `Double` represents exactly.
   private static let digitCountMax = 15
-  /// Stands for data. No text has it, as UTF-8 doesn't.
+  /// The placeholder for a literal. This byte never occurs in valid UTF-8.
   private static let mark: UInt8 = 0xFF
 
-  /// What tells shapes apart.
+  /// The script's text with placeholders for its literals, used as the cache key.
   private(set) var bytes: [UInt8] = []
   private(set) var literals: [Literal] = []
-  /// Where brackets begin that have more than data in them.
+  /// The offsets of opening brackets whose contents are not constant.
   private var vainStarts: [Int] = []
-  /// All of the text was looked at.
+  /// Whether the whole text was scanned. Only then can the shape be used as a cache key.
   private(set) var isWhole = false
 
   init(_ text: UnsafeBufferPointer<UInt8>, _ reader: any LiteralReader) {
@@ -49,7 +50,7 @@ final class ScriptShape {
         } else {
           vainStarts.append(start)
           vainSizeBytes += offset - start
-          // What fails within brackets fails again within each pair of them.
+          // Nested brackets are rescanned after a failure, so bound the wasted work.
           if vainSizeBytes > 2 * Self.sizeBytesMax { return }
           offset = start + 1
         }
@@ -73,7 +74,8 @@ final class ScriptShape {
           bytes.append(byte)
           offset += 1
         }
-      // Comments, regular expressions and templates may have brackets that are none.
+      // Give up: comments, regular expressions and templates may contain brackets that are not
+      // syntax.
       case UInt8(ascii: "/"), UInt8(ascii: "`"), Self.mark: return
       default:
         bytes.append(byte)
@@ -83,7 +85,7 @@ final class ScriptShape {
     isWhole = offset == text.count
   }
 
-  /// A number of decimal digits that is no part of a name or of anything else.
+  /// Scans a plain decimal number that is not part of an identifier or another token.
   private static func number(in text: UnsafeBufferPointer<UInt8>, at start: Int)
     -> (number: Double, end: Int)?
   {
@@ -99,7 +101,7 @@ final class ScriptShape {
       }
     }
     readDigits()
-    // `010` is eight.
+    // Reject a leading zero, which may mean octal: `010` is eight.
     if end - start > 1, text[start] == 0x30 { return nil }
     if end + 1 < text.count, text[end] == UInt8(ascii: "."), ASCII.isDigit(text[end + 1]) {
       end += 1
@@ -113,7 +115,7 @@ final class ScriptShape {
 
   var dataRanges: [Range<Int>] { literals.map(\.range) }
 
-  /// The object or array at a place, if it is data.
+  /// The constant object or array literal at an offset, if there is one.
   func object(at offset: Int) -> (data: any DeferredProperties, end: Int)? {
     for literal in literals where literal.range.lowerBound == offset {
       if case .object(let data) = literal.data { return (data, literal.range.upperBound) }
@@ -121,27 +123,27 @@ final class ScriptShape {
     return nil
   }
 
-  /// Whether brackets at a place are known to have more than data in them.
+  /// Whether the brackets at an offset are known not to hold a constant literal.
   func isVain(at offset: Int) -> Bool { vainStarts.contains(offset) }
 }
 
-/// A script that is ready to run with data of its shape.
+/// A compiled script, which can run with the literals of any script of the same shape.
 struct CompiledScript {
   let run: FunctionCode.Execution
   let slotCount: Int
-  /// The text that it was made of, and where its data stood there.
+  /// The number of the script that was compiled, and the ranges of its literals.
   let textNumber: Int32
   let dataRanges: [Range<Int>]
 }
 
-/// A compiled script that runs for another text of its shape.
+/// The reuse of a compiled script for other source text with the same shape.
 struct ScriptReuse {
   let script: CompiledScript
   let textNumber: Int32
-  /// Where the data stands in this text.
+  /// The ranges of the literals in the new text.
   let dataRanges: [Range<Int>]
 
-  /// Where a place of the script's own text lies in this one.
+  /// Maps an offset in the originally compiled text to the new text.
   func offset(of offset: Int) -> Int {
     guard let index = script.dataRanges.lastIndex(where: { $0.lowerBound <= offset }) else {
       return offset

@@ -19,7 +19,7 @@ enum ScriptString {
     }
   }
 
-  /// The whole string. This copies a shared one.
+  /// The whole text as a `String`. A shared string is copied.
   var text: String {
     switch self {
     case .flat(let text): text
@@ -92,7 +92,7 @@ enum ScriptString {
   }
 }
 
-/// Building strings.
+/// String concatenation and conversion.
 extension Realm {
   /// `a + b`, at a cost that is proportional to the shorter string when it is repeated.
   func concatenate(_ a: ScriptString, _ b: ScriptString) throws(ScriptFault) -> ScriptString {

@@ -1,15 +1,15 @@
-/// The entries of a Map or Set, in the order in which they were added.
+/// The entries of a `Map` or `Set`, in insertion order.
 public final class ScriptTable {
   struct Entry {
     var key: ScriptValue
     var value: ScriptValue
-    /// How many entries were added before this one. Loops keep their position as such a number.
+    /// The entry's insertion sequence number, which iterators use as their position.
     fileprivate let number: Int
 
     fileprivate var isRemoved: Bool { if case .absent = key { true } else { false } }
   }
 
-  /// What tells keys apart, as `===` does, but for NaN.
+  /// A hashable key with SameValueZero equality: like `===`, except that NaN equals itself.
   private enum Key: Hashable {
     case constant(Int)
     case number(UInt64)
@@ -32,7 +32,8 @@ public final class ScriptTable {
     }
   }
 
-  /// Ordered by number. A removed entry stays as a tombstone until half of all are tombstones.
+  /// The entries, ordered by `number`. A removed entry stays as a tombstone until half are
+  /// tombstones.
   private var entries: [Entry] = []
   private var places: [Key: Int] = [:]
   private var addedCount = 0
@@ -74,7 +75,8 @@ public final class ScriptTable {
 
   func removeAll() { (entries, places, firstPlace) = ([], [:], 0) }
 
-  /// The first entry with at least the given number, which then moves past that entry.
+  /// Returns the first entry whose sequence number is at least `number`, and advances `number` past
+  /// it.
   func entry(from number: inout Int) -> Entry? {
     guard firstPlace < entries.count else { return nil }
     // Numbers rise by at least one for each position, so without gaps the bounds meet at once.

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// A value of a script.
+/// A JavaScript value.
 ///
-/// Texts are sequences of Unicode characters. Where the language counts units of UTF-16, so do
-/// lengths and places here; half of a pair alone becomes U+FFFD.
+/// Strings are sequences of Unicode scalars. Lengths and offsets count UTF-16 code units, as the
+/// language requires, but a lone surrogate becomes U+FFFD.
 public enum ScriptValue {
   case undefined
   case null
@@ -16,10 +16,10 @@ public enum ScriptValue {
   case bigInteger(BigInteger)
   case symbol(ScriptSymbol)
   case object(ScriptObject)
-  /// No value at all: a variable before its declaration has run, a hole of an array.
+  /// An internal marker for no value: an uninitialized variable or an array hole.
   case absent
 
-  /// Whether it is `null` or `undefined`.
+  /// Whether the value is `null` or `undefined`.
   public var isNothing: Bool {
     switch self {
     case .undefined, .null, .absent: true
@@ -27,7 +27,7 @@ public enum ScriptValue {
     }
   }
 
-  /// What `if` makes of it.
+  /// Whether the value is truthy.
   public var isTrue: Bool {
     switch self {
     case .undefined, .null, .absent: false
@@ -45,7 +45,7 @@ public enum ScriptValue {
 
   public var number: Double? { if case .number(let number) = self { number } else { nil } }
 
-  /// What `typeof` says.
+  /// The result of `typeof`.
   public var typeName: String {
     switch self {
     case .undefined, .absent: "undefined"
@@ -59,10 +59,10 @@ public enum ScriptValue {
     }
   }
 
-  /// A hole reads as `undefined`.
+  /// The value, with an array hole converted to `undefined`.
   var present: ScriptValue { if case .absent = self { .undefined } else { self } }
 
-  /// Equal without any conversion: `===`.
+  /// Strict equality, without type conversion.
   public static func === (a: ScriptValue, b: ScriptValue) -> Bool {
     switch (a, b) {
     case (.number(let x), .number(let y)): x == y
@@ -80,14 +80,15 @@ public enum ScriptValue {
     }
   }
 
-  /// As ``===(_:_:)``, but `NaN` is itself: what maps, sets and `includes` compare by.
+  /// Like ``===(_:_:)``, except that `NaN` equals itself (SameValueZero). Used by maps, sets and
+  /// `includes`.
   static func isSameValue(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
     if case .number(let x) = a, case .number(let y) = b { return x == y || x.isNaN && y.isNaN }
     return a === b
   }
 }
 
-/// A whole number of any size: `10n`.
+/// A `BigInt`: an arbitrary-precision integer such as `10n`.
 public final class BigInteger: Sendable {
   public let value: BigDecimal
 
@@ -96,7 +97,7 @@ public final class BigInteger: Sendable {
   public var text: String { String(decoding: value.text, as: UTF8.self) }
 }
 
-/// A key that equals nothing but itself.
+/// A JavaScript symbol: a unique property key.
 public final class ScriptSymbol: Sendable {
   public let name: String
 
@@ -104,11 +105,12 @@ public final class ScriptSymbol: Sendable {
 }
 
 extension String {
-  /// Whether both have the same characters. Swift takes texts for equal that are only shown alike.
+  /// Whether two strings have identical code points. Swift's `==` also accepts canonically
+  /// equivalent strings.
   func isSame(as other: String) -> Bool {
     guard self == other else { return false }
     let count = utf8.count
-    // Of texts that are all ASCII, this is known at once.
+    // Fast path: equal strings that are all ASCII need no byte comparison.
     return count == other.utf8.count && (count == utf16.count || utf8.elementsEqual(other.utf8))
   }
 }

@@ -11,7 +11,7 @@ struct AnomalySearch {
   struct Anomaly {
     var name: String
     var explanation: String
-    /// The transactions that show it.
+    /// The transactions that exhibit the anomaly.
     var witness: [RecordedTransaction]
     /// The step whose result is impossible.
     var step: Int
@@ -117,7 +117,7 @@ struct AnomalySearch {
     let later = deadEnd.prefix[(index + 1)...]
     let isAfterCrash = later.contains { $0.last.words.first == "crash" }
     let isAcknowledged = write.status == .committed
-    // The search places an indeterminate write right before the first read that needs it.
+    // The search orders an indeterminate write just before the first read that needs it.
     let observer = isAcknowledged ? nil : later.first { $0.status == .committed }
     let reason =
       observer.map { "the write of step \(write.last.step), which step \($0.last.step) had seen" }

@@ -8,7 +8,8 @@ import EngineAPI
 /// 1. A violation always has a witness. A result that only differs is reported as not checked.
 /// 2. A transaction that fits the order so far costs one run on the reference.
 final class HistoryCheck {
-  /// Two choices at random agree in all variants once in 4,096 cases.
+  /// The number of reference variants. A random two-way choice agrees in all of them once in 4,096
+  /// cases.
   private static let variantCountMax = 12
   private static let unexplainedCountMax = 3
   private static let partialWords: Set<Substring> = ["limit", "findone", "fetch", "scan"]
@@ -27,7 +28,7 @@ final class HistoryCheck {
     (context, self.isSharded) = (SerialRun.Context(origin: origin), isSharded)
   }
 
-  /// Forgets everything, because the history has become shorter.
+  /// Discards all state, because the history has become shorter.
   func reset() {
     context = SerialRun.Context(origin: context.origin)
     (run, checkedCount, isOver, anomaly, reasons) = (nil, 0, false, nil, [])

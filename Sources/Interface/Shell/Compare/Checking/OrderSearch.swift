@@ -6,7 +6,7 @@ import EngineAPI
 /// **Source:** J. M. Wing, C. Gong, "Testing and Verifying Concurrent Objects". An engine cannot
 /// undo a transaction cheaply, so backtracking runs the remaining prefix again.
 struct OrderSearch {
-  /// The furthest that the search got.
+  /// The furthest point that the search reached.
   struct DeadEnd {
     var prefix: [RecordedTransaction]
     var transaction: RecordedTransaction
@@ -19,7 +19,7 @@ struct OrderSearch {
     case failed(DeadEnd)
   }
 
-  /// In the order in which they ended.
+  /// The transactions, in completion order.
   let transactions: [RecordedTransaction]
   let context: SerialRun.Context
 

@@ -27,30 +27,33 @@ struct RecordedOperation {
   var text: String
   var family: Int
   var session: String
-  /// Counts the starts and completions of a history, so it also identifies the operation.
+  /// A logical timestamp that ticks at every start and completion, so it also identifies the
+  /// operation.
   var time: Int
   /// The number that the user sees; 0 for a side's setting.
   var step: Int
   /// The newest step in the side's undo history afterward.
   var undoStep: UInt64 = 0
-  /// The reading of the side's own clock, which only `\clock` moves.
+  /// The side's own clock time, which only `\clock` changes.
   var clockMilliseconds: Int64
   var wasInTransaction = false
-  /// nil while the statement is blocked.
+  /// The operation's completion; nil while the statement is blocked.
   var completion: Completion?
 
   /// The statement on one line.
   var line: String { text.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
 
-  /// Its words in lower case, without punctuation.
+  /// The statement's words in lowercase, without punctuation.
   var words: [Substring] { text.lowercased().split { !$0.isLetter } }
 
-  /// It failed because of a fault or a conflict, so it may or may not have taken effect.
+  /// Whether the operation failed because of a fault or a conflict, and so may or may not have
+  /// taken effect.
   var isIndeterminate: Bool {
     [.conflict, .device, .interrupted].contains(completion?.failure?.category)
   }
 
-  /// The side did not run it, and the error says nothing about the data.
+  /// Whether the side refused to run the operation, so that its error reveals nothing about the
+  /// data.
   var wasRejected: Bool {
     [.syntax, .usage, .unsupported, .limit].contains(completion?.failure?.category)
   }

@@ -5,7 +5,7 @@ struct RecordedResult {
   private(set) var value: RecordedValue
   private(set) var failure: EngineError?
   private(set) var isBlocked = false
-  /// Makes the outcome again, for rendering; nil for a failure.
+  /// Recreates the outcome for rendering; nil for a failure.
   private(set) var makeOutcome: (() -> Outcome)?
 
   init(of work: () throws(EngineError) -> Outcome) {

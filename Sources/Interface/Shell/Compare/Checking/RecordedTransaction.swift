@@ -4,7 +4,7 @@ import EngineAPI
 struct RecordedTransaction {
   enum Status {
     case committed, aborted
-    /// It may take effect at any time after its start, or never.
+    /// The transaction may take effect at any time after its start, or never.
     case indeterminate
   }
 
@@ -35,7 +35,7 @@ struct RecordedTransaction {
     }
   }
 
-  /// The transactions that have ended, in the order in which they ended.
+  /// The completed transactions, in completion order.
   static func all(in operations: [RecordedOperation]) -> [RecordedTransaction] {
     var open: [String: [RecordedOperation]] = [:]
     var ended: [RecordedTransaction] = []

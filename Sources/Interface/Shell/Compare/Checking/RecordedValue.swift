@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The data in a result, without notices or formatting. With ``any`` in it, it is a pattern.
 indirect enum RecordedValue: Hashable, Sendable {
-  /// nil is NULL.
+  /// A single value; nil represents NULL.
   case scalar(String?)
   case sequence([RecordedValue])
   /// Rows or documents. Their order is ignored, because shards return them in any order.

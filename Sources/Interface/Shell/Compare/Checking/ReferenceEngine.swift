@@ -12,7 +12,7 @@ import Workbench
 /// variants is generated, and says nothing about consistency.
 final class ReferenceEngine {
   private static let statementMilliseconds: Int64 = 1001
-  /// Changes every field of a date. It stands for a clock fault of any size.
+  /// An offset that changes every field of a date. It represents a clock fault of any size.
   private static let skewMilliseconds: Int64 = 400 * 86_400_000 + 3_661_001
   private static let spareSession = "reference.spare"
 
@@ -29,7 +29,7 @@ final class ReferenceEngine {
     (self.variant, sideClockMilliseconds) = (variant, origin.workbench.clock.nowMilliseconds)
   }
 
-  /// Increases when data changes.
+  /// A counter that increases when data changes.
   var changeCount: Int { workbench.openHosts.reduce(0) { $0 + ($1.engine.changeCount ?? 0) } }
 
   /// - Returns: each operation's result; nil for one that was not run.
@@ -43,7 +43,7 @@ final class ReferenceEngine {
       try workbench.host(family).engine.reseed(StableHash.hash(UInt64(variant)))
     }
     if variant > 0, transaction.isExplicit {
-      // A rollback does not return the sequence values and IDs that the transaction took.
+      // A rollback does not release the sequence values and IDs that the transaction consumed.
       _ = try run(transaction.operations.dropLast(), in: Self.spareSession)
       try rollBack(Self.spareSession, of: family)
     }

@@ -14,7 +14,7 @@ final class SerialRun {
     var exempt: Set<Int> = []
     /// Operations that have matched in at least one order.
     var matched: Set<Int> = []
-    /// Generated values that clients have seen. The reference does not know them.
+    /// Generated values that clients have seen, and that the reference cannot reproduce.
     var identifiers: Set<String> = []
     private var engineCount = 0
     private var startNanoseconds: UInt64 = 0
@@ -37,7 +37,7 @@ final class SerialRun {
   private let context: Context
   private let variantCount: Int
   let reference: ReferenceEngine
-  /// Started at the first mismatch.
+  /// Additional reference engines, started at the first mismatch.
   private var variants: [ReferenceEngine] = []
   private(set) var transactions: [RecordedTransaction] = []
   /// For each transaction, whether it changed data.
