@@ -9,7 +9,7 @@ import EngineAPI
 public struct Glob: Sendable {
   /// The special characters besides `*`.
   public enum Syntax: Sendable {
-    /// None, as in Elasticsearch's names of indexes and fields.
+    /// No other wildcards, as in Elasticsearch's index and field name patterns.
     case starOnly
     /// `?` for one character and `\` as the escape, as in Lucene's wildcard queries.
     case lucene
@@ -112,7 +112,7 @@ public struct Glob: Sendable {
       }
       index += 1
     }
-    // A class that is not closed ends with the pattern.
+    // An unterminated character class extends to the end of the pattern.
     return isMatch != isNegated ? min(index + 1, pattern.count) : nil
   }
 

@@ -5,12 +5,12 @@ public enum SubstringSearch {
   /// A pattern up to this length is compared at each position, which needs no table.
   public static let shortCountMax = 16
 
-  /// The first position, at or after `start`, at which the text has the pattern.
+  /// The index of the first occurrence of `pattern` at or after `start`.
   public static func firstIndex(of pattern: [UInt8], in text: [UInt8], from start: Int) -> Int? {
     search(pattern, text, start)
   }
 
-  /// The same for code points or UTF-16 units.
+  /// Like the byte overload, but for code points or UTF-16 code units.
   public static func firstIndex(of pattern: [UInt32], in text: [UInt32], from start: Int) -> Int? {
     search(pattern, text, start)
   }

@@ -8,7 +8,7 @@ import Core
 /// `'…'` is literal, and `"…"` allows escapes. A `{` or `[` at the start of a word, or after `=`,
 /// begins JSON, which extends to its closing bracket.
 public struct CommandLineSplitter {
-  /// What a backslash does, besides `\n`, `\r` and `\t` in double quotes.
+  /// The backslash escapes accepted in addition to `\n`, `\r` and `\t` in double quotes.
   public enum Escapes: Sendable {
     /// `\x41` in double quotes. Outside quotes, a backslash is an ordinary character.
     case hexadecimal

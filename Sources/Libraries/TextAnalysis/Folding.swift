@@ -1,9 +1,9 @@
 import UnicodeText
 
-/// Makes words alike that differ in case or in accents only.
+/// Case and accent folding for search terms.
 public enum Folding {
-  /// A word in lower case.
-  /// - Parameter word: UTF-8; bytes that are none become U+FFFD.
+  /// Converts a word to lowercase.
+  /// - Parameter word: UTF-8. Invalid bytes become U+FFFD.
   public static func lowercased(_ word: [UInt8]) -> [UInt8] {
     if word.allSatisfy({ $0 < 0x80 }) {
       return word.map { $0 &- 0x41 < 26 ? $0 | 0x20 : $0 }
@@ -16,7 +16,7 @@ public enum Folding {
     return bytes
   }
 
-  /// A word without accents and ligatures: `Crème` → `Creme`, `Straße` → `Strasse`.
+  /// Removes accents and expands ligatures: `Crème` → `Creme`, `Straße` → `Strasse`.
   public static func withoutDiacritics(_ word: [UInt8]) -> [UInt8] {
     if word.allSatisfy({ $0 < 0x80 }) { return word }
     var bytes: [UInt8] = []
@@ -31,7 +31,7 @@ public enum Folding {
     return bytes
   }
 
-  /// Letters that no accent makes of another one.
+  /// Replacements for characters that do not decompose into a base letter and an accent.
   private static let ligatures: [Unicode.Scalar: String] = [
     "ß": "ss", "ẞ": "SS", "æ": "ae", "Æ": "AE", "œ": "oe", "Œ": "OE", "ø": "o", "Ø": "O", "đ": "d",
     "Đ": "D", "ł": "l", "Ł": "L", "ð": "d", "Ð": "D", "þ": "th", "Þ": "TH", "ı": "i", "ħ": "h",

@@ -1,9 +1,9 @@
-/// A natural language whose words can be stemmed and whose stop words are known.
+/// A natural language that has a stemmer and a stop word list.
 public enum Language: String, CaseIterable, Sendable {
   case danish, dutch, english, finnish, french, german, hungarian, italian, norwegian, portuguese
   case romanian, russian, spanish, swedish, turkish
 
-  /// Finds a language by its English name or its code of ISO 639: `german`, `de`, `deu`.
+  /// Looks up a language by its English name or ISO 639 code: `german`, `de`, `deu`.
   public init?(named name: String) {
     let name = name.lowercased()
     guard let language = Self.allCases.first(where: { $0.names.contains(name) }) else { return nil }

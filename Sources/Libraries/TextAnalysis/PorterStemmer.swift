@@ -8,7 +8,7 @@ public struct PorterStemmer {
   private typealias Rule = (suffix: [UInt16], replacement: [UInt16])
 
   private static let plurals = rules("sses>ss ies>i ss>ss s")
-  /// Steps 2 to 4 of the paper, each with the least measure that the remaining stem needs.
+  /// Steps 2 to 4 of the paper, each with the minimum measure of the remaining stem.
   private static let steps: [(rules: [Rule], measureMin: Int)] = [
     (
       rules(
@@ -116,13 +116,13 @@ public struct PorterStemmer {
     return vowels
   }
 
-  /// How often a consonant follows a vowel.
+  /// Porter's measure m: the number of vowel-consonant sequences before `end`.
   private func measure(before end: Int) -> Int {
     let vowels = vowels(before: end)
     return zip(vowels, vowels.dropFirst()).count { $0 && !$1 }
   }
 
-  /// Consonant, vowel, and a consonant other than `w`, `x` and `y`.
+  /// Whether the stem ends in consonant, vowel, consonant, the last not `w`, `x` or `y`.
   private func hasShortSyllable(before end: Int) -> Bool {
     vowels(before: end).suffix(3) == [false, true, false] && !"wxy".utf16.contains(word[end - 1])
   }

@@ -1,14 +1,14 @@
 import CStemmer
 
-/// Cuts a word down to its stem (`running`, `runs` → `run`) by the algorithm of its language.
+/// Reduces a word to its stem (`running`, `runs` → `run`) with a Snowball algorithm.
 ///
-/// It keeps a buffer of its own between words, so each owner needs one of its own.
+/// A stemmer reuses an internal buffer, so instances must not be shared.
 ///
 /// **Source:** Porter, *Snowball: a language for stemming algorithms*; the library libstemmer.
 public final class Stemmer {
   private let state: OpaquePointer
 
-  /// - Parameter algorithm: Snowball's name of a language or of an algorithm: `english`, `porter`.
+  /// - Parameter algorithm: a Snowball language or algorithm name, such as `english` or `porter`.
   /// - Returns: nil if there is no such algorithm, or the library is missing on this system.
   public init?(algorithm: String) {
     guard let state = sb_stemmer_new(algorithm, "UTF_8") else { return nil }
@@ -19,8 +19,8 @@ public final class Stemmer {
 
   deinit { sb_stemmer_delete(state) }
 
-  /// - Parameter word: in lower case, UTF-8.
-  /// - Returns: the stem; the word itself if the library has no memory left.
+  /// - Parameter word: lowercase UTF-8.
+  /// - Returns: the stem, or the unchanged word if libstemmer runs out of memory.
   public func stem(of word: [UInt8]) -> [UInt8] {
     guard word.count < Int(Int32.max),
       let stem = sb_stemmer_stem(state, word, Int32(word.count))

@@ -1,11 +1,10 @@
-/// Words of a language that are too common to be looked for: its articles, pronouns, prepositions,
-/// conjunctions and auxiliary verbs, in lower case.
+/// Stop word lists: lowercase words too common to index, such as articles, pronouns, prepositions,
+/// conjunctions and auxiliary verbs.
 public enum StopWords {
-  /// The words of a language, UTF-8.
+  /// The stop words of a language, in UTF-8.
   public static func of(_ language: Language) -> Set<[UInt8]> { sets[language] ?? [] }
 
-  /// The words of a language that texts are not searched in by its name, as ``Language`` has them;
-  /// none of one that nobody has listed.
+  /// The stop words of a language that has no ``Language`` case; empty if there is no such list.
   public static func named(_ name: String) -> Set<[UInt8]> {
     Set((others[name] ?? "").split(whereSeparator: \.isWhitespace).map { Array($0.utf8) })
   }

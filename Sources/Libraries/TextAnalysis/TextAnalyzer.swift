@@ -1,16 +1,15 @@
-/// Cuts a text into the terms that it is found by: words, in lower case, without stop words,
-/// stemmed.
+/// Converts text to index terms: tokenizes, lowercases, removes stop words and stems.
 ///
 ///     The quick Foxes → quick · fox        (english)
 ///
-/// Each owner needs an analyzer of its own, as each ``Stemmer`` has a buffer.
+/// Instances must not be shared, because each ``Stemmer`` reuses a buffer.
 public final class TextAnalyzer {
-  /// A word of the text as it is looked for.
+  /// An analyzed word with its location in the text.
   public struct Term: Equatable, Sendable {
     public var bytes: [UInt8]
-    /// Where the word stands in the text, in bytes.
+    /// The byte range of the original word in the text.
     public var range: Range<Int>
-    /// Its number among all words of the text, from 0; words that were left out count.
+    /// The zero-based word position, counting removed stop words.
     public var position: Int
   }
 
@@ -19,15 +18,15 @@ public final class TextAnalyzer {
   private let foldsDiacritics: Bool
 
   /// - Parameters:
-  ///   - language: whose stop words and stems are used; nil for neither.
-  ///   - foldsDiacritics: `café` is found by `cafe`.
+  ///   - language: selects the stop words and the stemmer; nil disables both.
+  ///   - foldsDiacritics: removes accents, so that `cafe` matches `café`.
   public init(language: Language?, foldsDiacritics: Bool = false) {
     stemmer = language.flatMap(Stemmer.init(for:))
     stopWords = language.map(StopWords.of) ?? []
     self.foldsDiacritics = foldsDiacritics
   }
 
-  /// The terms of a text, in its order.
+  /// The terms of a text, in order of occurrence.
   /// - Parameter text: UTF-8.
   public func terms(in text: Span<UInt8>) -> [Term] {
     var terms: [Term] = []
@@ -41,7 +40,7 @@ public final class TextAnalyzer {
     return terms
   }
 
-  /// What a word in lower case is looked for by.
+  /// The index term for a lowercase word: its stem, without accents if folding is enabled.
   public func term(for word: [UInt8]) -> [UInt8] {
     let stem = stemmer?.stem(of: word) ?? word
     return foldsDiacritics ? Folding.withoutDiacritics(stem) : stem

@@ -1,9 +1,9 @@
-/// Finds the words of Thai, which has no blanks between them, by a list of frequent ones.
+/// Segments Thai text, which has no spaces between words, with a dictionary of common words.
 ///
 ///     ภาษาไทย ─► ภาษา · ไทย
 ///
-/// Of all ways to cut a run, the one counts that leaves the fewest letters to no word, and of those
-/// the one with the fewest words. What no word is made of stays in one piece.
+/// The chosen segmentation has the fewest unmatched letters and, among ties, the fewest words. A
+/// run of unmatched letters stays one token.
 public enum ThaiWords {
   private static let words: Set<[UInt8]> = Set(
     """
@@ -23,9 +23,9 @@ public enum ThaiWords {
   private static let lengthMax = words.map(\.count).max() ?? 0
 
   /// Calls `body` with the range of each word.
-  /// - Parameter text: a run of letters of Thai, UTF-8.
+  /// - Parameter text: a run of Thai letters in UTF-8.
   public static func forEach(in text: [UInt8], _ body: (Range<Int>) -> Void) {
-    // The best way to each place: letters of no word, words so far, and where the last one begins.
+    // The best segmentation up to each offset: unmatched letters, word count and last word's start.
     var ways: [(missing: Int, count: Int, start: Int, isWord: Bool)?] =
       [(0, 0, 0, true)] + [_?](repeating: nil, count: text.count)
     for place in text.indices where text[place] & 0xC0 != 0x80 {
@@ -46,7 +46,7 @@ public enum ThaiWords {
     var ranges: [Range<Int>] = []
     var (end, isLastWord) = (text.count, true)
     while end > 0, let way = ways[end] {
-      // Letters of no word stay together.
+      // Merge adjacent unmatched letters into one token.
       if !way.isWord, let last = ranges.last, last.lowerBound == end, !isLastWord {
         ranges[ranges.count - 1] = way.start..<last.upperBound
       } else {

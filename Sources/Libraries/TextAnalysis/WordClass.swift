@@ -1,11 +1,11 @@
-/// What a character is to the boundaries of words.
+/// A character's word break class.
 ///
-/// **Source:** Unicode Standard Annex 29, table 3. Differs from it: the standard library does not
-/// tell a character's script, so Katakana, Hebrew and the scripts of South-East Asia are known by
-/// their blocks.
+/// **Source:** Unicode Standard Annex 29, table 3. **Differs:** the standard library does not
+/// expose a character's script, so Katakana, Hebrew and Southeast Asian scripts are recognized by
+/// their Unicode blocks.
 enum WordClass: UInt8 {
   case other, letter, hebrewLetter, digit, connector, katakana, single, southEastAsian, hangul
-  /// Belongs to the character before it.
+  /// Attaches to the preceding character, as a combining mark does.
   case extend
   /// Joins letters (`·`), digits (`,`), or both (`.`, `'`).
   case midLetter, midNumber, midBoth
@@ -53,7 +53,7 @@ enum WordClass: UInt8 {
     }
   }
 
-  /// Words of these scripts are not set apart by blanks: a run of them stays whole.
+  /// These scripts have no spaces between words, so a run of their letters stays one token.
   private static func southEastAsian(_ scalar: Unicode.Scalar) -> WordClass {
     switch scalar.properties.generalCategory {
     case .decimalNumber: .digit

@@ -1,12 +1,12 @@
-/// The words of a text, in order, by Unicode's word boundaries, without blanks and punctuation.
+/// Splits text into words at Unicode word boundaries, dropping spaces and punctuation.
 ///
 ///     L'été, at 3.50 € → L'été · at · 3.50
 ///
-/// **Source:** Unicode Standard Annex 29, rules WB4 to WB13. A word has a letter, a digit or an
-/// ideograph in it, as in Lucene's standard tokenizer.
+/// **Source:** Unicode Standard Annex 29, rules WB4 to WB13. As in Lucene's standard tokenizer, a
+/// word must contain a letter, a digit or an ideograph.
 public enum Words {
-  /// Calls `body` with the range of bytes of each word.
-  /// - Parameter text: UTF-8; bytes that are none end a word.
+  /// Calls `body` with the byte range of each word.
+  /// - Parameter text: UTF-8. An invalid byte ends a word.
   public static func forEach(in text: Span<UInt8>, _ body: (Range<Int>) -> Void) {
     var index = 0
     while index < text.count {
@@ -25,7 +25,7 @@ public enum Words {
     }
   }
 
-  /// The end of a run of characters that no boundary parts.
+  /// Scans to the next word boundary, and reports whether the run is a word.
   private static func run(in text: Span<UInt8>, from start: Int) -> (end: Int, isWord: Bool) {
     var (last, length) = character(in: text, at: start)
     var end = skipExtenders(in: text, from: start + length)
@@ -38,7 +38,8 @@ public enum Words {
         isWord = isWord || kind != .connector
         continue
       }
-      // A mark between two letters or two digits belongs to them; at the end of a word it does not.
+      // Punctuation between two letters or two digits is part of the word, but a trailing one is
+      // not.
       let behind = skipExtenders(in: text, from: end + length)
       guard behind < text.count else { break }
       let (next, nextLength) = character(in: text, at: behind)
@@ -86,7 +87,7 @@ public enum Words {
     return index
   }
 
-  /// The character at a place, and how many bytes it has.
+  /// The word break class and byte length of the character at `index`.
   private static func character(in text: Span<UInt8>, at index: Int) -> (WordClass, Int) {
     let first = text[index]
     if first < 0x80 { return (.of(Unicode.Scalar(first)), 1) }

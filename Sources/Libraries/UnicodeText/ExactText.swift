@@ -13,7 +13,7 @@ public struct ExactText: Hashable, Comparable, Sendable {
 
   public func hash(into hasher: inout Hasher) { hasher.combine(text) }
 
-  /// Negative, zero or positive.
+  /// Compares bytewise. Returns a negative number, zero or a positive number.
   public func compare(_ other: ExactText) -> Int {
     var (first, second) = (text, other.text)
     return first.withUTF8 { a in

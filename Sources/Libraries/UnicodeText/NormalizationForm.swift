@@ -25,7 +25,7 @@ public enum NormalizationForm: String, Sendable {
     var points = decomposed(text)
     if self == .nfc || self == .nfkc {
       let options = utf8proc_option_t(UTF8PROC_STABLE.rawValue | UTF8PROC_COMPOSE.rawValue)
-      // utf8proc 2.8 drops the vowel U+11A7 after a Hangul syllable, so a surrogate stands in.
+      // utf8proc 2.8 drops the vowel U+11A7 after a Hangul syllable, so substitute a surrogate.
       points = points.map { $0 == 0x11A7 ? 0xD800 : $0 }
       let count = utf8proc_normalize_utf32(&points, points.count, options)
       points = points.prefix(max(0, count)).map { $0 == 0xD800 ? 0x11A7 : $0 }

@@ -5,12 +5,12 @@ import CUTF8Proc
 /// **Source:** RFC 4013 and the tables of RFC 3454. **Differs:** as in PostgreSQL, a password with
 /// a prohibited character is used unchanged instead of being rejected.
 public enum SASLprep {
-  /// Table C.1.2.
+  /// RFC 3454, table C.1.2: non-ASCII spaces.
   private static let spaces: [ClosedRange<UInt32>] = [
     0xA0...0xA0, 0x1680...0x1680, 0x2000...0x200B, 0x202F...0x202F, 0x205F...0x205F,
     0x3000...0x3000,
   ]
-  /// Table B.1.
+  /// RFC 3454, table B.1: characters mapped to nothing.
   private static let removed: [ClosedRange<UInt32>] = [
     0xAD...0xAD, 0x34F...0x34F, 0x1806...0x1806, 0x180B...0x180D, 0x200C...0x200D, 0x2060...0x2060,
     0xFE00...0xFE0F, 0xFEFF...0xFEFF,

@@ -21,7 +21,7 @@ public struct HNSWIndex {
 
   /// The paper's M. Layer 0 allows twice as many links.
   private let linkCountMax: Int
-  /// The paper's efConstruction: how many near vectors a new one chooses its links from.
+  /// The paper's efConstruction: the number of candidate neighbors considered on insertion.
   private let choiceCount: Int
 
   /// The links of layer 0, which has every vector.
@@ -34,7 +34,7 @@ public struct HNSWIndex {
     self.choiceCount = choiceCount
   }
 
-  /// How many vectors of the set, from its start, are in the graph.
+  /// The number of vectors indexed so far, which are a prefix of the set.
   public var count: Int { ground.count }
 
   /// Adds the first vector of the set that is not in the graph yet.
@@ -81,7 +81,7 @@ public struct HNSWIndex {
     if layer == 0 { ground[number] = links } else { layers[layer - 1][UInt32(number)] = links }
   }
 
-  /// The nearest vectors that a layer's links lead to.
+  /// Greedily searches one layer for the vectors nearest to the target.
   private func walk(
     from start: [Found], on layer: Int, to target: VectorSet.Target, _ count: Int,
     _ vectors: VectorSet
@@ -112,7 +112,7 @@ public struct HNSWIndex {
     return best
   }
 
-  /// Links a vector with near ones, in both directions.
+  /// Links a vector to its neighbors, in both directions.
   private mutating func link(_ number: Int, _ near: [Found], on layer: Int, _ vectors: VectorSet) {
     let chosen = choose(near, linkCountMax, vectors)
     set(chosen.map { UInt32($0.number) }, number, layer)

@@ -1,4 +1,4 @@
-/// Sums over two vectors in single precision, eight components at a time.
+/// Single-precision dot products and distances, computed eight components at a time.
 public enum VectorMath {
   /// The inner product.
   public static func dot(_ a: ArraySlice<Float>, _ b: [Float]) -> Float {

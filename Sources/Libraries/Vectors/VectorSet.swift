@@ -1,11 +1,11 @@
 /// Vectors stored one after another and numbered from 0, with the metric that compares them.
 public struct VectorSet {
-  /// The measure of how near two vectors are.
+  /// The distance or similarity function.
   public enum Metric: Sendable {
     case euclidean, cosine, innerProduct, taxicab
   }
 
-  /// A vector that others are compared with.
+  /// A query vector with its precomputed magnitude.
   public struct Target {
     public let vector: [Float]
     let magnitude: Float
@@ -35,7 +35,7 @@ public struct VectorSet {
     magnitudes.append(VectorMath.magnitude(vector))
   }
 
-  /// Greater for vectors that are nearer.
+  /// A similarity score: higher means nearer.
   public func closeness(_ number: Int, to target: Target) -> Float {
     let own = self[number]
     switch metric {

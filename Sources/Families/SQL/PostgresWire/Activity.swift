@@ -3,13 +3,13 @@ import RemoteClient
 import SQLEngine
 import Server
 
-/// What a message has begun. It goes on step by step, as its statements wait for others and the
-/// client for the network.
+/// The work started by a client message. It runs in steps, because a statement may wait for a lock
+/// or for the client to read.
 protocol Activity: AnyObject {
   func proceed() -> ActivityProgress
-  /// Takes the client's messages while ``proceed()`` says that it listens.
+  /// Receives the client's COPY messages while ``proceed()`` returns `needsInput`.
   var intake: CopyLoader? { get }
-  /// The client wants it to end, and no statement runs.
+  /// Handles a cancel request that arrives while no statement is running.
   func interrupt()
 }
 
@@ -21,13 +21,13 @@ extension Activity {
 
 enum ActivityProgress {
   case done
-  /// For a statement's answer, or until the client has read more.
+  /// Waiting for a statement's result, or for the client to read pending output.
   case waits
-  /// For messages of the client.
+  /// Waiting for more messages from the client.
   case listens
 }
 
-/// The statements of a Query, one after the other, up to the first that fails.
+/// Runs the statements of a Query message in order, stopping at the first error.
 final class SimpleQuery: Activity {
   private unowned let dialogue: PostgreSQLHandler
   private let text: [UInt8]
@@ -83,7 +83,7 @@ final class SimpleQuery: Activity {
     }
   }
 
-  /// Places in the text of an error are those of the whole Query.
+  /// Reports an error, with its position made relative to the whole Query text.
   private func fail(_ error: EngineError, in range: Range<Int>) {
     hasFailed = true
     execution = nil
@@ -95,7 +95,7 @@ final class SimpleQuery: Activity {
     dialogue.failTransaction()
   }
 
-  /// COPY has to be known before it runs; other statements are spared the question.
+  /// A cheap test for the word COPY. Only COPY must be described before it runs.
   private static func mentionsCopy(_ statement: [UInt8]) -> Bool {
     statement.withUnsafeBufferPointer { bytes in
       let word = Array("copy".utf8)
@@ -108,7 +108,7 @@ final class SimpleQuery: Activity {
   }
 }
 
-/// Sync, or the end of a Query: what was one transaction ends, and the client may go on.
+/// Handles Sync or the end of a Query: ends the implicit transaction and sends ReadyForQuery.
 final class Settlement: Activity {
   private unowned let dialogue: PostgreSQLHandler
   private var end: PendingAnswer?

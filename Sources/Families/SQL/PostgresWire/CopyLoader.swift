@@ -1,13 +1,12 @@
 import EngineAPI
 
-/// The data of a COPY from the client, until all of it is there.
+/// Buffers the data of a COPY FROM STDIN until the client sends CopyDone.
 final class CopyLoader {
   static let signature: [UInt8] = Array("PGCOPY\n".utf8) + [0xFF, 0x0D, 0x0A, 0x00]
 
   private let transfer: DataTransfer
   private var bytes: [UInt8] = []
-  /// Nil until the client has said that it was all. 57014 if it has given up, 08P01 for a message
-  /// that has nothing to do with it.
+  /// Nil until the COPY ends. Fails with 57014 on CopyFail, or 08P01 on an unexpected message.
   private(set) var result: Result<[UInt8], EngineError>?
 
   init(_ transfer: DataTransfer) { self.transfer = transfer }
@@ -20,7 +19,7 @@ final class CopyLoader {
       let reason = String(decoding: body.prefix { $0 != 0 }, as: UTF8.self)
       result = .failure(
         EngineError("57014", .interrupted, "COPY from stdin failed: \(reason)"))
-    // Clients send these without knowing that the statement reads data.
+    // Ignored, because clients may send these before they learn that the statement is a COPY.
     case .flush, .sync: break
     default:
       let letter = Hexadecimal.text(of: kind.rawValue).uppercased()
@@ -30,13 +29,13 @@ final class CopyLoader {
     }
   }
 
-  /// The statement with its lines behind it.
+  /// The COPY statement followed by its data lines.
   func statement(_ data: [UInt8], _ session: (any Preparing)?) throws(EngineError) -> [UInt8] {
     let lines = transfer.isBinary ? try lines(ofBinary: data, session) : data
     return transfer.statement + Array("\n;\n".utf8) + lines
   }
 
-  /// Rows in binary form as the lines that stand for them.
+  /// Converts rows in binary COPY format to lines in text format.
   private func lines(ofBinary data: [UInt8], _ session: (any Preparing)?) throws(EngineError)
     -> [UInt8]
   {

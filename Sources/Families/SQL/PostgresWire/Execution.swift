@@ -2,15 +2,15 @@ import EngineAPI
 import Server
 import Workbench
 
-/// A statement on its way, from the data that it reads from the client to its last row.
+/// The execution of one statement, from reading its COPY data to sending its last row.
 ///
-///     listens (COPY FROM STDIN) ─► asked ─► sends rows ─► ended
+///     receiving (COPY FROM STDIN) ─► running ─► sending ─► ended
 ///
-/// Rows are taken from the engine when the client has read what was sent before.
+/// More rows are fetched from the engine only after the client has read the previous ones.
 final class Execution {
   enum Progress {
     case waits, listens, ended
-    /// As many rows have been sent as were asked for.
+    /// The Execute message's row limit was reached.
     case suspended
     case failed(EngineError)
   }
@@ -30,9 +30,9 @@ final class Execution {
   private var batch = RowBatch(columnCount: 0)
   private var row = 0
   private var sentCount = 0
-  /// Of the rows that were asked for at once, and how many that may be; 0 for all.
+  /// The rows sent for the current Execute, and its row limit (0 for no limit).
   private var (rowCount, rowCountMax) = (0, 0)
-  /// What a COPY in binary form begins with, until its first row is sent.
+  /// The binary COPY header, held until the first row is sent.
   private var head: [UInt8] = []
   private var isInterrupted = false
   private var lastTag = "SELECT 0"
@@ -59,14 +59,14 @@ final class Execution {
 
   var intake: CopyLoader? { if case .listens(let intake) = stage { intake } else { nil } }
 
-  /// Ends the sending of rows.
+  /// Stops sending rows.
   func interrupt() { isInterrupted = true }
 
-  /// All that it has to give has been sent.
+  /// Whether the whole result has been sent.
   var hasEnded: Bool { if case .ended = stage { true } else { false } }
 
-  /// Some more rows are asked for.
-  /// - Parameter rowCountMax: 0 for all that are left.
+  /// Resumes sending rows for another Execute.
+  /// - Parameter rowCountMax: the row limit; 0 for no limit.
   func resume(rowCountMax: Int) {
     (rowCount, self.rowCountMax) = (0, rowCountMax)
     if hasEnded { complete(Self.tag(lastTag, rowCount: 0)) }
@@ -105,8 +105,8 @@ final class Execution {
     return .failed(error)
   }
 
-  /// Takes an answer.
-  /// - Returns: an error if it is none that a client can be given.
+  /// Starts sending a statement's outcome.
+  /// - Returns: an error if the protocol cannot represent the outcome.
   private func begin(_ outcome: Outcome) -> EngineError? {
     dialogue.write(notices: outcome.notices)
     switch outcome {
@@ -134,8 +134,8 @@ final class Execution {
     }
   }
 
-  /// Sends rows.
-  /// - Returns: nil if there may be more to do.
+  /// Sends rows until the output buffer is full or the row limit is reached.
+  /// - Returns: nil if the caller should continue.
   private func send(_ source: any RowSource) throws(EngineError) -> Progress? {
     let connection = dialogue.connection
     while row < batch.rowCount, rowCountMax == 0 || rowCount < rowCountMax {
@@ -144,7 +144,7 @@ final class Execution {
       (row, rowCount, sentCount) = (row + 1, rowCount + 1, sentCount + 1)
     }
     if rowCountMax > 0, rowCount == rowCountMax {
-      // Nobody has looked whether there are more.
+      // Send PortalSuspended without checking whether any rows remain.
       MessageWriter.write("s", to: &connection.output)
       return .suspended
     }

@@ -7,7 +7,7 @@ import TLS
 /// **Source:** PostgreSQL 15, manual, "The Password File", "The Connection Service File" and "SSL
 /// Support".
 enum LibpqFiles {
-  /// The path of a file in the home folder.
+  /// The path of a file in the home directory.
   static func path(atHome name: String, _ network: any Network) -> String? {
     network.variable("HOME").flatMap { $0.isEmpty ? nil : "\($0)/\(name)" }
   }
@@ -97,7 +97,7 @@ enum LibpqFiles {
 
   // MARK: - Certificates
 
-  /// Takes the TLS files that the address omits from the variables, or else from `~/.postgresql`.
+  /// Fills in TLS files missing from the address, from environment variables or `~/.postgresql`.
   static let completeTLS: Encryption.Negotiation.Completion = {
     (files, options) throws(EngineError) in
     let network = options.network

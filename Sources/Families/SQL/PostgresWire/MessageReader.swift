@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The parts of a message, in order. Numbers are big-endian, texts end with a zero.
+/// Reads the fields of a message in order. Integers are big-endian and strings are null-terminated.
 struct MessageReader {
-  /// What PostgreSQL takes of a message that carries data, and of one that does not.
+  /// The size limits for messages that carry data and for all other messages.
   static let sizeMax = 0x3FFF_FFFE
   static let smallSizeMax = 30_000
 
@@ -34,7 +34,7 @@ struct MessageReader {
     return Array(bytes[offset...])
   }
 
-  /// The bytes of a text.
+  /// Reads a null-terminated string as bytes.
   mutating func bytesOfText() throws(EngineError) -> [UInt8] {
     guard let end = bytes[offset...].firstIndex(of: 0) else {
       throw EngineError("08P01", .usage, "invalid string in message")
@@ -56,7 +56,7 @@ struct MessageReader {
     return items
   }
 
-  /// - Throws: 08P01 if something is left.
+  /// - Throws: 08P01 if unread bytes remain.
   func finish() throws(EngineError) {
     if !isAtEnd { throw EngineError("08P01", .usage, "invalid message format") }
   }

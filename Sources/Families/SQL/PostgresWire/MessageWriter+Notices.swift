@@ -1,13 +1,13 @@
 import EngineAPI
 import SQLEngine
 
-/// Errors and notices: fields, each a letter and a text.
+/// ErrorResponse and NoticeResponse: lists of fields, each a code byte and a string.
 ///
 /// **Source:** PostgreSQL 15, manual, "Error and Notice Message Fields".
 extension MessageWriter {
   static let cancelled = "canceling statement due to user request"
 
-  /// - Parameter text: of the statement, for the position of the error.
+  /// - Parameter text: the statement text, used to compute the error position.
   static func write(
     _ error: EngineError, severity: String = "ERROR", in text: [UInt8] = [],
     encoding: ClientEncoding? = nil, to output: inout [UInt8]
@@ -73,7 +73,7 @@ extension MessageWriter {
       && code.utf8.allSatisfy { (48...57).contains($0) || (65...90).contains($0) }
   }
 
-  /// The error's own code, or what PostgreSQL says of such things.
+  /// The error's SQLSTATE, or a generic one for its category if it has none.
   private static func state(of error: EngineError) -> String {
     if isState(error.code) { return error.code }
     return switch error.category {
@@ -90,7 +90,7 @@ extension MessageWriter {
     }
   }
 
-  /// The engine's notices that have an SQLSTATE of their own, by how their messages start and end.
+  /// The SQLSTATEs of specific engine notices, matched by message prefix and suffix.
   private static let noticeStates: [(start: String, end: String, state: String)] = [
     ("there is already a transaction in progress", "", "25001"),
     ("there is no transaction in progress", "", "25P01"),

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLEngine
 
-/// Messages: a letter, four bytes of size, the parts.
+/// Encodes protocol messages: a type byte, a four-byte length and the body.
 ///
 /// **Source:** PostgreSQL 15, manual, "Message Formats".
 enum MessageWriter {
@@ -22,7 +22,7 @@ enum MessageWriter {
   }
 
   static func append(_ text: String, encoding: ClientEncoding? = nil, to output: inout [UInt8]) {
-    // A zero within would end it.
+    // Drop embedded null bytes, which would terminate the string.
     if let encoding {
       output += encoding.encoded(lossily: text).filter { $0 != 0 }
     } else {
@@ -35,7 +35,7 @@ enum MessageWriter {
     write(letter, to: &output) { body in for text in texts { append(text, to: &body) } }
   }
 
-  // Rows.
+  // MARK: - Rows
 
   static func write(
     _ columns: [Column], _ forms: ResultForms, encoding: ClientEncoding?, to output: inout [UInt8]
@@ -55,12 +55,12 @@ enum MessageWriter {
     }
   }
 
-  /// A row: its cells behind their sizes.
+  /// Writes a DataRow message: each value is preceded by its length.
   static func write(_ row: Int, of batch: RowBatch, to output: inout [UInt8]) {
     write("D", to: &output) { append(row, of: batch, to: &$0) }
   }
 
-  /// What a row is in a message, and in a COPY in binary form.
+  /// Appends a row in the layout shared by DataRow and binary COPY.
   static func append(_ row: Int, of batch: RowBatch, to output: inout [UInt8]) {
     output.append(bigEndian: Int16(truncatingIfNeeded: batch.columnCount))
     for column in 0..<batch.columnCount {
@@ -73,7 +73,7 @@ enum MessageWriter {
     }
   }
 
-  /// What begins a COPY: how each column comes.
+  /// Writes CopyInResponse or CopyOutResponse, with the format of each column.
   static func write(
     _ letter: Unicode.Scalar, columnCount: Int, isBinary: Bool, to output: inout [UInt8]
   ) {

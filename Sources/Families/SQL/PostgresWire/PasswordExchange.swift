@@ -9,7 +9,7 @@ import TLS
 ///
 /// **Source:** PostgreSQL 15, manual, "Start-up" and "SASL Authentication".
 struct PasswordExchange {
-  /// What a client's message has led to.
+  /// The state of the exchange after a client message.
   enum Progress { case continues, accepted, rejected }
 
   let verifier: String
@@ -17,7 +17,7 @@ struct PasswordExchange {
   /// Nil for an MD5 verifier.
   private var scram: SCRAMServer?
 
-  /// Asks for the password.
+  /// Sends the authentication request.
   /// - Parameter nonce: at least 18 bytes that the client cannot predict.
   init(verifier: String, nonce: [UInt8], output: inout [UInt8]) {
     (self.verifier, self.nonce) = (verifier, nonce)
@@ -29,7 +29,7 @@ struct PasswordExchange {
     }
   }
 
-  /// - Parameter body: of a message of type `p`.
+  /// - Parameter body: the body of a password message (type `p`).
   mutating func take(_ body: [UInt8], output: inout [UInt8]) throws(EngineError) -> Progress {
     var reader = MessageReader(body)
     guard let server = scram else {

@@ -13,7 +13,7 @@ final class Portal {
   let forms: ResultForms
   /// The engine has a cursor of the same name, and each Execute is a FETCH.
   var isCursor = false
-  /// From the first Execute on, unless it is a cursor.
+  /// Set by the first Execute, unless the portal is a cursor.
   var execution: Execution?
   /// Whether the transaction or savepoint in which it was bound is still in effect.
   var isInEffect: (() -> Bool)?
@@ -64,7 +64,7 @@ final class PortalOpening: Activity {
   }
 }
 
-/// An Execute.
+/// Runs a portal for an Execute message.
 final class PortalRun: Activity {
   private unowned let dialogue: PostgreSQLHandler
   private let portal: Portal

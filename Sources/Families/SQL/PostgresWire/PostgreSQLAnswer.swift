@@ -1,10 +1,10 @@
 import EngineAPI
 import RemoteClient
 
-/// What a PostgreSQL server answers to one statement, put together as its messages come.
+/// A PostgreSQL server's response to one statement, assembled as its messages arrive.
 struct PostgreSQLAnswer {
   private static let copyPieceSize = 64 << 10
-  /// By the numbers of the types that are built in; others are shown as texts.
+  /// Built-in types by OID. Other types are displayed as text.
   private static let types: [UInt32: (name: String, kind: Column.Kind)] = [
     16: ("boolean", .boolean), 17: ("bytea", .bytes), 19: ("name", .text), 20: ("bigint", .number),
     21: ("smallint", .number), 23: ("integer", .number), 26: ("oid", .number), 114: ("json", .json),
@@ -16,7 +16,7 @@ struct PostgreSQLAnswer {
   ]
 
   let statement: [UInt8]
-  /// What COPY FROM STDIN is to read.
+  /// The input data for COPY FROM STDIN.
   private let data: [UInt8]?
   private var columns: [Column]?
   private var batch = RowBatch(columnCount: 0)
@@ -73,11 +73,11 @@ struct PostgreSQLAnswer {
     (self.columns, batch) = (columns, RowBatch(columnCount: columns.count))
   }
 
-  /// The data of COPY FROM STDIN, and its end.
+  /// The CopyData messages for COPY FROM STDIN, followed by CopyDone.
   func copyMessages() -> [UInt8] {
     var messages: [UInt8] = []
     var rest = (data ?? [])[...]
-    // The line that ends the data in a script is no part of it. Newer servers take it for a row.
+    // Strip a script's `\.` end marker, which newer servers may read as a data row.
     for ending in ["\\.\n", "\\.\r\n", "\\."]
     where rest.reversed().starts(with: ending.utf8.reversed()) {
       let before = rest.dropLast(ending.utf8.count)
@@ -92,7 +92,7 @@ struct PostgreSQLAnswer {
   }
 }
 
-/// An error or a notice of a server: texts by their letters.
+/// An ErrorResponse or NoticeResponse from a server, with its fields keyed by code.
 struct ServerNotice {
   private var fields: [Unicode.Scalar: String] = [:]
 
@@ -106,10 +106,10 @@ struct ServerNotice {
 
   var message: String { fields["M"] ?? "" }
 
-  /// The server ends the connection behind it.
+  /// Whether the server closes the connection after this error.
   var isFatal: Bool { severity == "FATAL" || severity == "PANIC" }
 
-  /// As ``Notice`` reads it.
+  /// The notice text in the format that ``Notice`` parses.
   var notice: String {
     (severity == "NOTICE" ? "" : "\(severity):  ") + message
       + (fields["D"].map { "\nDETAIL:  \($0)" } ?? "")
@@ -131,7 +131,7 @@ struct ServerNotice {
       }
     var error = EngineError(code, category, message, hint: fields["H"], detail: fields["D"])
     error.context = fields["W"]
-    // The place counts characters, from 1.
+    // The position is a one-based character offset.
     if let place = fields["P"].flatMap({ Int($0) }), place > 0 {
       let start = statement.text.unicodeScalars.prefix(place - 1).reduce(0) { $0 + UTF8.width($1) }
       if start <= statement.count {

@@ -1,9 +1,9 @@
 import EngineAPI
 import RemoteClient
 
-/// `\dump` of a real database: the server's catalog writes the statements, in one snapshot.
+/// `\dump` for a real server: catalog queries generate the statements, all in one snapshot.
 extension PostgreSQLClient {
-  /// A condition on the schema `n`, and on an object that no extension has brought along.
+  /// A SQL condition that excludes system schemas (alias `n`) and objects owned by extensions.
   private static func isOwn(_ object: String) -> String {
     """
     n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
@@ -45,8 +45,8 @@ extension PostgreSQLClient {
     "statement_timeout = 0", "lock_timeout = 0", "idle_in_transaction_session_timeout = 0",
   ]
 
-  /// Each gives statements. Objects come in the order in which they were made, which is one in
-  /// which each finds what it needs.
+  /// Queries that generate the statements preceding the data. Objects are listed in creation order,
+  /// so dependencies come first.
   private static let beforeRows = [
     """
     SELECT format('CREATE SCHEMA IF NOT EXISTS %I', n.nspname) FROM pg_namespace n
@@ -119,7 +119,7 @@ extension PostgreSQLClient {
       CASE WHEN c.relkind = 'p' THEN ' PARTITION BY ' || pg_get_partkeydef(c.oid) END)
     """
 
-  /// Gives each table with the columns that are stored.
+  /// A query that lists each table with its non-generated columns.
   private static let tables = """
     SELECT c.oid::regclass || coalesce((SELECT ' (' || string_agg(quote_ident(a.attname), ', '
       ORDER BY a.attnum) || ')' \(columns) AND a.attgenerated = ''), '')

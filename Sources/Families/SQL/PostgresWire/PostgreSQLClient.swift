@@ -1,30 +1,30 @@
 import EngineAPI
 import RemoteClient
 
-/// The client's side of PostgreSQL's protocol: simple queries and COPY, as psql has them.
+/// The client side of the PostgreSQL protocol: simple queries and COPY, as psql uses them.
 ///
-/// A statement that waits for a lock of another session of this prompt answers *blocked*: else
-/// nobody could type the COMMIT that frees it.
+/// A statement that waits for a lock held by another session of the same shell returns *blocked*.
+/// Otherwise the user could not type the COMMIT that releases the lock.
 ///
 /// **Source:** PostgreSQL 15, manual, "Message Flow".
 final class PostgreSQLClient: ProtocolClient {
-  /// A statement that has not ended after so long may wait for a lock.
+  /// How long a statement runs before the client checks whether it is waiting for a lock.
   private static let suspicionMilliseconds = 100
   private static let cancelPatienceMilliseconds = 5000
 
   let dialer: Dialer
   private(set) var wire: Wire
   private var login: PostgreSQLLogin
-  /// `I`, `T` or `E`, as the server has last said.
+  /// The transaction status from the last ReadyForQuery: `I`, `T` or `E`.
   private var state = UInt8(ascii: "I")
-  /// What has come of the statement that runs.
+  /// The response received so far for the running statement.
   private var answer: PostgreSQLAnswer?
   private var tracker = PostgreSQLSessionTracker()
   /// Off while the driver runs statements of its own.
   private var isTracking = true
   private var events: [DriverEvent] = []
   private(set) var isListening = false
-  /// The server's processes of the other sessions of this prompt.
+  /// The backend process IDs of this shell's other sessions.
   private var neighbours: [Int] = []
 
   /// Connects, and waits for a server that is still starting.
@@ -100,7 +100,7 @@ final class PostgreSQLClient: ProtocolClient {
 
   var isWaiting: Bool { answer != nil }
 
-  /// - Parameter words: a statement, and the data that it reads.
+  /// - Parameter words: the statement, optionally followed by its COPY data.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let text = words.first ?? []
     if Self.isConnect(words) { return try move(to: text.text) }
@@ -114,7 +114,7 @@ final class PostgreSQLClient: ProtocolClient {
     }
   }
 
-  /// Runs a statement to its end, whatever it waits for.
+  /// Runs a statement to completion, even if it has to wait for a lock.
   func run(_ text: String) throws(EngineError) -> Outcome {
     isTracking = false
     defer { isTracking = true }
@@ -138,14 +138,14 @@ final class PostgreSQLClient: ProtocolClient {
     answer = PostgreSQLAnswer(to: text, data: data)
   }
 
-  /// Reads up to the end of the statement.
+  /// Reads messages until ReadyForQuery and returns the statement's outcome.
   private func finish() throws(EngineError) -> Outcome {
     while true {
       if let result = try readMessage() { return try result.get() }
     }
   }
 
-  /// - Returns: what has come of the statement, if this was its last message.
+  /// - Returns: the statement's result if this was its last message, otherwise nil.
   private func readMessage() throws(EngineError) -> Result<Outcome, EngineError>? {
     var (letter, reader) = try wire.postgreSQLMessage()
     switch letter {
@@ -165,7 +165,7 @@ final class PostgreSQLClient: ProtocolClient {
         tracker.note(answer.statement, tag: tag, isInTransaction: isInTransaction)
       }
       return answer?.result
-    // No result of the user's carries this notice.
+    // This notice belongs to no user statement, so display it directly.
     case "N" where answer == nil || !isTracking: dialer.notify(try ServerNotice(&reader).notice)
     case "G": try wire.send(answer?.copyMessages() ?? [])
     case "E":
@@ -180,10 +180,10 @@ final class PostgreSQLClient: ProtocolClient {
     return nil
   }
 
-  // Waiting and giving up.
+  // MARK: - Lock waits and cancellation
 
-  /// Waits until the server answers, or is found to wait for a neighbour.
-  /// - Returns: the neighbour's process; nil when the answer has begun.
+  /// Waits until the server responds or is blocked by another session of this shell.
+  /// - Returns: the blocking process ID, or nil once the response starts to arrive.
   private func awaitHolder() throws(EngineError) -> Int? {
     guard !neighbours.isEmpty else { return nil }
     var observer: PostgreSQLClient?
@@ -203,7 +203,7 @@ final class PostgreSQLClient: ProtocolClient {
     return nil
   }
 
-  /// Asks the server to stop, on a connection of its own, and reads what comes of it.
+  /// Sends a CancelRequest on a separate connection, then reads the statement's outcome.
   private func cancel() throws(EngineError) -> Outcome {
     _ = try dialer.dial(wire.place) { (wire) throws(EngineError) in
       try wire.send(
@@ -229,7 +229,7 @@ final class PostgreSQLClient: ProtocolClient {
     return events
   }
 
-  /// psql's `\connect "DATABASE" "ROLE"`: the connection stays if the new one can't be made.
+  /// Implements psql's `\connect "DATABASE" "ROLE"`. Keeps the old connection on failure.
   private func move(to command: String) throws(EngineError) -> Outcome {
     let names = command.split(separator: "\"").enumerated().filter { $0.offset % 2 == 1 }
       .map { $0.element == "-" ? nil : String($0.element) }
@@ -256,7 +256,7 @@ final class PostgreSQLClient: ProtocolClient {
 }
 
 extension Wire {
-  /// The next message of a PostgreSQL server. One that is cut short by Ctrl-C is read again.
+  /// Reads the next server message. A read interrupted by Ctrl-C consumes nothing.
   func postgreSQLMessage() throws(EngineError) -> (Unicode.Scalar, MessageReader) {
     let head = try peek(5)
     let size = Int(BigEndian.integer(Array(head[1...]), as: Int32.self) ?? 0)

@@ -2,20 +2,20 @@ import EngineAPI
 import Server
 import Workbench
 
-/// A client that has been asked for its password. Its session runs nothing until it has passed.
+/// A client that has been asked for its password. Its session runs nothing until it authenticates.
 struct PendingLogin {
   let request: StartupRequest
-  /// Without the name of a copy.
+  /// The database name, without the suffix that selects a copy.
   let database: String
   let session: ClientSession
   var exchange: PasswordExchange
 }
 
-/// Passwords. The engine decides everything else about a login.
+/// Password authentication. The engine performs all other login checks.
 extension PostgreSQLHandler {
   private static let passwordMessageSizeMax = 2000
 
-  /// Asks for the role's password, or lets the client in if the role has none.
+  /// Requests the role's password, or admits the client if the role has none.
   func authenticate(_ request: StartupRequest, in database: String, _ opened: ClientSession)
     throws(EngineError)
   {

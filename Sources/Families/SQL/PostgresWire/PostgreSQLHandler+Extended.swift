@@ -24,13 +24,13 @@ extension PostgreSQLHandler {
     MessageWriter.write("1", to: &connection.output)
   }
 
-  /// The engine knows statements by their names, too: DEALLOCATE and EXECUTE name them.
+  /// Registers a named statement with the engine, so that EXECUTE and DEALLOCATE can find it.
   private func keep(_ statement: DriverText, under name: String) throws(EngineError) {
     let request = DriverRequest.prepare(name: name, text: statement.text, types: statement.types)
     if case .failure(let error)? = ask(request).result { throw error }
   }
 
-  /// A statement that Parse or PREPARE has made.
+  /// Looks up a statement created by Parse or PREPARE.
   /// - Throws: 26000.
   func statement(_ name: String) throws(EngineError) -> DriverText {
     let known = statements[name]
@@ -47,7 +47,7 @@ extension PostgreSQLHandler {
       statements[name] = nil
       throw .missingPreparedStatement(name)
     }
-    // Going back in time has made a session that has not heard of it.
+    // Time travel replaced the engine session, so register the statement again.
     if !known.isEmpty {
       try keep(known, under: name)
       known.session = sessionIdentity
@@ -56,7 +56,7 @@ extension PostgreSQLHandler {
     return known
   }
 
-  /// Which of the engine's sessions it is.
+  /// Identifies the current engine session.
   private var sessionIdentity: ObjectIdentifier? { session.map { ObjectIdentifier($0.session) } }
 
   /// Describes a prepared statement under the current schema.
@@ -127,14 +127,14 @@ extension PostgreSQLHandler {
   }
 }
 
-/// A statement as a driver has sent it.
+/// A prepared statement as received in a Parse message.
 struct DriverText {
   var text: [UInt8]
   var types: [UInt32]
-  /// What it gave when it was parsed; nil for no rows.
+  /// The result columns at Parse time; nil if the statement returns no rows.
   var columns: [Column]?
-  /// There is no statement in it.
+  /// Whether the query string is empty.
   var isEmpty = false
-  /// The engine's session that has heard of it.
+  /// The engine session in which the statement is registered.
   var session: ObjectIdentifier?
 }

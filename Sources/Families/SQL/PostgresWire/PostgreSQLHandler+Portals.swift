@@ -4,7 +4,7 @@ import Server
 
 /// Portals: Bind and Execute.
 extension PostgreSQLHandler {
-  /// Nil behind a shard router, which leaves all portals to the handler.
+  /// Nil when connected to a shard router, which leaves all portals to the handler.
   var portalHost: (any PortalHost)? { preparing as? any PortalHost }
 
   /// A portal from Bind, or a cursor from DECLARE.
@@ -20,7 +20,7 @@ extension PostgreSQLHandler {
     if name.isEmpty { return portals[name] }
     let columns = preparing?.columns(ofCursor: name)
     if let portal = portals[name] {
-      // In a failed transaction, the portal's use is refused with that reason.
+      // In a failed transaction, using the portal reports the aborted transaction instead.
       if transactionState == .failed { return portal }
       let isOpen = portal.isCursor ? portal.hasResult(columns) : columns == nil
       if isOpen, portal.isInEffect?() ?? true { return portal }
@@ -98,7 +98,7 @@ extension PostgreSQLHandler {
     return areBinary.isEmpty ? Portal.textForms : ResultForms(areBinary: areBinary)
   }
 
-  /// The values as the engine takes them: `$1::23` is the first one, of the type 23.
+  /// Converts Bind values to engine parameters. The key `$1::23` is parameter 1 with type OID 23.
   func parameters(_ values: [[UInt8]?], _ types: [UInt32], _ forms: ResultForms)
     throws(EngineError) -> Parameters
   {
@@ -140,7 +140,7 @@ extension PostgreSQLHandler {
     activity = PortalRun(portal, named: name, rowCountMax: rowCountMax, of: self)
   }
 
-  /// Whether the next message that does anything is a Sync: then the statement before is alone.
+  /// Whether the next message other than Close or Flush is Sync, so no other statement follows.
   private static func isSync(next messages: Span<UInt8>) -> Bool {
     var start = 0
     while start + 5 <= messages.count {

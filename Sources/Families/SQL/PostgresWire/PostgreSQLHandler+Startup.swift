@@ -3,10 +3,10 @@ import SQLEngine
 import Server
 import Workbench
 
-/// What comes before the first statement.
+/// The startup phase of a connection.
 extension PostgreSQLHandler {
   private static let startupSizeMax = 10_000
-  /// The only version that is spoken; clients may ask for later ones of the same kind.
+  /// Protocol version 3.0, the only one supported. Clients may request a later minor version.
   private static let version: UInt32 = 3 << 16
 
   func receiveStartup(_ input: Span<UInt8>) -> Int {
@@ -57,7 +57,7 @@ extension PostgreSQLHandler {
     try authenticate(request, in: place.name, opened)
   }
 
-  /// Begins the session of a client that has passed authentication.
+  /// Starts the session of an authenticated client.
   func admit(_ request: StartupRequest, to database: String, _ opened: ClientSession)
     throws(EngineError)
   {
@@ -110,21 +110,21 @@ private final class Admission: Activity {
   }
 }
 
-/// What a client says of itself first.
+/// The contents of a StartupMessage.
 struct StartupRequest {
   var user = ""
   var database = ""
   var settings: [(name: String, value: String)] = []
-  /// Of the protocol, which nobody here knows.
+  /// Protocol extension options, none of which this server supports.
   var unknownOptions: [String] = []
 
   static let cancelCode: UInt32 = 80_877_102
   static let sslCode: UInt32 = 80_877_103
 
-  /// SSLRequest and GSSENCRequest.
+  /// Whether the code is SSLRequest or GSSENCRequest.
   static func isForEncryption(_ code: UInt32) -> Bool { code == sslCode || code == 80_877_104 }
 
-  /// - Throws: 28000 without a user, 08P01.
+  /// - Throws: 28000 if the user name is missing, 08P01 if the message is malformed.
   init(_ reader: inout MessageReader) throws(EngineError) {
     while true {
       let name = try reader.text()
@@ -150,7 +150,7 @@ struct StartupRequest {
     if database.isEmpty { database = user }
   }
 
-  /// `-c search_path=shop --work_mem=8MB`, with a backslash before blanks within.
+  /// Parses options such as `-c search_path=shop --work_mem=8MB`. A backslash escapes a space.
   private static func settings(inOptions text: String) throws(EngineError) -> [(
     name: String, value: String
   )] {
@@ -182,7 +182,7 @@ struct StartupRequest {
         let form = word.hasPrefix("--") ? "--" : "-c "
         throw EngineError("42601", .syntax, "\(form)\(setting) requires a value")
       }
-      // On a command line a hyphen may stand for the underscore.
+      // In command-line options, a hyphen in a setting's name means an underscore.
       found.append((parts[0].replacing("-", with: "_"), String(parts[1])))
     }
     return found

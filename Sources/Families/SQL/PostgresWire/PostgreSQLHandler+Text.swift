@@ -5,12 +5,12 @@ import Workbench
 
 /// Reads and writes statements, names and messages in the client's encoding.
 extension PostgreSQLHandler {
-  /// Nil for UTF-8.
+  /// The client encoding; nil for UTF-8.
   var encoding: ClientEncoding? {
     preparing?.setting("client_encoding").flatMap { try? ClientEncoding.named($0) }
   }
 
-  /// Reads a text and converts it to UTF-8.
+  /// Reads a string and converts it to UTF-8.
   func text(_ reader: inout MessageReader) throws(EngineError) -> [UInt8] {
     let bytes = try reader.bytesOfText()
     guard !bytes.isEmpty, let encoding else { return bytes }
@@ -25,7 +25,7 @@ extension PostgreSQLHandler {
     MessageWriter.write(columns, forms, encoding: encoding, to: &connection.output)
   }
 
-  /// - Parameter text: of the statement that it is about.
+  /// - Parameter text: the statement text, used to compute the error position.
   func write(_ error: EngineError, in text: [UInt8] = []) {
     // A session that has terminated itself reports that once, as FATAL.
     if Termination.allCases.contains(where: { $0.error.code == error.code }) {

@@ -18,24 +18,24 @@ final class PostgreSQLHandler: ProtocolHandler {
   var session: ClientSession?
   var login: PendingLogin?
   var activity: (any Activity)?
-  /// An error has come behind which nothing is heard up to Sync.
+  /// After an extended-query error, messages are discarded until the next Sync.
   var isSkipping = false
-  /// Statements are run as one transaction that nobody has begun.
+  /// Whether statements are running in an implicit transaction block.
   var isGrouping = false
-  /// One of them has failed, or what is around them.
+  /// Whether an error has occurred in the implicit transaction block.
   var hasFailedGroup = false
-  /// What Parse has made, by name; the last one without a name under "".
+  /// Statements created by Parse, by name. The unnamed statement has the key "".
   var statements: [String: DriverText] = [:]
   var portals: [String: Portal] = [:]
-  /// Under which a request to stop may come.
+  /// The BackendKeyData that a CancelRequest must present.
   var key: [UInt8] = []
   private var reported: [String: String] = [:]
-  /// What the session had been given when the client was last told.
+  /// The session's explicit settings when ParameterStatus was last sent.
   private var givenSettings: [String: String]?
-  /// What the client has not been told as it was busy.
+  /// Notifications queued until the client is idle.
   private var notifications: [Record] = []
 
-  /// What ran the last statement. ``preparing`` cannot be read while a cluster is busy.
+  /// The executor of the last statement. ``preparer`` cannot be read while a cluster is busy.
   private var lastExecutor: (any Preparing)?
 
   private let cancellations: Cancellations
@@ -47,7 +47,7 @@ final class PostgreSQLHandler: ProtocolHandler {
 
   deinit { cancellations.remove(key: key) }
 
-  /// What the engine tells beside answers. It may have been put in place of another one.
+  /// The session's prepared statement interface. Not cached, because the engine can be replaced.
   var preparing: (any Preparing)? { session?.session.preparing }
 
   var transactionState: TransactionState { preparing?.transactionState ?? .none }
@@ -57,7 +57,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     !isGrouping && lastExecutor?.isOnlyReading == true ? .cancel : .finish
   }
 
-  // Messages.
+  // MARK: - Messages
 
   func receive(_ input: Span<UInt8>) -> Int {
     guard session != nil else {
@@ -99,7 +99,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     case .execute: try execute(&reader, before: rest)
     case .close: try close(&reader)
     case .sync: activity = Settlement(of: self)
-    // What has been written is sent when nothing more is at hand.
+    // Nothing to do: output is always flushed once the pending input has been processed.
     case .flush: break
     case .terminate: connection.end()
     case .functionCall:
@@ -108,7 +108,7 @@ final class PostgreSQLHandler: ProtocolHandler {
         failTransaction()
         activity = Settlement(of: self, hasFailed: true)
       }
-    // What is left of a COPY that has failed.
+    // Ignore leftover messages, such as those of a failed COPY.
     case .copyData, .copyDone, .copyFail, .password: break
     }
   }
@@ -139,9 +139,9 @@ final class PostgreSQLHandler: ProtocolHandler {
     return true
   }
 
-  // Statements.
+  // MARK: - Statements
 
-  /// Runs a statement.
+  /// Submits a statement to the session. Its result may arrive later.
   func ask(_ text: [UInt8], _ parameters: Parameters = .none, _ forms: ResultForms = ResultForms())
     -> PendingAnswer
   {
@@ -159,9 +159,9 @@ final class PostgreSQLHandler: ProtocolHandler {
     return pending
   }
 
-  // Errors.
+  // MARK: - Errors
 
-  /// An error of an extended message.
+  /// Reports an error in an extended-query message, and skips messages until Sync.
   func fail(_ error: EngineError, in text: [UInt8] = []) {
     write(error, in: text)
     isSkipping = true
@@ -169,7 +169,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     failTransaction()
   }
 
-  /// An error that no statement made fails an open transaction like any other.
+  /// Aborts the open transaction after an error that did not come from a statement.
   func failTransaction() {
     if transactionState == .open { _ = ask(.fail) }
   }
@@ -196,9 +196,9 @@ final class PostgreSQLHandler: ProtocolHandler {
     session.endWait(EngineError("57014", .interrupted, MessageWriter.cancelled))
   }
 
-  // Ready.
+  // MARK: - ReadyForQuery
 
-  /// Says that the next message can come, and before that what has changed.
+  /// Sends changed settings and pending notifications, then ReadyForQuery.
   func writeReady() {
     connection.client.workbench.notifyClients()
     guard !connection.isEnding else { return }
@@ -215,7 +215,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     }
   }
 
-  /// Settings of which clients are told, as PostgreSQL writes their names.
+  /// The settings reported with ParameterStatus, in PostgreSQL's spelling.
   private static let reportedSettings = [
     "application_name", "client_encoding", "DateStyle", "default_transaction_read_only",
     "in_hot_standby", "integer_datetimes", "IntervalStyle", "is_superuser", "server_encoding",
@@ -251,7 +251,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     connection.end()
   }
 
-  /// Clients hear of others between their transactions.
+  /// Sends queued notifications. They are delivered only between transactions.
   private func tellNotifications() {
     guard !notifications.isEmpty, transactionState == .none else { return }
     for record in notifications {
@@ -271,12 +271,12 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 }
 
-/// The answer to a statement, when it comes.
+/// Holds a statement's result once it is available.
 final class PendingAnswer {
   var result: ClientSession.Answer?
 }
 
-/// Messages of clients, by their letters.
+/// Frontend message types, by type byte.
 enum MessageKind: UInt8 {
   case query = 0x51
   case parse = 0x50
@@ -293,7 +293,7 @@ enum MessageKind: UInt8 {
   case copyFail = 0x66
   case password = 0x70
 
-  /// Only what carries data may be long.
+  /// The maximum message size. Only messages that carry data may be large.
   var sizeMax: Int {
     switch self {
     case .query, .parse, .bind, .functionCall, .copyData: MessageReader.sizeMax

@@ -10,7 +10,7 @@ import UnicodeText
 struct PostgreSQLLogin {
   /// `cannot_connect_now`: the server is starting up, shutting down or recovering.
   static let notReadyCode = "57P03"
-  /// By the numbers of the authentication requests, their names in `require_auth`.
+  /// The `require_auth` method names, by authentication request code.
   private static let methods: [Int32: String] = [3: "password", 5: "md5", 10: "scram-sha-256"]
 
   private let wire: Wire
@@ -18,7 +18,7 @@ struct PostgreSQLLogin {
   let user: String
   let database: String
   private(set) var version = ""
-  /// The server's process and a secret, which a cancel request must send.
+  /// The backend process ID and secret key, which a cancel request must send.
   private(set) var key: [UInt8] = []
   private var scram: SCRAM?
   private var method = "none"
@@ -78,8 +78,8 @@ struct PostgreSQLLogin {
     }
   }
 
-  /// The password of the address or of a variable, or else that of the password file. The file
-  /// comes first after `\connect` has switched to another role.
+  /// The password from the address or the environment, or else from the password file. The file
+  /// takes precedence after `\connect` has switched to another role.
   private mutating func password() throws(EngineError) -> String {
     let given = dialer.address.password ?? ""
     let keys = [wire.place.host, "\(wire.place.port)", database, user]
@@ -100,7 +100,7 @@ struct PostgreSQLLogin {
     var answer: [UInt8] = []
     switch request {
     case 0:
-      // A server that has begun SCRAM has to end it.
+      // A server that started SCRAM must complete it before AuthenticationOk.
       try scram?.check([])
       return true
     case 3: MessageWriter.append(try password(), to: &answer)

@@ -17,7 +17,7 @@ struct PostgreSQLSessionTracker {
 
   /// - Parameters:
   ///   - tag: the command tag; nil if the statement failed.
-  ///   - isInTransaction: after the statement.
+  ///   - isInTransaction: whether a transaction is open after the statement.
   mutating func note(_ text: [UInt8], tag: String?, isInTransaction: Bool) {
     let words = Self.leadingWords(of: text)
     let isSetting = words.first == "set" || words.first == "reset"
@@ -32,7 +32,7 @@ struct PostgreSQLSessionTracker {
       let isLocal = ["local", "transaction", "constraints"].contains(words.dropFirst().first ?? "")
       if !isLocal { uncommitted.append(text) }
     } else if tag == "ROLLBACK", isInTransaction, !uncommitted.isEmpty {
-      // A savepoint has undone an unknown number of them.
+      // Rolling back to a savepoint has undone an unknown number of `SET` statements.
       state.unrestorable = "settings"
     }
     state.hasTransaction = isInTransaction

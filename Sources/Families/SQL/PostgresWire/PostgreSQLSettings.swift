@@ -2,7 +2,7 @@ import EngineAPI
 import RemoteClient
 
 /// The options of a PostgreSQL address. As in libpq, an option overrides the same part of the
-/// address. The service file, and then the variables, supply what the address leaves out.
+/// address. Missing values come from the service file, then from environment variables.
 ///
 /// **Source:** PostgreSQL manual, "Connection Strings" and "Environment Variables".
 struct PostgreSQLSettings: Sendable {
@@ -13,8 +13,8 @@ struct PostgreSQLSettings: Sendable {
     "sslcompression", "connection_limit", "pool_timeout", "pgbouncer", "statement_cache_size",
   ]
 
-  /// Options by their variables. Those that ``read`` does not consume are refused. ``LibpqFiles``
-  /// reads the variables that name TLS files.
+  /// Options by environment variable. Those that ``read`` does not consume are rejected.
+  /// ``LibpqFiles`` reads the variables that name TLS files.
   private static let variables: KeyValuePairs<String, String> = [
     "PGHOSTADDR": "hostaddr", "PGOPTIONS": "options", "PGAPPNAME": "application_name",
     "PGCONNECT_TIMEOUT": "connect_timeout", "PGTARGETSESSIONATTRS": "target_session_attrs",

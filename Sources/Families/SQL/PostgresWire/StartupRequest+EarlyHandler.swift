@@ -3,7 +3,7 @@ import Server
 
 extension StartupRequest {
   /// Handles SSLRequest, GSSENCRequest and CancelRequest, as a ``Service/EarlyHandler``. A client
-  /// asks for encryption before it cancels, so both must be answered while a statement is running.
+  /// negotiates encryption before it cancels, so both must be handled while a statement is running.
   static func handleEarly(at bytes: [UInt8], _ cancellations: Cancellations) -> [UInt8]? {
     guard bytes.count == 8 || bytes.count == 16, bytes[0...2].allSatisfy({ $0 == 0 }),
       bytes[3] == bytes.count, let code = BigEndian.integer(Array(bytes[4..<8]), as: UInt32.self)

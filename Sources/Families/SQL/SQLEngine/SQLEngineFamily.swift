@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// PostgreSQL 15's dialect in one process: the `sql` family.
+/// The `sql` family: an in-process engine for PostgreSQL 15's dialect.
 public let sqlEngineFamily = Family(
   sqlNames, system: "PostgreSQL 15",
   summary: "tables, SQL queries and MVCC transactions",

@@ -6,7 +6,7 @@ enum SQLManual {
 
   static var pages: [ManualPage] { manual.pages }
 
-  /// Run before the examples of every page.
+  /// Statements that run before the examples on each page.
   static let setup = [
     "CREATE TABLE stock (sku text PRIMARY KEY, qty int NOT NULL, price numeric(8,2))",
     "CREATE TABLE orders (id int PRIMARY KEY, sku text REFERENCES stock, qty int, placed date)",

@@ -48,7 +48,7 @@ public final class SharedString {
         .copyMemory(from: UnsafeRawBufferPointer(source))
     }
 
-    /// Makes the bytes of a range equal to a piece, unless they are taken or out of bounds.
+    /// Writes `piece` to `range`, unless the range is out of bounds or holds different bytes.
     func claim(_ range: Range<Int>, for piece: UnsafeBufferPointer<UInt8>) -> Bool {
       guard range.lowerBound >= 0, range.upperBound <= bytes.count else { return false }
       if range.lowerBound == used.upperBound || range.upperBound == used.lowerBound {
@@ -113,7 +113,7 @@ public final class SharedString {
     return text.isSame(as: other.text)
   }
 
-  /// This string with a piece after or before it; nil if its buffer cannot hold the result.
+  /// Appends or prepends `piece` without copying; nil if the buffer cannot hold the result.
   func extendedInPlace(by piece: String, atEnd: Bool) -> SharedString? {
     var piece = piece
     var (first, last) = (start, end)
@@ -128,7 +128,7 @@ public final class SharedString {
     return SharedString(buffer, first, last)
   }
 
-  /// This string with a piece after or before it, in a new buffer.
+  /// Appends or prepends `piece` in a new buffer.
   func copy(adding piece: String, atEnd: Bool) -> SharedString {
     var piece = piece
     let (own, count) = (bytes(start.byte..<end.byte), unitCount + piece.unitCount)

@@ -1,7 +1,7 @@
-/// An expression, and where it stands.
+/// An expression node with its source range.
 final class Expression {
   let kind: Kind
-  /// In UTF-8 offsets of the script.
+  /// UTF-8 offsets into the script.
   let range: Range<Int>
 
   init(_ kind: Kind, _ range: Range<Int>) {
@@ -15,17 +15,17 @@ final class Expression {
     case string(String)
     case boolean(Bool)
     case null
-    /// Texts between the values of a template: one more than these.
+    /// A template literal. It has one more string part than expressions.
     case template([String], [Expression])
     case taggedTemplate(Expression, texts: [String?], raw: [String], [Expression])
     case regularExpression(pattern: String, flags: String)
     case name(String)
     case this
     case newTarget
-    /// nil is a hole.
+    /// An array literal. A nil element is a hole, as in `[1, , 3]`.
     case array([Expression?])
     case object([ObjectPart])
-    /// An array or object of constants, in the host's own form.
+    /// A constant array or object literal, in the host's native representation.
     case data(any DeferredProperties, isArray: Bool)
     case function(FunctionSyntax)
     case classDefinition(ClassSyntax)
@@ -35,7 +35,7 @@ final class Expression {
     case delete(Expression)
     /// `++` or `--`.
     case step(Double, isPrefix: Bool, Expression)
-    /// Operators of one rank, from left to right: never nested by their number.
+    /// Operators of equal precedence, left to right. The list is flat to limit tree depth.
     case infix(Expression, [(sign: Operator, Expression)])
     case logical(Expression, [(sign: ScriptSign, Expression)])
     case assign(Pattern, Expression)
@@ -48,26 +48,26 @@ final class Expression {
     case element(Expression, Expression, isOptional: Bool)
     case privateMember(Expression, String)
     case superMember(Expression)
-    /// Where `?.` leads to if there is nothing.
+    /// An optional chain: the expression that `?.` short-circuits on null or undefined.
     case chain(Expression)
     case sequence([Expression])
     case spread(Expression)
     case awaiting(Expression)
     case yield(Expression?, isDelegating: Bool)
-    /// `a = 1` in `{a = 1}`: a pattern's default, an error anywhere else.
+    /// `a = 1` in `{a = 1}`: a default value in a destructuring pattern, an error elsewhere.
     case defaulted(String, Expression)
-    /// In its own parentheses, so it is no pattern.
+    /// A parenthesized expression, which cannot be a destructuring pattern.
     case enclosed(Expression)
   }
 
-  /// An operator between two values.
+  /// A binary operator.
   enum Operator {
     case sign(ScriptSign)
     case isInstance, isIn
   }
 }
 
-/// One part of an object literal.
+/// One entry of an object literal.
 struct ObjectPart {
   enum Key {
     case name(String)
@@ -88,16 +88,16 @@ struct ObjectPart {
   var value: Value
 }
 
-/// What takes a value apart: a name, a place, or a structure of them.
+/// A binding or assignment target: a name, a property reference or a destructuring pattern.
 indirect enum Pattern {
   case name(String, Range<Int>)
-  /// A member or element that exists.
+  /// A reference to an object member or array element.
   case place(Expression)
   case array([Pattern?], rest: Pattern?, Range<Int>)
   case object([(key: ObjectPart.Key, Pattern)], rest: Pattern?, Range<Int>)
   case defaulted(Pattern, Expression)
 
-  /// The names that it declares.
+  /// Appends the names that the pattern binds.
   func collectNames(into names: inout [String]) {
     switch self {
     case .name(let name, _): names.append(name)

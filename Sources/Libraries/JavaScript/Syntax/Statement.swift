@@ -1,4 +1,4 @@
-/// A statement, and where it begins.
+/// A statement node with its start offset.
 struct Statement {
   var kind: Kind
   var start: Int
@@ -29,14 +29,14 @@ struct Statement {
 
 enum VariableKind {
   case variable, constant
-  /// `var`: of the whole function.
+  /// `var`, which is function-scoped.
   case hoisted
 }
 
-/// Statements with names of their own.
+/// A statement list with its own lexical scope.
 struct Block {
   var statements: [Statement]
-  /// Functions are made in it, which may keep its names.
+  /// Whether the block defines functions, which may capture its variables.
   var hasFunctions: Bool
 }
 
@@ -51,7 +51,7 @@ struct ForLoop {
 
 /// `for (x of y)` and `for (x in y)`.
 struct ForEach {
-  /// nil: the pattern's places are there already.
+  /// nil if the loop assigns to existing targets instead of declaring variables.
   var kind: VariableKind?
   var pattern: Pattern
   var isOf: Bool
@@ -66,15 +66,15 @@ struct Catch {
 }
 
 struct SwitchCase {
-  /// nil is `default`.
+  /// nil for the `default` case.
   var value: Expression?
   var statements: [Statement]
 }
 
-/// A function of any form.
+/// The syntax tree of a function, arrow function, method or constructor.
 final class FunctionSyntax {
   enum Form {
-    /// With a `this` of its own.
+    /// An ordinary function, which has its own `this`.
     case plain
     case arrow, method
     case constructor(isDerived: Bool)
@@ -87,7 +87,7 @@ final class FunctionSyntax {
   let parameters: [Pattern]
   let rest: Pattern?
   let body: Block
-  /// What an arrow function without braces gives.
+  /// The expression body of an arrow function without braces.
   let result: Expression?
   let range: Range<Int>
 
@@ -108,7 +108,7 @@ final class FunctionSyntax {
   }
 }
 
-/// A class.
+/// The syntax tree of a class definition.
 final class ClassSyntax {
   struct Member {
     var isStatic: Bool
@@ -120,7 +120,7 @@ final class ClassSyntax {
     case method(FunctionSyntax)
     case getter(FunctionSyntax)
     case setter(FunctionSyntax)
-    /// A field's first value, as the body of a method, so that `this` is the new object.
+    /// A field initializer, wrapped in a method so that `this` is the new object.
     case field(FunctionSyntax?)
     case staticBlock(FunctionSyntax)
   }

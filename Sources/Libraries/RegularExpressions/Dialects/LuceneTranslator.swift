@@ -1,4 +1,4 @@
-/// Rewrites a pattern of Lucene in PCRE2's syntax, for PCRE2's DFA matcher.
+/// Translates a Lucene regular expression to PCRE2 syntax, for PCRE2's DFA matcher.
 ///
 /// Lucene has no anchors, lazy quantifiers, backreferences or properties. It has optional operators
 /// instead: `a&b` (intersection), `~a` (complement), `@` (any string), `#` (no string) and `<1-9>`.

@@ -101,7 +101,7 @@ extension PatternTranslator {
     return nil
   }
 
-  /// Reads an escape that stands for a set, after its backslash; nil for any other escape.
+  /// Reads a class escape such as `\d`, after its backslash; nil for any other escape.
   mutating func classEscape() throws(RegularExpressionFault) -> CharacterSet? {
     guard let letter = reader.peek, letter.isASCII, Character(letter).isLetter else { return nil }
     let isUnicode = flags.contains("U")
@@ -139,7 +139,7 @@ extension PatternTranslator {
     }.joined()
   }
 
-  /// The same for a range that may include surrogates, which UTF-8 text never contains.
+  /// Like `members(_:)`, for a range that may include surrogates, which UTF-8 never contains.
   func members(checking range: ClosedRange<UInt32>) throws(RegularExpressionFault) -> String {
     guard range.overlaps(0xD800...0xDFFF) else { return members(range) }
     var text = range.lowerBound < 0xD800 ? members(range.lowerBound...0xD7FF) : ""

@@ -1,6 +1,6 @@
 import CPCRE2
 
-/// Rewrites a pattern of Java, Oniguruma or ECMAScript in PCRE2's syntax.
+/// Translates a Java, Oniguruma or ECMAScript pattern to PCRE2 syntax.
 ///
 /// The translator parses the whole pattern and applies its flags itself, so no construct reaches
 /// PCRE2 with another meaning. Group `N` is emitted with the name `gN`.
@@ -24,7 +24,7 @@ struct PatternTranslator {
 
   var reader: PatternReader
   let dialect: PCREPattern.Dialect
-  /// The active flags, by Java's letters. `u` selects Unicode's case folding.
+  /// The active flags, as Java's flag letters. `u` selects Unicode case folding.
   var flags: Set<Unicode.Scalar>
   /// ECMAScript's `u` or `v` flag, which selects the strict syntax.
   let isStrict: Bool
@@ -76,7 +76,7 @@ struct PatternTranslator {
 
   mutating func ascend() { depth -= 1 }
 
-  /// Skips the marks of quoting and, with the `x` flag, white space and comments.
+  /// Skips `\Q` and `\E` and, with the `x` flag, white space and comments.
   mutating func skipIgnored() {
     while let scalar = reader.peek, !flags.contains("l") {
       if dialect == .java, reader.skip(isQuoting ? #"\E"# : #"\Q"#) {

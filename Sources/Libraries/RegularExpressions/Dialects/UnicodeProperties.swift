@@ -16,7 +16,7 @@ enum UnicodeProperties {
   ]
   private static let graphic = #"\p{L}\p{M}\p{N}\p{P}\p{S}\p{Cf}\p{Co}"#
 
-  /// PCRE2 knows only the short names of the general categories.
+  /// PCRE2 accepts only the short names of the general categories.
   private static let categories = """
     L Letter LC Cased_Letter Lu Uppercase_Letter Ll Lowercase_Letter Lt Titlecase_Letter \
     Lm Modifier_Letter Lo Other_Letter M Mark Mn Nonspacing_Mark Mc Spacing_Mark Me Enclosing_Mark \

@@ -1,7 +1,7 @@
 import CPCRE2
 import EngineAPI
 
-/// A regular expression that the PCRE2 library matches, in any dialect but PostgreSQL's.
+/// A regular expression matched by the PCRE2 library, in any dialect except PostgreSQL's.
 ///
 ///     PCRE ─────────────────────────────────────────────┐
 ///     Java, Oniguruma, ECMAScript ─► PatternTranslator ─┼─► PCRECode ─► PCRESearch
@@ -89,7 +89,7 @@ public struct PCREPattern: Sendable {
     }.get()
   }
 
-  /// The same for bytes. A byte that is not valid UTF-8 matches as U+001A (substitute).
+  /// Finds non-overlapping matches in bytes. Invalid UTF-8 matches as U+001A (substitute).
   public func matches(in subject: [UInt8], limit: Int = .max, budget: StatementBudget?)
     throws(RegularExpressionFault) -> [Match]
   {
@@ -140,7 +140,7 @@ public struct PCREPattern: Sendable {
   }
 }
 
-/// A pattern in PCRE2's syntax, with what is needed to report its groups as the original would.
+/// A pattern translated to PCRE2 syntax, with the data needed to report the original's groups.
 struct Translation {
   /// Fails if the last captured group is empty: ECMAScript rejects an empty optional iteration.
   static let emptyIterationCallout = 254
@@ -149,7 +149,7 @@ struct Translation {
   var groupCount = 0
   var options: UInt32 = 0
   var groupNames: [(name: String, index: Int)] = []
-  /// The callout `(?C1)` runs the first one, and the hidden group `behind1` records where.
+  /// Callout `(?C1)` runs the first lookbehind, and the hidden group `behind1` records its offset.
   var lookbehinds: [PCRECode] = []
   /// ECMAScript clears a loop's groups on each iteration, and PCRE2 does not. So the hidden group
   /// `loopN` captures the last iteration, and groups that begin before it are cleared afterward.

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Runs automata over one text: all states at once, character by character.
+/// Simulates an NFA over one text, advancing all active states one character at a time.
 ///
 /// **Source:** K. Thompson, "Regular Expression Search Algorithm", 1968.
 struct AutomatonMatcher {
@@ -8,7 +8,7 @@ struct AutomatonMatcher {
   /// For back references and word boundaries.
   let options: RegularExpression.Options
   var stepCount = 0
-  /// States still to be added, kept to save allocations.
+  /// The work stack for epsilon closures, reused to avoid allocations.
   private var open: [Int32] = []
   private let budget: StatementBudget?
 
@@ -18,18 +18,17 @@ struct AutomatonMatcher {
     self.budget = budget
   }
 
-  /// A set of states that keeps the order in which they came.
+  /// A set of NFA states in insertion order.
   ///
-  /// Invariant: `origins` ascend, as states come from those before them in their order, and new
-  /// matches begin behind all others. So of the matches that lead to a state the first to begin
-  /// counts.
+  /// Invariant: `origins` is ascending, because states inherit the order of their predecessors and
+  /// new matches are appended last. So if several matches reach a state, the leftmost one wins.
   private struct StateList {
     var states: [Int32] = []
-    /// Where the match began that led to a state.
+    /// For each state, the start offset of the match that reached it.
     var origins: [Int] = []
-    /// The same for a match that ends here.
+    /// The start offset of the match that reached the accept state.
     var acceptedOrigin = 0
-    /// The generation in which a state was added last.
+    /// For each state, the generation in which it was last added.
     var marks: [Int32]
     var generation: Int32 = 1
 
@@ -58,11 +57,11 @@ struct AutomatonMatcher {
     }
   }
 
-  /// Where a pass may begin a match.
+  /// The offsets at which a pass may start a match.
   private enum Starts {
     case everywhere, none
     case once(Int)
-    /// A flag for each place from `base` on.
+    /// One flag per text offset, starting at `base`.
     case flagged([Bool], base: Int)
 
     func contains(_ place: Int) -> Bool {
@@ -74,7 +73,7 @@ struct AutomatonMatcher {
       }
     }
 
-    /// Whether a pass is over when no state is left.
+    /// Whether the pass ends once no state is active, because no later match can start.
     var isSingle: Bool {
       switch self {
       case .once, .none: true
@@ -82,7 +81,7 @@ struct AutomatonMatcher {
       }
     }
 
-    /// Whether of several matches the one counts that begins first.
+    /// Whether only the leftmost match is kept when there are several.
     var isFirstOnly: Bool {
       switch self {
       case .everywhere, .none: true
@@ -91,7 +90,7 @@ struct AutomatonMatcher {
     }
   }
 
-  /// Whether a match starts anywhere at or after a place.
+  /// Whether a match starts at or after `start`.
   mutating func hasMatch(_ program: AutomatonProgram, from start: Int)
     throws(RegularExpressionFault) -> Bool
   {
@@ -103,7 +102,7 @@ struct AutomatonMatcher {
     return found
   }
 
-  /// Where the first match at or after a place begins.
+  /// The start offset of the leftmost match at or after `start`.
   mutating func firstStart(_ program: AutomatonProgram, from start: Int)
     throws(RegularExpressionFault) -> Int?
   {
@@ -115,7 +114,7 @@ struct AutomatonMatcher {
     return first
   }
 
-  /// The longest or shortest match's end.
+  /// The end offset of the longest or shortest match that begins at `start`.
   mutating func end(_ program: AutomatonProgram, from start: Int, isShortest: Bool)
     throws(RegularExpressionFault) -> Int?
   {
@@ -127,7 +126,7 @@ struct AutomatonMatcher {
     return end
   }
 
-  /// Where a match from a place may end, ascending.
+  /// The end offsets of all matches that begin at `start`, in ascending order.
   mutating func ends(_ program: AutomatonProgram, from start: Int, limit: Int)
     throws(RegularExpressionFault) -> [Int]
   {
@@ -139,8 +138,8 @@ struct AutomatonMatcher {
     return result
   }
 
-  /// Where a match that ends at one of the flagged places may begin.
-  /// - Parameter base: the place of the first flag, and as far to the left as a match may begin.
+  /// Flags each offset at which a match can start and then end at an offset flagged in `ends`.
+  /// - Parameter base: the offset of the first flag, which is also the leftmost allowed start.
   mutating func starts(_ reversed: AutomatonProgram, before ends: [Bool], base: Int)
     throws(RegularExpressionFault) -> [Bool]
   {
@@ -153,11 +152,10 @@ struct AutomatonMatcher {
     return result
   }
 
-  /// One pass: from `start` to `limit`, downwards if the program is reversed.
+  /// Runs one pass from `start` to `limit`, backward if the program is reversed.
   ///
-  /// Where a match may begin everywhere, one that has ended leaves only those that began before it.
-  /// - Parameter accepted: called at each place where a match ends, with its beginning; false ends
-  ///   the pass.
+  /// In an unanchored search, finding a match discards all candidates that did not start before it.
+  /// - Parameter accepted: called with the end and start of each match; returns false to stop.
   private mutating func run(
     _ program: AutomatonProgram, from start: Int, limit: Int, _ starts: Starts,
     accepted: (_ end: Int, _ origin: Int) -> Bool
@@ -193,12 +191,12 @@ struct AutomatonMatcher {
     }
   }
 
-  /// Adds a state and all that it reaches without a character.
+  /// Adds a state and its epsilon closure to `list`.
   private mutating func add(
     _ first: Int32, from origin: Int, to list: inout StateList, _ program: AutomatonProgram,
     _ place: Int
   ) throws(RegularExpressionFault) {
-    // Looking ahead comes back here: what is open above `base` is this call's.
+    // Lookarounds reenter this function, so only stack entries above `base` belong to this call.
     let base = open.count
     open.append(first)
     while open.count > base, let state = open.popLast() {

@@ -1,15 +1,15 @@
-/// A regular expression as a non-deterministic automaton.
+/// A regular expression compiled to a nondeterministic finite automaton (NFA).
 ///
-/// A back reference is replaced by what it refers to, so the automaton may accept too much; the
-/// dissection then looks at what was really matched.
+/// A back reference is replaced by its group's pattern, so the NFA may accept too much.
+/// ``Dissector`` then checks the captured text.
 struct AutomatonProgram: Sendable {
   enum Instruction: Sendable {
-    /// Takes one character of a set.
+    /// Consumes one character that is in the given set.
     case set(Int)
     case split(Int, Int)
     case jump(Int)
     case condition(RegularExpressionNode.Condition)
-    /// Looks ahead or behind by another automaton.
+    /// Tests a lookahead or lookbehind with a separate automaton.
     case look(Int)
     case accept
   }
@@ -20,24 +20,24 @@ struct AutomatonProgram: Sendable {
     var isNegated: Bool
   }
 
-  /// PostgreSQL bounds the automaton's memory; beyond it the expression is too complex.
+  /// Like PostgreSQL, reject an expression as too complex when its automaton gets too large.
   static let instructionCountMax = 50_000
-  /// Parts that take no character give no instructions, and repeating them takes time all the same.
+  /// Limits compile time: empty subexpressions emit no instructions but still take time to repeat.
   private static let partCountMax = 500_000
 
   private(set) var instructions: [Instruction] = []
   private(set) var sets: [ScalarSet] = []
   private(set) var looks: [Look] = []
-  /// Whether it reads the text from its end, for what stands before a place.
+  /// Whether the program scans the text backward, as a lookbehind does.
   let isReversed: Bool
-  /// The characters that a match may start with; nil if it may be empty or that isn't known.
+  /// The possible first characters of a match; nil if unknown or if the match can be empty.
   private(set) var firstSet: ScalarSet?
 
   private let groups: [Int: RegularExpressionNode]
-  /// How often a part was added, with those of all that it looks at.
+  /// The number of syntax nodes compiled so far, including those in lookarounds.
   private var partCount: Int
 
-  /// - Parameter partCount: of the automaton that this one is a part of, so far.
+  /// - Parameter partCount: the number of nodes already compiled by the enclosing automaton.
   /// - Throws: 2201B if it gets too large.
   init(
     _ node: RegularExpressionNode, groups: [Int: RegularExpressionNode], isReversed: Bool = false,
@@ -70,7 +70,7 @@ struct AutomatonProgram: Sendable {
     switch node {
     case .empty: break
     case .set(let set):
-      // Texts repeat their characters, and so do patterns.
+      // Patterns often repeat a character, so reuse an identical set.
       let index = sets.lastIndex(of: set) ?? sets.count
       if index == sets.count { sets.append(set) }
       try emit(.set(index))
@@ -128,7 +128,7 @@ struct AutomatonProgram: Sendable {
     }
   }
 
-  /// What the states before the first character accept.
+  /// Computes the characters accepted by the epsilon closure of the start state.
   private func startingSet() -> ScalarSet? {
     var seen = [Bool](repeating: false, count: instructions.count)
     var open = [0]

@@ -1,23 +1,23 @@
-/// The parts of an expression whose places in the text matter, with automata that find them.
+/// The subexpressions whose match ranges are needed, with the automata that locate them.
 struct DissectionPlan: Sendable {
-  /// A part among others: where it can end and begin, and whether it takes as little as it can.
+  /// A subexpression with its forward and reverse automata and its greediness.
   struct Element: Sendable {
     var part: Part
     var forward: AutomatonProgram
     var reversed: AutomatonProgram
     var prefersShortest: Bool
-    /// The groups in it: a repetition forgets what they matched the time before.
+    /// The capture groups inside the element. A repetition clears them on each iteration.
     var groups: [Int]
   }
 
   indirect enum Part: Sendable {
-    /// No groups and no references in it: what the automaton found is enough.
+    /// Contains no groups or back references, so the automaton's match needs no dissection.
     case opaque
     case group(Int, Part)
     case reference(Int)
     case sequence([Element])
     case choice([Element])
-    /// `tail` finds from where any number of repetitions can go on; for repetitions without bound.
+    /// `tail` is set for unbounded repetitions: a reverse automaton for any number of iterations.
     case repetition(Element, tail: AutomatonProgram?, min: Int, max: Int)
   }
 
@@ -44,7 +44,7 @@ struct DissectionPlan: Sendable {
       return .choice(elements)
     case .repetition(let inner, let min, let max, let prefers)
     where min > 0 && !inner.hasReferences:
-      // Only the last time counts: all before are one part, as PostgreSQL has it.
+      // As in PostgreSQL, only the last iteration captures, so all earlier ones form one element.
       let isUnlimited = max == RegularExpressionNode.unlimited
       let before = RegularExpressionNode.repetition(
         inner, min: min - 1, max: isUnlimited ? max : max - 1,
@@ -72,7 +72,7 @@ struct DissectionPlan: Sendable {
     return element
   }
 
-  /// A part whose groups don't matter.
+  /// Builds an element whose groups are not captured.
   private static func opaque(
     _ node: RegularExpressionNode, _ groups: [Int: RegularExpressionNode]
   ) throws(RegularExpressionFault) -> Element {
@@ -84,7 +84,7 @@ struct DissectionPlan: Sendable {
       prefersShortest: node.preference == .shortest, groups: inside.keys.sorted())
   }
 
-  /// Neighbours that have neither groups nor a preference are one part.
+  /// Merges adjacent nodes that have no groups, back references or length preference.
   private static func merged(_ nodes: [RegularExpressionNode]) -> [RegularExpressionNode] {
     var result: [RegularExpressionNode] = []
     var plain: [RegularExpressionNode] = []

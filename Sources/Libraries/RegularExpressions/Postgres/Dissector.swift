@@ -1,7 +1,8 @@
-/// Finds what the groups of an expression matched, once the whole match is known.
+/// Computes the capture group ranges once the overall match is known.
 ///
-/// Of the places where two parts may meet the one is taken that the left part prefers; automata
-/// say beforehand where the rest can still match, so that only back references make it try again.
+/// Each boundary between two subexpressions is chosen by the left one's greediness. Reverse
+/// automata precompute where the remainder can still match, so only back references cause
+/// backtracking.
 ///
 /// **Source:** PostgreSQL 15, regexec.c: cdissect, without its recursion on the text.
 struct Dissector {
@@ -14,7 +15,7 @@ struct Dissector {
     groups = [Range<Int>?](repeating: nil, count: groupCount + 1)
   }
 
-  /// - Parameter range: what the part matches as a whole, as its automaton said.
+  /// - Parameter range: the text matched by the whole part, as found by its automaton.
   mutating func dissect(_ part: DissectionPlan.Part, _ range: Range<Int>)
     throws(RegularExpressionFault) -> Bool
   {
@@ -38,25 +39,25 @@ struct Dissector {
       }
       return false
     case .repetition(let element, let tail, let min, let max):
-      // A part that takes as little as it can takes nothing, not even once.
+      // A non-greedy element matches an empty range with zero iterations.
       if range.isEmpty, min == 0, element.prefersShortest { return true }
       if try dissect(element, tail: tail, Swift.max(min, 1), max, range) { return true }
       return range.isEmpty && min == 0
     }
   }
 
-  /// One part of a row being tried: where it may end, and what the groups were before it.
+  /// A backtracking frame: an element's start, its untried ends and the saved groups.
   private struct Attempt {
     var start: Int
     var ends: ArraySlice<Int>
     var groups: [Range<Int>?]
   }
 
-  /// Tries the ends of part after part, and goes back where a later part fails.
+  /// Tries each element's possible ends in turn, and backtracks when a later element fails.
   /// - Parameters:
-  ///   - element: the part at an index of the row.
-  ///   - next: the ends that a part may have, in the order of preference.
-  ///   - isDone: whether so many parts that end there are the whole.
+  ///   - element: returns the element at an index of the sequence.
+  ///   - next: returns the possible ends of an element, in order of preference.
+  ///   - isDone: whether `count` elements ending at `end` complete the match.
   private mutating func search(
     _ range: Range<Int>, element: (Int) -> DissectionPlan.Element,
     next: (inout AutomatonMatcher, _ index: Int, _ start: Int) throws(RegularExpressionFault) ->
@@ -86,7 +87,7 @@ struct Dissector {
     throws(RegularExpressionFault) -> Bool
   {
     let base = range.lowerBound
-    /// From where the elements from an index on can reach the end.
+    /// `reaching[i]` flags the offsets from which elements `i...` match up to the end of `range`.
     var reaching = [[Bool]](repeating: [], count: elements.count + 1)
     var flags = [Bool](repeating: false, count: range.count + 1)
     flags[range.count] = true
@@ -113,7 +114,8 @@ struct Dissector {
     let base = range.lowerBound
     var atEnd = [Bool](repeating: false, count: range.count + 1)
     atEnd[range.count] = true
-    /// From where so many repetitions (or more, if there is no bound) reach the end.
+    /// `reaching[n]` flags the offsets from which `n` iterations (at least `n`, if unbounded) reach
+    /// the end of `range`.
     var reaching = [
       tail == nil ? atEnd : try matcher.starts(tail ?? element.reversed, before: atEnd, base: base)
     ]
@@ -135,7 +137,7 @@ struct Dissector {
           .filter { canFinish(index + 1, $0) }
         let long = ends.filter { $0 > start }
         let ordered = element.prefersShortest ? long : long.reversed()
-        // Repetitions without characters only fill up what is missing.
+        // Empty iterations are allowed only to reach the minimum count.
         return index < min && ends.first == start ? ordered + [start] : ordered
       }, isDone: { count, end in count >= min && end == range.upperBound })
   }

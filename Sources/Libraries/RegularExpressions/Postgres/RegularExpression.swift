@@ -2,30 +2,30 @@ import EngineAPI
 
 /// A regular expression in PostgreSQL's dialect. All other dialects use ``PCREPattern``.
 ///
-/// Which part of a text matches is decided as POSIX does, not by the order in which alternatives
-/// are tried: the match starts as far to the left as possible; from there it is the longest or, if
-/// the expression prefers that, the shortest one; then parts take theirs from left to right.
+/// Matching follows the POSIX rules, not the order of alternatives. The match starts as far left as
+/// possible and is the longest one (the shortest, for a non-greedy expression). Subexpressions then
+/// take their matches from left to right.
 ///
 ///     pattern ─► parser ─► tree ─► automaton: where can a match end?      (one pass over the text)
 ///                            └───► dissection: what did the groups match?  (between both ends)
 ///
 /// Invariants:
 /// 1. The automaton's work is bounded by its size times the text's, without recursion on the text.
-/// 2. Dissection goes as deep as the tree, which is at most ``RegularExpressionParser/depthMax``.
+/// 2. Dissection recurses as deep as the tree, at most ``RegularExpressionParser/depthMax``.
 /// 3. Every step counts against ``stepCountMax``, and Ctrl-C is polled.
 ///
 /// **Source:** PostgreSQL 15, manual 9.7.3; Henry Spencer's regexec.
 public struct RegularExpression: Sendable {
-  /// How a pattern is read.
+  /// Flags that control how a pattern is parsed and matched.
   public struct Options: Sendable, Hashable {
-    /// Whose language the pattern is written in.
+    /// The regular expression syntax.
     public enum Flavor: Sendable {
-      /// PostgreSQL's default.
+      /// Advanced regular expressions (AREs), PostgreSQL's default.
       case advanced
-      /// POSIX.
+      /// POSIX extended regular expressions (EREs).
       case extended
       case basic
-      /// Every character stands for itself.
+      /// Every character is matched literally.
       case literal
     }
 
@@ -35,26 +35,26 @@ public struct RegularExpression: Sendable {
     var isUnicode = false
     /// `.` does not match a newline, nor does `[^…]`.
     public var dotExcludesNewline = false
-    /// `^` and `$` match around newlines too.
+    /// `^` and `$` also match at line boundaries.
     public var anchorsAtNewlines = false
     public var isExpanded = false
-    /// Not of the expression itself: whether a function looks for all matches.
+    /// The `g` flag. It does not affect matching; functions use it to find all matches.
     public var isGlobal = false
 
     public init() {}
   }
 
-  /// How many steps one search may take.
+  /// The maximum number of steps in one search.
   static let stepCountMax = 200_000_000
 
   let root: RegularExpressionNode
   private let options: Options
   public let groupCount: Int
   let forward: AutomatonProgram
-  /// Finds all automata that dissection needs; nil if there are no groups.
+  /// The automata for locating capture groups; nil if there are no groups.
   let dissection: DissectionPlan?
 
-  /// Reads a pattern.
+  /// Parses and compiles a pattern.
   public init(_ pattern: [UInt8], _ options: Options = Options()) throws(RegularExpressionFault) {
     var parser = RegularExpressionParser(
       Array(String(decoding: pattern, as: UTF8.self).unicodeScalars), options)
@@ -68,14 +68,14 @@ public struct RegularExpression: Sendable {
     dissection = needsPlan ? try DissectionPlan(root, groups: groups) : nil
   }
 
-  /// A match: the ranges of the whole and of each group, in characters.
+  /// The ranges of the whole match and of each group, in characters.
   public typealias Match = [Range<Int>?]
 
   private func matcher(_ text: [Unicode.Scalar], _ budget: StatementBudget?)
     -> AutomatonMatcher
   { AutomatonMatcher(text: text.map(\.value), options: options, budget: budget) }
 
-  /// Whether the text has a match.
+  /// Whether the pattern matches anywhere in the text.
   public func matches(_ text: [Unicode.Scalar], budget: StatementBudget? = nil)
     throws(RegularExpressionFault) -> Bool
   {
@@ -86,7 +86,7 @@ public struct RegularExpression: Sendable {
     return try matcher.hasMatch(forward, from: 0)
   }
 
-  /// The first match at or after a character.
+  /// The first match at or after the character offset `start`.
   public func firstMatch(
     in text: [Unicode.Scalar], from start: Int, budget: StatementBudget? = nil
   ) throws(RegularExpressionFault) -> Match? {
@@ -102,7 +102,7 @@ public struct RegularExpression: Sendable {
       return nil
     }
     let prefersShortest = root.preference == .shortest
-    // Only a match with back references may be none after all.
+    // Dissection can reject a candidate match only if the pattern has back references.
     for begin in first...count {
       guard forward.mayStart(with: begin < count ? matcher.text[begin] : nil) else { continue }
       if root.hasReferences {
@@ -127,7 +127,7 @@ public struct RegularExpression: Sendable {
     return Array(dissector.groups.dropFirst())
   }
 
-  /// All matches that don't overlap; at most `limit`.
+  /// All non-overlapping matches, up to `limit`.
   public func matches(
     in text: [Unicode.Scalar], from start: Int = 0, limit: Int = .max,
     budget: StatementBudget? = nil

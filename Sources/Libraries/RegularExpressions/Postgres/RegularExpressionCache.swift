@@ -1,23 +1,23 @@
-/// The regular expressions that a session compiled last.
+/// A session's cache of recently compiled regular expressions.
 public struct RegularExpressionCache {
   private struct Key: Hashable {
     var pattern: [UInt8]
     var options: RegularExpression.Options
   }
 
-  /// PostgreSQL keeps as many.
+  /// The same as PostgreSQL's `MAX_CACHED_RES`.
   private static let countMax = 32
 
   private var expressions: [Key: RegularExpression] = [:]
-  /// The keys, the oldest first.
+  /// The keys in insertion order, for eviction.
   private var order: [Key] = []
 
-  /// Whether the locale of the next expressions knows the characters outside ASCII.
+  /// Whether the current collation classifies non-ASCII characters. Applies to later lookups.
   public var isUnicode = false
 
   public init() {}
 
-  /// A pattern's expression, made anew if it isn't among the last ones.
+  /// Returns the cached expression for a pattern, compiling it on a miss.
   public mutating func expression(_ pattern: [UInt8], _ options: RegularExpression.Options)
     throws(RegularExpressionFault) -> RegularExpression
   {

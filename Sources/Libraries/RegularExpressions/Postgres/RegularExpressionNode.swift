@@ -1,4 +1,4 @@
-/// What a regular expression consists of.
+/// A node of a regular expression's syntax tree.
 indirect enum RegularExpressionNode: Sendable {
   typealias Node = RegularExpressionNode
 
@@ -6,8 +6,8 @@ indirect enum RegularExpressionNode: Sendable {
   case set(ScalarSet)
   case sequence([Node])
   case choice([Node])
-  /// `max` is ``unlimited`` for no bound; `prefers` nil leaves the preference to what is repeated,
-  /// as `{m}` does.
+  /// `max` is ``unlimited`` if unbounded. A nil `prefers` inherits the operand's preference, as
+  /// `{m}` does.
   case repetition(Node, min: Int, max: Int, prefers: Preference?)
   case group(Node, index: Int)
   case reference(Int)
@@ -16,13 +16,13 @@ indirect enum RegularExpressionNode: Sendable {
 
   static let unlimited = Int.max
 
-  /// What must hold between two characters.
+  /// A zero-width assertion, such as an anchor or a word boundary.
   enum Condition: Sendable {
     case textStart, textEnd, lineStart, lineEnd
     case wordStart, wordEnd, wordBoundary, notWordBoundary
   }
 
-  /// Whether a part prefers the longest or the shortest match; nil if it has no preference.
+  /// Whether a subexpression prefers the longest (greedy) or the shortest (non-greedy) match.
   ///
   /// **Source:** PostgreSQL 15, manual 9.7.3.5.
   enum Preference: Sendable { case longest, shortest }
@@ -37,7 +37,7 @@ indirect enum RegularExpressionNode: Sendable {
     }
   }
 
-  /// Whether there is a group in it, so that it matters how it matches.
+  /// Whether the node contains a capture group.
   var hasGroups: Bool {
     switch self {
     case .group: true
@@ -56,7 +56,7 @@ indirect enum RegularExpressionNode: Sendable {
     }
   }
 
-  /// The groups in it, by index.
+  /// Collects the node's capture groups, keyed by group number.
   func collectGroups(into groups: inout [Int: Node]) {
     switch self {
     case .group(let inner, let index):

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// `[…]` and what stands after a backslash.
+/// Parsing of bracket expressions and escapes.
 extension RegularExpressionParser {
   private static let unbalancedBrackets = RegularExpressionFault.invalid("brackets [] not balanced")
 
-  /// What is between brackets; the opening one is read.
+  /// Parses a bracket expression after its opening `[`.
   mutating func parseBrackets() throws(RegularExpressionFault) -> ScalarSet {
     let isNegated = skip("^")
     var ranges: [ClosedRange<UInt32>] = []
@@ -35,7 +35,8 @@ extension RegularExpressionParser {
     return options.dotExcludesNewline ? set.removing(ScalarSet.newline) : set
   }
 
-  /// One character, which may begin a range; nil if it was a class and is in `ranges` now.
+  /// Parses one character, which may begin a range. For a class, adds it to `ranges` and returns
+  /// nil.
   private mutating func parseBracketItem(_ ranges: inout [ClosedRange<UInt32>])
     throws(RegularExpressionFault) -> UInt32?
   {
@@ -51,7 +52,7 @@ extension RegularExpressionParser {
       if let only = set.ranges.first, set.ranges.count == 1, only.count == 1 {
         return only.lowerBound
       }
-      // Both cases of one letter.
+      // The set is a single letter in uppercase and lowercase.
       if set.ranges.count == 2, options.ignoresCase, set.ranges.allSatisfy({ $0.count == 1 }) {
         return set.ranges[1].lowerBound
       }
@@ -61,7 +62,7 @@ extension RegularExpressionParser {
     }
   }
 
-  /// `[:alpha:]`, `[.x.]`, `[=x=]`.
+  /// Parses `[:alpha:]`, `[.x.]` or `[=x=]`.
   private mutating func parseNamed(
     _ kind: Unicode.Scalar, _ ranges: inout [ClosedRange<UInt32>]
   ) throws(RegularExpressionFault) -> UInt32? {
@@ -109,7 +110,7 @@ extension RegularExpressionParser {
     "right-curly-bracket": 125, "tilde": 126, "DEL": 127,
   ]
 
-  /// What follows a backslash.
+  /// Parses an escape sequence after its backslash.
   mutating func parseEscape() throws(RegularExpressionFault) -> Node {
     let invalid = RegularExpressionFault.invalid("invalid escape \\ sequence")
     guard let scalar = peek else { throw invalid }
@@ -158,7 +159,7 @@ extension RegularExpressionParser {
     "d": "digit", "s": "space", "w": "word",
   ]
 
-  /// A back reference, or an octal number.
+  /// Parses a back reference or an octal escape.
   mutating func parseNumberEscape() throws(RegularExpressionFault) -> Node {
     let start = offset
     var value = 0

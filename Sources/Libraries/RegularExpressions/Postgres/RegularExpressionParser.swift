@@ -1,10 +1,10 @@
-/// Reads a regular expression in one of PostgreSQL's flavors.
+/// Parses a regular expression in one of PostgreSQL's flavors.
 ///
-/// **Source:** PostgreSQL 15, manual 9.7.3; regcomp.c and regc_lex.c for what is an error.
+/// **Source:** PostgreSQL 15, manual 9.7.3; regcomp.c and regc_lex.c for the error conditions.
 struct RegularExpressionParser {
   typealias Node = RegularExpressionNode
 
-  /// How deep groups may be nested.
+  /// The maximum nesting depth of groups.
   static let depthMax = 100
   /// The largest number in `{m,n}`.
   static let repetitionCountMax = 255
@@ -12,11 +12,12 @@ struct RegularExpressionParser {
   let pattern: [Unicode.Scalar]
   var options: RegularExpression.Options
   var offset = 0
-  /// How many groups were opened.
+  /// The number of capture groups opened so far.
   private(set) var groupCount = 0
   private var closedGroups: Set<Int> = []
   private var depth = 0
-  /// In a lookaround no group is counted, and none may be referred to.
+  /// The lookaround nesting depth. Inside one, groups do not capture and back references are
+  /// errors.
   private var lookDepth = 0
 
   init(_ pattern: [Unicode.Scalar], _ options: RegularExpression.Options) {
@@ -56,13 +57,13 @@ struct RegularExpressionParser {
     pattern[offset...].starts(with: text.unicodeScalars)
   }
 
-  /// A character as it stands for itself.
+  /// The set that matches a literal character, in both cases if case is ignored.
   func set(of scalar: Unicode.Scalar) -> ScalarSet {
     let set = ScalarSet(scalar.value)
     return options.ignoresCase ? set.ignoringCase(isUnicode: options.isUnicode) : set
   }
 
-  /// `***=`, `***:` and `(?xyz)` at the beginning.
+  /// Parses a leading `***=` or `***:` director and `(?xyz)` embedded options.
   private mutating func parsePrefix() throws(RegularExpressionFault) {
     if isNext("***") {
       offset += 3
@@ -89,7 +90,7 @@ struct RegularExpressionParser {
     guard skip(")") else { throw .invalid("invalid embedded option") }
   }
 
-  /// In expanded syntax blanks and comments mean nothing; `(?#…)` never does.
+  /// Skips `(?#…)` comments and, in expanded syntax, white space and `#` comments.
   mutating func skipIgnored() {
     while true {
       if options.isExpanded, let scalar = peek {
@@ -148,7 +149,7 @@ struct RegularExpressionParser {
       (min, max, isExact) = try parseBounds()
     default: return atom
     }
-    // What is tested between characters can't be repeated.
+    // Zero-width assertions cannot be quantified.
     switch atom {
     case .condition, .look: throw Self.badQuantifier
     default: break
@@ -234,7 +235,7 @@ struct RegularExpressionParser {
     }
   }
 
-  /// A group whose match is told; the opening parenthesis is read.
+  /// Parses a capture group after its opening parenthesis.
   mutating func parseCounted() throws(RegularExpressionFault) -> Node {
     if lookDepth > 0 { return try parseInside() }
     groupCount += 1
@@ -259,7 +260,7 @@ struct RegularExpressionParser {
 }
 
 extension RegularExpression.Options {
-  /// Sets what a letter of PostgreSQL's options says; false if there is no such letter.
+  /// Applies one of PostgreSQL's option letters. Returns false if the letter is unknown.
   public mutating func apply(_ letter: Unicode.Scalar) -> Bool {
     switch letter {
     case "b": flavor = .basic

@@ -1,4 +1,4 @@
-/// Character classes and case folding for locales that know all of Unicode.
+/// Character classes and case folding for Unicode-aware locales.
 ///
 /// **Source:** ICU's definitions of the POSIX classes, which use the general category.
 extension ScalarSet {
@@ -52,10 +52,10 @@ extension ScalarSet {
     return ScalarSet(ranges)
   }
 
-  /// With the other case of every letter in it.
+  /// The set extended with the other case of each letter.
   func ignoringCase(isUnicode: Bool) -> ScalarSet {
     guard isUnicode else { return ignoringCase }
-    // No letter after this one has two cases.
+    // U+1E944 is past the last letter that has two cases.
     let cased = ranges.lazy.flatMap { $0.clamped(to: 0...0x1E944) }
     return ScalarSet(ranges + cased.flatMap(Self.otherCases).map { $0...$0 })
   }

@@ -1,4 +1,4 @@
-/// A set of characters: sorted ranges, with a bit map for ASCII.
+/// A set of characters, stored as sorted ranges plus a bitmap for ASCII.
 struct ScalarSet: Sendable, Equatable {
   private(set) var ranges: [ClosedRange<UInt32>]
   private var low: UInt64 = 0
@@ -48,7 +48,7 @@ struct ScalarSet: Sendable, Equatable {
     return ScalarSet(result)
   }
 
-  /// With both cases of every ASCII letter in it.
+  /// The set extended with the other case of each ASCII letter.
   var ignoringCase: ScalarSet {
     var extra = ranges
     for letter in UInt32(65)...90 {
@@ -65,7 +65,7 @@ struct ScalarSet: Sendable, Equatable {
   static let all = ScalarSet([0...lastScalar])
   static let newline: UInt32 = 10
 
-  /// The classes that brackets know, as the C locale defines them.
+  /// The named character classes of bracket expressions, as defined in the C locale.
   static let classes: [String: ScalarSet] = [
     "alpha": ScalarSet([65...90, 97...122]), "digit": ScalarSet([48...57]),
     "alnum": ScalarSet([48...57, 65...90, 97...122]), "upper": ScalarSet([65...90]),

@@ -1,8 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// Aggregates and window functions: they are computed by nodes of the plan, and what stands in the
-/// expression is the column that the node makes.
+/// Binding of aggregates and window functions. A plan node computes each call, and the expression
+/// refers to that node's output column.
 extension Binder {
   func bindAggregate(
     _ call: FunctionCall, _ candidates: [FunctionDefinition], at span: SyntaxSpan
@@ -33,7 +33,7 @@ extension Binder {
       direct = Array(bound.prefix(arguments.count))
       bound = Array(bound.dropFirst(arguments.count))
       if case .hypothetical = definition.kind {
-        // A literal takes the type of what it is compared with.
+        // An untyped literal takes the type of the sort column that it is compared with.
         direct = arguments
         try unify(&direct, &bound, name, at: call.name.span)
       }
@@ -42,7 +42,7 @@ extension Binder {
       }
     }
     if call.isDistinct, !call.isWithinGroup {
-      // An argument that was brought to another type is sorted as that.
+      // If an argument was coerced, sort by the coerced value.
       for index in terms.indices {
         let place = arguments.firstIndex { $0.matches(terms[index].expression) }
         if let place, place < bound.count { terms[index].expression = bound[place] }
@@ -64,7 +64,7 @@ extension Binder {
     return .column(aggregate.id, aggregate.types.result)
   }
 
-  /// Chooses the aggregate that a call means.
+  /// Resolves a call to one of the aggregate's overloads.
   private func resolve(
     _ call: FunctionCall, _ candidates: [FunctionDefinition], _ arguments: [BoundExpression]
   ) throws(EngineError) -> ResolvedCall {
@@ -75,7 +75,7 @@ extension Binder {
   private func sortTerms(of call: FunctionCall) throws(EngineError) -> [SortTerm] {
     var terms: [SortTerm] = []
     for key in call.orderBy {
-      // A literal that is an argument has no type yet.
+      // Leave a literal untyped, because WITHIN GROUP keys are also arguments.
       terms.append(
         call.isWithinGroup
           ? try sortTerm(bind(key.expression), key) : try bindSortKey(key))
@@ -83,7 +83,7 @@ extension Binder {
     return terms
   }
 
-  /// A call whose name is an aggregate's too, but whose arguments are those of a plain function.
+  /// Binds a call that resolved to a plain function, although an aggregate has the same name.
   private func plainCall(_ resolved: ResolvedCall, for call: FunctionCall, at span: SyntaxSpan)
     throws(EngineError) -> BoundExpression
   {
@@ -109,7 +109,7 @@ extension Binder {
     }
   }
 
-  /// Brings a hypothetical row's columns and those it is compared with to common types.
+  /// Coerces a hypothetical row's values and the matching sort columns to common types.
   private func unify(
     _ direct: inout [BoundExpression], _ sorted: inout [BoundExpression], _ name: String,
     at span: SyntaxSpan
@@ -129,8 +129,8 @@ extension Binder {
     }
   }
 
-  /// The level at which an aggregate is computed: the innermost whose columns it names, or that
-  /// where it stands if it names none. That level's clause must allow it.
+  /// The query level that computes an aggregate: the innermost one whose columns it references, or
+  /// the current one if it references none. That level's clause must allow aggregates.
   ///
   /// **Source:** PostgreSQL 15, check_agglevels_and_constraints.
   private func aggregateLevel(of aggregate: AggregateCall, at span: SyntaxSpan)
@@ -164,7 +164,7 @@ extension Binder {
     return owner
   }
 
-  /// The innermost query whose columns or aggregates are among some; the present one if none is.
+  /// The innermost query level that owns one of `columns`, or the current level if none does.
   private func level(naming columns: Set<ColumnID>) -> QueryLevel {
     var next: QueryLevel? = level
     while let candidate = next {
@@ -303,7 +303,7 @@ extension Binder {
 }
 
 extension AggregateCall {
-  /// Whether another call is computed just like this one.
+  /// Whether another call computes the same value, so that both can share one result.
   func isSame(as other: AggregateCall) -> Bool {
     guard name == other.name, definition.routine == other.definition.routine,
       isDistinct == other.isDistinct,

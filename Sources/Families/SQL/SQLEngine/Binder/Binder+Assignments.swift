@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// SET: what columns and parts of columns become.
+/// Binding of SET clauses, including assignments to fields and array elements.
 extension Binder {
   typealias BoundAssignment = (attribute: Int, value: BoundExpression)
 
@@ -80,7 +80,7 @@ extension Binder {
       detail: "Column \"\(column.name)\" \(reason)")
   }
 
-  /// `(a, b) = …`.
+  /// Binds a multiple-column assignment, `(a, b) = …`.
   private func bindMultiple(
     _ places: [AssignmentTarget], _ source: Expression, _ target: WriteTarget
   ) throws(EngineError) -> [(AssignmentTarget, BoundExpression)] {
@@ -131,7 +131,7 @@ extension Binder {
     return result
   }
 
-  /// What a column of the changed table is now.
+  /// The current value of a column of the target table.
   private func current(_ index: Int, _ target: WriteTarget) throws(EngineError) -> BoundExpression {
     guard let table = level.source.tables.first,
       let place = target.attributes.firstIndex(of: index)
@@ -143,9 +143,9 @@ extension Binder {
     return table.columns[column].expression
   }
 
-  // Parts of columns.
+  // MARK: - Field and subscript assignment
 
-  /// The type of a part.
+  /// The type of the field or element that `path` selects.
   func partType(_ type: SQLType, _ path: [AssignmentTarget.Step], _ column: Identifier)
     throws(EngineError) -> SQLType
   {
@@ -202,7 +202,7 @@ extension Binder {
     return run
   }
 
-  /// A value with a part of it replaced.
+  /// Builds a copy of `base` in which the field or element at `path` is replaced.
   func replacing(
     _ path: [AssignmentTarget.Step], of base: BoundExpression, _ type: SQLType,
     with value: BoundExpression
@@ -210,7 +210,7 @@ extension Binder {
     guard let step = path.first else { return value }
     let inner = baseType(type)
     if inner != type {
-      // What was put together already is checked once, when all of it is there.
+      // Check domain constraints only once, after all partial assignments have been applied.
       let plain: BoundExpression =
         if case .domain(let unchecked, _) = base { unchecked } else {
           .cast(base, to: inner, isExplicit: false)
@@ -285,7 +285,7 @@ extension Binder {
     return index
   }
 
-  /// `j['a'][0] = …`.
+  /// Binds a jsonb subscript assignment, such as `j['a'][0] = …`.
   private func storingMember(
     _ run: [Expression.Subscript], of base: BoundExpression, with value: BoundExpression
   ) throws(EngineError) -> BoundExpression {
@@ -319,7 +319,7 @@ extension Expression.Subscript {
 }
 
 extension Expression {
-  /// `t.*`, `(x).*`: as many values as there are columns.
+  /// Whether the expression is `t.*` or `(x).*`, which expands to one value per column.
   var isExpandable: Bool {
     switch kind {
     case .star, .fields: true

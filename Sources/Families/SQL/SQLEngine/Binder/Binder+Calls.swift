@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Calls of functions.
+/// Binding of function calls.
 extension Binder {
   func bindCall(_ call: FunctionCall, at span: SyntaxSpan) throws(EngineError)
     -> BoundExpression
@@ -9,7 +9,7 @@ extension Binder {
     let name = call.name.name.text
     let candidates = try functions(named: call.name, isSystem: call.isSpecialSyntax)
     let isAggregate = candidates.contains(where: \.isAggregate)
-    // An aggregate binds its own arguments, and only a name can safely be bound twice.
+    // An aggregate binds its own arguments, and only a column reference is safe to bind twice.
     if isAggregate, call.isPlainUnary, case .column(let reference) = call.arguments[0].value.kind,
       let other = try castOrField(call.name, try bindColumn(reference), candidates)
     {
@@ -56,7 +56,7 @@ extension Binder {
     return try placeSet(.call(resolved.call), at: span)
   }
 
-  /// Calls that the binder itself answers.
+  /// Binds `pg_typeof` and `pg_collation_for`, which the binder evaluates itself.
   private func bindSpecial(
     _ call: FunctionCall, _ arguments: [BoundExpression], at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression? {
@@ -83,7 +83,7 @@ extension Binder {
     }
   }
 
-  /// A set-returning call moves to where the query expands sets.
+  /// Moves a set-returning call to the query level's list of sets to expand.
   func placeSet(_ expression: BoundExpression, at span: SyntaxSpan) throws(EngineError)
     -> BoundExpression
   {
@@ -94,7 +94,7 @@ extension Binder {
     }
     if level.clause.name == Clause.from.name { return expression }
     level.setCallCount += 1
-    // Side by side they give the same rows.
+    // Identical calls advance in lockstep and return the same rows, so reuse the first.
     if let same = level.sets.first(where: { $0.expression.matches(expression) }),
       !expression.isVolatile
     {
@@ -105,7 +105,7 @@ extension Binder {
     return .column(id, call.types.result)
   }
 
-  /// Binds what may hold no set-returning calls.
+  /// Runs `work`, and throws if it binds a set-returning call.
   func refusingSets<T>(
     _ message: String, at span: SyntaxSpan, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -119,7 +119,7 @@ extension Binder {
     return result
   }
 
-  /// A call of a function by its name, for what the grammar and the binder write themselves.
+  /// Resolves a built-in function by name, for calls that the parser or the binder generates.
   func resolveCall(_ name: String, _ arguments: [BoundExpression], at span: SyntaxSpan)
     throws(EngineError) -> BoundExpression
   {
@@ -127,7 +127,7 @@ extension Binder {
     return .call(try resolve(name, candidates, arguments, at: span).call)
   }
 
-  /// What was chosen for a call.
+  /// The result of overload resolution for a call.
   struct ResolvedCall {
     var call: BoundCall
     var definition: FunctionDefinition
@@ -138,7 +138,7 @@ extension Binder {
     _ name: String, _ candidates: [FunctionDefinition], _ arguments: [BoundExpression],
     names: [String] = [], isVariadic: Bool = false, at span: SyntaxSpan
   ) throws(EngineError) -> ResolvedCall {
-    // Drivers for Java write a parameter for what the function gives, of the type void.
+    // JDBC drivers pass OUT parameters as arguments of type void, so drop those.
     let arguments = arguments.filter { value in
       if case .parameter(_, let type) = value { type.id != .void } else { true }
     }
@@ -172,7 +172,7 @@ extension Binder {
     }
   }
 
-  /// Puts named arguments in their places and adds the defaults that the call needs.
+  /// Reorders named arguments into positional order and fills in defaults.
   private func arrange(
     _ arguments: [BoundExpression], _ names: [String], _ definition: FunctionDefinition,
     _ defaultCount: Int
@@ -250,7 +250,7 @@ extension BoundCall {
     }
   }
 
-  /// The type that a polymorphic output has in this call.
+  /// The concrete type of a polymorphic result in this call.
   private static func actual(_ type: TypeID, _ types: CallTypes, _ access: any CatalogAccess)
     -> TypeID
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// INSERT, UPDATE, DELETE, MERGE: what they have in common.
+/// Binding shared by INSERT, UPDATE, DELETE and MERGE.
 extension Binder {
   func bindStatement(_ statement: Statement) throws(EngineError) -> BoundQuery {
     if case .query(let query) = statement { return try bindQuery(query, parent: nil) }
@@ -41,13 +41,13 @@ extension Binder {
     return result
   }
 
-  /// What a column gets if nothing is given: its default, or that of its domain. Generated
-  /// columns are computed when the row is there.
+  /// The value of an omitted column: its default, or else its domain's. Generated columns are
+  /// computed later, from the complete row.
   func defaultValue(of column: RelationColumn) throws(EngineError) -> BoundExpression {
     if let value = column.defaultValue, !value.isGenerated { return value.bound }
     guard column.defaultValue == nil else { return .constant(.null, column.type) }
     guard let value = session.access.domainDefault(column.type.id) else {
-      // A domain may refuse NULL.
+      // Coerce the NULL, because the domain may have a NOT NULL constraint.
       let null = BoundExpression.constant(.null, session.access.baseType(of: column.type))
       return try assigned(null, to: column.name, column.type, at: .none)
     }
@@ -56,7 +56,7 @@ extension Binder {
     }
   }
 
-  /// What a column of the target gets if nothing is given: a view's own default comes first.
+  /// The value of an omitted target column. A view's default overrides the base table's.
   func defaultValue(of attribute: Int, _ target: WriteTarget) throws(EngineError)
     -> BoundExpression
   {
@@ -69,7 +69,7 @@ extension Binder {
     return try defaultValue(of: column)
   }
 
-  /// The table's row as it is afterwards, all of whose attributes get numbers.
+  /// Builds the source table for the modified row, with a new column ID for each attribute.
   func rowTable(_ relation: Relation, alias: String, _ node: inout ModifyNode) -> SourceTable {
     node.rowColumns = relation.columns.map { _ in newColumn() }
     let columns = relation.liveColumns.map { index, column in
@@ -105,7 +105,7 @@ extension Binder {
 }
 
 extension Source {
-  /// The changed table steps in the place of the scanned one.
+  /// Replaces the scanned table with the modified table.
   mutating func replaceFirst(with table: SourceTable) {
     guard let first = tables.first else { return }
     tables[0] = table

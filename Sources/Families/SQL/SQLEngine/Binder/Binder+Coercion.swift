@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// How expressions of one type become expressions of another.
+/// Type coercion of expressions.
 extension Binder {
-  /// The expression as one of a type; nil if there is no way that the context allows.
+  /// Coerces an expression to a type; nil if no cast is allowed in `context`.
   func coerced(
     _ expression: BoundExpression, to target: SQLType, in context: CoercionContext
   ) throws(EngineError) -> BoundExpression? {
@@ -48,19 +48,19 @@ extension Binder {
     return folded(.cast(expression, to: target, isExplicit: context == .explicit))
   }
 
-  /// A quoted literal as a value of a type.
+  /// Converts a quoted literal to a constant of the target type.
   private func literal(_ value: SQLValue, as target: SQLType, isExplicit: Bool)
     throws(EngineError) -> BoundExpression
   {
     guard case .text(let text) = value else { return .constant(.null, target) }
     if target.id == .unknown || target.id == .any { return .constant(value, target) }
-    // A modifier cuts off or refuses only after the value has been read.
+    // Parse without the type modifier, which is applied afterward and may truncate or reject.
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
     let name = NameTable.namesObjects(plain.id) ? String(decoding: text, as: UTF8.self) : nil
     if let name, let id = keptNames?.object(literal: name, plain.id) {
       return .constant(session.oids.value(of: id), plain)
     }
-    // A copy: a domain runs its checks, which take the session's own.
+    // Use a copy, because domain checks need the session's evaluation context during parsing.
     var evaluation = session.evaluation
     let parsed: SQLValue
     do throws(EngineError) { parsed = try TextForm.parse(text, as: plain, &evaluation) } catch {
@@ -77,10 +77,10 @@ extension Binder {
         parsed, from: plain, to: target, isExplicit: isExplicit, &evaluation), target)
   }
 
-  /// A parameter whose type its place decides.
+  /// Infers a parameter's type from its context.
   private func parameter(_ number: Int, as target: SQLType, isExplicit: Bool) -> BoundExpression {
     if target.id == .unknown || target.id == .any { return .parameter(number, .unknown) }
-    // A modifier cuts off or refuses only after the value has been read.
+    // Infer the type without its modifier, which a cast then applies.
     let plain = SQLType(
       target.id, modifier: target.id == .interval ? target.modifier : SQLType.noModifier)
     if let before = parameterTypes[number - 1], before != plain {
@@ -109,7 +109,7 @@ extension Binder {
     return .row(values, fields, target)
   }
 
-  /// A cast of a constant as a constant, where that is sure to give the same.
+  /// Folds a cast of a constant, if the result cannot differ at run time.
   private func folded(_ expression: BoundExpression) -> BoundExpression {
     guard case .cast(.constant(let value, let source), let target, let isExplicit) = expression
     else { return expression }
@@ -121,7 +121,7 @@ extension Binder {
     return .constant(result, target)
   }
 
-  /// The expression as one of a type, implicitly.
+  /// Coerces an expression implicitly, or throws 42846.
   func require(_ expression: BoundExpression, _ target: SQLType, at span: SyntaxSpan = .none)
     throws(EngineError) -> BoundExpression
   {
@@ -130,7 +130,7 @@ extension Binder {
       "42846", "cannot cast type \(typeName(expression.type)) to \(typeName(target))", at: span)
   }
 
-  /// The expression as a value of a column.
+  /// Coerces an expression for assignment to a column.
   func assigned(
     _ expression: BoundExpression, to column: String, _ target: SQLType, at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
@@ -142,12 +142,12 @@ extension Binder {
     ).with([.routine: "transformAssignedExpr"])
   }
 
-  /// Text for what is still a literal without a type.
+  /// Resolves an untyped literal to `text`, and leaves other expressions unchanged.
   func decided(_ expression: BoundExpression) throws(EngineError) -> BoundExpression {
     expression.type.id == .unknown ? try require(expression, .text) : expression
   }
 
-  /// Brings expressions to their common type.
+  /// Coerces expressions to their common type.
   func unify(_ expressions: [BoundExpression], context: String) throws(EngineError)
     -> ([BoundExpression], SQLType)
   {
@@ -158,7 +158,7 @@ extension Binder {
     }
     let id = try OverloadResolution.commonType(
       types.map(\.id), context: context, catalog: session.access)
-    // A literal beside a typed value takes its type, and neither its length nor its scale.
+    // The common type has no modifier, so a literal does not inherit a length or scale.
     let type = SQLType(id == .unknown ? .text : id)
     var result: [BoundExpression] = []
     for expression in expressions {

@@ -20,7 +20,7 @@ extension Binder {
   {
     guard let name else { return value }
     try session.collations.requireCollatable(value.type, at: name.span)
-    // A view keeps the collation that the name meant when the view was created.
+    // A view keeps the collation that the name resolved to when the view was created.
     let key = NameTable.collationKey(name)
     let kept = keptNames?.types[key].flatMap { session.collations.definition($0.rawValue) }
     var collation =
@@ -55,7 +55,7 @@ extension Binder {
       hint: "Use the COLLATE clause to set the collation of the non-recursive term.")
   }
 
-  /// The collation of an operation on values of some types; nil for the default.
+  /// The collation of an operation on values of the given types; nil for the default.
   func commonCollation(_ types: some Sequence<SQLType>) throws(EngineError) -> Collation? {
     var result: Collation?
     for type in types {

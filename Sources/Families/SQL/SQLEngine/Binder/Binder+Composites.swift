@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Rows, arrays and their parts.
+/// Binding of row and array constructors, field selections and subscripts.
 extension Binder {
   func bindRow(_ parts: [Expression]) throws(EngineError) -> BoundExpression {
     var values: [BoundExpression] = []
@@ -22,7 +22,7 @@ extension Binder {
     return .row(values, fields, .record)
   }
 
-  /// The columns that `*`, `t.*` or `(x).*` stands for; nil for any other expression.
+  /// The columns that `*`, `t.*` or `(x).*` expands to; nil for any other expression.
   func expanded(_ expression: Expression) throws(EngineError) -> [SourceColumn]? {
     switch expression.kind {
     case .star(let qualifier): return try expandStar(qualifier, at: expression.span)
@@ -62,7 +62,7 @@ extension Binder {
     return try placeSet(.call(resolved.call), at: name.span)
   }
 
-  /// The fields of a composite value; nil if it is none, or nobody knows.
+  /// The fields of a composite value; nil if it is not composite or its fields are unknown.
   func fields(of value: BoundExpression) -> [TypeInfo.Field]? {
     if case .row(_, let fields, _) = value { return fields }
     if case .call(let call) = value, !call.outputs.isEmpty { return fields(of: call) }
@@ -130,7 +130,7 @@ extension Binder {
     return .array(values, SQLType(id), isNested: false)
   }
 
-  /// `ARRAY[…]::t[]`: the elements are cast, not the array.
+  /// Binds `ARRAY[…]::t[]` by casting each element instead of the array.
   func bindArray(_ parts: [Expression], as element: SQLType, _ target: SQLType)
     throws(EngineError) -> BoundExpression
   {
@@ -192,7 +192,8 @@ extension Binder {
     return .subscripts(value, bound, isSlice ? value.type : SQLType(element))
   }
 
-  /// A name is an array of letters, from 0: so the system's own tools look at the first one.
+  /// Subscripts a `name` as a zero-based `"char"` array, as catalog queries do to test its first
+  /// letter.
   private func letter(of name: BoundExpression, at index: BoundExpression, _ span: SyntaxSpan)
     throws(EngineError) -> BoundExpression
   {

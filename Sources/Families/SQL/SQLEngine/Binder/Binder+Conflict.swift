@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// ON CONFLICT.
+/// Binding of ON CONFLICT.
 extension Binder {
   func bindConflict(
     _ conflict: InsertStatement.OnConflict, _ target: WriteTarget, _ alias: String
@@ -35,7 +35,7 @@ extension Binder {
         filter: condition))
   }
 
-  /// A row of the table under new numbers.
+  /// Builds a source table for one row of the relation, with new column IDs.
   private func newRow(_ relation: Relation) -> (SourceTable, [ColumnID]) {
     var table = SourceTable(
       alias: relation.name, relation: relation.id, columns: [],
@@ -50,7 +50,7 @@ extension Binder {
     return (table, ids)
   }
 
-  /// The indexes whose conflicts are meant.
+  /// The arbiter indexes, which determine what counts as a conflict.
   private func arbiters(_ conflict: InsertStatement.OnConflict, _ target: WriteTarget)
     throws(EngineError) -> [ObjectID]
   {
@@ -135,7 +135,7 @@ extension Binder {
       guard others.allSatisfy({ key in expressions.contains { $0.matches(key) } }),
         expressions.allSatisfy({ key in others.contains { $0.matches(key) } })
       else { return false }
-      // A partial index serves if what is asked for implies its predicate.
+      // A partial index qualifies if the conflict target's WHERE clause implies its predicate.
       guard let predicate = index.predicate?.bound else { return true }
       guard let condition else { return false }
       let known = condition.conjuncts

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Expressions.
+/// Binding of scalar expressions.
 extension Binder {
   func bind(_ expression: Expression) throws(EngineError) -> BoundExpression {
     try session.checkStack()
@@ -15,7 +15,7 @@ extension Binder {
     }
   }
 
-  /// An error with a place, if it has none yet.
+  /// Adds a source position to an error that has none.
   func placed(_ error: EngineError, at span: SyntaxSpan) -> EngineError {
     guard error.span == nil else { return error }
     var error = error
@@ -88,7 +88,7 @@ extension Binder {
     case .inQuery, .quantifiedArray, .quantifiedQuery, .exists, .subquery, .arrayQuery:
       return try bindQueryExpression(expression)
     case .star(let table?):
-      // Where no list is, the row as a whole is meant.
+      // Outside a select list, `t.*` is a whole-row reference.
       guard let found = try findTable(table) else { throw missingTable(table) }
       return rowValue(of: found)
     case .star(nil):
@@ -126,7 +126,7 @@ extension Binder {
     }
   }
 
-  /// Reads the text form of a value.
+  /// Parses a value from its text representation.
   func parse(_ text: String, as type: SQLType) throws(EngineError) -> SQLValue {
     var evaluation = session.evaluation
     return try TextForm.parse(Array(text.utf8), as: type, &evaluation)
@@ -224,7 +224,7 @@ extension Binder {
     return .distinct(x, y, isNegated: false)
   }
 
-  /// Brings two sides of a comparison to one type, so that they can be compared as values.
+  /// Coerces both operands of a comparison to a common type.
   func comparable(_ a: BoundExpression, _ b: BoundExpression) throws(EngineError)
     -> (BoundExpression, BoundExpression)
   {
@@ -317,7 +317,7 @@ extension Binder {
     let left = try bind(a)
     let right = try bind(b)
     let equality = try resolveOperator("=", left, right, at: a.span)
-    // The value is of the type in which it was compared.
+    // The result has the type to which the `=` operator coerced the first argument.
     guard case .call(let call) = equality, let value = call.arguments.first else {
       return .nullIf(left, equality, left.type)
     }

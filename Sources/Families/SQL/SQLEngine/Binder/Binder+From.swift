@@ -1,16 +1,16 @@
 import EngineAPI
 import SQLSyntax
 
-/// FROM: tables, queries, functions and joins.
+/// Binding of the FROM clause: tables, subqueries, functions and joins.
 extension Binder {
-  /// A plan with what it offers to names.
+  /// The plan of a FROM item, with the names that it brings into scope.
   struct FromItem {
     var plan: LogicalPlan
     var source: Source
-    /// It may name columns of what stands to its left.
+    /// Whether the item may reference columns of the FROM items to its left.
     var isLateral = false
 
-    /// Whether it does name columns of what stands to its left.
+    /// Whether the item actually references a column of `left`.
     func refers(to left: LogicalPlan) -> Bool {
       guard isLateral else { return false }
       var named: Set<ColumnID> = []
@@ -42,7 +42,7 @@ extension Binder {
     for table in b.tables where !table.alias.isEmpty {
       let hasSame = a.tables.contains { other in
         guard other.alias == table.alias else { return false }
-        // Two tables without alias differ by their schemas.
+        // Unaliased tables may share a name if they are in different schemas.
         return other.schema == table.schema || other.schema == nil || table.schema == nil
           || other.relation == table.relation
       }
@@ -50,7 +50,7 @@ extension Binder {
     }
   }
 
-  /// - Parameter left: what stands to the left, for LATERAL.
+  /// - Parameter left: the preceding FROM items, which LATERAL may reference.
   func bindOne(_ item: TableExpression, left: Source) throws(EngineError) -> FromItem {
     try session.checkStack()
     switch item {
@@ -68,7 +68,7 @@ extension Binder {
     }
   }
 
-  /// Binds with other tables in view.
+  /// Runs `work` with `source` as the tables in scope.
   private func withSource<T>(
     _ source: Source, isReachable: Bool, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -90,7 +90,7 @@ extension Binder {
     return FromItem(plan: query.plan, source: Source(table), isLateral: isLateral)
   }
 
-  /// A table of FROM made of columns, under its alias.
+  /// Builds a FROM table from plan columns, applying the table and column aliases.
   func named(
     _ columns: [PlanColumn], _ alias: TableAlias?, fallback: String, kind: String
   ) throws(EngineError) -> SourceTable {
@@ -144,7 +144,7 @@ extension Binder {
     return try guarded(relation) { () throws(EngineError) in try bindScan(relation, reference) }
   }
 
-  /// A table's rows.
+  /// Binds a scan of a table.
   func bindScan(_ relation: Relation, _ reference: TableReference) throws(EngineError)
     -> FromItem
   {
@@ -212,7 +212,7 @@ extension Binder {
     return FromItem(plan: .project(query.plan, conversions), source: Source(table))
   }
 
-  /// Binds the query of a view, whose names mean what they meant when it was made.
+  /// Binds a view's query, using the name resolutions stored when the view was created.
   func bindDefinition(of view: Relation) throws(EngineError) -> BoundQuery {
     guard let definition = view.view else { throw .internalError("a view without a query") }
     let outerTables = commonTables
@@ -283,7 +283,7 @@ extension Binder {
     return FromItem(plan: .functions(scan), source: Source(table), isLateral: true)
   }
 
-  /// `unnest(a, b)` is `ROWS FROM (unnest(a), unnest(b))`.
+  /// Expands `unnest(a, b)` to `ROWS FROM (unnest(a), unnest(b))`.
   static func spread(_ item: FunctionReference.Item) -> [FunctionReference.Item] {
     guard case .call(let call) = item.expression.kind, call.name.name.text == "unnest",
       call.arguments.count > 1
@@ -297,7 +297,7 @@ extension Binder {
     }
   }
 
-  /// Tells a call that returns any record which columns are wanted.
+  /// Attaches a column definition list to a call that returns `record`.
   private func listing(_ definitions: [FunctionColumn], in expression: BoundExpression)
     throws(EngineError) -> BoundExpression
   {

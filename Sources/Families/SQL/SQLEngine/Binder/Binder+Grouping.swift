@@ -1,15 +1,15 @@
 import EngineAPI
 import SQLSyntax
 
-/// GROUP BY, bound: expressions, and which of them make up each set.
+/// A bound GROUP BY clause: the key expressions and the grouping sets.
 struct BoundGrouping {
   var keys: [BoundExpression] = []
-  /// nil for one set of all.
+  /// The key indexes of each grouping set; nil for a single set of all keys.
   var sets: [[Int]]?
 }
 
 extension Binder {
-  /// - Returns: nil without GROUP BY.
+  /// - Returns: nil if there is no GROUP BY clause.
   func bindGroupBy(_ clause: GroupByClause?, _ items: [Item], _ syntax: [SelectItem])
     throws(EngineError) -> BoundGrouping?
   {
@@ -121,8 +121,8 @@ extension Binder {
   }
 }
 
-/// Rewrites what is above a grouping: group keys become its columns, and whatever else names a
-/// source is refused.
+/// Rewrites the expressions above an aggregation: group keys become its output columns, and
+/// references to ungrouped columns are errors.
 final class GroupingRewrite {
   private let binder: Binder
   private var keys: BoundGrouping
@@ -146,8 +146,8 @@ final class GroupingRewrite {
     }
     for index in items.indices {
       let expression = items[index].expression
-      // A constant that is a key as a whole is NULL in the sets without it; within a greater
-      // expression it stays what it is.
+      // A select item that is a constant group key is NULL in sets that omit the key. Inside a
+      // larger expression, the constant keeps its value.
       let key = keys.sets == nil ? nil : keys.keys.firstIndex { $0.matches(expression) }
       if let key {
         items[index].expression = .column(keyIDs[key], expression.type)
@@ -205,7 +205,7 @@ final class GroupingRewrite {
     return try expression.mapChildren { (part) throws(EngineError) in try self.rewritten(part) }
   }
 
-  /// Whether the group keys hold the primary key of the column's table.
+  /// Whether the column is functionally dependent: its table's primary key is grouped.
   private func isDetermined(_ id: ColumnID) -> Bool {
     let grouped = keys.keys.compactMap { key -> ColumnID? in
       if case .column(let id, _) = key { id } else { nil }
@@ -226,7 +226,7 @@ final class GroupingRewrite {
           else { return false }
           return grouped.contains(keyID)
         }
-        // Without the key the query would make no sense.
+        // Record the dependency, because the query is invalid without the primary key.
         if isGrouped, index >= Catalog.firstUserID { binder.note(index) }
         return isGrouped
       }

@@ -1,16 +1,16 @@
 import EngineAPI
 import SQLSyntax
 
-/// INSERT.
+/// Binding of INSERT.
 extension Binder {
-  /// A column of the table with the number of what it gets.
+  /// A table attribute and the plan column that supplies its value.
   typealias GivenValue = (attribute: Int, value: ColumnID)
 
-  /// A column, or a part of one, that INSERT names.
+  /// A target in INSERT's column list: a column, or a field or element of one.
   private struct InsertedPlace {
     var attribute: Int
     var path: [AssignmentTarget.Step]
-    /// What a value for it is converted to.
+    /// The type to which the inserted value is coerced.
     var type: SQLType
     var span: SyntaxSpan
   }
@@ -76,7 +76,8 @@ extension Binder {
     return places
   }
 
-  /// A column of a view that no value may be given to is in the way only if one is given: −1.
+  /// The base attribute, or `-1 - index` for a non-updatable view column, which is an error only if
+  /// it receives a value.
   private func attributeIfGiven(_ index: Int, _ name: Identifier, _ target: WriteTarget)
     throws(EngineError) -> Int
   {
@@ -131,7 +132,7 @@ extension Binder {
     }
   }
 
-  /// Whether a value for a column is left aside (OVERRIDING USER VALUE).
+  /// Whether OVERRIDING USER VALUE discards the supplied value. Throws if the column allows none.
   private func refusesGiven(
     _ column: RelationColumn, _ relation: Relation, _ insert: InsertStatement
   ) throws(EngineError) -> Bool {
@@ -208,7 +209,7 @@ extension Binder {
     return try assigned(value, to: column.name, place.type, at: cell.span)
   }
 
-  /// Puts the parts of columns together.
+  /// Combines field and element assignments into whole column values.
   private func assembled(
     _ plan: LogicalPlan, _ ids: [ColumnID], _ places: [InsertedPlace], _ target: WriteTarget
   ) throws(EngineError) -> (LogicalPlan, [GivenValue]) {
@@ -260,7 +261,7 @@ extension Binder {
       all.append((index, id))
     }
     guard all.count > given.count else { return (plan, given) }
-    // In the order of the columns, which calls with effects can tell.
+    // Evaluate in column order, which is observable when defaults have side effects.
     let order = all.indices.sorted { all[$0].attribute < all[$1].attribute }
     return (.project(plan, order.map { items[$0] }), order.map { all[$0] })
   }

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// JOIN in all its forms.
+/// Binding of joins.
 extension Binder {
   func bindJoin(_ join: Join, left outer: Source) throws(EngineError) -> FromItem {
     let left = try bindFromItem(join.left, left: outer)
@@ -72,7 +72,7 @@ extension Binder {
     }
   }
 
-  /// `(a JOIN b) AS alias`: one table with all the columns.
+  /// Applies `(a JOIN b) AS alias`, which exposes all columns as one table.
   private func aliased(_ source: Source, _ alias: TableAlias) throws(EngineError) -> Source {
     guard alias.columns.count <= source.columns.count else {
       throw .sql(
@@ -85,7 +85,7 @@ extension Binder {
     return Source(SourceTable(alias: alias.name?.text ?? "", columns: columns))
   }
 
-  /// USING and NATURAL: equal columns appear once.
+  /// Binds a USING or NATURAL join, in which each pair of join columns appears once.
   private func merge(
     _ join: JoinNode, _ left: Source, _ right: Source, _ names: [Identifier],
     kind: JoinNode.Kind, alias: Identifier?
@@ -144,7 +144,7 @@ extension Binder {
 }
 
 extension Source {
-  /// Every column that the tables make, once each.
+  /// Every column that the tables produce, without duplicates.
   var allColumns: [PlanColumn] {
     var seen: Set<ColumnID> = []
     var result: [PlanColumn] = []

@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// MERGE.
+/// Binding of MERGE.
 ///
-/// The source is joined with the table; a row of it that finds no partner is there with an empty
-/// version. Which branch a row takes, and what it computes, is decided when the row is there.
+/// The source is joined to the target table. An unmatched source row has a NULL row version. The
+/// WHEN clause for each row is chosen and evaluated at run time.
 extension Binder {
   func bindMerge(_ merge: MergeStatement) throws(EngineError) -> BoundQuery {
     let relation = try relation(named: merge.table.name)

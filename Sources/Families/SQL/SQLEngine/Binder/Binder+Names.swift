@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// What column names mean.
+/// Resolution of column references.
 extension Binder {
   func bindColumn(_ reference: ColumnReference) throws(EngineError) -> BoundExpression {
     if let table = reference.table { return try bindQualified(reference, table) }
@@ -18,7 +18,7 @@ extension Binder {
     return try bindVariable(reference, isColumn: true) ?? column
   }
 
-  /// The column, row or system column that a name without a table means.
+  /// Resolves an unqualified name to a column, a system column or a whole row.
   private func findColumn(_ reference: ColumnReference) throws(EngineError) -> BoundExpression? {
     let name = reference.column.text
     var current: QueryLevel? = level
@@ -46,14 +46,14 @@ extension Binder {
     return rowValue(of: table)
   }
 
-  /// A row of a table as one value.
+  /// A whole-row reference to a table.
   func rowValue(of table: SourceTable) -> BoundExpression {
     if table.isScalarFunction, table.columns.count == 1 { return table.columns[0].expression }
     for column in table.columns { _ = read(column) }
     let fields = table.columns.map { TypeInfo.Field(name: $0.name, type: $0.expression.type) }
     let row = BoundExpression.row(table.columns.map(\.expression), fields, table.rowType)
     guard table.isNullable else { return row }
-    // A row that an outer join did not find is NULL, and no row of NULLs.
+    // An outer join's null-extended row is NULL itself, not a row of NULLs.
     let absent =
       table.version.map { .isNull(.column($0, .int8), isNegated: false) }
       ?? BoundExpression.and(table.columns.map { .isNull($0.expression, isNegated: false) })
@@ -98,7 +98,7 @@ extension Binder {
     return .missingFromEntry(name.name.text, at: name.span)
   }
 
-  /// The table of FROM that a name means, here or in a query around.
+  /// Finds a FROM table by name, in this query or an outer one.
   func findTable(_ name: QualifiedName) throws(EngineError) -> SourceTable? {
     var current: QueryLevel? = level
     while let here = current {
@@ -131,7 +131,7 @@ extension Binder {
     }
   }
 
-  /// How a column of this level's sources is called in errors: `t.a`.
+  /// The qualified name of a source column for error messages, such as `t.a`.
   func describe(_ id: ColumnID) -> String {
     for table in level.source.tables {
       for column in table.columns + table.systemColumns {
@@ -141,7 +141,7 @@ extension Binder {
     return "?column?"
   }
 
-  /// The columns that `*` or `t.*` stands for.
+  /// The columns that `*` or `t.*` expands to.
   func expandStar(_ qualifier: QualifiedName?, at span: SyntaxSpan) throws(EngineError)
     -> [SourceColumn]
   {

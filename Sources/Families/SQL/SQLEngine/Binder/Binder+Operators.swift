@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Operators, of values and of rows.
+/// Binding of scalar and row operators.
 extension Binder {
   func bindBinary(_ name: OperatorName, _ a: Expression, _ b: Expression)
     throws(EngineError) -> BoundExpression
@@ -50,7 +50,7 @@ extension Binder {
 
   private func isRow(_ type: SQLType) -> Bool { type.id == .record || fields(ofType: type) != nil }
 
-  /// An argument as the chosen overload takes it.
+  /// Coerces an argument to the parameter type of the chosen overload.
   func argument(_ expression: BoundExpression, _ type: TypeID) throws(EngineError)
     -> BoundExpression
   {
@@ -66,7 +66,7 @@ extension Binder {
     return try require(expression, SQLType(type))
   }
 
-  /// `(a, b) < (c, d)`: equality by columns, order by the first that differs.
+  /// Binds `(a, b) < (c, d)`. Equality compares all pairs; ordering uses the first unequal pair.
   func bindRowComparison(
     _ name: OperatorName, _ lefts: [BoundExpression], _ rights: [BoundExpression]
   ) throws(EngineError) -> BoundExpression {
@@ -100,7 +100,7 @@ extension Binder {
     }
   }
 
-  /// `left op ANY (array)` with what is bound already.
+  /// Builds `left op ANY (array)` or `ALL` from operands that are already bound.
   func quantified(
     _ left: BoundExpression, _ name: OperatorName, _ array: BoundExpression, isAll: Bool,
     element: SQLType

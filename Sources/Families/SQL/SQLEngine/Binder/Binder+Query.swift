@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// Queries: WITH, set operations, VALUES, ORDER BY, LIMIT.
+/// Binding of queries: WITH, set operations, VALUES, ORDER BY and LIMIT.
 extension Binder {
-  /// Binds a query and all that is around its body.
-  /// - Parameter keepsUnknown: leaves literals without a type as they are, for INSERT and UNION.
+  /// Binds a query together with its WITH, ORDER BY and LIMIT clauses.
+  /// - Parameter keepsUnknown: leaves untyped literals unresolved, for INSERT and UNION.
   func bindQuery(_ query: Query, parent: QueryLevel?, keepsUnknown: Bool = false)
     throws(EngineError) -> BoundQuery
   {
@@ -46,7 +46,7 @@ extension Binder {
       query, to: query.columns.map { $0.type.id == .unknown ? .text : $0.type }, context: "SELECT")
   }
 
-  /// The query with its columns converted.
+  /// Coerces a query's output columns to `types`.
   func converted(_ query: BoundQuery, to types: [SQLType], context: String)
     throws(EngineError) -> BoundQuery
   {
@@ -81,8 +81,8 @@ extension Binder {
       "\(context) could not convert type \(typeName(value.type)) to \(typeName(type))")
   }
 
-  /// `a UNION b UNION c` stands in the syntax as deep as it is long, and programs write thousands:
-  /// the members are bound one by one and then joined in a tree that is as low as can be.
+  /// A UNION chain parses as a left-deep tree, and generated SQL can have thousands of members. So
+  /// the members are bound in a loop and combined into a balanced tree.
   private func bindSetOperation(_ operation: SetOperation) throws(EngineError) -> BoundQuery {
     let word =
       switch operation.kind {
@@ -126,12 +126,12 @@ extension Binder {
       members[index] = try converted(members[index], to: types, context: word)
       for place in types.indices { members[index].columns[place].type = types[place] }
     }
-    // Doubles need to be looked for only once, among all.
+    // Eliminate duplicates only once, at the top of the tree.
     let last = members.removeLast()
     return combined(united(members[...]), last, operation.kind, isAll: operation.isAll)
   }
 
-  /// Queries of one type as one, doubles and all.
+  /// Combines queries with the same column types into a balanced UNION ALL tree.
   private func united(_ members: ArraySlice<BoundQuery>) -> BoundQuery {
     if members.count == 1, let only = members.first { return only }
     let middle = members.startIndex + members.count / 2
@@ -194,7 +194,7 @@ extension Binder {
     return BoundQuery(plan: .values(columns.map(\.id), rows: bound), columns: columns)
   }
 
-  /// ORDER BY and LIMIT over what has only output columns: set operations and VALUES.
+  /// Binds ORDER BY and LIMIT for set operations and VALUES, where only output columns are visible.
   private func ordered(_ query: BoundQuery, _ syntax: Query) throws(EngineError) -> BoundQuery {
     var result = try decideUnknown(query)
     var terms: [SortTerm] = []
@@ -230,7 +230,7 @@ extension Binder {
     return try limited(result, syntax, terms)
   }
 
-  /// Adds LIMIT and OFFSET.
+  /// Applies LIMIT and OFFSET.
   func limited(_ query: BoundQuery, _ syntax: Query, _ terms: [SortTerm]) throws(EngineError)
     -> BoundQuery
   {
@@ -259,7 +259,7 @@ extension Binder {
     return result
   }
 
-  /// The output column that an integer in ORDER BY or GROUP BY means; nil for no integer.
+  /// The output column that an ORDER BY or GROUP BY position refers to; nil if not an integer.
   func position(of expression: Expression, count: Int, _ clause: String) throws(EngineError)
     -> Int?
   {

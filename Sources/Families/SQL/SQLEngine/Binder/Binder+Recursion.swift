@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// WITH RECURSIVE.
+/// Binding of WITH RECURSIVE.
 extension Binder {
   func bindRecursive(_ item: CommonTableExpression, _ query: Query, _ index: Int)
     throws(EngineError) -> CommonTable
@@ -75,7 +75,7 @@ extension Binder {
   }
 }
 
-/// Whether a recursive query refers to itself only where it may.
+/// Checks that a recursive query references itself only where that is allowed.
 ///
 /// **Source:** PostgreSQL 15, parse_cte.c (checkWellFormedRecursion).
 struct RecursionCheck {
@@ -153,7 +153,7 @@ struct RecursionCheck {
 }
 
 extension SelectCore {
-  /// Whether a query inside of an expression reads a table of that name.
+  /// Whether a subquery in one of the expressions references the named table.
   func mentionsInExpressions(_ name: String) -> Bool {
     var core = self
     core.from = []
@@ -162,8 +162,7 @@ extension SelectCore {
 }
 
 extension Statement {
-  /// Whether a table of that name is read anywhere in a statement, unless the name means something
-  /// of the statement's own.
+  /// Whether the statement references the named table, unless its own WITH shadows the name.
   func mentions(table name: String) -> Bool {
     var isFound = false
     var mapping = SyntaxMapping()
@@ -178,7 +177,7 @@ extension Statement {
 }
 
 extension Query {
-  /// Whether the query's own WITH gives a name another meaning.
+  /// Whether the query's WITH clause defines the name.
   func defines(_ name: String) -> Bool {
     with?.items.contains { $0.name.text == name } == true
   }

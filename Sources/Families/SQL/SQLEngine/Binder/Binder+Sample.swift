@@ -4,8 +4,8 @@ import SQLSyntax
 /// TABLESAMPLE, as a filter on the table's scan.
 ///
 /// **Source:** PostgreSQL 15, manual, "SELECT".
-/// **Differs:** SYSTEM chooses single rows like BERNOULLI, because a page of 1,024 rows would be
-/// too coarse. A seed therefore selects other rows than in PostgreSQL.
+/// **Differs:** SYSTEM samples individual rows like BERNOULLI, because a page of 1,024 rows would
+/// be too coarse. A seed therefore selects different rows than in PostgreSQL.
 extension Binder {
   func sampled(_ item: FromItem, by sample: TableSample, at span: SyntaxSpan) throws(EngineError)
     -> FromItem
@@ -57,7 +57,7 @@ extension Binder {
     return number
   }
 
-  /// Takes the percentage, and with REPEATABLE also the seed and the row's position.
+  /// The sampling predicate. Takes the percentage and, with REPEATABLE, the seed and row position.
   private static let isSampled: ScalarBody = { a, context throws(EngineError) in
     guard !a[0].isNull else { throw .sql("2202H", "TABLESAMPLE parameter cannot be null") }
     guard (0...100).contains(a[0].double) else {

@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// SELECT.
+/// Binding of SELECT.
 extension Binder {
-  /// An item of the list, bound.
+  /// A bound select list item.
   struct Item {
     var name: String
     var expression: BoundExpression
@@ -42,7 +42,7 @@ extension Binder {
       let grouping = GroupingRewrite(binder: self, keys: keys ?? BoundGrouping())
       try grouping.apply(to: &items, &having, &terms, &onKeys)
       let node = grouping.node(over: plan, calls: level.aggregates)
-      // HAVING alone makes one group of all rows, whatever they are: nobody need look at them.
+      // HAVING without keys or aggregates yields one group, so the input need not be scanned.
       let isOneGroup = node.keys.isEmpty && node.calls.isEmpty && node.sets == nil
       plan = isOneGroup && node.groupings.isEmpty ? .single : .aggregate(node)
       if let having { plan = .filter(plan, having) }
@@ -62,7 +62,7 @@ extension Binder {
     }
   }
 
-  /// Sets that are arguments of other sets are expanded first, and all of a layer side by side.
+  /// Adds one ProjectSet node per nesting level of set-returning calls, innermost first.
   private func expanded(_ plan: LogicalPlan, _ sets: [LogicalPlan.Computed]) -> LogicalPlan {
     var layers: [[LogicalPlan.Computed]] = []
     for set in sets {
@@ -75,7 +75,7 @@ extension Binder {
     return layers.reduce(plan) { .projectSet($0, $1) }
   }
 
-  /// Sets by which rows are grouped are expanded before that.
+  /// Expands the set-returning calls used in GROUP BY, which must run before aggregation.
   private func expandSets(_ plan: LogicalPlan, in keys: BoundGrouping?) -> LogicalPlan {
     var wanted = Set(keys?.keys.flatMap(\.columns) ?? [])
     var early: [LogicalPlan.Computed] = []
@@ -106,17 +106,17 @@ extension Binder {
     return items
   }
 
-  /// The name that a column of the result gets without an alias.
+  /// The default name of an output column that has no alias.
   static func outputName(of expression: Expression) -> String {
     namePriority(expression)?.name ?? "?column?"
   }
 
-  /// What a column of an index over an expression is called.
+  /// The name of an index column that is an expression.
   static func indexColumnName(of expression: Expression) -> String {
     namePriority(expression)?.name ?? "expr"
   }
 
-  /// A name, and whether it is a good one (2) or only better than none (1).
+  /// The name derived from an expression, with its strength: 2 if strong, 1 if only a fallback.
   ///
   /// **Source:** FigureColnameInternal in parse_target.c.
   private static func namePriority(_ expression: Expression) -> (name: String, rank: Int)? {
@@ -161,7 +161,7 @@ extension Binder {
     return terms
   }
 
-  /// An output's name, its position, or an expression over the sources.
+  /// Binds a sort key: an output column's name or position, or an expression over the input.
   private func bindOrderKey(
     _ expression: Expression, _ items: [Item], _ syntax: [SelectItem], clause: String
   ) throws(EngineError) -> BoundExpression {
@@ -183,7 +183,7 @@ extension Binder {
     }
   }
 
-  /// What is above grouping and windows: the list, DISTINCT, ORDER BY, LIMIT.
+  /// Plans the steps after grouping and windows: select list, DISTINCT, ORDER BY and LIMIT.
   private func finish(
     _ core: SelectCore, _ query: Query, _ input: LogicalPlan, _ items: [Item],
     _ orderBy: [SortTerm], _ onKeys: [BoundExpression]
@@ -231,8 +231,8 @@ extension Binder {
     return result
   }
 
-  /// The list with DISTINCT and ORDER BY.
-  /// - Parameter keyColumns: those of DISTINCT ON.
+  /// Plans the select list together with DISTINCT and ORDER BY.
+  /// - Parameter keyColumns: the DISTINCT ON columns.
   private func arranged(
     _ input: LogicalPlan, _ computed: [LogicalPlan.Computed], _ items: [Item],
     _ distinct: SelectCore.Distinct, _ terms: [SortTerm], by keyColumns: [ColumnID]
@@ -263,14 +263,14 @@ extension Binder {
       })
   }
 
-  /// Results of calls with effects, which are made when the order is known: unless it is by them.
+  /// The volatile select items that are not sort keys. They are evaluated after the sort.
   private func lateItems(_ computed: [LogicalPlan.Computed], _ terms: [SortTerm]) -> Set<ColumnID> {
     let sorting = terms.reduce(into: Set<ColumnID>()) { $0.formUnion($1.expression.columns) }
     return Set(
       computed.filter { $0.expression.isVolatile && !sorting.contains($0.id) }.map(\.id))
   }
 
-  /// What is computed before the order is known, with all that the late items need.
+  /// The projection before the sort: all other items, plus the inputs of the postponed ones.
   private func early(_ computed: [LogicalPlan.Computed], _ late: Set<ColumnID>)
     -> [LogicalPlan.Computed]
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Queries inside of expressions.
+/// Binding of subqueries in expressions.
 extension Binder {
   func bindQueryExpression(_ expression: Expression) throws(EngineError) -> BoundExpression {
     let bound = try bindQuery(in: expression)
@@ -89,7 +89,7 @@ extension Binder {
         test: test, type: .bool))
   }
 
-  /// `(a, b) = (SELECT …)`: the query gives one row at most.
+  /// Binds `(a, b) = (SELECT …)` as an ANY comparison, assuming at most one result row.
   func bindRowSubquery(_ row: Expression, _ name: OperatorName, _ query: Query)
     throws(EngineError) -> BoundExpression
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// UPDATE and DELETE.
+/// Binding of UPDATE and DELETE.
 extension Binder {
   func bindUpdate(_ update: UpdateStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(update.table.name, .update)
@@ -15,7 +15,7 @@ extension Binder {
       LogicalPlan.Computed(id: id, expression: .column(id, changed.type(of: id)))
     }
     var values: [(attribute: Int, value: ColumnID)] = []
-    // In the order of the columns, which calls with effects can tell.
+    // Evaluate in column order, which is observable when calls have side effects.
     for assignment in assignments.sorted(by: { $0.attribute < $1.attribute }) {
       let id = newColumn()
       items.append(LogicalPlan.Computed(id: id, expression: assignment.value))
@@ -51,14 +51,14 @@ extension Binder {
     return try returning(delete.returning, node)
   }
 
-  /// The rows that a change is about.
+  /// The rows that an UPDATE or DELETE targets.
   struct ChangedRows {
     var plan: LogicalPlan
     var source: Source
     var alias: String
-    /// Names the version of the changed row.
+    /// The column that identifies the target row's version.
     var version: ColumnID
-    /// The scanned columns with their types, those of views' tables too.
+    /// The types of the scanned columns, including those of a view's base table.
     var types: [ColumnID: SQLType]
     /// See ``ModifyNode/viewRow``.
     var viewRow: [ColumnID]?
@@ -68,8 +68,8 @@ extension Binder {
     }
   }
 
-  /// The rows of the target, under the name that it has in the statement.
-  /// - Parameter policies: those that say which rows there are.
+  /// Binds the scan of the target table, under its alias in the statement.
+  /// - Parameter policies: the commands whose row security policies filter the scan.
   func scanned(
     _ target: WriteTarget, _ reference: TableReference, policies: [PolicyStatement.Command]
   ) throws(EngineError) -> ChangedRows {
@@ -93,7 +93,7 @@ extension Binder {
       if case .column(let id, let type) = column.expression { rows.types[id] = type }
     }
     if target.isInstead {
-      // The rows of a view whose triggers do the work have no versions.
+      // Rows of a view with INSTEAD OF triggers have no row versions.
       let row = table.columns.compactMap { column -> ColumnID? in
         if case .column(let id, _) = column.expression { id } else { nil }
       }
@@ -124,7 +124,7 @@ extension Binder {
     return rows
   }
 
-  /// The rows that UPDATE or DELETE is about, joined with what stands in FROM or USING.
+  /// The target rows of an UPDATE or DELETE, joined with the FROM or USING tables.
   private func changedRows(
     _ target: WriteTarget, _ reference: TableReference, from: [TableExpression],
     filter: Expression?, policies: [PolicyStatement.Command]

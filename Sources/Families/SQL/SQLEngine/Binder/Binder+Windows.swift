@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// What stands after OVER.
+/// Binding of OVER clauses.
 extension Binder {
-  /// A window that is resolved.
+  /// A bound window definition.
   struct WindowDefinition {
     var partitionBy: [BoundExpression] = []
     var orderBy: [SortTerm] = []

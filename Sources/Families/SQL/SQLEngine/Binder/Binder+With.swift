@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// WITH.
+/// Binding of WITH clauses.
 extension Binder {
   func bindWith(_ with: WithClause) throws(EngineError) -> [CommonTable] {
     for (index, item) in with.items.enumerated()
@@ -17,7 +17,7 @@ extension Binder {
     return tables
   }
 
-  /// With RECURSIVE, tables may read those that come later: each after those that it reads.
+  /// Sorts CTEs topologically, because WITH RECURSIVE allows forward references.
   private static func ordered(_ items: [CommonTableExpression]) throws(EngineError)
     -> [CommonTableExpression]
   {
@@ -101,7 +101,7 @@ extension Binder {
 }
 
 extension LogicalPlan {
-  /// The plan of a change whose rows are not counted.
+  /// The plan with its modified rows excluded from the command tag's count.
   fileprivate var uncounted: LogicalPlan {
     switch self {
     case .modify(var node):

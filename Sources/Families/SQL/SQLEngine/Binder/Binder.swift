@@ -1,62 +1,62 @@
 import EngineAPI
 import SQLSyntax
 
-/// Turns syntax into plans and expressions whose names, types and coercions are resolved.
+/// Resolves the names, types and coercions of a syntax tree, producing a logical plan.
 ///
 ///     Statement ──Binder──► LogicalPlan of BoundExpressions ──Planner──► operators
 ///
-/// Columns get numbers, unique in the statement; a number that a plan does not make belongs to a
-/// query around it. So correlation needs no marks of its own.
+/// Each column gets an ID that is unique within the statement. An ID that a plan does not produce
+/// belongs to an outer query, so correlated references need no special marking.
 ///
 /// **Source:** PostgreSQL 15, src/backend/parser (parse_expr.c, parse_clause.c, parse_agg.c,
-/// parse_coerce.c): what is allowed where, and the words of the errors.
+/// parse_coerce.c), for the placement rules and the error messages.
 final class Binder {
   let session: SQLSession
   var level: QueryLevel
   var commonTables: [VisibleCommonTable] = []
-  /// Types of `$n` as far as they are known.
+  /// The type of each `$n` parameter; nil until it is known.
   var parameterTypes: [SQLType?]
-  /// Names that are no columns: parameters and variables of the routine around.
+  /// The parameters and variables of the enclosing routine.
   var variables: (any VariableScope)?
-  /// Literals that are parameters of a plan that other statements share.
+  /// Literals replaced by parameters, so that similar statements can share a cached plan.
   var literals: LiteralSlots?
-  /// The string literals bound so far, for the position of an error in reading one.
+  /// The string literals bound so far, used to locate the error if one fails to parse.
   var stringLiterals: [(text: String, span: SyntaxSpan)] = []
-  /// Whether a `$n` beyond those given may turn up (PREPARE).
+  /// Whether `$n` may exceed the declared parameters, as in PREPARE.
   var infersParameters = false
   private var nextColumn: ColumnID
   var nextCommonTable = 0
-  /// Relations that were read: what a view depends on.
+  /// The relations referenced so far, which become a view's dependencies.
   var dependencies: [ObjectID] = []
-  /// Tables that were locked, and how.
+  /// The table locks acquired during binding.
   private(set) var locks: [(relation: ObjectID, mode: LockMode)] = []
-  /// Of the first FOR UPDATE or similar clause that locks rows.
+  /// The strength of the first row-locking clause, such as FOR UPDATE.
   var firstRowLockStrength: LockingClause.Strength?
-  /// Of the view whose query is being bound: what names mean there.
+  /// While a view's query is being bound, the name resolutions stored with that view.
   var keptNames: NameTable?
-  /// What the names of the statement itself meant, for a view that is being made.
+  /// The name resolutions of this statement, to be stored if it creates a view.
   var foundNames = NameTable()
-  /// From which column of a relation a column of a plan comes, outside of views.
+  /// The source table column of each plan column, excluding columns inside views.
   private(set) var origins: [ColumnID: ColumnAddress] = [:]
-  /// The same within a view, with ``tracksDefinitionColumns``.
+  /// Like ``origins``, but including views. Filled only with ``tracksDefinitionColumns``.
   private var definitionOrigins: [ColumnID: ColumnAddress] = [:]
-  /// Numbers under which the recursive term of a common table reads its hidden columns.
+  /// By CTE index, the IDs under which the recursive term reads the CTE's hidden columns.
   var hiddenColumns: [Int: [ColumnID]] = [:]
-  /// Whose privileges count within a view; nil for those of the session's role.
+  /// The role whose privileges are checked inside a view; nil for the session's role.
   var actingRole: ObjectID?
-  /// What the statement wants of relations; see ``settleRequests()``.
+  /// The privileges that the statement needs on relations; see ``settleRequests()``.
   var accessRequests: [AccessRequest] = []
-  /// Tables whose policies are being bound.
+  /// The tables whose row security policies are currently being bound.
   var openPolicies: [ObjectID] = []
-  /// The statement will read rows; not one that only defines a view.
+  /// Whether the statement will read rows. False if it only defines a view.
   var readsRows = true
-  /// Whether the origins of columns are also noted within views and policies.
+  /// Whether column origins are also recorded inside views and policies.
   var tracksDefinitionColumns = false
-  /// What columns of FROM are called, and the table that they are of: for EXPLAIN.
+  /// The table and column name of each FROM column, for EXPLAIN.
   var columnNames: [ColumnID: (table: String, name: String)] = [:]
-  /// What is in the rows that columns of queries give as values of the type `record`.
+  /// The field definitions of query output columns of type `record`.
   var recordFields: [ColumnID: [TypeInfo.Field]] = [:]
-  /// Types of columns that are compared as values: those of DISTINCT and set operations.
+  /// The types of columns that DISTINCT and set operations compare by value.
   var columnTypes: [ColumnID: TypeID] = [:]
 
   init(session: SQLSession, parameterTypes: [SQLType?] = [], firstColumn: ColumnID = 1) {
@@ -68,7 +68,7 @@ final class Binder {
     session.access.refreshCasts()
   }
 
-  /// How many column numbers are in use.
+  /// The number of column IDs allocated so far.
   var columnCount: Int { nextColumn }
 
   func newColumn() -> ColumnID {
@@ -76,39 +76,39 @@ final class Binder {
     return nextColumn
   }
 
-  /// Notes from where a column of a plan comes.
+  /// Records the table column that a plan column comes from.
   func note(_ id: ColumnID, _ relation: ObjectID, _ attribute: Int) {
     let address = ColumnAddress(relation: relation, attribute: attribute)
     if keptNames == nil { origins[id] = address }
     if tracksDefinitionColumns { definitionOrigins[id] = address }
   }
 
-  /// The columns of relations that a plan names.
+  /// The table columns that a plan references.
   func namedColumns(in plan: LogicalPlan) -> Set<ColumnAddress> {
     var used: Set<ColumnID> = []
     plan.collectNeeded(into: &used)
     return Set(used.compactMap { origins[$0] })
   }
 
-  /// The same of an expression in a policy; see ``tracksDefinitionColumns``.
+  /// The table columns that a policy expression references; see ``tracksDefinitionColumns``.
   func namedColumns(in expression: BoundExpression) -> Set<ColumnAddress> {
     var used: Set<ColumnID> = []
     expression.collectDeep(into: &used)
     return Set(used.compactMap { definitionOrigins[$0] }.filter { $0.attribute >= 0 })
   }
 
-  /// Notes a function or sequence that a query names.
+  /// Records a dependency on a user-defined object, such as a function or sequence.
   func note(_ id: ObjectID) {
     if keptNames == nil, id >= Catalog.firstUserID { foundNames.objects.insert(id) }
   }
 
-  /// Locks a table, and notes it for plans that are kept and run again.
+  /// Locks a table and records the lock, so that a cached plan can reacquire it.
   func lock(_ relation: ObjectID, _ mode: LockMode) throws(EngineError) {
     locks.append((relation, mode))
     try session.lock(relation, mode)
   }
 
-  /// The relation that a name means here.
+  /// Resolves a relation name in the current context.
   func relation(named name: QualifiedName) throws(EngineError) -> Relation {
     let relation = try declaredRelation(named: name)
     guard relation.id == SystemTables.largeObjectPagesID else { return relation }
@@ -133,7 +133,7 @@ final class Binder {
     return relation
   }
 
-  /// The columns of a relation under the names that they have here.
+  /// A relation's columns. Inside a view, they keep the names they had when it was created.
   func columns(of relation: Relation) -> [NameTable.Column] {
     if let kept = keptNames?.columns[relation.id] {
       return kept.filter { relation.columns.indices.contains($0.attribute) }
@@ -143,7 +143,7 @@ final class Binder {
     }
   }
 
-  /// The type that a name means here.
+  /// Resolves a type name in the current context.
   func type(named name: TypeName) throws(EngineError) -> SQLType {
     let key = NameTable.key(name.name)
     let type = try session.names.resolve(name, kept: keptNames?.types[key])
@@ -158,7 +158,7 @@ final class Binder {
 
   func typeName(_ type: SQLType) -> String { session.access.displayName(of: type) }
 
-  /// Binds with another level, and comes back to this one.
+  /// Runs `work` at another query level, then restores the current one.
   func inLevel<T>(_ inner: QueryLevel, _ work: () throws(EngineError) -> T) throws(EngineError)
     -> T
   {

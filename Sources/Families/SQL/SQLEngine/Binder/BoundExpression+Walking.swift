@@ -1,4 +1,4 @@
-/// Types, parts, and rewriting.
+/// Type derivation, traversal and rewriting of bound expressions.
 extension BoundExpression {
   var type: SQLType {
     switch self {
@@ -14,7 +14,7 @@ extension BoundExpression {
     }
   }
 
-  /// The expressions that it is made of, without those inside of queries.
+  /// The direct subexpressions, excluding those inside subqueries.
   var children: [BoundExpression] {
     switch self {
     case .constant, .column, .parameter: []
@@ -41,7 +41,7 @@ extension BoundExpression {
     }
   }
 
-  /// The same with each part replaced by what a rewriting makes of it.
+  /// A copy with `change` applied to each direct subexpression.
   func mapChildren<E: Error>(_ change: (BoundExpression) throws(E) -> BoundExpression) throws(E)
     -> BoundExpression
   {
@@ -112,12 +112,12 @@ extension BoundExpression {
     }
   }
 
-  /// Whether a condition holds for the expression or any part of it, outside of inner queries.
+  /// Whether the expression or any subexpression satisfies `condition`. Skips subqueries.
   func contains(where condition: (BoundExpression) -> Bool) -> Bool {
     condition(self) || children.contains { $0.contains(where: condition) }
   }
 
-  /// Adds the columns that it names, those named inside of queries too.
+  /// Adds the referenced columns, including the outer references of subqueries.
   func collectColumns(into columns: inout Set<ColumnID>) {
     switch self {
     case .column(let id, _): columns.insert(id)
@@ -145,7 +145,7 @@ extension BoundExpression {
 
   var hasSubquery: Bool { contains { if case .subquery = $0 { true } else { false } } }
 
-  /// The parts of a conjunction.
+  /// The operands of nested ANDs, flattened.
   var conjuncts: [BoundExpression] {
     if case .and(let parts) = self { return parts.flatMap(\.conjuncts) }
     return [self]
@@ -155,8 +155,8 @@ extension BoundExpression {
     parts.count > 1 ? .and(parts) : parts.first
   }
 
-  /// Whether two expressions say the same, for GROUP BY, DISTINCT ON and ORDER BY: volatile calls
-  /// too, which then are made once.
+  /// Structural equality, for GROUP BY, DISTINCT ON and ORDER BY. Equal volatile calls also match,
+  /// and are then evaluated only once.
   func matches(_ other: BoundExpression) -> Bool {
     switch (self, other) {
     case (.column(let a, _), .column(let b, _)): return a == b
@@ -183,7 +183,7 @@ extension BoundExpression {
       guard a.map(\.form) == b.map(\.form) else { return false }
     case (.quantified(let a), .quantified(let b)):
       guard a.isAll == b.isAll, a.call.hasFunction(of: b.call) else { return false }
-    // Within one level of a query, what is written equally means the same.
+    // Within one query level, identical syntax means an identical subquery.
     case (.subquery(let a), .subquery(let b)): return a.syntax != nil && a.syntax == b.syntax
     default: return false
     }

@@ -3,13 +3,13 @@ import SQLSyntax
 /// An expression whose names, types and coercions are resolved.
 indirect enum BoundExpression: Sendable {
   case constant(SQLValue, SQLType)
-  /// Of a row of this query or of one around it.
+  /// A column of the current query's row or of an outer query's row.
   case column(ColumnID, SQLType)
-  /// `$n`, from 1.
+  /// The parameter `$n`, numbered from 1.
   case parameter(Int, SQLType)
   case call(BoundCall)
   case cast(BoundExpression, to: SQLType, isExplicit: Bool)
-  /// The value as a value of a domain.
+  /// Coerces a value to a domain and checks the domain's constraints.
   case domain(BoundExpression, SQLType)
   case and([BoundExpression])
   case or([BoundExpression])
@@ -21,7 +21,7 @@ indirect enum BoundExpression: Sendable {
   case conditional([Branch], otherwise: BoundExpression, SQLType)
   case coalesce([BoundExpression], SQLType)
   case extreme(isGreatest: Bool, [BoundExpression], SQLType)
-  /// NULL if the call says that its first argument equals its second.
+  /// NULLIF: NULL if the equality call (the second operand) is true, else the first operand.
   case nullIf(BoundExpression, BoundExpression, SQLType)
   case quantified(BoundQuantified)
   case row([BoundExpression], [TypeInfo.Field], SQLType)
@@ -38,19 +38,19 @@ indirect enum BoundExpression: Sendable {
   enum Subscript: Sendable {
     case element(BoundExpression)
     case slice(BoundExpression?, BoundExpression?)
-    /// jsonb by text or integer.
+    /// A jsonb subscript: an object key or an array index.
     case member(BoundExpression)
   }
 }
 
-/// A call of a function or operator that was chosen among its overloads.
+/// A function or operator call whose overload has been resolved.
 struct BoundCall: Sendable {
   enum Body: Sendable {
     case scalar(ScalarBody)
     case asking(ScalarBody)
     case typed(TypedScalarBody)
     case set(SetBody)
-    /// A function that users made.
+    /// A user-defined function.
     case routine(ObjectID, returnsSet: Bool)
   }
 
@@ -61,7 +61,7 @@ struct BoundCall: Sendable {
   var types: CallTypes
   var isStrict: Bool
   var volatility: Volatility
-  /// The columns of a row that it gives, empty for one value.
+  /// The output columns if the call returns a row; empty for a scalar.
   var outputs: [TypeInfo.Field] = []
   var isOperator = false
 
@@ -77,43 +77,43 @@ struct BoundCall: Sendable {
 struct BoundQuantified: Sendable {
   var left: BoundExpression
   var array: BoundExpression
-  /// The operator with `left` and an element as arguments.
+  /// The comparison operator, applied to `left` and each array element.
   var call: BoundCall
   var isAll: Bool
 }
 
-/// A query inside of an expression.
+/// A subquery inside an expression.
 struct BoundSubquery: Sendable {
   enum Kind: Sendable {
     case scalar, exists, array
-    /// The test is over ``left`` and ``columns``.
+    /// Quantified comparisons, which evaluate ``test`` for each row of the subquery.
     case any, all
   }
 
   var kind: Kind
   var plan: PlanBox
   var columns: [ColumnID]
-  /// For `any` and `all`: gives the comparison of the left side with a row of the query.
+  /// For `any` and `all`, the comparison of the left operand with one subquery row.
   var test: BoundExpression?
   var type: SQLType
-  /// As it was written.
+  /// The original syntax, used to recognize identical subqueries.
   var syntax: Expression?
 
-  /// Whether every run of its query within a statement gives the same rows.
+  /// Whether the subquery is uncorrelated and not volatile, so every run returns the same rows.
   var isClosed: Bool { plan.plan.freeColumns.isEmpty && !plan.plan.isVolatile }
 
   /// Whether it is computed once for a statement, like PostgreSQL's InitPlan.
   var isInitial: Bool { test == nil && isClosed }
 }
 
-/// A plan inside of an expression.
+/// Boxes a plan so that an expression can contain it.
 final class PlanBox: Sendable {
   let plan: LogicalPlan
 
   init(_ plan: LogicalPlan) { self.plan = plan }
 }
 
-/// An aggregate to be computed over the rows of a group.
+/// An aggregate call, computed over the rows of each group.
 struct AggregateCall: Sendable {
   var id: ColumnID
   var name: String
@@ -126,7 +126,7 @@ struct AggregateCall: Sendable {
   var filter: BoundExpression?
 }
 
-/// A function to be computed over a window.
+/// A window function call.
 struct WindowCall: Sendable {
   enum Function: Sendable {
     case native(WindowFunction)
@@ -147,13 +147,13 @@ struct WindowCall: Sendable {
     enum Bound: Sendable {
       case unbounded
       case currentRow
-      /// An offset that is added (following) or taken away.
+      /// `offset PRECEDING` or `offset FOLLOWING`.
       case offset(BoundExpression, isPreceding: Bool, inRange: RangeOffset?)
     }
 
-    /// What RANGE moves by the offset.
+    /// Describes the sort key to which a RANGE offset is applied.
     struct RangeOffset: Sendable {
-      /// The type of the window's order.
+      /// The type of the window's ORDER BY key.
       var key: TypeID
     }
 

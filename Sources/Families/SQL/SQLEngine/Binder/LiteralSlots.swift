@@ -1,21 +1,21 @@
 import SQLSyntax
 
-/// The literals of a statement that is bound for all statements of its shape: the binder takes
-/// them for parameters.
+/// Tracks the literals that the binder turns into parameters, so that all statements of the same
+/// shape can share a plan.
 final class LiteralSlots {
-  /// What became of a literal.
+  /// How the binder used one literal.
   struct Slot {
-    /// Whether the binder met it as an expression. One that it looked at as syntax, as the
-    /// position in ORDER BY 1, must be the same in every statement that shares the plan.
+    /// Whether the literal was bound as an expression. One used as syntax, such as the position in
+    /// ORDER BY 1, must be identical in every statement that shares the plan.
     var isParameter = false
     var isNegated = false
   }
 
   private(set) var slots: [Slot]
   private let literals: [StatementShape.Literal]
-  /// Numbers of literals by where they end.
+  /// Literal indexes, keyed by end offset in the statement text.
   private let numbers: [Int32: Int]
-  /// A literal was taken as two types, or its sign is unknown: then no plan is right for all.
+  /// Set if a literal was bound with two types or its sign is unknown. The plan cannot be shared.
   var isContradictory = false
 
   init(_ literals: [StatementShape.Literal]) {
@@ -26,7 +26,7 @@ final class LiteralSlots {
     self.numbers = numbers
   }
 
-  /// The types with which the binder begins.
+  /// The initial parameter types; nil for string literals, whose type is inferred.
   var parameterTypes: [SQLType?] {
     literals.map { literal in
       switch literal.kind {
@@ -38,7 +38,7 @@ final class LiteralSlots {
     }
   }
 
-  /// The number of the parameter that stands for a literal, from 1; nil for what is none.
+  /// The one-based parameter number for a literal; nil if the literal is not parameterized.
   func parameter(for literal: Literal, _ span: SyntaxSpan) -> Int? {
     guard let number = numbers[span.end] else { return nil }
     let source = literals[number]

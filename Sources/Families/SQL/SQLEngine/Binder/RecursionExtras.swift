@@ -1,13 +1,13 @@
 import EngineAPI
 import SQLSyntax
 
-/// What SEARCH and CYCLE add to a recursive query: an order, a mark, a path.
+/// The columns that SEARCH and CYCLE add to a recursive query: order, cycle mark and path.
 ///
 ///     depth    ord  = ARRAY[ROW(a, b)]      then   ord || ROW(a, b)
 ///     breadth  ord  = ROW(0, a, b)          then   ROW(depth + 1, a, b)
-///     cycle    path = ARRAY[ROW(a, b)]      then   path || ROW(a, b), and the mark says whether
-///                                                  the row was in the path; marked rows lead no
-///                                                  further
+///     cycle    path = ARRAY[ROW(a, b)]      then   path || ROW(a, b)
+///
+/// The cycle mark is set if the row was already in the path. Recursion stops at marked rows.
 ///
 /// **Source:** PostgreSQL 15, rewriteSearchCycle.c.
 struct RecursionExtras {
@@ -18,10 +18,10 @@ struct RecursionExtras {
     case path([Int])
   }
 
-  /// The added columns; their numbers are given where they are computed.
+  /// The added columns. Their IDs are assigned where they are computed.
   private(set) var columns: [PlanColumn] = []
   private var parts: [Part] = []
-  /// The names and types of the query's own columns.
+  /// The query's own columns, before any are added.
   private let own: [PlanColumn]
 
   init(
@@ -120,9 +120,9 @@ struct RecursionExtras {
     return result
   }
 
-  // Plans.
+  // MARK: - Plans
 
-  /// The non-recursive term with the added columns.
+  /// Extends the non-recursive term with the added columns.
   func start(_ plan: LogicalPlan, _ outputs: [PlanColumn], _ binder: Binder)
     -> (plan: LogicalPlan, columns: [ColumnID])
   {
@@ -143,8 +143,8 @@ struct RecursionExtras {
     return (.project(plan, items), items.map(\.id))
   }
 
-  /// The recursive term with the added columns.
-  /// - Parameter hidden: what the row that is gone on from has there.
+  /// Extends the recursive term with the added columns.
+  /// - Parameter hidden: the added columns of the previous iteration's row.
   func step(
     _ plan: LogicalPlan, _ outputs: [PlanColumn], _ hidden: [ColumnID], _ binder: Binder
   ) throws(EngineError) -> (plan: LogicalPlan, columns: [ColumnID]) {
@@ -228,7 +228,7 @@ struct RecursionExtras {
 }
 
 extension TableExpression {
-  /// Whether a table of that name stands in it, not inside of a query.
+  /// Whether the FROM item references the named table directly, outside any subquery.
   func names(_ name: String) -> Bool {
     switch self {
     case .table(let reference):

@@ -1,38 +1,38 @@
 import SQLSyntax
 
-/// A column that a query's expressions can name.
+/// A column that is in scope for a query's expressions.
 struct SourceColumn {
   var name: String
   var expression: BoundExpression
-  /// Nil where nothing has to be asked to read it.
+  /// Records a read for column privilege checks; nil if no check is needed.
   var mark: ReadMark?
 }
 
-/// A table of FROM, under the name that it has there.
+/// A table in FROM, under its alias.
 struct SourceTable {
   var alias: String
-  /// The schema that may stand before the name: only if there is no alias.
+  /// The schema that may qualify the name; nil if the table has an alias.
   var schema: String?
   var relation: ObjectID?
   var columns: [SourceColumn]
-  /// System columns by name.
+  /// System columns such as `ctid` and `xmin`.
   var systemColumns: [SourceColumn] = []
-  /// Where the row's version is, for FOR UPDATE.
+  /// The column that holds the row version, for FOR UPDATE.
   var version: ColumnID?
-  /// The type of its rows as values.
+  /// The type of a whole-row reference.
   var rowType: SQLType = .record
-  /// A function that gives one unnamed value: its alias names the value, too.
+  /// Whether this is a scalar function, whose alias also names its only column.
   var isScalarFunction = false
-  /// On the side of an outer join whose rows may be missing.
+  /// Whether the table is on the nullable side of an outer join.
   var isNullable = false
-  /// Seen by LATERAL only from where this is false.
+  /// Whether references to the table are forbidden here, as in a subquery without LATERAL.
   var isUnreachable = false
 }
 
-/// What FROM offers to the names of a query.
+/// The tables and columns that a FROM clause brings into scope.
 struct Source {
   var tables: [SourceTable] = []
-  /// What `*` gives and what an unqualified name can mean; merged columns of USING come first.
+  /// The columns visible to `*` and unqualified names. Merged USING columns come first.
   var columns: [SourceColumn] = []
 
   static func + (a: Source, b: Source) -> Source {
@@ -44,7 +44,7 @@ struct Source {
     self.columns = columns
   }
 
-  /// The same, where an outer join may give NULL in place of its rows.
+  /// A copy with every table marked as being on the nullable side of an outer join.
   var asNullable: Source {
     var source = self
     for index in source.tables.indices { source.tables[index].isNullable = true }
@@ -57,7 +57,7 @@ struct Source {
   }
 }
 
-/// A part of a query, for what may not stand there.
+/// A clause of a statement, with the kinds of calls that it allows.
 struct Clause {
   var name: String
   var allowsAggregates = false
@@ -85,7 +85,7 @@ struct Clause {
   static let execute = Clause(name: "EXECUTE parameters")
 }
 
-/// What is known of one SELECT while it is bound.
+/// The binder's state for one SELECT level.
 final class QueryLevel {
   let parent: QueryLevel?
   var source = Source()
@@ -93,13 +93,13 @@ final class QueryLevel {
   var aggregates: [AggregateCall] = []
   var windows: [WindowCall] = []
   var sets: [LogicalPlan.Computed] = []
-  /// How many set-returning calls have been met.
+  /// The number of set-returning calls bound so far.
   var setCallCount = 0
-  /// Of ``sets``, those that were expanded to be grouped by.
+  /// The entries of ``sets`` that were expanded early for GROUP BY.
   var expandedSets: [ColumnID] = []
   var namedWindows: [NamedWindow] = []
   var groupings: [(id: ColumnID, arguments: [BoundExpression])] = []
-  /// Inside of an aggregate's arguments.
+  /// Whether an aggregate's arguments are being bound.
   var isInAggregate = false
   var isInWindow = false
   /// The column references that have to be grouped, for the position of an error.
@@ -107,7 +107,7 @@ final class QueryLevel {
 
   init(parent: QueryLevel?) { self.parent = parent }
 
-  /// Every number that its sources make.
+  /// The IDs of all columns that the FROM clause produces.
   var sourceColumns: Set<ColumnID> {
     var ids: Set<ColumnID> = []
     for table in source.tables {
@@ -120,23 +120,23 @@ final class QueryLevel {
   }
 }
 
-/// A common table expression that names can mean.
+/// A common table expression (CTE) that is in scope.
 struct VisibleCommonTable {
   var name: String
   var index: Int
   var columns: [PlanColumn]
-  /// The recursive term is being bound.
+  /// Whether the CTE's recursive term is being bound.
   var isOpen = false
-  /// Columns that SEARCH and CYCLE add: the recursive term reads them, but does not see them.
+  /// The columns added by SEARCH and CYCLE. The recursive term reads them but cannot name them.
   var hidden: [PlanColumn] = []
-  /// A change without RETURNING.
+  /// Whether this is a data-modifying CTE without RETURNING.
   var returnsNothing = false
 }
 
-/// A bound query: its plan, and what it puts out.
+/// A bound query: its plan and its output columns.
 struct BoundQuery {
   var plan: LogicalPlan
   var columns: [PlanColumn]
-  /// Tables whose rows FOR UPDATE can lock.
+  /// The source tables whose rows FOR UPDATE can lock.
   var source = Source()
 }

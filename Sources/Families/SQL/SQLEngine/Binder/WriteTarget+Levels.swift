@@ -49,7 +49,7 @@ extension WriteTarget.Level {
     self.init(view: view, core: core, reference: reference)
   }
 
-  /// Aggregates, windows and sets have no row of a table behind them.
+  /// Rejects views with aggregate, window or set-returning calls, whose rows have no base row.
   private static func refuseCalls(_ core: SelectCore, _ refuse: (String) -> EngineError)
     throws(EngineError)
   {

@@ -1,37 +1,37 @@
 import EngineAPI
 import SQLSyntax
 
-/// What INSERT, UPDATE or DELETE writes to: a table, or a table through views.
+/// The target of an INSERT, UPDATE or DELETE: a table, possibly reached through views.
 ///
-/// A view that is simple enough is written through: its columns stand for columns of the table
-/// below, its condition chooses among the rows, WITH CHECK OPTION is looked at when a row is done.
+/// An automatically updatable view maps its columns to the base table's, and its WHERE clause
+/// filters the target rows. WITH CHECK OPTION is verified on each finished row.
 ///
 /// **Source:** PostgreSQL 15, rewriteHandler.c (view_query_is_auto_updatable, rewriteTargetView).
 struct WriteTarget {
-  /// One view on the way, from the outermost.
+  /// One view in the chain from the named view down to the base table.
   struct Level {
     var view: Relation
     var core: SelectCore
-    /// What its FROM names.
+    /// The relation in the view's FROM clause.
     var reference: TableReference
   }
 
-  /// The table.
+  /// The base table, or a view with INSTEAD OF triggers.
   var relation: Relation
   var levels: [Level] = []
-  /// What the statement names.
+  /// The name of the relation that the statement references.
   var name: String
   var named: ObjectID
-  /// For each column of what is named, the attribute of the table that it stands for.
+  /// The base table attribute for each column of the named relation; nil if not updatable.
   var attributes: [Int?]
-  /// The columns of what is named.
+  /// The columns of the named relation.
   var columns: [RelationColumn]
-  /// The request to which columns add themselves that the statement reads; see ``AccessRequest``.
+  /// The index of the ``AccessRequest`` that records the columns read by the statement.
   var reading: Int?
-  /// It is a view whose triggers do the work.
+  /// Whether the target is a view with INSTEAD OF triggers.
   var isInstead: Bool { relation.kind == .view }
 
-  /// Which statement writes.
+  /// The kind of modifying statement.
   enum Kind: String {
     case insert = "INSERT"
     case update = "UPDATE"
@@ -48,10 +48,10 @@ struct WriteTarget {
 }
 
 extension Binder {
-  /// How many views may stand over each other.
+  /// The maximum nesting depth of views.
   private static let viewCountMax = 400
 
-  /// What a statement writes to.
+  /// Resolves and locks a statement's target, descending through updatable views.
   func writeTarget(_ name: QualifiedName, _ kind: WriteTarget.Kind) throws(EngineError)
     -> WriteTarget
   {
@@ -71,7 +71,7 @@ extension Binder {
       current = try relation(named: level.reference.name)
       try lock(current.id, .rowExclusive)
     }
-    // What the catalogs say is worked out from the objects themselves.
+    // System catalogs are computed from the schema objects, so they cannot be modified.
     if current.view == nil { try session.names.refuseSystem(current) }
     switch current.kind {
     case .table:
@@ -96,10 +96,10 @@ extension Binder {
     return target
   }
 
-  // Through the views.
+  // MARK: - Updatable views
 
-  /// What the named view shows of a row of the table.
-  /// - Parameter base: the table's row, under whatever name.
+  /// Projects a base table row through the views to the named view's columns.
+  /// - Parameter base: the base table row, under any alias.
   func shown(_ target: WriteTarget, over base: SourceTable, alias: String?) throws(EngineError)
     -> SourceTable
   {
@@ -124,7 +124,7 @@ extension Binder {
     return marked(table, target)
   }
 
-  /// The conditions of the views over a row of the table, from the innermost.
+  /// The views' WHERE conditions over a base table row, innermost first.
   func conditions(_ target: WriteTarget, over base: SourceTable) throws(EngineError)
     -> [(level: WriteTarget.Level, condition: BoundExpression)]
   {
@@ -145,7 +145,7 @@ extension Binder {
     return result
   }
 
-  /// Binds within a view's query, its table being another table's row.
+  /// Runs `work` in the scope of a view's query, with `table` as its FROM relation.
   private func inView<T>(
     _ view: WriteTarget.Level, over table: SourceTable, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -173,7 +173,7 @@ extension Binder {
     return try inLevel(inner, work)
   }
 
-  /// The column of a row that stands for an attribute.
+  /// The expression for an attribute of a source table's row.
   private func sourceColumn(_ attribute: Int, of table: SourceTable) -> BoundExpression? {
     guard let relation = session.catalog.relation(table.relation ?? 0) else { return nil }
     let live = relation.liveColumns
@@ -183,7 +183,7 @@ extension Binder {
     return table.columns[place].expression
   }
 
-  /// Which attributes of the table the view's columns stand for.
+  /// Maps each view column to its base table attribute.
   private func viewAttributes(_ target: WriteTarget) throws(EngineError) -> [Int?] {
     var base = SourceTable(alias: "", columns: [])
     base.relation = target.relation.id
@@ -200,11 +200,11 @@ extension Binder {
     }
   }
 
-  /// The checks of WITH CHECK OPTION over a finished row.
+  /// The WITH CHECK OPTION conditions to verify on the new row.
   func viewChecks(_ target: WriteTarget, over row: SourceTable) throws(EngineError)
     -> [ModifyNode.ViewCheck]
   {
-    // From the outermost view that cascades on, every condition below counts.
+    // A CASCADED check option also enforces the conditions of all underlying views.
     let options = target.levels.map { $0.view.view?.checkOption }
     guard options.contains(where: { $0 != nil }) else { return [] }
     var checked: Set<ObjectID> = []
@@ -217,7 +217,7 @@ extension Binder {
       .map { ModifyNode.ViewCheck(view: $0.level.view.name, condition: $0.condition) }
   }
 
-  /// The attribute of the table that a column of the target stands for.
+  /// The base table attribute for a named target column.
   func attribute(_ name: Identifier, _ target: WriteTarget, _ kind: WriteTarget.Kind)
     throws(EngineError) -> Int
   {
@@ -242,7 +242,7 @@ extension Binder {
 }
 
 extension Relation {
-  /// Whether a trigger does what a statement asks for.
+  /// Whether an enabled INSTEAD OF trigger handles this kind of statement.
   func hasInsteadTrigger(for kind: WriteTarget.Kind) -> Bool {
     triggers.contains { trigger in
       trigger.timing == .insteadOf && trigger.state != .disabled
@@ -252,7 +252,7 @@ extension Relation {
 }
 
 extension Query {
-  /// The query without parentheses around it.
+  /// The query without redundant outer parentheses.
   var unwrapped: Query {
     var query = self
     while case .nested(let inner) = query.body, query.with == nil, query.limit == nil,

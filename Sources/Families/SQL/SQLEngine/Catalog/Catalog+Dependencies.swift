@@ -1,16 +1,16 @@
-/// Who depends on whom: pg_depend, computed from what the objects say.
+/// Object dependencies: the equivalent of pg_depend, computed from the object definitions.
 ///
-/// **Source:** PostgreSQL 15, src/backend/catalog (dependency.c, heap.c, index.c): which of the
-/// dependencies are normal, automatic and internal.
+/// **Source:** PostgreSQL 15, src/backend/catalog (dependency.c, heap.c, index.c), for which
+/// dependencies are normal, automatic or internal.
 extension Catalog {
-  /// All dependencies, those of older objects first.
+  /// All dependencies, ordered by the age of the dependent object, oldest first.
   var dependencies: [Dependency] {
     var result: [Dependency] = []
     for object in sorted { addDependencies(of: object, to: &result) }
     return result
   }
 
-  /// What one object depends on.
+  /// The dependencies of one object.
   func dependencies(of object: CatalogObject) -> [Dependency] {
     var result: [Dependency] = []
     addDependencies(of: object, to: &result)
@@ -68,7 +68,7 @@ extension Catalog {
     }
   }
 
-  /// The extension that a type comes with, if it is no type of PostgreSQL's own.
+  /// The extension that provides a type; nil for a built-in type.
   private func extensionObject(of type: TypeID, in schema: ObjectID) -> ObjectID? {
     ExtensionLibrary.owner(of: type).flatMap { extensionObject(named: $0, in: schema) }
   }
@@ -121,12 +121,12 @@ extension Catalog {
     addStructuralDependencies(of: relation, to: &result)
   }
 
-  /// Those of its partition key, its parents, its query and the column that owns it.
+  /// Adds the dependencies on a relation's partition key, parents, query and owning column.
   private func addStructuralDependencies(of relation: Relation, to result: inout [Dependency]) {
     let id = relation.id
     for key in relation.partitioning?.keys ?? [] { addObjects(in: key.bound, .object(id), &result) }
     for parent in relation.parents {
-      // A partition goes with its table; who only inherits stands in the way.
+      // A partition is dropped with its parent, while an inheritance child blocks the DROP.
       result.append(
         Dependency(
           dependent: .object(id), referenced: .object(parent),
@@ -174,7 +174,7 @@ extension Catalog {
           Dependency(dependent: place, referenced: .column(place.object, other), kind: .normal))
       }
     }
-    // What can't be computed any more goes with its column.
+    // A generated column depends on the objects in its expression, so it is dropped with them.
     addObjects(in: given.bound, given.isGenerated ? place : value, &result)
   }
 
@@ -185,7 +185,7 @@ extension Catalog {
     result.append(Dependency(dependent: dependent, referenced: .object(id), kind: .normal))
   }
 
-  /// What an expression names: sequences (as `regclass`), types.
+  /// Adds dependencies on the objects that an expression references, such as sequences and types.
   private func addObjects(
     in expression: BoundExpression, _ dependent: CatalogPart, _ result: inout [Dependency]
   ) {
@@ -316,9 +316,8 @@ extension Catalog {
 }
 
 extension BoundExpression {
-  /// Objects that it names by number: relations as `regclass` constants, users' types and
-  /// functions.
-  /// - Parameter oids: of its database. Without them, constants give OIDs instead of IDs.
+  /// The objects referenced by ID: `regclass` constants and user-defined types and functions.
+  /// - Parameter oids: the database's OID map. Without it, constants yield OIDs instead of IDs.
   func namedObjects(_ oids: OIDMap = OIDMap()) -> Set<ObjectID> {
     var found: Set<ObjectID> = []
     collectObjects(into: &found, oids)

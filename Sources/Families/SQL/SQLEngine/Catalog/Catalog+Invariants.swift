@@ -1,16 +1,16 @@
-/// What must hold between two statements.
+/// Catalog invariants, which must hold between statements.
 ///
-/// 1. Names are unique within their space and schema, and each leads to the object that has it.
-/// 2. What an object depends on is there: its schema, and every part that ``dependencies`` names.
-/// 3. A table and its indexes name each other; columns that an index, a constraint or a trigger
-///    names have not been dropped.
-/// 4. What a table names besides is there and of its kind: the indexes of its constraints and of
-///    those that it references, its parents and partitions, the functions of its triggers, its row
+/// 1. Names are unique within their namespace and schema, and each resolves to its object.
+/// 2. Every dependency exists: an object's schema and each part listed in ``dependencies``.
+/// 3. A table and its indexes reference each other. No index, constraint or trigger references a
+///    dropped column.
+/// 4. Every other object that a table references exists and has the right kind: its constraints'
+///    indexes and referenced indexes, its parents and partitions, its trigger functions and its row
 ///    type.
-/// 5. A sequence that belongs to a column belongs to one that is there.
-/// 6. A type and the type of its arrays name each other.
+/// 5. The owning column of an owned sequence exists.
+/// 6. A type and its array type reference each other.
 extension Catalog {
-  /// - Returns: what does not hold, nil if all does; for tests.
+  /// - Returns: a description of the first violation, or nil. Used by tests.
   func checkInvariants() -> String? {
     var seen: [ScopedName: ObjectID] = [:]
     for object in sorted {

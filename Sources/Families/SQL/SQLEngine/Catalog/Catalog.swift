@@ -1,41 +1,41 @@
-/// What exists: schemas, relations, indexes, types, by number and by name.
+/// The schema objects (schemas, relations, indexes, types and so on), indexed by ID and by name.
 ///
 /// Invariants:
-/// 1. A number is never given twice, so what was dropped stays nameable in errors and logs.
-/// 2. Every change passes ``Catalog/put(_:)`` or ``Catalog/remove(_:)``, which tell what was there
-///    before: whoever rolls back puts it there again.
-/// 3. Copies that differ have different versions, whoever changed them. See ``CatalogNumbers``.
+/// 1. IDs are never reused, so errors and logs can still identify a dropped object.
+/// 2. Every change goes through ``Catalog/put(_:)`` or ``Catalog/remove(_:)``, which return the
+///    previous state so that a rollback can restore it.
+/// 3. Copies with different contents have different versions. See ``CatalogNumbers``.
 struct Catalog {
   /// The name of the initial database.
   static let defaultDatabaseName = "postgres"
   static let nameByteCountMax = 63
 
-  /// In one object, so that passing a catalog on costs next to nothing.
+  /// Copy-on-write storage, which makes copying a catalog cheap.
   private var tables = Tables()
   let numbers: CatalogNumbers
 
-  /// Numbers below are the system's.
+  /// The first ID for user objects. Lower IDs belong to system objects.
   static let firstUserID: ObjectID = 16384
-  /// Differs after every change: what was planned under another number is planned anew.
+  /// Changes on every modification, which invalidates cached plans.
   private(set) var version = 0
 
-  /// What a catalog holds, and ways to find it.
+  /// The catalog's objects and lookup indexes.
   private final class Tables {
     var objects = LayeredTable<ObjectID, CatalogObject>()
     var names = LayeredTable<ScopedName, ObjectID>()
-    /// Routines by name, in every schema: their names may be shared.
+    /// Routine IDs by name across all schemas. Overloads share a name.
     var routineIDs = LayeredTable<String, [ObjectID]>()
-    /// Who inherits from whom.
+    /// The child tables of each parent table.
     var childIDs = LayeredTable<ObjectID, [ObjectID]>()
     /// The catalog version at which a table that has parents last changed.
     var childVersions = LayeredTable<ObjectID, Int>()
-    /// Tables whose foreign keys refer to a table.
+    /// For each table, the tables whose foreign keys reference it.
     var referrerIDs = LayeredTable<ObjectID, [ObjectID]>()
-    /// The types of relations' rows.
+    /// The row type of each relation.
     var rowTypeIDs = LayeredTable<ObjectID, ObjectID>()
     var entryIDs = LayeredTable<CatalogEntry.Kind, [ObjectID]>()
     var termIDs = LayeredTable<CatalogTerm, [ObjectID]>()
-    /// By ``DatabaseDefinition/id``.
+    /// The OID mapping of each copied database, keyed by ``DatabaseDefinition/id``.
     var oidMaps: [ObjectID: OIDMap] = [:]
 
     init() {}
@@ -54,10 +54,10 @@ struct Catalog {
     }
   }
 
-  /// Every object by its number.
+  /// All objects by ID.
   var objects: Objects { Objects(held: tables.objects) }
 
-  /// What a catalog holds, and the tables of the system behind that.
+  /// Looks up stored objects by ID, falling back to the built-in system tables and indexes.
   struct Objects {
     fileprivate let held: LayeredTable<ObjectID, CatalogObject>
 
@@ -71,20 +71,19 @@ struct Catalog {
     }
   }
 
-  /// Called before any change: other catalogs keep the tables as they are.
+  /// Copies the storage if it is shared. Must be called before any modification.
   private mutating func makeOwn() {
     if !isKnownUniquelyReferenced(&tables) { tables = Tables(copying: tables) }
   }
 
-  /// Numbers of the built-in schemas, as PostgreSQL has them.
+  /// The OIDs of the built-in schemas, as in PostgreSQL.
   static let systemSchema: ObjectID = 11
   static let publicSchema: ObjectID = 2200
   static let publicComment = "standard public schema"
   static let informationSchema: ObjectID = 13212
-  /// The extension that every database has: `plpgsql`.
+  /// The OID of the `plpgsql` extension, which every database has.
   static let proceduralLanguage: ObjectID = 13568
-  /// Each session has a schema for its temporary things from here on: out of the way of numbers
-  /// that are given out.
+  /// The first ID of the per-session temporary schemas, far above the IDs that are allocated.
   static let firstTemporarySchema: ObjectID = 4_000_000_000
 
   static func isTemporary(_ schema: ObjectID) -> Bool { schema >= firstTemporarySchema }
@@ -108,7 +107,7 @@ struct Catalog {
   /// - Returns: the change, to be undone by ``undo(_:)``.
   mutating func put(_ object: CatalogObject) -> CatalogChange {
     makeOwn()
-    // Only a relation can be one that the catalog has without holding it.
+    // Only a relation can replace a built-in object that is not stored in the tables.
     let before =
       if case .relation = object { objects[object.id] } else { tables.objects[object.id] }
     if let before { forget(before) }
@@ -127,7 +126,7 @@ struct Catalog {
 
   mutating func undo(_ change: CatalogChange) { replace(change.id, with: change.before) }
 
-  /// Makes a change that was made in another copy.
+  /// Applies a change that was made in another copy of the catalog.
   mutating func redo(_ change: CatalogChange) { replace(change.id, with: change.after) }
 
   private mutating func replace(_ id: ObjectID, with object: CatalogObject?) {
@@ -191,7 +190,7 @@ struct Catalog {
     }
   }
 
-  /// Makes its own what it has changed of a copy; nobody else should have one.
+  /// Merges pending changes into the base tables. Cheap only if no other copy shares them.
   mutating func settle() {
     makeOwn()
     tables.objects.settle()
@@ -205,7 +204,7 @@ struct Catalog {
     tables.termIDs.settle()
   }
 
-  /// The objects that have a term, oldest first.
+  /// The objects indexed under a term, oldest first.
   func objects(with term: CatalogTerm) -> [ObjectID] { (tables.termIDs[term] ?? []).sorted() }
 
   /// Whether any database has OIDs that differ from its IDs.
@@ -224,20 +223,20 @@ struct Catalog {
     }
   }
 
-  /// The tables that inherit from one, oldest first.
+  /// The direct children of a table, oldest first.
   func children(of id: ObjectID) -> [ObjectID] { (tables.childIDs[id] ?? []).sorted() }
 
   func hasChildren(_ id: ObjectID) -> Bool { tables.childIDs[id] != nil }
 
-  /// The tables that inherit from one, in the order of their last changes.
+  /// The direct children of a table, least recently changed first.
   func childrenByChange(of id: ObjectID) -> [ObjectID] { tables.childIDs[id] ?? [] }
 
   func version(ofChild id: ObjectID) -> Int? { tables.childVersions[id] }
 
-  /// The tables whose foreign keys refer to one, oldest first.
+  /// The tables whose foreign keys reference a table, oldest first.
   func referrers(of id: ObjectID) -> [ObjectID] { (tables.referrerIDs[id] ?? []).sorted() }
 
-  /// The type of a relation's rows.
+  /// A relation's row type.
   func rowType(of id: ObjectID) -> UserType? {
     if let type = tables.rowTypeIDs[id], case .type(let found)? = tables.objects[type] {
       found
@@ -250,7 +249,7 @@ struct Catalog {
     if case .routine(let routine)? = tables.objects[id] { routine } else { nil }
   }
 
-  /// Every routine of a name, oldest first.
+  /// All routines with the given name, oldest first.
   func routines(named name: String) -> [Routine] {
     (tables.routineIDs[name] ?? []).sorted().compactMap { routine($0) }
   }
@@ -262,7 +261,7 @@ struct Catalog {
     return id.flatMap { objects[$0] }
   }
 
-  /// - Parameter database: 0 for the first one, which has the system's schemas.
+  /// - Parameter database: 0 for the initial database, which holds the system schemas.
   func schema(named name: String, in database: ObjectID = 0) -> ObjectID? {
     tables.names[ScopedName(space: .schema, schema: database, name: name)]
   }
@@ -285,7 +284,7 @@ struct Catalog {
     return (SystemTables.sortedIDs + stored).sorted().compactMap { objects[$0] }
   }
 
-  /// The relations that users have made, oldest first.
+  /// The user-created relations, oldest first.
   var userRelations: [Relation] {
     tables.objects.keys.filter { $0 >= Self.firstUserID }.sorted().compactMap { relation($0) }
   }
@@ -295,30 +294,29 @@ struct Catalog {
   }
 }
 
-/// What was there before a change of the catalog, and what is there after it; nil where nothing was
-/// or is.
+/// An object's state before and after a catalog change; nil where the object does not exist.
 struct CatalogChange {
   var id: ObjectID
   var before: CatalogObject?
   var after: CatalogObject?
-  /// The part of a transaction that made it.
+  /// The transaction or subtransaction that made the change.
   var writer = TransactionManager.none
 }
 
-/// Names of one kind must differ from each other, within a schema.
+/// A class of objects whose names must be unique within a schema.
 enum NameSpace: Hashable {
   case schema, relation, type, function, `extension`
   case entry(CatalogEntry.Kind)
 }
 
-/// A name in its place.
+/// A name qualified by its namespace and schema.
 struct ScopedName: Hashable {
   var space: NameSpace
   var schema: ObjectID
   var name: String
 }
 
-/// An object of the catalog.
+/// Any object stored in the catalog.
 enum CatalogObject {
   case schema(SchemaDefinition)
   case relation(Relation)
@@ -342,7 +340,7 @@ enum CatalogObject {
 
   var name: String { scopedName.name }
 
-  /// Where its rows or keys lie; nil if it has none.
+  /// The ID of the object's heap or index storage; nil if it has none.
   var storageID: ObjectID? {
     switch self {
     case .relation(let relation): relation.heap == 0 ? nil : relation.heap

@@ -22,8 +22,7 @@ import EngineAPI
 struct CatalogEditor {
   let session: SQLSession
 
-  /// Adds or replaces an object so that a rollback undoes it. A new one belongs to the role as
-  /// which the session acts.
+  /// Adds or replaces an object transactionally. A new object is owned by the current role.
   func put(_ object: CatalogObject) {
     let change = change { $0.put(object) }
     if change.before == nil { session.owners.settleOwner(of: object) }
@@ -42,7 +41,7 @@ struct CatalogEditor {
       return change
     }
     var own = transaction.catalog ?? session.database.catalog
-    // Else the copy would be shared, and copied with each change.
+    // Release this reference, or every change would copy the shared storage.
     transaction.catalog = nil
     var change = body(&own)
     transaction.catalog = own
@@ -56,7 +55,7 @@ struct CatalogEditor {
     return change
   }
 
-  /// Takes back all but the first changes of the catalog.
+  /// Rolls back all catalog changes after the first `count`.
   func undoDefinitions(of transaction: Transaction, downTo count: Int) {
     guard transaction.catalogChanges.count > count else { return }
     if count == 0 {
@@ -72,7 +71,7 @@ struct CatalogEditor {
     transaction.catalog = own
   }
 
-  /// Shows everybody what the transaction has defined: it is committed.
+  /// Makes a committing transaction's definitions visible to all sessions.
   func publishDefinitions(of transaction: Transaction) {
     guard transaction.catalog != nil else { return }
     if let own = transaction.catalog { session.database.catalog = own }
@@ -81,9 +80,9 @@ struct CatalogEditor {
     session.engine.rebaseCatalogs()
   }
 
-  /// Reads what a statement has defined as recovery will, with half of its stack: what can't be
-  /// read would keep the database from being opened.
-  /// - Parameter first: the statement's first change.
+  /// Verifies that new definitions can be decoded as in recovery, using half the stack. An
+  /// undecodable definition would prevent the database from opening.
+  /// - Parameter first: the index of the statement's first change.
   func readBackDefinitions(from first: Int = 0) throws(EngineError) {
     guard let transaction = session.transaction, let catalog = transaction.catalog,
       transaction.catalogChanges.count > first
@@ -103,11 +102,11 @@ struct CatalogEditor {
     }
   }
 
-  /// What is no longer than this can't be nested deeper than any stack allows.
+  /// Definitions up to this size cannot nest deeply enough to overflow the stack.
   private static let shallowSizeBytes = 1000
 
-  /// Waits for transactions with whose definitions those of the session's transaction do not agree.
-  /// - Parameter first: from which change on they have not been looked at.
+  /// Waits for other transactions whose catalog changes conflict with this transaction's.
+  /// - Parameter first: the index of the first change that has not been checked yet.
   func awaitRivals(from first: Int = 0) throws(EngineError) {
     guard let transaction = session.transaction, transaction.catalogChanges.count > first else {
       return
@@ -126,7 +125,7 @@ struct CatalogEditor {
     if !parts.isEmpty { throw session.wait(forParts: parts) }
   }
 
-  /// Changes a relation, if it is still there.
+  /// Modifies a relation if it still exists.
   func change(_ id: ObjectID, _ edit: (inout Relation) -> Void) {
     guard var relation = session.catalog.relation(id) else { return }
     edit(&relation)
@@ -135,10 +134,10 @@ struct CatalogEditor {
 }
 
 extension SQLEngine {
-  /// Makes the copies of transactions that have defined something anew from what is committed now.
+  /// Rebuilds each open transaction's private catalog on top of the committed catalog.
   func rebaseCatalogs() {
     let open = holders.compactMap(\.transaction).filter { $0.catalog != nil }
-    // Without copies the committed catalog can be changed where it is.
+    // Release the copies first, so that the committed catalog can be updated in place.
     for transaction in open { transaction.catalog = nil }
     database.catalog.settle()
     for transaction in open {
@@ -148,7 +147,7 @@ extension SQLEngine {
     }
   }
 
-  /// The catalog as it would be if all that run committed now: what the log's records have led to.
+  /// The catalog with all uncommitted changes applied, which is the state that the WAL describes.
   var loggedCatalog: Catalog {
     var catalog = database.catalog
     for session in holders {
@@ -158,9 +157,9 @@ extension SQLEngine {
   }
 }
 
-/// Where definitions of two transactions can't both come true.
+/// Detects conflicts between the catalog changes of two transactions.
 private struct DefinitionClash {
-  /// Parts of the rival that stand in the way.
+  /// The other transaction's subtransactions that made conflicting changes.
   private(set) var writers: [TransactionID] = []
 
   init(
@@ -182,7 +181,7 @@ private struct DefinitionClash {
     }
   }
 
-  /// What objects can't be without.
+  /// The objects that the given objects depend on.
   private static func needs(of ids: Set<ObjectID>, in catalog: Catalog) -> Set<ObjectID> {
     var needs: Set<ObjectID> = []
     for id in ids {

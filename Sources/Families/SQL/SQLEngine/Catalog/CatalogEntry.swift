@@ -1,8 +1,8 @@
-/// An object of the catalog that is made of names and texts: a role, a policy, who may do what.
+/// A generic catalog object made of named string attributes, such as a role, a policy or an ACL.
 ///
-/// What it holds is read through a type of its own (``Role``, ``Policy``, ``AccessRules``): the
-/// entry is how they lie in the catalog and in the log. A fact that a later version adds is passed
-/// over by an earlier one.
+/// The entry is the storage format in the catalog and the WAL. Typed wrappers (``Role``,
+/// ``Policy``, ``AccessRules``) interpret it. Older releases ignore attributes that they do not
+/// recognize.
 struct CatalogEntry {
   enum Kind: String, CaseIterable {
     case role, policy, access, database, cast, collation, settings, parameter
@@ -18,7 +18,7 @@ struct CatalogEntry {
 
   var id: ObjectID
   var kind: Kind
-  /// The schema that it is in, or the object that it is of and goes with; 0 for neither.
+  /// The containing schema, or the object that the entry belongs to and is dropped with; else 0.
   var home: ObjectID
   var name: String
   var comment: String?
@@ -31,13 +31,13 @@ struct CatalogEntry {
     self.name = name
   }
 
-  /// The one text of a fact; nil if there is none.
+  /// The first value of an attribute; nil if it is not set.
   subscript(fact: String) -> String? {
     get { facts[fact]?.first }
     set { facts[fact] = newValue.map { [$0] } }
   }
 
-  /// All texts of a fact.
+  /// All values of an attribute.
   subscript(all fact: String) -> [String] {
     get { facts[fact] ?? [] }
     set { facts[fact] = newValue.isEmpty ? nil : newValue }
@@ -48,13 +48,13 @@ struct CatalogEntry {
     set { facts[fact] = newValue ? [""] : nil }
   }
 
-  /// Objects that it can't be without, besides ``home``.
+  /// The objects that the entry depends on, besides ``container``.
   var needs: Set<ObjectID> {
     get { Set(self[all: "needs"].compactMap { ObjectID($0) }) }
     set { self[all: "needs"] = newValue.sorted().map { String($0) } }
   }
 
-  /// Columns that it can't be without.
+  /// The columns that the entry depends on.
   var neededColumns: Set<ColumnAddress> {
     get {
       Set(
@@ -70,7 +70,7 @@ struct CatalogEntry {
     }
   }
 
-  /// Whether it stands in a schema, rather than being a part of what ``home`` is.
+  /// Whether ``container`` is a schema, as opposed to an object that owns the entry.
   var isInSchema: Bool {
     [.searchConfiguration, .searchDictionary, .collation, .statistics].contains(kind)
   }

@@ -1,13 +1,13 @@
-/// The numbers that all copies of a catalog draw from: those of objects, and those of its versions.
+/// Allocates object IDs and catalog versions for all copies of a catalog.
 ///
-/// Every transaction that defines something has a copy of its own (``Transaction/catalog``). With
-/// one source, no object of one copy can be mistaken for one of another, and a plan that was made
-/// from one copy is never taken for one that fits another.
+/// Each transaction that runs DDL has a private copy (``Transaction/catalog``). A shared allocator
+/// keeps IDs unique across copies, and prevents a plan built from one copy from appearing valid for
+/// another.
 final class CatalogNumbers {
   private(set) var nextID: ObjectID = Catalog.firstUserID
   private(set) var lastVersion: Int
 
-  /// - Parameter lastVersion: of the catalog that is given up for this one.
+  /// - Parameter lastVersion: the last version of the catalog that this one replaces.
   init(lastVersion: Int = 0) { self.lastVersion = lastVersion }
 
   func newID() -> ObjectID {
@@ -15,7 +15,7 @@ final class CatalogNumbers {
     return nextID
   }
 
-  /// Gives no number below one any more: those were given before the database was opened.
+  /// Skips the IDs below `id`, which were allocated before the database was opened.
   func skip(to id: ObjectID) { nextID = max(nextID, id) }
 
   func newVersion() -> Int {

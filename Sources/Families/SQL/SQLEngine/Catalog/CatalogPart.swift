@@ -1,8 +1,8 @@
-/// A thing of the catalog that others can depend on: an object, or a part of one.
+/// A participant in a dependency: a catalog object or a part of one.
 enum CatalogPart: Hashable {
   case object(ObjectID)
   case column(ObjectID, Int)
-  /// The value that a column gets if nothing is given.
+  /// A column's default expression.
   case columnDefault(ObjectID, Int)
   /// A constraint of a relation.
   case constraint(of: ObjectID, ObjectID)
@@ -10,10 +10,10 @@ enum CatalogPart: Hashable {
   case trigger(of: ObjectID, ObjectID)
   /// A field of a composite type.
   case field(ObjectID, Int)
-  /// A check of a domain.
+  /// A CHECK constraint of a domain.
   case domainCheck(ObjectID, String)
 
-  /// The object that it is, or is a part of.
+  /// The ID of the object itself, or of the object that contains the part.
   var object: ObjectID {
     switch self {
     case .object(let id), .column(let id, _), .columnDefault(let id, _), .constraint(let id, _),
@@ -22,10 +22,10 @@ enum CatalogPart: Hashable {
     }
   }
 
-  /// Whether the part goes with its object without saying.
+  /// Whether this is a part of an object, which is dropped implicitly with the object.
   var isPart: Bool { if case .object = self { false } else { true } }
 
-  /// Younger things have higher numbers: they are dropped first.
+  /// A sort key in creation order. Newer parts have higher keys and are dropped first.
   var age: (ObjectID, Int) {
     switch self {
     case .object(let id), .domainCheck(let id, _): (id, 0)
@@ -36,15 +36,15 @@ enum CatalogPart: Hashable {
   }
 }
 
-/// That one thing cannot be without another.
+/// A dependency of one catalog part on another, like a row of pg_depend.
 struct Dependency {
-  /// What happens to the dependent thing when the other is dropped.
+  /// The effect on the dependent part when the referenced part is dropped.
   enum Kind {
-    /// It is in the way, or goes with CASCADE.
+    /// The dependent blocks the DROP unless CASCADE is given.
     case normal
-    /// It goes silently.
+    /// The dependent is dropped automatically, without a notice.
     case automatic
-    /// It is a part of how the other is made, and can't be dropped by itself.
+    /// The dependent implements the referenced part and cannot be dropped on its own.
     case `internal`
   }
 

@@ -1,21 +1,21 @@
-/// A term of the catalog's inverted index: what an object can be found by, besides its number and
-/// its qualified name. See ``Catalog/objects(with:)``.
+/// A key of the catalog's inverted index, which finds objects by something other than their ID or
+/// qualified name. See ``Catalog/objects(with:)``.
 enum CatalogTerm: Hashable {
   /// The object, or one of its constraints or triggers, has this name in some schema.
   case name(String)
-  /// The object holds the constraint or trigger with this number.
+  /// The object contains the constraint or trigger with this ID.
   case part(ObjectID)
-  /// The object refers to the object with this number. Complete only for relations and indexes.
-  /// For a `regclass` constant, the number is an OID.
+  /// The object references the object with this ID. Complete only for relations and indexes. For a
+  /// `regclass` constant, the value is an OID.
   case reference(ObjectID)
-  /// The object is the default partition of the table with this number.
+  /// The object is the default partition of the table with this ID.
   case defaultPartition(ObjectID)
   /// The object is a schema.
   case schema
 }
 
 extension CatalogObject {
-  /// They depend on the object only, so removing it finds the terms that adding it found.
+  /// The object's index terms. They depend only on the object, so removal finds the same ones.
   var terms: Set<CatalogTerm> {
     var terms: Set<CatalogTerm> = []
     var references: Set<ObjectID> = []

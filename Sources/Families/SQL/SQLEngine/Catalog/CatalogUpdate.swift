@@ -22,7 +22,7 @@ struct CatalogUpdate {
 
   private let table: String
   private var fields: [Field] = []
-  /// Returns the key of each row to change, and the new values of ``fields``.
+  /// A query that returns the key of each row to change and the new values of ``fields``.
   let query: Query
 
   /// - Returns: nil for any other statement.

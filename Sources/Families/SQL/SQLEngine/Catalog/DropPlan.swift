@@ -1,24 +1,24 @@
-/// What a DROP takes with it, and in which order.
+/// The objects that a DROP removes, in deletion order.
 ///
-/// **Source:** PostgreSQL 15, dependency.c (findDependentObjects, reportDependentObjects): a
-/// thing comes after all that depends on it; of several, the youngest first.
+/// **Source:** PostgreSQL 15, dependency.c (findDependentObjects, reportDependentObjects). An
+/// object is dropped after all its dependents, and the newest dependent is dropped first.
 struct DropPlan {
-  /// One thing to be dropped.
+  /// One object or part to drop.
   struct Target {
     var part: CatalogPart
-    /// It was asked for, or goes without being told of.
+    /// Whether it is dropped without a notice: named in the DROP, or an automatic dependent.
     var isSilent: Bool
-    /// Because of what it goes.
+    /// The referenced part whose removal causes this one.
     var cause: CatalogPart?
   }
 
-  /// A part that can't go by itself, and what it is a part of.
+  /// An attempt to drop a part that can only be dropped together with its owner.
   struct Refusal: Error {
     var part: CatalogPart
     var owner: CatalogPart
   }
 
-  /// In the order in which they are dropped.
+  /// The parts to drop, in deletion order.
   private(set) var targets: [Target] = []
   private var places: [CatalogPart: Int] = [:]
   private var open: Set<CatalogPart> = []
@@ -32,13 +32,13 @@ struct DropPlan {
       all.filter { $0.kind == .internal }.map { ($0.dependent, $0.referenced) },
       uniquingKeysWith: { first, _ in first })
     for part in originals {
-      // The part that a partition has of an index goes with the partition or with the index.
+      // A partition's index can be dropped only with the partition or with the parent index.
       guard case .object(let id) = part, let parent = catalog.index(id)?.parent,
         !originals.contains(.object(parent))
       else { continue }
       throw Refusal(part: part, owner: .object(parent))
     }
-    // What is asked for together is no obstacle to each other.
+    // Objects named in the same DROP do not block each other.
     for part in originals { try add(part, cause: nil, isSilent: true, originals: originals) }
   }
 
@@ -72,7 +72,7 @@ struct DropPlan {
       found[dependency.dependent] = (found[dependency.dependent] ?? false) || isQuiet
     }
     for next in found.keys.sorted(by: { $0.age > $1.age }) {
-      // Parts of what goes as a whole need no mention.
+      // Skip the parts of an object that is dropped as a whole, unless they have dependents.
       if next.isPart, next.object == part.object, !part.isPart, !hasOwnDependents(next) { continue }
       let isQuiet =
         found[next] ?? false || originals.contains(next)
@@ -89,6 +89,6 @@ struct DropPlan {
     return false
   }
 
-  /// What goes without having been asked for, oldest first.
+  /// The parts that are dropped only because of CASCADE, oldest first.
   var reported: [Target] { targets.reversed().filter { !$0.isSilent } }
 }

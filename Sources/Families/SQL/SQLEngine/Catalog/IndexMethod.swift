@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// An index access method: a row of pg_am, and what CREATE INDEX may ask of it.
+/// An index access method: a row of pg_am, with the CREATE INDEX features that it supports.
 ///
 /// **Source:** PostgreSQL 15, manual, "Index Types" and "CREATE INDEX".
 struct IndexMethod: Sendable {

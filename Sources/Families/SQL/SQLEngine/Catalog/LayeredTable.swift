@@ -1,13 +1,13 @@
-/// A dictionary that many may have at once, each with some changes of its own.
+/// A dictionary whose copies share one base and each keep only their own changes.
 ///
 ///     committed catalog      base { a b c }
 ///     a transaction's copy   base { a b c }, changes { c: gone, d }
-///     after its COMMIT       base { a b d }      changed in place, as nobody else holds it
+///     after its COMMIT       base { a b d }      updated in place once it is unshared
 ///
-/// A copy of an ordinary dictionary costs as much as all that is in it, as soon as one of the two
-/// is changed: creating a thousand tables would copy half a million.
+/// Modifying a copy of a plain dictionary copies every entry, so creating a thousand tables would
+/// copy half a million entries.
 ///
-/// Invariant: while somebody else holds ``base`` it is not changed.
+/// Invariant: ``base`` is never modified while it is shared.
 struct LayeredTable<Key: Hashable, Value> {
   private final class Base {
     var values: [Key: Value]
@@ -15,9 +15,9 @@ struct LayeredTable<Key: Hashable, Value> {
     init(_ values: [Key: Value]) { self.values = values }
   }
 
-  /// Nil until something is put: most tables of most catalogs stay empty.
+  /// Allocated on the first write, because most tables of most catalogs stay empty.
   private var base: Base?
-  /// What differs from ``base``; nil inside for what is gone.
+  /// The differences from ``base``. A nil value marks a removed key.
   private var changes: [Key: Value?] = [:]
 
   subscript(key: Key) -> Value? {
@@ -38,7 +38,7 @@ struct LayeredTable<Key: Hashable, Value> {
   /// Counts a changed key twice.
   var approximateCount: Int { (base?.values.count ?? 0) + changes.count }
 
-  /// In no order that means anything.
+  /// The keys, in unspecified order.
   var keys: [Key] {
     guard let base else { return [] }
     if changes.isEmpty { return Array(base.values.keys) }
@@ -46,8 +46,8 @@ struct LayeredTable<Key: Hashable, Value> {
       + changes.compactMap { $0.value == nil ? nil : $0.key }
   }
 
-  /// Makes the changes in ``base``.
-  /// - Complexity: O(changes) if nobody else holds it.
+  /// Merges the changes into ``base``.
+  /// - Complexity: O(changes) if ``base`` is not shared.
   mutating func settle() {
     guard !changes.isEmpty else { return }
     if !isKnownUniquelyReferenced(&base) { base = Base(base?.values ?? [:]) }

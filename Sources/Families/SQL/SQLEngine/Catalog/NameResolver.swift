@@ -10,8 +10,8 @@ import SQLSyntax
 struct NameResolver {
   let session: SQLSession
 
-  /// Schemas in the order in which names are looked up: the session's own temporary one, then
-  /// `pg_catalog`, then what `search_path` says, unless that names them elsewhere.
+  /// The effective search path: the temporary schema, `pg_catalog`, then `search_path`. The first
+  /// two move if `search_path` lists them explicitly.
   var searchPath: [ObjectID] {
     let listed = listedSchemas
     var path: [ObjectID] = []
@@ -20,7 +20,7 @@ struct NameResolver {
     return path + listed
   }
 
-  /// The schemas of `search_path` that exist, and in which the role may look names up.
+  /// The schemas in `search_path` that exist and on which the role has USAGE.
   var listedSchemas: [ObjectID] {
     var found: [ObjectID] = []
     let text = session.setting("search_path") ?? "public"
@@ -37,8 +37,8 @@ struct NameResolver {
     return found
   }
 
-  /// `a, "B c"` as names: folded to lower case unless quoted.
-  /// - Parameter separator: a full stop for the parts of one name.
+  /// Splits an identifier list such as `a, "B c"`, folding unquoted names to lowercase.
+  /// - Parameter separator: `.` to split a qualified name.
   static func names(inList text: String, separatedBy separator: Unicode.Scalar = ",") -> [String] {
     var names: [String] = []
     var current: [UInt8] = []
@@ -76,14 +76,14 @@ struct NameResolver {
     throw .undefinedSchema(name.text, at: name.span)
   }
 
-  /// A schema by its name; `pg_temp` is the session's own.
+  /// Looks up a schema by name. `pg_temp` is the session's temporary schema.
   func schema(named name: String) -> ObjectID? {
     if name == "pg_temp" { return session.temporarySchema }
     if name == LargeObjectStore.schemaName, !session.security.seesHiddenSchema { return nil }
     let database = session.databaseID
     guard database != 0 else { return session.catalog.schema(named: name) }
     if let own = session.catalog.schema(named: name, in: database) { return own }
-    // Those of the system are everybody's.
+    // System and temporary schemas are shared by all databases.
     return session.catalog.schema(named: name).flatMap {
       Catalog.isSystem(schema: $0) || Catalog.isTemporary($0) ? $0 : nil
     }
@@ -96,7 +96,7 @@ struct NameResolver {
     session.engine.rebaseCatalogs()
   }
 
-  /// Where new objects go.
+  /// The schema in which a new object is created.
   func creationSchema(_ name: QualifiedName, isTemporary: Bool) throws(EngineError) -> ObjectID {
     try refuseOtherDatabase(name)
     guard let schema = name.schema else {
@@ -140,7 +140,7 @@ struct NameResolver {
       at: name.span, detail: "System catalog modifications are currently disallowed.")
   }
 
-  /// Names reach no further than the database that the session is connected to.
+  /// Rejects a name that is qualified with a database other than the current one.
   func refuseOtherDatabase(_ name: QualifiedName) throws(EngineError) {
     guard let database = name.catalog, database.text != session.databaseName else { return }
     let parts = [name.catalog, name.schema, name.name].compactMap { $0?.text }
@@ -178,7 +178,7 @@ struct NameResolver {
     }
   }
 
-  /// - Parameter kept: what the name is known to mean, whatever is called so now.
+  /// - Parameter resolvedID: a previously resolved type ID, which overrides the name lookup.
   func resolve(_ name: TypeName, kept: TypeID? = nil) throws(EngineError) -> SQLType {
     if let column = name.columnOfTable { return try columnType(name, column) }
     let serial = TypeName.serials
@@ -200,7 +200,7 @@ struct NameResolver {
     return SQLType(id, modifier: modifier)
   }
 
-  /// `table.column%TYPE`.
+  /// Resolves `table.column%TYPE`.
   private func columnType(_ name: TypeName, _ column: Identifier) throws(EngineError) -> SQLType {
     let relation = try relation(named: name.name)
     let index = try relation.existingAttribute(column)
@@ -237,7 +237,7 @@ struct NameResolver {
     return .record
   }
 
-  /// What a name means; nil, with a notice, if there is nothing and that is allowed.
+  /// Resolves a DDL target. With `ifExists`, a missing relation gives a notice and nil.
   func target(_ name: QualifiedName, ifExists: Bool) throws(EngineError) -> CatalogObject? {
     try refuseOtherDatabase(name)
     try session.privileges.requireUsage(of: name.schema)
@@ -265,7 +265,7 @@ struct NameResolver {
       at: span)
   }
 
-  /// ALTER TABLE does for all kinds; the others for their own only.
+  /// Checks the relation kind. ALTER TABLE accepts all but composite types; others need a match.
   func checkKind(_ relation: Relation, _ kind: ObjectKind, at span: SyntaxSpan)
     throws(EngineError)
   {
@@ -280,7 +280,7 @@ struct NameResolver {
     if relation.kind.objectKind != kind { throw wrongKind(relation.name, kind, at: span) }
   }
 
-  /// A type that a user made.
+  /// Resolves the name of a user-defined type.
   func userType(_ name: QualifiedName) throws(EngineError) -> UserType {
     guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
       throw .undefinedType(NameTable.key(name), at: name.span)
@@ -291,8 +291,8 @@ struct NameResolver {
     return type
   }
 
-  /// A name for a constraint, index or sequence that is not taken: `t_a_key`, `t_a_key1`.
-  /// - Parameter parts: the table's name, names of columns, and a word for what it is.
+  /// Generates an unused name for a constraint, index or sequence: `t_a_key`, `t_a_key1`.
+  /// - Parameter parts: the table name, the column names and a label such as `key`.
   func freeName(_ parts: [String], in schema: ObjectID, taken: [String] = []) -> String {
     var number = 0
     while true {
@@ -304,8 +304,8 @@ struct NameResolver {
     }
   }
 
-  /// Joins parts with `_` so that the result is a name: of the table's and the columns' names,
-  /// the longer one is cut.
+  /// Joins parts with `_`, like PostgreSQL's makeObjectName. To fit the length limit, it truncates
+  /// the longer of the table part and the column part.
   private static func joined(_ parts: [String], _ suffix: String) -> String {
     guard parts.count > 1, let label = parts.last else { return parts.joined(separator: "_") }
     var first = Array((parts.first ?? "").utf8)
@@ -321,7 +321,7 @@ struct NameResolver {
 }
 
 extension AlterTableAction {
-  /// How errors call the action.
+  /// The action's name in error messages.
   var words: String {
     switch self {
     case .addColumn: "ADD COLUMN"

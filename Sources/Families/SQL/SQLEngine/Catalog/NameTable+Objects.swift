@@ -6,7 +6,7 @@ import SQLSyntax
 /// ``NameTable/types`` holds their IDs under keys that no type has. Definitions from earlier
 /// releases have no such keys.
 extension NameTable {
-  /// Overloads share a name, so the ID that a function had at first makes its key unique.
+  /// Overloads share a name, so the key includes the function's original ID.
   mutating func note(_ routine: Routine) {
     objects.insert(routine.id)
     types["FUNCTION \(routine.id) \(routine.name)"] = TypeID(routine.id)
@@ -30,7 +30,7 @@ extension NameTable {
     namesObjects(type) ? "LITERAL \(type.rawValue) \(literal)" : nil
   }
 
-  /// The functions that had a name when the query was written.
+  /// The functions that the name resolved to when the query was stored.
   func routines(named name: String, in catalog: Catalog) -> [Routine] {
     var recorded: Set<ObjectID> = []
     var found: [Routine] = []

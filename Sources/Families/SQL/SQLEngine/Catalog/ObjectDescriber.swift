@@ -5,14 +5,14 @@ import SQLSyntax
 struct ObjectDescriber {
   let session: SQLSession
 
-  /// A name in quotes where it needs them, with its schema where that is not looked in.
+  /// The object's name, quoted if necessary and schema-qualified if it is not visible.
   func shownName(_ object: CatalogObject) -> String {
     let name = Deparser.quoted(object.name)
     guard !isVisible(object) else { return name }
     return Deparser.quoted(session.catalog.schemaName(object.schemaID)) + "." + name
   }
 
-  /// Whether the object's bare name means it.
+  /// Whether the unqualified name resolves to this object.
   func isVisible(_ object: CatalogObject) -> Bool {
     let scoped = object.scopedName
     if scoped.space == .schema { return true }
@@ -25,7 +25,7 @@ struct ObjectDescriber {
     return false
   }
 
-  /// `column a of table t`.
+  /// Describes a part for messages, such as `column a of table t`.
   func describe(_ part: CatalogPart) -> String {
     guard let object = session.catalog.objects[part.object] else { return "object \(part.object)" }
     let whole = describe(object)
@@ -52,7 +52,7 @@ struct ObjectDescriber {
     }
   }
 
-  /// `f(integer,text)`.
+  /// A routine's signature for messages, such as `f(integer,text)`.
   private func shownSignature(_ routine: Routine) -> String {
     let types = routine.parameters.filter(\.isInput).map { session.access.displayName(of: $0.type) }
     let name = Deparser.quoted(routine.name)

@@ -64,8 +64,8 @@ struct OperatorClassResolver {
     return nil
   }
 
-  /// What follows a key in CREATE INDEX, such as ` public.gist_trgm_ops (siglen='32')`. It is
-  /// empty for the type's default class.
+  /// The text after a key in CREATE INDEX, such as ` public.gist_trgm_ops (siglen='32')`. Empty for
+  /// the type's default class.
   func clause(of key: IndexDefinition.Key, in index: IndexDefinition) -> String {
     guard let found = operatorClass(of: key, in: index),
       key.operatorClass != nil || !found.isDefault

@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// What names an object of the catalog for its whole life, as PostgreSQL's OIDs do.
+/// The permanent identifier of a catalog object, like a PostgreSQL OID.
 typealias ObjectID = UInt32
 
-/// A table, view, sequence or composite type: what FROM can name, and a few kin.
+/// A table, view, materialized view, sequence or composite type.
 struct Relation {
   enum Kind: Equatable { case table, view, materializedView, sequence, composite }
 
@@ -12,13 +12,13 @@ struct Relation {
   var schema: ObjectID
   var name: String
   var kind: Kind
-  /// By attribute number less one; dropped ones keep their place.
+  /// Indexed by attribute number minus one. Dropped columns keep their slots.
   var columns: [RelationColumn] = []
   var constraints: [Constraint] = []
-  /// In the order of their creation.
+  /// The table's indexes, in creation order.
   var indexes: [ObjectID] = []
-  /// The heap that holds the rows, or the place of a sequence's state; changes when the table is
-  /// rewritten or truncated, or the sequence restarted.
+  /// The storage ID of the rows or of the sequence state. It changes when the table is rewritten or
+  /// truncated, or the sequence is restarted.
   var heap: ObjectID = 0
   var isTemporary = false
   /// Declared UNLOGGED. The catalog and dumps report it, but its rows are still logged.
@@ -27,24 +27,24 @@ struct Relation {
   var replicaIdentity = ReplicaIdentity.primaryKey
   var view: View?
   var sequence: SequenceParameters?
-  /// The column that a sequence belongs to and falls with.
+  /// The column that owns a sequence (OWNED BY). Dropping the column drops the sequence.
   var owner: (relation: ObjectID, attribute: Int)?
   var comment: String?
-  /// A materialized view WITH NO DATA.
+  /// False for a materialized view WITH NO DATA.
   var isPopulated = true
-  /// DISABLE TRIGGER ALL: nobody sees to the references of rows that are written.
+  /// Set by DISABLE TRIGGER ALL: foreign keys are not checked when rows are written.
   var skipsReferences = false
-  /// WITH (…), as written: `fillfactor=70`.
+  /// The storage parameters of `WITH (…)`, such as `fillfactor=70`.
   var options: [String] = []
-  /// The index of CLUSTER, for the next time.
+  /// The index that CLUSTER uses when none is named.
   var clusterIndex: ObjectID?
-  /// In the order of their creation.
+  /// The table's triggers, in creation order.
   var triggers: [Trigger] = []
-  /// The tables that it inherits from; a partition, from the partitioned table alone.
+  /// The parent tables. A partition's only parent is its partitioned table.
   var parents: [ObjectID] = []
-  /// Of a partitioned table.
+  /// The partitioning scheme, if this is a partitioned table.
   var partitioning: Partitioning?
-  /// Of a partition.
+  /// The partition bound, if this is a partition.
   var partitionBound: Partitioning.Bound?
 
   enum OnCommit: Equatable { case preserve, deleteRows, drop }
@@ -55,17 +55,17 @@ struct Relation {
     case index(ObjectID, columns: [Int])
   }
 
-  /// A query that is kept. Its names mean for ever what they meant when it was written: so it
-  /// follows what is renamed, and does not see what is added.
+  /// A view's stored query. Its names are resolved at creation, so it follows renames and ignores
+  /// objects and columns that are added later.
   struct View {
     var query: Query
-    /// What the names of ``query`` mean.
+    /// The resolutions of the names in ``query``.
     var names: NameTable
     var checkOption: CheckOption?
-    /// Columns that it reads: what may not be dropped without CASCADE.
+    /// The columns that the view reads, which cannot be dropped without CASCADE.
     var columns: Set<ColumnAddress>
 
-    /// Relations that it reads, and functions and sequences that it names.
+    /// The relations, functions and sequences that the view references.
     var dependencies: [ObjectID] { names.objects.union(names.relations.values).sorted() }
   }
 
@@ -104,9 +104,9 @@ struct RelationColumn {
   var identity: Identity?
   var isDropped = false
   var comment: String?
-  /// SET STATISTICS; nil for the default.
+  /// The SET STATISTICS target; nil for the default.
   var statisticsTarget: Int?
-  /// SET STORAGE; nil for the type's.
+  /// The SET STORAGE mode; nil for the type's default.
   var storage: Storage?
   /// `pglz` or `lz4`. It is stored for the catalog and dumps; values are not compressed.
   var compression: String?
@@ -119,19 +119,19 @@ struct RelationColumn {
 
   enum Identity: Equatable { case always, byDefault }
 
-  /// What a column gets if nothing is given.
+  /// A column's default or generation expression.
   struct DefaultValue {
     var syntax: Expression
-    /// Names columns by their attribute index.
+    /// The bound expression, whose column IDs are attribute indexes.
     var bound: BoundExpression
     /// GENERATED ALWAYS AS … STORED.
     var isGenerated = false
-    /// The sequence that it draws from, for serial and identity.
+    /// The backing sequence of a serial or identity column.
     var sequence: ObjectID?
   }
 }
 
-/// A constraint of a table. NOT NULL is the column's.
+/// A table constraint. NOT NULL is stored on the column instead.
 struct Constraint {
   enum Kind {
     case check(Expression, BoundExpression)
@@ -144,7 +144,7 @@ struct Constraint {
   var id: ObjectID
   var name: String
   var kind: Kind
-  /// Attribute indices.
+  /// The attribute indexes of the constrained columns.
   var columns: [Int]
   var isDeferrable = false
   var isInitiallyDeferred = false
@@ -156,20 +156,20 @@ struct Constraint {
   var comment: String?
 }
 
-/// A column of a relation, by number.
+/// Identifies a column by relation ID and attribute index.
 struct ColumnAddress: Hashable {
   var relation: ObjectID
   var attribute: Int
 }
 
-/// What the names in a kept query mean, whatever else has been given those names since.
+/// The name resolutions of a stored query. They stay fixed if the names are later reused.
 struct NameTable {
-  /// By the name as written, with its schema if that was written.
+  /// Relation IDs by name as written, including any schema qualifier.
   var relations: [String: ObjectID] = [:]
-  /// The columns that each of those had then.
+  /// Each relation's columns at the time the query was stored.
   var columns: [ObjectID: [Column]] = [:]
   var types: [String: TypeID] = [:]
-  /// Functions that it calls, and what its texts name as `regclass`.
+  /// The functions that the query calls and the objects in its `regclass` literals.
   var objects: Set<ObjectID> = []
 
   struct Column {
@@ -182,20 +182,20 @@ struct NameTable {
   }
 }
 
-/// REFERENCES.
+/// The definition of a foreign key constraint.
 struct ForeignKey {
   enum Action: Equatable { case noAction, restrict, cascade, setNull, setDefault }
 
   var target: ObjectID
   /// Attribute indices of the referenced table.
   var targetColumns: [Int]
-  /// The unique index that holds the referenced columns.
+  /// The unique index on the referenced columns.
   var targetIndex: ObjectID
   var onDelete: Action
   var onUpdate: Action
   /// Attribute indices for ON DELETE SET NULL (…); empty for all.
   var setColumns: [Int]
-  /// MATCH FULL.
+  /// Whether the key is MATCH FULL.
   var isFull: Bool
 }
 
@@ -207,30 +207,30 @@ struct IndexDefinition {
   var relation: ObjectID
   var keys: [Key]
   var isUnique: Bool
-  /// What holds the entries; changes when the index is built anew.
+  /// The storage ID of the index entries. It changes when the index is rebuilt.
   var storage: ObjectID = 0
   var isNullsDistinct = true
-  /// Of a partial index; names columns by attribute index.
+  /// The WHERE clause of a partial index. Its column IDs are attribute indexes.
   var predicate: (syntax: Expression, bound: BoundExpression)?
-  /// INCLUDE: attribute indices.
+  /// The attribute indexes of the INCLUDE columns.
   var included: [Int] = []
   var method: String = "btree"
-  /// WITH (…), as written.
+  /// The storage parameters of `WITH (…)`.
   var options: [String] = []
-  /// SET STATISTICS by key, from 1.
+  /// The SET STATISTICS targets, by one-based key position.
   var statisticsTargets: [Int: Int] = [:]
-  /// It carries a PRIMARY KEY, UNIQUE or EXCLUDE constraint.
+  /// Whether the index enforces a PRIMARY KEY, UNIQUE or EXCLUDE constraint.
   var isConstraint = false
-  /// EXCLUDE: what each key is compared by; empty for other indexes.
+  /// The operator for each key of an EXCLUDE constraint; empty for other indexes.
   var exclusion: [Exclusion] = []
   var comment: String?
-  /// The index of the partitioned table that it is a part of.
+  /// For a partition's index, the parent index on the partitioned table.
   var parent: ObjectID?
 
   struct Exclusion {
-    /// `=`, `&&`, … .
+    /// The operator, such as `=` or `&&`.
     var symbol: String
-    /// Where the key stands in the constraint as it was written.
+    /// The key's position in the constraint as declared.
     var place: Int
   }
 
@@ -241,20 +241,20 @@ struct IndexDefinition {
     var bound: BoundExpression
     var isDescending: Bool
     var nullsFirst: Bool
-    /// `text_pattern_ops`; nil for the type's own.
+    /// The operator class, such as `text_pattern_ops`; nil for the type's default.
     var operatorClass: String?
     /// The options of the operator class, such as `siglen=32`.
     var classOptions: [String] = []
   }
 
-  /// The attributes of its keys; nil if there are expressions.
+  /// The key attributes; nil if any key is an expression.
   var attributes: [Int]? {
     let found = keys.compactMap(\.attribute)
     return found.count == keys.count ? found : nil
   }
 }
 
-/// The limits and pace of a sequence.
+/// A sequence's range, increment and other options.
 struct SequenceParameters: Equatable {
   var type: SQLType
   var start: Int64
@@ -265,22 +265,22 @@ struct SequenceParameters: Equatable {
   var cycles: Bool
 }
 
-/// A schema.
+/// A schema's catalog record.
 struct SchemaDefinition {
   var id: ObjectID
   var name: String
   var comment: String?
-  /// The database that it is in; 0 for the first one.
+  /// The containing database; 0 for the initial database.
   var database: ObjectID = 0
 }
 
-/// What CREATE EXTENSION has made.
+/// An extension installed by CREATE EXTENSION.
 struct ExtensionDefinition {
   var id: ObjectID
   var schema: ObjectID
   var name: String
   var version: String
   var comment: String?
-  /// The database that it is in; 0 for the first one.
+  /// The containing database; 0 for the initial database.
   var database: ObjectID = 0
 }

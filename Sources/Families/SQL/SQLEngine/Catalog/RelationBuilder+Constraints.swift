@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// Constraints of a table: CHECK, PRIMARY KEY, UNIQUE.
+/// CHECK, PRIMARY KEY and UNIQUE constraints.
 extension RelationBuilder {
-  /// What names columns, for errors.
+  /// The kind of column list being resolved, for error messages.
   enum ColumnList { case unique, primaryKey, include, foreignKey }
 
   func attributes(_ names: [Identifier], of list: ColumnList) throws(EngineError) -> [Int] {
@@ -88,7 +88,7 @@ extension RelationBuilder {
     keys.append(key)
   }
 
-  /// ADD CONSTRAINT … USING INDEX.
+  /// Implements ADD CONSTRAINT … USING INDEX.
   private func addKey(
     using name: Identifier, isPrimary: Bool, name constraintName: String?,
     _ constraint: TableConstraint
@@ -141,7 +141,7 @@ extension RelationBuilder {
     }
     if let name = check.name, merge(check: name, check.expression, bound) { return }
     let columns = bound.columns.sorted()
-    // A check of one column is called after it, wherever it was written.
+    // A check on a single column is named after it, even if declared as a table constraint.
     let column = columns.count == 1 ? relation.columns[columns[0]].name : nil
     let parts = [relation.name] + (column.map { [$0] } ?? []) + ["check"]
     relation.constraints.append(

@@ -5,10 +5,10 @@ import SQLSyntax
 ///
 /// **Source:** PostgreSQL 15, indexcmds.c (DefineIndex, ComputeIndexAttrs).
 extension RelationBuilder {
-  /// EXCLUDE, to be added.
+  /// A pending EXCLUDE constraint.
   struct PendingExclusion {
     var name: String?
-    /// Its keys and predicate; it has no place in the catalog yet.
+    /// The index keys and predicate. The index is not in the catalog yet.
     var index: IndexDefinition
     var timing = ConstraintTiming()
   }
@@ -28,7 +28,7 @@ extension RelationBuilder {
       try checkOperator(part.operatorName, key, method: name)
       keys.append((key, IndexDefinition.Exclusion(symbol: part.operatorName.symbol, place: place)))
     }
-    // Rows that differ in these are no rivals: the index finds the others at once.
+    // Put equality keys first, so that a prefix scan finds all rows that could conflict.
     keys = keys.filter { $0.part.symbol == "=" } + keys.filter { $0.part.symbol != "=" }
     var index = IndexDefinition(
       id: 0, schema: relation.schema, name: "", relation: relation.id, keys: keys.map(\.key),

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// LIKE in CREATE TABLE.
+/// The LIKE clause of CREATE TABLE.
 extension RelationBuilder {
   func copyColumns(_ clause: LikeClause) throws(EngineError) {
     let source = try session.names.relation(named: clause.table)
@@ -12,7 +12,7 @@ extension RelationBuilder {
     }
     try session.privileges.require(
       source.kind == .composite ? .usage : .select, on: .relation(source))
-    // Where each column of the source has come to stand.
+    // Maps each source attribute to its index in the new table.
     var places: [Int: Int] = [:]
     for (index, column) in source.liveColumns {
       var copy = RelationColumn(name: column.name, type: column.type)
@@ -106,7 +106,7 @@ extension RelationBuilder {
     }
   }
 
-  /// Makes an index like one of another table.
+  /// Creates a copy of another table's index.
   func addCopy(of other: IndexDefinition) throws(EngineError) {
     let names = other.attributeNames(of: relation)
     var index = IndexDefinition(
@@ -126,16 +126,17 @@ extension RelationBuilder {
 }
 
 extension BoundExpression {
-  /// The expression with its columns numbered anew; columns not listed keep their numbers.
+  /// The expression with its column IDs remapped. IDs not in the map are unchanged.
   func renumbering(_ places: [Int: Int]) -> BoundExpression {
     if case .column(let id, let type) = self { return .column(places[id] ?? id, type) }
     return mapChildren { $0.renumbering(places) }
   }
 
-  /// Whether a call in it may give another answer in another statement.
+  /// Whether the expression calls a STABLE function, whose result can vary between statements.
   var isStable: Bool {
     contains { part in
-      // Concatenation is stable only for what it prints; integers and texts print one way.
+      // Exempt `||`: it is STABLE only because of output formats, which are fixed for integers and
+      // text.
       if case .call(let call) = part { return call.volatility == .stable && call.name != "||" }
       return false
     }

@@ -164,7 +164,7 @@ extension RelationBuilder {
 }
 
 extension Constraint {
-  /// The index that carries it.
+  /// The index that enforces the constraint.
   var index: ObjectID? {
     switch kind {
     case .primaryKey(let index), .unique(let index), .exclude(let index): index
@@ -174,6 +174,6 @@ extension Constraint {
 }
 
 extension RelationColumn {
-  /// GENERATED ALWAYS AS … STORED.
+  /// Whether the column is GENERATED ALWAYS AS … STORED.
   var isComputed: Bool { defaultValue?.isGenerated == true }
 }

@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// Gathers the columns and constraints of a table that is being made or altered.
+/// Collects the columns and constraints of a table that is being created or altered.
 ///
-/// Columns are added at once. Constraints wait for ``finish()``: they may name columns that come
-/// later, and references need the keys that they refer to.
+/// Columns are added immediately. Constraints are deferred to ``finish()``, because they may name
+/// later columns and foreign keys need their referenced keys to exist.
 final class RelationBuilder {
   let session: SQLSession
   var relation: Relation
@@ -12,13 +12,13 @@ final class RelationBuilder {
   var checks: [PendingCheck] = []
   var references: [PendingReference] = []
   var exclusions: [PendingExclusion] = []
-  /// LIKE … INCLUDING INDEXES: indexes that carry no constraint.
+  /// The non-constraint indexes copied by LIKE … INCLUDING INDEXES.
   var copiedIndexes: [IndexDefinition] = []
   private var computed: [(column: Int, Expression)] = []
-  /// Columns that come from the tables that it inherits from.
+  /// The names of the columns inherited from parent tables.
   var inheritedNames: Set<String> = []
 
-  /// PRIMARY KEY or UNIQUE, to be added.
+  /// A pending PRIMARY KEY or UNIQUE constraint.
   struct PendingKey {
     var name: String?
     var columns: [Int]
@@ -28,21 +28,21 @@ final class RelationBuilder {
     var included: [Int] = []
     /// The storage parameters of its index.
     var options: [String] = []
-    /// USING INDEX: what is there already.
+    /// The existing index named by USING INDEX.
     var existing: ObjectID?
   }
 
-  /// CHECK, to be added.
+  /// A pending CHECK constraint.
   struct PendingCheck {
     var name: String?
     var expression: Expression
-    /// The column that it was written at.
+    /// The column that declared the check; nil for a table constraint.
     var column: String?
     var isValidated = true
     var isNoInherit = false
   }
 
-  /// REFERENCES, to be added.
+  /// A pending foreign key constraint.
   struct PendingReference {
     var name: String?
     var columns: [Int]
@@ -53,7 +53,7 @@ final class RelationBuilder {
 
   static let columnCountMax = 1600
 
-  /// Columns that will be computed.
+  /// The generated columns whose expressions are not bound yet.
   var pendingGenerated: [Int] { computed.map(\.column) }
 
   init(session: SQLSession, relation: Relation) {
@@ -172,7 +172,7 @@ final class RelationBuilder {
     }
   }
 
-  /// A column has one source of values at most.
+  /// Rejects a column with more than one of DEFAULT, identity and a generation expression.
   private func refuseSecond(
     _ index: Int, isIdentity: Bool = false, isGenerated: Bool = false, at span: SyntaxSpan
   ) throws(EngineError) {
@@ -205,7 +205,7 @@ final class RelationBuilder {
     if let problem { throw .syntax("\(problem) \(place)", at: span) }
   }
 
-  /// Binds what a column gets if nothing is given.
+  /// Binds a column's DEFAULT expression.
   func bindDefault(_ expression: Expression, _ index: Int) throws(EngineError)
     -> RelationColumn.DefaultValue
   {
@@ -254,7 +254,7 @@ final class RelationBuilder {
       syntax: Expression(.literal(.null)), bound: value, sequence: id)
   }
 
-  /// Binds an expression over the table's own columns, named by attribute.
+  /// Binds an expression over the table's columns, using attribute indexes as column IDs.
   func bindOwn(_ expression: Expression, _ clause: Clause) throws(EngineError)
     -> BoundExpression
   {
@@ -262,7 +262,7 @@ final class RelationBuilder {
     return try binder.bind(expression)
   }
 
-  /// GENERATED ALWAYS AS (…) STORED.
+  /// Binds the expression of GENERATED ALWAYS AS (…) STORED.
   func bindGenerated(_ expression: Expression, _ index: Int) throws(EngineError) {
     let column = relation.columns[index]
     let binder = Binder(session: session)
@@ -290,7 +290,7 @@ final class RelationBuilder {
       syntax: expression, bound: bound, isGenerated: true)
   }
 
-  /// Adds what waited, and puts the table into the catalog.
+  /// Adds the pending constraints and indexes, and stores the table in the catalog.
   func finish() throws(EngineError) -> Relation {
     for (index, expression) in computed { try bindGenerated(expression, index) }
     for check in checks { try addCheck(check) }
@@ -305,7 +305,7 @@ final class RelationBuilder {
 }
 
 extension Expression {
-  /// Where a column is named, if one is.
+  /// The span of the first column reference, if any.
   var firstColumn: SyntaxSpan? {
     var found: SyntaxSpan?
     var mapping = SyntaxMapping()
@@ -321,13 +321,13 @@ extension Expression {
 }
 
 extension TypeName {
-  /// Integers that draw their values from a sequence, and what they are then.
+  /// The serial pseudo-types and their underlying integer types.
   static let serials = [
     "serial": "int4", "serial4": "int4", "bigserial": "int8", "serial8": "int8",
     "smallserial": "int2", "serial2": "int2",
   ]
 
-  /// The name, if it can mean a serial type: without a schema.
+  /// The name to look up in ``serials``; empty if it is schema-qualified.
   var serialWord: String { name.schema == nil ? name.name.text : "" }
 }
 

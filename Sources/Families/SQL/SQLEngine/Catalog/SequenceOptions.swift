@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// What CREATE SEQUENCE, ALTER SEQUENCE and identity columns say about a sequence.
+/// Resolves the sequence options of CREATE SEQUENCE, ALTER SEQUENCE and identity columns.
 ///
-/// **Source:** PostgreSQL 15, sequence.c (init_params): which values follow from which.
+/// **Source:** PostgreSQL 15, sequence.c (init_params), for how the defaults are derived.
 enum SequenceOptions {
   static func parameters(_ options: [SequenceOption], type: SQLType, session: SQLSession)
     throws(EngineError) -> SequenceParameters
@@ -14,7 +14,7 @@ enum SequenceOptions {
     return try settled(fresh, options, type: type, state: &state, session: session, isNew: true)
   }
 
-  /// A sequence with options changed.
+  /// Applies ALTER SEQUENCE options to existing parameters.
   static func changed(
     _ before: SequenceParameters, _ options: [SequenceOption], type: SQLType?,
     state: inout SequenceState, session: SQLSession
@@ -22,11 +22,11 @@ enum SequenceOptions {
     try settled(before, options, type: type, state: &state, session: session, isNew: false)
   }
 
-  /// What was written, before defaults are known.
+  /// The explicitly specified options, before defaults are applied.
   private struct Given {
     var type: SQLType?
     var increment: Int64?
-    /// nil inside: NO MINVALUE.
+    /// `.some(nil)` means NO MINVALUE.
     var minimum: Int64??
     var maximum: Int64??
     var start: Int64?
@@ -104,7 +104,7 @@ enum SequenceOptions {
     let hasNewType = result.type.id != before.type.id
     result.increment = given.increment ?? before.increment
     let isUp = result.increment > 0
-    // Limits that were the old type's become the new type's.
+    // A limit equal to the old type's limit changes to the new type's limit.
     let resetsMaximum = isNew || hasNewType && before.increment > 0 && before.maximum == old.high
     let resetsMinimum = isNew || hasNewType && before.increment < 0 && before.minimum == old.low
     switch given.maximum {

@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// The numbers in parentheses after a type's name.
+/// Type modifiers: the numbers in parentheses after a type name.
 enum TypeModifiers {
-  /// The modifier as PostgreSQL packs it.
+  /// Encodes the numbers as a PostgreSQL typmod.
   static func encode(_ numbers: [Int], _ type: TypeID, typeName: String, at span: SyntaxSpan)
     throws(EngineError) -> Int32
   {

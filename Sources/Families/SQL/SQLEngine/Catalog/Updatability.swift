@@ -8,11 +8,11 @@ struct Updatability {
 
   private static let all: Kinds = [.insert, .update, .delete]
 
-  /// What works whatever the column: everything for a table, and what rules and triggers do.
+  /// The operations allowed on any column: all for a table, or those handled by rules and triggers.
   private var direct: Kinds = []
-  /// What reaches the relation below an automatically updatable view.
+  /// The operations that an automatically updatable view passes to its base relation.
   private var passed: Kinds = []
-  /// The same for each column of such a view.
+  /// The operations passed to the base relation, for each view column.
   private var passedByColumn: [Kinds] = []
 
   var kinds: Kinds { direct.union(passed) }
@@ -54,7 +54,7 @@ struct Updatability {
       .union(countsTriggers ? insteadKinds(of: relation, areRules: false) : [])
   }
 
-  /// What a view's unconditional INSTEAD rules, or its INSTEAD OF triggers, handle.
+  /// The operations handled by a view's unconditional INSTEAD rules or INSTEAD OF triggers.
   static func insteadKinds(of view: Relation, areRules: Bool) -> Kinds {
     let triggers = view.triggers.filter {
       $0.timing == .insteadOf && $0.condition == nil && ($0.rule != nil) == areRules
@@ -62,7 +62,7 @@ struct Updatability {
     return Set(triggers.flatMap(\.operations))
   }
 
-  /// For each column of a view, the attribute below that it stands for; nil if it is computed.
+  /// The base relation's attribute for each view column; nil for a computed column.
   private static func attributes(
     of core: SelectCore, over reference: TableReference, _ view: Relation
   ) -> [Int?] {

@@ -1,19 +1,18 @@
 import SQLSyntax
 
-/// A type that a user made: enum, domain, composite or range; also the row type of a table
-/// and the array type of each.
+/// A user-defined enum, domain, composite or range type, a table's row type, or an array of one.
 struct UserType {
-  /// Its number as an object of the catalog is that of the type.
+  /// The catalog object ID, which equals the type ID.
   var id: ObjectID { info.id.rawValue }
   var schema: ObjectID
   var info: TypeInfo
-  /// Of an enum, in order; the value of a label is its number here.
+  /// An enum's labels in sort order. An enum value is stored as its label's `value`.
   var labels: [Label] = []
-  /// Of a domain.
+  /// The definition, if this is a domain.
   var domain: Domain?
-  /// Of a range type.
+  /// The options, if this is a range type.
   var range = RangeOptions()
-  /// The table whose rows are of this type.
+  /// The table, if this is a table's row type.
   var relation: ObjectID?
   var comment: String?
   /// The comments on a composite type's fields or a domain's checks, by their names.
@@ -21,7 +20,7 @@ struct UserType {
 
   var name: String { info.name }
 
-  /// How far apart labels that are made together lie, so that others fit between them.
+  /// The initial gap between label values, which leaves room for ADD VALUE BEFORE or AFTER.
   static let labelGap: Int64 = 1 << 32
 
   struct Label: Equatable {
@@ -31,11 +30,11 @@ struct UserType {
 
   /// The attributes of CREATE TYPE … AS RANGE besides the subtype.
   struct RangeOptions: Equatable {
-    /// The order of the bounds; nil for the default collation.
+    /// The collation that orders the bounds; nil for the default.
     var collation: Collation?
     /// SUBTYPE_DIFF, if it is a built-in function.
     var differenceFunction: String?
-    /// SUBTYPE_DIFF, if it is a user's function.
+    /// SUBTYPE_DIFF, if it is a user-defined function.
     var differenceRoutine: ObjectID?
   }
 
@@ -43,13 +42,13 @@ struct UserType {
     var isNotNull: Bool
     var defaultValue: Expression?
     var checks: [Check]
-    /// What the default names.
+    /// The objects that the default expression references.
     var needs = DefinitionNeeds()
 
     struct Check {
       var name: String
       var syntax: Expression
-      /// Names the value as column 0.
+      /// The bound condition, in which VALUE is column 0.
       var bound: BoundExpression
       var isValidated = true
     }

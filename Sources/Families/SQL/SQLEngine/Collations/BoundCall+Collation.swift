@@ -9,7 +9,7 @@ extension BoundCall {
     ">=": { $0 >= 0 },
   ]
 
-  /// The operations that reject a nondeterministic collation, by the name that errors give them.
+  /// The operations that reject a nondeterministic collation, keyed by their name in errors.
   private static let searches: [String: [String]] = [
     "LIKE": ["~~", "!~~", "like", "notlike"], "ILIKE": ["~~*", "!~~*"],
     "regular expressions": [
@@ -102,7 +102,7 @@ extension BoundCall {
       : .scalar { _, _ throws(EngineError) in throw error }
   }
 
-  /// The body, with regular expressions that know the letters outside ASCII.
+  /// The body, with regular expression classes extended to non-ASCII letters.
   private var withUnicodeClasses: Body {
     if case .set(let run) = body {
       return .set { values, types, context throws(EngineError) in

@@ -1,6 +1,6 @@
 import Collations
 
-/// `lower`, `upper` and `initcap` under a collation that knows the case of all Unicode letters.
+/// `lower`, `upper` and `initcap` under a collation with Unicode case mapping.
 ///
 /// ICU uses the full mappings (ß becomes SS), while libc maps one character to one character.
 struct CaseMapping: Sendable {

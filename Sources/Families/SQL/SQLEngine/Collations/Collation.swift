@@ -9,9 +9,9 @@ import EngineAPI
 /// **Source:** PostgreSQL 15, manual, "Collation Support".
 struct Collation: Hashable, Sendable {
   enum Derivation: Hashable, Sendable {
-    /// From a column or a domain.
+    /// Derived from a column or a domain.
     case implicit
-    /// From a COLLATE clause in the expression.
+    /// Set by a COLLATE clause in the expression.
     case explicit
     /// Two different implicit collations were combined. Only using the result is an error.
     case conflict(other: ObjectID)
@@ -67,8 +67,8 @@ extension SQLType {
   }
 }
 
-/// Comparison IDs: a top byte of 0x80 or 0x81 stands for text under some ``CollationRules``.
-/// Such an ID selects an order, as citext's does, and never appears in the catalog.
+/// Comparison IDs: a top byte of 0x80 or 0x81 denotes text under some ``CollationRules``. Such an
+/// ID selects a sort order, as citext's does, and never appears in the catalog.
 extension TypeID {
   private static let collatedBit: UInt32 = 1 << 31
   private static let paddedBit: UInt32 = 1 << 24

@@ -16,7 +16,7 @@ struct CollationDefinition: Sendable {
   var characterLocale: String?
   var isDeterministic = true
 
-  /// nil if Loupe does not have the rules of the locale.
+  /// The collation rules; nil if Loupe does not implement the locale.
   var rules: CollationRules? {
     guard provider != .icu else {
       return CollationRules(locale: locale)?.union(isDeterministic ? [] : .nondeterministic)
@@ -56,7 +56,7 @@ struct CollationDefinition: Sendable {
     Self(id: id, name: name, provider: .libc, locale: locale, characterLocale: locale)
   }
 
-  /// The built-in collation with a name. A region that is not listed gets its language's.
+  /// Looks up a built-in collation. An unlisted region falls back to its language.
   static func builtin(named name: String) -> CollationDefinition? {
     if let found = builtins.first(where: { $0.name == name }) { return found }
     let parts = name.split(separator: "-")
@@ -86,7 +86,7 @@ extension CollationDefinition {
       characterLocale: entry["ctype"], isDeterministic: !entry[flag: "nondeterministic"])
   }
 
-  /// Its values in pg_collation.
+  /// The collation's row in pg_collation.
   func row(_ reader: CatalogReader) -> [SQLValue] {
     let isLibc = provider == .libc
     let encoding = isLibc && id > 951 ? 6 : -1

@@ -61,10 +61,10 @@ struct CollationNames {
 
   func isVisible(_ id: ObjectID) -> Bool? { definition(id).map { find($0.name)?.id == id } }
 
-  /// The name without quotes or schema, as messages have it.
+  /// The name without quotes or schema, for messages.
   func plainName(_ id: ObjectID) -> String { definition(id)?.name ?? String(id) }
 
-  /// The name as a COLLATE clause has it.
+  /// The name as written in a COLLATE clause.
   func qualifiedName(_ id: ObjectID) -> String {
     guard let found = definition(id) else { return String(id) }
     let name = Deparser.quoted(found.name)
@@ -72,7 +72,7 @@ struct CollationNames {
     return Deparser.quoted(session.catalog.schemaName(found.schema)) + "." + name
   }
 
-  /// The type whose collation a type has by default: that of a domain, or of an array's elements.
+  /// The type that supplies the default collation: a domain's base type or an array's element type.
   private func underlying(_ type: SQLType) -> SQLType {
     guard type.collation == nil, !type.isText else { return type }
     switch session.access.typeInfo(type.id)?.kind {

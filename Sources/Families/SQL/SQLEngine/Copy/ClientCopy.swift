@@ -30,7 +30,7 @@ enum ClientCopy {
     throw .syntax("\\copy: expected FROM or TO and a file name")
   }
 
-  /// The file behind FROM or TO, in quotes or up to a blank, and where the options begin.
+  /// Parses the file name after FROM or TO, quoted or up to a space, and returns its end offset.
   private static func path(in bytes: [UInt8], from start: Int) throws(EngineError)
     -> (path: String, end: Int)
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The rows of COPY … TO as lines, made as they are read.
+/// Lazily formats the rows of COPY … TO as lines.
 final class CopiedLines: RowSource {
   let columns = [Column("copy", type: "text", kind: .line)]
   private(set) var tag: String?

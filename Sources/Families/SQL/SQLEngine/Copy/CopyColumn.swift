@@ -1,10 +1,10 @@
 import DateTime
 import EngineAPI
 
-/// One column of the rows that COPY reads, a batch at a time.
+/// Accumulates one column of COPY input, one batch at a time.
 ///
-/// What most data consists of is read from the bytes where they lie: integers, decimals, dates,
-/// texts. All else goes the way of every literal.
+/// Integers, decimals, dates and text are parsed directly from the input bytes. Other values go
+/// through the type's general input function.
 struct CopyColumn {
   typealias Cell = UnsafeBufferPointer<UInt8>
 
@@ -15,7 +15,7 @@ struct CopyColumn {
   private var others: ColumnVector?
   private var nulls: [Bool] = []
   private var hasNulls = false
-  /// Cells that have been read into the arrays.
+  /// The number of values stored in the fast-path arrays.
   private var count: Int {
     switch form {
     case .integer, .decimal, .date: integers.count
@@ -30,9 +30,9 @@ struct CopyColumn {
     /// numeric(p, s).
     case decimal(digitCountMax: Int, scale: Int)
     case date
-    /// As many bytes at most.
+    /// Text with a maximum length in bytes.
     case text(Int)
-    /// Padded with blanks.
+    /// `char(n)`, which is blank-padded.
     case character(Int)
     case other
   }
@@ -61,7 +61,7 @@ struct CopyColumn {
     }
   }
 
-  /// Adds a cell; nil is NULL.
+  /// Appends a field's value, or NULL if `cell` is nil.
   mutating func append(_ cell: Cell?, _ context: inout EvaluationContext) throws(EngineError) {
     guard let cell else {
       appendNull()
@@ -77,14 +77,14 @@ struct CopyColumn {
     others?.append(value)
   }
 
-  /// Sees that a cell is text: also what backslashes have made of it.
+  /// Checks that a field is valid UTF-8 without null bytes, which escapes could have produced.
   private static func requireText(_ cell: Cell) throws(EngineError) {
     if isPlain(cell) { return }
     if cell.contains(0) { throw .invalidUTF8([0]) }
     if let bad = UTF8Text.firstInvalid(Array(cell)) { throw .invalidUTF8(bad) }
   }
 
-  /// Whether all characters are ASCII, and none is 0.
+  /// Whether all bytes are ASCII and nonzero.
   private static func isPlain(_ cell: Cell) -> Bool {
     let one: UInt64 = 0x0101_0101_0101_0101
     let bytes = UnsafeRawBufferPointer(cell)
@@ -92,7 +92,7 @@ struct CopyColumn {
     var marks: UInt64 = 0
     while place &+ 8 <= bytes.count {
       let word = bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self)
-      // A byte that is 0 borrows from its upper bit.
+      // Subtracting 1 from a zero byte sets its high bit.
       marks |= word | (word &- one)
       place &+= 8
     }
@@ -123,7 +123,7 @@ struct CopyColumn {
     }
   }
 
-  /// - Returns: false if the cell has to be read by the type's own rules.
+  /// - Returns: false if the field needs the type's general input function.
   private mutating func appendSimple(_ cell: Cell) throws(EngineError) -> Bool {
     switch form {
     case .integer(let range):
@@ -150,7 +150,7 @@ struct CopyColumn {
     return true
   }
 
-  /// Up to 18 digits, which cannot overflow.
+  /// Parses an integer of up to 18 digits, which cannot overflow.
   private static func integer(_ cell: Cell) -> Int64? {
     var digits = cell
     let isNegative = digits.first == UInt8(ascii: "-")
@@ -186,7 +186,7 @@ struct CopyColumn {
     return isNegative ? -value : value
   }
 
-  /// `2024-02-29`: all settings of DateStyle read this the same way.
+  /// Parses an ISO date such as `2024-02-29`, which is independent of DateStyle.
   private static func date(_ cell: Cell) -> Int64? {
     guard cell.count == 10 else { return nil }
     var numbers = (0, 0, 0)
@@ -210,7 +210,7 @@ struct CopyColumn {
       Calendar.julianDay(year: numbers.0, month: numbers.1, day: numbers.2) - Calendar.epochDay)
   }
 
-  /// The cells so far, which are forgotten. A table keeps them, so they get arrays of their size.
+  /// Removes and returns the accumulated values, in exactly sized arrays that a table can keep.
   mutating func taken() -> ColumnVector {
     defer {
       integers.removeAll(keepingCapacity: true)

@@ -33,7 +33,7 @@ struct CopyCommand {
     }
   }
 
-  /// The table that COPY names.
+  /// Resolves the table named in a COPY statement.
   private func copiedRelation(_ name: QualifiedName, isIntoServer: Bool) throws(EngineError)
     -> Relation
   {
@@ -76,7 +76,7 @@ struct CopyCommand {
     return statement
   }
 
-  // Out.
+  // MARK: - COPY TO
 
   private func copyOut(_ statement: CopyStatement, _ format: CopyText) throws(EngineError)
     -> Outcome
@@ -101,7 +101,7 @@ struct CopyCommand {
     return .rows(CopiedLines(rows, format, encoding: encoding))
   }
 
-  // In.
+  // MARK: - COPY FROM
 
   private func copyIn(_ statement: CopyStatement, _ format: CopyText) throws(EngineError)
     -> Outcome
@@ -126,7 +126,7 @@ struct CopyCommand {
     session.copyInput.source = source
     defer { session.copyInput.source = nil }
     let list = columns.map { Deparser.quoted($0) }.joined(separator: ", ")
-    // A table without columns has rows, too.
+    // Even a table without columns can receive rows.
     var text =
       "INSERT INTO \(Deparser.text(name)) "
       + (columns.isEmpty ? "SELECT FROM " : "(\(list)) OVERRIDING SYSTEM VALUE SELECT * FROM ")
@@ -143,7 +143,7 @@ struct CopyCommand {
     return session.tag("COPY \(tag.split(separator: " ").last ?? "0")")
   }
 
-  /// - Parameter text: of the statement alone.
+  /// - Parameter text: the statement text, without any data lines.
   func transfer(_ statement: Statement, _ text: [UInt8]) throws(EngineError) -> DataTransfer? {
     guard case .copy(let copy) = statement, case .standard = copy.endpoint else { return nil }
     let isIntoServer = copy.direction == .from
@@ -182,10 +182,10 @@ struct CopyCommand {
   }
 }
 
-/// A statement that data may follow.
+/// Finds the extent of a COPY statement together with its inline data.
 enum CopyExtent {
-  /// Where the data behind a statement ends, if it is one that reads data; nil if it is not.
-  /// - Parameter end: of the statement itself.
+  /// The end of the data that follows a COPY FROM STDIN; nil for other statements.
+  /// - Parameter end: the end offset of the statement itself.
   static func end(of text: Span<UInt8>, after end: Int, isAtEnd: Bool) -> StatementExtent? {
     guard readsData(text, end) else { return nil }
     var place = end
@@ -208,7 +208,7 @@ enum CopyExtent {
     return (end, min(start + 1, text.count))
   }
 
-  /// What is behind the line that begins with `\.`.
+  /// The offset after the end-of-data line `\.`.
   private static func markedEnd(of text: UnsafeRawBufferPointer, from start: Int) -> Int? {
     var place = start
     while let mark = ByteSearch.firstIndex(of: UInt8(ascii: "\\"), in: text, from: place) {
@@ -221,7 +221,7 @@ enum CopyExtent {
     return nil
   }
 
-  /// `COPY … FROM STDIN …;`
+  /// Whether the statement has the form `COPY … FROM STDIN …;`.
   static func readsData(_ text: Span<UInt8>, _ end: Int) -> Bool {
     var place = 0
     while place < end, text[place] == 32 || text[place] == 10 || text[place] == 9 { place += 1 }

@@ -11,7 +11,7 @@ enum CopyData {
     text.withUnsafeBufferPointer { .borrowed($0) }
   }
 
-  /// The same lines, independent of the statement's text.
+  /// An owned copy of the lines, which outlives the statement text.
   var copied: CopyData {
     if case .borrowed(let bytes) = self { .owned(Array(bytes)) } else { self }
   }

@@ -1,28 +1,28 @@
 import DataFormats
 import EngineAPI
 
-/// Reads the rows of COPY's data one by one.
+/// Splits COPY input into rows and fields.
 ///
-/// A cell is mostly read where it lies. Only one with quotes or backslashes inside is written anew.
+/// Most fields are read in place. Only a field that contains quotes or backslashes is copied.
 struct CopyScanner {
   enum Cell {
     case null
-    /// As it stands in the text.
+    /// A range of the input text, used as is.
     case plain(Range<Int>)
-    /// Without its quotes and backslashes: a place in ``made``.
+    /// A range of ``unescaped``, for a field with quotes or backslashes removed.
     case made(Range<Int>)
   }
 
   let format: CopyText
   let columns: [String]
-  /// The row's cells that are written anew, back to back.
+  /// The unescaped fields of the current row, concatenated.
   private(set) var made: [UInt8] = []
   private(set) var row: [Cell] = []
-  /// The line that the row began in, from 1.
+  /// The one-based line number at which the row starts.
   private(set) var line = 0
-  /// The row's line has nothing in it: that is a row of a table without columns.
+  /// Whether the row's line is empty, which is how a table without columns encodes a row.
   private(set) var isEmpty = false
-  /// Where the row is in the text, without its line break.
+  /// The row's range in the text, without its line break.
   private(set) var extent = 0..<0
   private let dialect: CSVDialect
   private var place = 0
@@ -38,8 +38,8 @@ struct CopyScanner {
     readsQuotedNull = columns.map { CopyText.applies(format.quotedNull, to: $0) }
   }
 
-  /// Goes to the next row.
-  /// - Returns: false at the end, which may be a line `\.`.
+  /// Advances to the next row.
+  /// - Returns: false at the end of the input or at a `\.` line.
   mutating func next(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) -> Bool {
     while place < text.count, !Self.isEndMark(text, place) {
       made.removeAll(keepingCapacity: true)
@@ -48,7 +48,7 @@ struct CopyScanner {
       let start = place
       extent = start..<text.count
       if format.isCSV { try readCSV(text) } else { readText(text) }
-      // Behind the line's end, or behind that of the text.
+      // `offset` is now one past the newline, or one past the end of the text.
       let length = min(place - 1, text.count) - start
       extent = start..<start + length
       isEmpty = length == 0 || length == 1 && text[start] == 13
@@ -62,7 +62,7 @@ struct CopyScanner {
     return false
   }
 
-  /// Hands a cell of the row on; nil for NULL.
+  /// Passes a field of the current row to the caller, or nil for NULL.
   @inline(__always)
   func read(
     _ column: Int, in text: UnsafeBufferPointer<UInt8>,
@@ -89,7 +89,7 @@ struct CopyScanner {
     if names != columns { throw .sql("22P04", "column name mismatch in header line") }
   }
 
-  /// Whether a line begins here that says `\.`.
+  /// Whether the end-of-data line `\.` starts at `offset`.
   private static func isEndMark(_ text: UnsafeBufferPointer<UInt8>, _ place: Int) -> Bool {
     guard place + 1 < text.count, text[place] == UInt8(ascii: "\\"),
       text[place + 1] == UInt8(ascii: ".")
@@ -98,8 +98,8 @@ struct CopyScanner {
     return next == text.count || text[next] == 10 || text[next] == 13
   }
 
-  /// Where the cell ends that has been read so far, if what stands there ends it: a delimiter, a
-  /// line's end, or a carriage return before that, which is passed.
+  /// The end of the current field if the next byte is a delimiter or a line ending; otherwise nil.
+  /// Skips the CR of a CRLF.
   @inline(__always)
   private mutating func cellEnd(_ text: UnsafeBufferPointer<UInt8>) -> Int? {
     if place == text.count || text[place] == 10 || text[place] == format.delimiter { return place }
@@ -108,7 +108,7 @@ struct CopyScanner {
     return place - 1
   }
 
-  // Text.
+  // MARK: - Text format
 
   private mutating func readText(_ text: UnsafeBufferPointer<UInt8>) {
     let (delimiter, backslash) = (format.delimiter, UInt8(ascii: "\\"))
@@ -129,7 +129,7 @@ struct CopyScanner {
     }
   }
 
-  /// Reads a cell with a backslash or a carriage return, up to what ends it.
+  /// Reads and unescapes a field that contains a backslash or a carriage return.
   private mutating func remakeText(_ text: UnsafeBufferPointer<UInt8>, from rawStart: Int) {
     let start = made.count
     made.append(contentsOf: text[rawStart..<place])
@@ -149,7 +149,7 @@ struct CopyScanner {
       .made(start..<made.count), UnsafeBufferPointer(rebasing: text[rawStart..<end]))
   }
 
-  /// NULL is told by how a cell is written, before backslashes are read.
+  /// Adds a field. The NULL marker is compared with the raw text, before unescaping.
   private mutating func finishText(_ cell: Cell, _ raw: UnsafeBufferPointer<UInt8>) {
     row.append(Self.areEqual(raw, format.null) ? .null : cell)
   }
@@ -158,7 +158,7 @@ struct CopyScanner {
     bytes.count == other.count && bytes.elementsEqual(other)
   }
 
-  /// What stands behind a backslash.
+  /// Decodes the escape sequence after a backslash.
   private mutating func readEscape(_ text: UnsafeBufferPointer<UInt8>) {
     let byte = text[place]
     place += 1
@@ -187,7 +187,7 @@ struct CopyScanner {
     }
   }
 
-  // CSV.
+  // MARK: - CSV format
 
   private mutating func readCSV(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) {
     let (dialect, nullSize) = (dialect, format.null.count)

@@ -1,17 +1,17 @@
 import EngineAPI
 import SQLSyntax
 
-/// The rows that COPY … FROM reads, as something that INSERT … SELECT can read from: so defaults,
-/// triggers, partitions and WHERE are those of every INSERT.
+/// Exposes the input of COPY … FROM as a source for INSERT … SELECT, so that defaults, triggers,
+/// partitions and WHERE work as in any INSERT.
 ///
-/// In plans it stands as a common table of a number of its own. Rows are read as they are asked
-/// for, a batch at a time.
+/// It appears in plans as a CTE with a reserved index. Rows are read on demand, one batch at a
+/// time.
 final class CopySource {
-  /// Under which its plan finds it; negative, as no common table is.
+  /// The reserved CTE index. It is negative, so it cannot collide with a real one.
   static let number = -3
-  /// A name that no text can mean, as it is bound only while COPY runs.
+  /// The source's table name, which is bound only while COPY runs.
   static let name = "\u{1}copy"
-  /// An error shows so much of a value, as in PostgreSQL.
+  /// The maximum length of a value shown in an error, as in PostgreSQL.
   private static let shownSizeBytesMax = 100
 
   private let data: CopyData
@@ -19,7 +19,7 @@ final class CopySource {
   private let names: [String]
   private let types: [SQLType]
   private let format: CopyText
-  /// Of the INSERT that reads the rows.
+  /// The execution context of the INSERT that reads the rows.
   private var reader: ExecutionContext?
 
   init(
@@ -34,7 +34,7 @@ final class CopySource {
 
   var columns: [(name: String, type: SQLType)] { Array(zip(names, types)) }
 
-  /// The rows from the first on.
+  /// Streams the rows from the beginning of the data.
   func rows(_ context: ExecutionContext) -> BatchStream {
     var scanner = CopyScanner(format, names)
     var columns = self.columns.map { CopyColumn(name: $0.name, type: $0.type) }
@@ -44,7 +44,7 @@ final class CopySource {
       guard !isDone else { return nil }
       try context.checkInterrupt()
       var count = 0
-      // Checks of domains work on the session's own.
+      // Use a copy, because domain checks need the session's evaluation context.
       var evaluation = context.session.evaluation
       evaluation.notices = []
       try self.reading { (text) throws(EngineError) in
@@ -62,8 +62,8 @@ final class CopySource {
     }
   }
 
-  /// In a closure that captures them, the scanner would be copied for every cell.
-  /// - Returns: how many rows were read.
+  /// A separate function, because a capturing closure would copy the scanner for every field.
+  /// - Returns: the number of rows read.
   @inline(never)
   private func readBatch(
     _ text: UnsafeBufferPointer<UInt8>, _ scanner: inout CopyScanner,
@@ -103,7 +103,7 @@ final class CopySource {
     if count > names.count { throw .sql("22P04", "extra data after last expected column") }
   }
 
-  /// An error of a value, with where the value stands.
+  /// Adds the line, column and value to the context of a conversion error.
   private func placed(_ error: EngineError, of cell: CopyColumn.Cell?, line: Int, column: Int)
     -> EngineError
   {
@@ -111,7 +111,7 @@ final class CopySource {
     placed.context =
       (error.context.map { $0 + "\n" } ?? "")
       + "COPY \(table), line \(line), column \(names[column])"
-      // What is no text can't be shown.
+      // A value with an invalid encoding cannot be displayed.
       + (error.code == "22021" ? "" : cell.map(Self.quoted) ?? ": null input")
     return placed
   }
@@ -128,7 +128,7 @@ final class CopySource {
   }
 
   /// The context line for an error in writing a row; nil if no row was being written.
-  /// - Precondition: no WHERE clause has left out rows.
+  /// - Precondition: no WHERE clause has filtered out rows.
   var writtenLine: String? {
     guard let row = reader?.writtenRow else { return nil }
     var scanner = CopyScanner(format, names)
@@ -140,7 +140,7 @@ final class CopySource {
 }
 
 extension Binder {
-  /// The rows of the COPY that runs, if the name means them.
+  /// Binds the running COPY's input, if `reference` names it.
   func bindCopySource(_ reference: TableReference) throws(EngineError) -> FromItem? {
     guard let source = session.copyInput.source, reference.name.schema == nil,
       reference.name.name.text == CopySource.name
@@ -161,7 +161,7 @@ extension Planner {
   }
 }
 
-/// Reads the rows of the COPY that runs.
+/// Scans the input rows of the running COPY.
 private struct CopyScan: PlanOperator {
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let source = context.session.copyInput.source else {

@@ -2,7 +2,7 @@ import DataFormats
 import EngineAPI
 import SQLSyntax
 
-/// How COPY writes a row on a line; ``CopyScanner`` reads it back.
+/// The COPY format options and row output. ``CopyScanner`` parses the same format.
 ///
 /// **Source:** PostgreSQL 15, manual, "COPY", file formats.
 struct CopyText {
@@ -11,14 +11,14 @@ struct CopyText {
   var null: [UInt8] = Array("\\N".utf8)
   var quote = UInt8(ascii: "\"")
   var escape = UInt8(ascii: "\"")
-  /// A first line of names; on reading it is skipped, or compared (MATCH).
+  /// HEADER: the first line has the column names. On input it is skipped or, with MATCH, checked.
   var hasHeader = false
   var matchesHeader = false
-  /// Columns that are quoted always; nil for all.
+  /// The FORCE_QUOTE columns; nil for all.
   var forcedQuotes: [String]? = []
-  /// Columns in which an empty unquoted value is text, not NULL.
+  /// The FORCE_NOT_NULL columns, in which an unquoted empty value is not NULL.
   var notNull: [String]? = []
-  /// Columns in which a quoted value may be NULL.
+  /// The FORCE_NULL columns, in which a quoted value can be NULL.
   var quotedNull: [String]? = []
   /// The ENCODING option, as a canonical name.
   private var encodingName: String?
@@ -133,9 +133,9 @@ struct CopyText {
       lineEnds: .lineFeed)
   }
 
-  // Writing.
+  // MARK: - Output
 
-  /// One line, without its end.
+  /// Formats one row, without the line terminator.
   func line(_ cells: [[UInt8]?], _ columns: [String]) -> [UInt8] {
     var line: [UInt8] = []
     for (index, cell) in cells.enumerated() {
@@ -154,7 +154,7 @@ struct CopyText {
     return line
   }
 
-  /// Adds a value in the text form: line ends, delimiters and their like stand behind a backslash.
+  /// Appends a value in text format, escaping control characters, backslashes and the delimiter.
   static func append(
     _ cell: ArraySlice<UInt8>, delimiter: UInt8 = UInt8(ascii: "\t"), to line: inout [UInt8]
   ) {
@@ -174,7 +174,7 @@ struct CopyText {
     }
   }
 
-  /// What stands for the bytes from 8 (backspace) to 13 (carriage return).
+  /// The escape letters for bytes 8 (backspace) through 13 (carriage return).
   private static let controlLetters = Array("btnvfr".utf8)
 
   private func appendCSV(

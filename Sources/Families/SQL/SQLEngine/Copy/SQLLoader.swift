@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// Rows of a file on their way into a table: COPY within one transaction.
+/// Imports the rows of a file into a table, using COPY within one transaction.
 ///
-/// A table that is there takes them if it has a column for each of theirs; its types say how the
-/// cells are read then.
+/// An existing table is used if it has every column of the file. Its column types then determine
+/// how the values are parsed.
 final class SQLLoader: BulkLoader {
   private static let savepoint = "import"
 
@@ -13,7 +13,7 @@ final class SQLLoader: BulkLoader {
   private(set) var assumptions: [Assumption] = []
   private var creation: String?
   private let copy: String
-  /// An open transaction is the user's: the rows become a part of it.
+  /// Whether the user has an open transaction, which the import then joins.
   private let isInTransaction: Bool
 
   init(_ table: TableShape, in session: SQLSession) throws(EngineError) {
@@ -39,14 +39,14 @@ final class SQLLoader: BulkLoader {
     copy = "COPY \(shown) (\(list)) FROM STDIN;\n"
   }
 
-  /// `schema.table`
+  /// Parses `table` or `schema.table`.
   private static func qualified(_ name: String) -> QualifiedName {
     let parts = name.split(separator: ".", maxSplits: 1).map { Identifier(folded(String($0))) }
     guard parts.count == 2 else { return QualifiedName(Identifier(folded(name))) }
     return QualifiedName(schema: parts[0], parts[1])
   }
 
-  /// A name as SQL reads it without quotes; names that need quotes stay as they are.
+  /// Folds a name to lowercase like an unquoted identifier, unless it needs quotes.
   private static func folded(_ name: String) -> String {
     guard name.utf8.allSatisfy({ ASCII.isWord($0) || $0 >= 0x80 }) else { return name }
     return String(decoding: name.utf8.map(ASCII.lowercased), as: UTF8.self)
@@ -87,7 +87,7 @@ final class SQLLoader: BulkLoader {
     }
   }
 
-  /// How cells for a column are written. Types without a counterpart read texts themselves.
+  /// The import type for a column. Types without a counterpart receive text and parse it.
   private static func valueType(of type: SQLType, _ found: ValueType) -> ValueType {
     switch type.id {
     case .bool: .boolean

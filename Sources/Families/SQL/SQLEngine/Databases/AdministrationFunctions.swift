@@ -65,7 +65,7 @@ enum AdministrationFunctions {
     }
   }
 
-  /// The pages of its tables, counted as `pg_relation_size` does.
+  /// The size of a database's tables, computed as `pg_relation_size` does.
   private static func size(of database: DatabaseDefinition, _ session: SQLSession)
     throws(EngineError) -> SQLValue
   {

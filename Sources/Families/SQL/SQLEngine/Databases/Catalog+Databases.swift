@@ -72,7 +72,7 @@ extension Catalog {
 }
 
 extension NameResolver {
-  /// Whether the session's database sees an object. 0 stands for the initial database.
+  /// Whether an object is visible in the session's database. ID 0 is the initial database.
   func isHere(_ id: ObjectID) -> Bool { session.catalog.objects[id].map(isHere) ?? (id == 0) }
 
   func isHere(_ object: CatalogObject) -> Bool {
@@ -86,12 +86,12 @@ extension NameResolver {
     }
   }
 
-  /// The entries of a kind that the session's database sees, oldest first.
+  /// The entries of a kind that are visible in the session's database, oldest first.
   func entries(of kind: CatalogEntry.Kind) -> [CatalogEntry] {
     session.catalog.entries(of: kind).filter { isHere(.entry($0)) }
   }
 
-  /// The relations that the session's database sees, oldest first.
+  /// The relations visible in the session's database, oldest first.
   var relations: [Relation] { session.catalog.relations.filter { isHere($0.schema) } }
 }
 

@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 extension DatabaseCommands {
-  /// `\connect NAME ROLE`, or a driver's login: the session starts anew in a database.
+  /// Handles `\connect NAME ROLE` or a driver's login: resets the session and enters a database.
   func connect(to name: String?, as role: String?) throws(EngineError) -> Outcome {
     try session.refuseBlock("\\connect")
     let target = try existing(Identifier(name ?? session.databaseName))
@@ -30,7 +30,7 @@ extension DatabaseCommands {
   }
 
   private func admit(_ user: Role, to database: DatabaseDefinition) throws(EngineError) {
-    // A session knows its database by name, so it must not enter one whose name is going away.
+    // Sessions track their database by name, so reject one that is being dropped or renamed.
     let isLeaving = session.engine.loggedCatalog.database(database.id)?.name != database.name
     guard database.allowsConnections, !isLeaving else {
       throw .sql("55000", "database \"\(database.name)\" is not currently accepting connections")

@@ -21,7 +21,7 @@ struct DatabaseCommands {
     try existing(name).securedObject
   }
 
-  // CREATE.
+  // MARK: - CREATE DATABASE
 
   func createDatabase(_ statement: CreateDatabaseStatement) throws(EngineError) -> Outcome {
     try session.refuseBlock("CREATE DATABASE")
@@ -73,7 +73,7 @@ struct DatabaseCommands {
     throw .sql("42P04", "database \"\(name.text)\" already exists", at: name.span)
   }
 
-  // ALTER.
+  // MARK: - ALTER DATABASE
 
   func alterDatabase(_ statement: AlterDatabaseStatement) throws(EngineError) -> Outcome {
     var database = try existing(statement.name)
@@ -108,7 +108,7 @@ struct DatabaseCommands {
     session.catalogEditor.put(.entry(database.entry))
   }
 
-  // DROP.
+  // MARK: - DROP DATABASE
 
   func dropDatabase(_ statement: DropStatement) throws(EngineError) -> Outcome {
     try session.refuseBlock("DROP DATABASE")
@@ -174,7 +174,7 @@ struct DatabaseCommands {
     for other in others { session.engine.terminate(other) }
   }
 
-  // Other users of a database.
+  // MARK: - Other sessions
 
   /// Waits until no other session or prepared transaction uses a database. Only a driver's
   /// statement waits, because no session can leave while a person waits at the prompt.

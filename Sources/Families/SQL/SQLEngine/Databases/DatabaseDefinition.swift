@@ -21,7 +21,7 @@ struct DatabaseDefinition {
   var comment: String?
   var isTemplate = false
   var allowsConnections = true
-  /// -1 for none.
+  /// The maximum number of connections; -1 for no limit.
   var connectionLimit = -1
   /// The three locales are only recorded. See ``DatabaseOptions``.
   var collation = Self.defaultLocale
@@ -37,7 +37,7 @@ struct DatabaseDefinition {
   static let template0OID: ObjectID = 4
   static let initialOID: ObjectID = 5
 
-  /// How schemas, sessions and privileges refer to it: 0 for the initial database, else ``oid``.
+  /// The ID used by schemas, sessions and privileges: 0 for the initial database, else ``oid``.
   var id: ObjectID { oid == Self.initialOID ? 0 : oid }
 
   var isBuiltIn: Bool { oid < Catalog.firstUserID }

@@ -146,11 +146,11 @@ extension Renumbering {
     return new
   }
 
-  /// A kind of entry needs a case only if it stores IDs other than its home and its dependencies.
+  /// An entry kind needs a case only if it stores IDs besides its container and dependencies.
   private func entry(_ old: CatalogEntry) -> CatalogEntry {
     var new = old
     new.id = id(old.id)
-    // A home that was not copied is the source database itself.
+    // A container that was not copied is the source database itself.
     new.home = id(old.home) == old.home ? database : id(old.home)
     new.needs = Set(old.needs.map(id))
     new.neededColumns = Set(old.neededColumns.map(address))

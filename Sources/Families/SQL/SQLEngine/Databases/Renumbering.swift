@@ -49,7 +49,7 @@ struct Renumbering {
     return new
   }
 
-  // Values.
+  // MARK: - Values
 
   /// Whether values of a type contain the ID of a type, as arrays and rows do.
   func affects(_ type: TypeID) -> Bool {
@@ -85,7 +85,7 @@ struct Renumbering {
     return new
   }
 
-  // Expressions.
+  // MARK: - Expressions
 
   func expression(_ old: BoundExpression) -> BoundExpression {
     let node = old.mapChildren(expression)
@@ -119,7 +119,7 @@ struct Renumbering {
     }
   }
 
-  /// Leaves the arguments as they are.
+  /// Renumbers the call itself, but not its arguments.
   private func call(_ old: BoundCall) -> BoundCall {
     var new = old
     if case .routine(let routine, let returnsSet) = old.body {

@@ -5,7 +5,7 @@ struct DecodedRow {
   enum Operation: String { case insert, update, delete }
 
   var operation: Operation
-  /// Of an UPDATE, the columns that the log has; nil for others.
+  /// The old row by attribute. For an UPDATE, columns that are not in the WAL record are nil.
   var old: [SQLValue?] = []
   var new: [SQLValue?]?
 

@@ -8,13 +8,13 @@ struct DecodedLine {
   var text: [UInt8]
 }
 
-/// Puts whole transactions into words.
+/// Formats decoded transactions as the output plugin's text.
 struct DecodedText {
   let plugin: OutputPlugin
   let options: DecodingOptions
   let history: TableHistory
   let session: SQLSession
-  /// The slot's.
+  /// The database that the slot belongs to.
   let database: ObjectID
 
   func lines(of transaction: LogDecoder.Transaction, _ context: inout EvaluationContext)
@@ -66,9 +66,9 @@ struct DecodedText {
     }
   }
 
-  // Tables.
+  // MARK: - Tables
 
-  /// - Returns: nil if nobody has asked for its changes.
+  /// - Returns: nil if the table's changes are filtered out.
   private func table(ofHeap heap: ObjectID, at lsn: UInt64) -> TableOutline? {
     guard let table = history.table(ofHeap: heap, at: lsn),
       case .schema(let schema)? = session.database.catalog.objects[table.schema],
@@ -90,9 +90,9 @@ struct DecodedText {
     return Deparser.quoted(schema) + "." + Deparser.quoted(table.name)
   }
 
-  // Rows.
+  // MARK: - Rows
 
-  /// As test_decoding writes it.
+  /// Formats a row change as test_decoding does.
   private func plainText(
     _ row: DecodedRow, _ table: TableOutline, _ context: inout EvaluationContext
   ) throws(EngineError) -> String {

@@ -1,19 +1,18 @@
 import EngineAPI
 import Storage
 
-/// What transactions have done to rows, read from the log: whole transactions, in the order of
-/// their commits.
+/// Decodes the WAL into the row changes of whole transactions, in commit order.
 ///
 ///     log       a1  b1  a2  commit b  a3  commit a  c1
 ///     decoded                └─► b1       └─► a1 a2 a3       c has not ended
 ///
-/// Changes wait here until their transaction's end is read. What was rolled back, or had not ended
-/// when the power failed, is never told.
+/// Changes are buffered until their transaction's commit record is read. Changes that were rolled
+/// back, or were uncommitted at a crash, are never emitted.
 ///
-/// **Source:** PostgreSQL 15, reorderbuffer.c and snapbuild.c. **Differs:** what a table looked
-/// like is told by the definitions in the log (``TableHistory``), not by old versions of a catalog.
+/// **Source:** PostgreSQL 15, reorderbuffer.c and snapbuild.c. **Differs:** historical table
+/// definitions come from the WAL (``TableHistory``), not from historic catalog snapshots.
 struct LogDecoder {
-  /// A change of one row, or of several that were inserted together.
+  /// A change to one row, a multi-row insert or a truncation.
   struct Item {
     var lsn: UInt64
     var part: TransactionID
@@ -29,23 +28,23 @@ struct LogDecoder {
 
   struct Transaction {
     var id: TransactionID
-    /// Where its first record stands.
+    /// The LSN of the transaction's first record.
     var firstLSN: UInt64
     var items: [Item] = []
-    /// Of the commit record, and behind it; 0 while it runs.
+    /// The start and end LSNs of the commit record; 0 while the transaction is in progress.
     var commitLSN: UInt64 = 0
     var endLSN: UInt64 = 0
     var time: Int64 = 0
   }
 
-  /// Those that have committed, in that order.
+  /// The committed transactions, in commit order.
   private(set) var committed: [Transaction] = []
   private(set) var history: TableHistory
   private var open: [TransactionID: Transaction] = [:]
   private let session: SQLSession
   private let slot: ReplicationSlot
 
-  /// Reads all that a slot has not heard of.
+  /// Decodes the durable WAL from the slot's restart LSN.
   init(_ slot: ReplicationSlot, _ session: SQLSession, _ budget: StatementBudget)
     throws(EngineError)
   {
@@ -110,14 +109,14 @@ struct LogDecoder {
     transaction.items.removeAll { !end.includes($0.part) }
     (transaction.commitLSN, transaction.endLSN) = (entry.lsn, entry.endLSN)
     transaction.time = end.time
-    // It is read again for the sake of others that began beside it.
+    // Skip a confirmed transaction, which is reread only because others overlapped it.
     if entry.lsn >= slot.confirmed { committed.append(transaction) }
   }
 
-  /// From where the log is needed by who has heard of all that committed before a place.
+  /// The oldest LSN that a consumer still needs once it has confirmed `confirmed`.
   func restart(confirmed: UInt64) -> UInt64 {
     let later = committed.lazy.filter { $0.commitLSN >= confirmed }.map(\.firstLSN)
-    // What ran when the power failed has no end in the log.
+    // Ignore transactions that were in progress at a crash: they have no end record.
     let running = session.database.log.writing
     let left = open.values.lazy.filter { running.contains($0.id) }.map(\.firstLSN)
     return min(confirmed, later.min() ?? confirmed, left.min() ?? confirmed)

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// How decoded changes are put into words. A slot has one for its whole life.
+/// The output format of logical decoding, which is fixed when a slot is created.
 enum OutputPlugin: String, Sendable {
-  /// PostgreSQL's own, for reading: `table public.data: INSERT: id[integer]:1 data[text]:'1'`.
+  /// PostgreSQL's readable format: `table public.data: INSERT: id[integer]:1 data[text]:'1'`.
   case test = "test_decoding"
-  /// For programs: an object for each row, its key and its columns as `to_jsonb` gives them.
+  /// One JSON object per row, with its key and columns converted as by `to_jsonb`.
   case json = "json_decoding"
 }
 
-/// What a call asks of its slot's plugin: texts in pairs.
+/// The output plugin options of a call, given as name-value pairs.
 struct DecodingOptions: Equatable {
   var hasNumbers = true
   var hasTimes = false
   var skipsEmpty = false
-  /// Changes of this table and its partitions only.
+  /// If set, only changes to this table and its partitions are emitted.
   var table: ObjectID?
 
   /// - Throws: 22023, as the plugin would.

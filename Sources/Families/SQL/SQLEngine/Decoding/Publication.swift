@@ -32,7 +32,7 @@ struct Publication {
     set { entry[all: "operations"] = Self.operationNames.filter(newValue.contains) }
   }
 
-  /// The entries of its tables and schemas. The home of each is the table or schema.
+  /// The entries of its tables and schemas. Each entry's container is the table or schema.
   func members(in catalog: Catalog) -> [CatalogEntry] {
     catalog.objects(with: .reference(entry.id)).compactMap { id in
       guard case .entry(let member)? = catalog.objects[id], member.kind != .access else {

@@ -142,7 +142,7 @@ struct PublicationCommands {
     case (_, nil): session.catalogEditor.put(.entry(member))
     case (.add, _?):
       throw .sql("42710", "\(title) is already member of publication \"\(publication.entry.name)\"")
-    // The list names it twice.
+    // The list names the same object twice.
     case (_, _?): break
     }
   }

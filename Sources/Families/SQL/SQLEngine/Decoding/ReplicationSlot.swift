@@ -1,39 +1,39 @@
 import EngineAPI
 
-/// A place in the log up to which somebody has heard of all changes.
+/// A logical replication slot: the WAL position up to which a consumer has received all changes.
 ///
 ///     log   ──┬────────────┬─────────┬──────────► end
 ///             restart      confirmed
-///             │            └ transactions that committed before here have been taken
+///             │            └ transactions that committed before here have been consumed
 ///             └ the oldest record of a transaction that commits later: the log is kept from here
 ///
-/// No rollback moves it back, and it is in the log itself: so it comes through a power cut, at most
-/// a few transactions behind, which are then told again.
+/// A rollback never moves a slot back. Its position is stored in the WAL, so it survives a crash,
+/// although it may lag by a few transactions, which are then delivered again.
 ///
 /// **Source:** PostgreSQL 15, manual, 49.2 "Logical Decoding Concepts".
-/// **Differs:** places are written to the log, and not at checkpoints only.
+/// **Differs:** slot positions are written to the WAL, not only at checkpoints.
 struct ReplicationSlot: Equatable, Sendable {
   var name: String
   var plugin: OutputPlugin
-  /// Changes of other databases are not told.
+  /// The slot's database. Changes in other databases are not decoded.
   var database: ObjectID
   var restart: UInt64
   var confirmed: UInt64
 }
 
-/// What only followers of the log need to read in it.
+/// A WAL record that is needed only for logical decoding.
 ///
-/// | first byte | is | then |
+/// | first byte | meaning | payload |
 /// | --- | --- | --- |
-/// | 0 | a slot is made, or has moved | name, plugin, database, restart, confirmed |
-/// | 1 | a slot is dropped | name |
-/// | 2 | TRUNCATE | transaction, part, heaps, whether it restarts sequences, and cascades |
-/// | 3 | a table was written anew | transaction, part, its new heap |
+/// | 0 | slot created or advanced | name, plugin, database, restart, confirmed |
+/// | 1 | slot dropped | name |
+/// | 2 | TRUNCATE | transaction, subtransaction, heaps, RESTART IDENTITY and CASCADE flags |
+/// | 3 | table rewritten | transaction, subtransaction, new heap |
 enum DecodingNote: Equatable, Sendable {
   case slot(ReplicationSlot)
   case dropped(String)
   case truncated([ObjectID], restartsSequences: Bool, cascades: Bool, LogRecord.Writer)
-  /// All rows that its transaction has put into the heap so far were there before.
+  /// A table rewrite: the rows that the transaction has inserted into the heap so far are copies.
   case copied(ObjectID, LogRecord.Writer)
 }
 

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Slots, for the functions that make, read and drop them.
+/// Implements the SQL functions that create, read and drop replication slots.
 extension SessionAccess {
   private var database: Database { session.database }
 
@@ -45,9 +45,9 @@ extension SessionAccess {
     database.log.append(.slot(slot))
   }
 
-  // Making one.
+  // MARK: - Creation
 
-  /// Waits until nobody writes who has begun before: of those the log has not all that is needed.
+  /// Creates a slot. Waits for in-progress writers, whose WAL records are not fully decodable.
   private func create(_ name: String, _ plugin: String) throws(EngineError) -> [SQLValue] {
     try Self.check(name)
     let own = session.transaction?.id
@@ -97,9 +97,9 @@ extension SessionAccess {
     }
   }
 
-  // Reading.
+  // MARK: - Reading
 
-  /// What has been committed, as far as a power cut would leave it: nobody is to hear of more.
+  /// Syncs the WAL and then decodes it, so that a consumer sees only durable commits.
   private func decoded(_ slot: ReplicationSlot, _ budget: StatementBudget) throws(EngineError)
     -> LogDecoder
   {
@@ -151,7 +151,8 @@ extension SessionAccess {
     return rows
   }
 
-  /// A statement that had to wait runs again from its beginning, and is told the same once more.
+  /// The slot as this statement first saw it, so that a retry after a wait returns the same
+  /// changes.
   private func asFirstSeen(_ slot: ReplicationSlot) throws(EngineError) -> ReplicationSlot {
     var slot = slot
     for place in [\ReplicationSlot.restart, \ReplicationSlot.confirmed] {
@@ -163,7 +164,8 @@ extension SessionAccess {
     return slot
   }
 
-  /// Less than this is read again rather than noted, if nobody has committed in it.
+  /// If a WAL range has no commits and is at most this large, reread it instead of logging an
+  /// advance.
   private static let idleSizeBytesMax: UInt64 = 64 << 10
 
   private func confirm(_ slot: ReplicationSlot, _ place: UInt64, _ decoder: LogDecoder)
@@ -198,7 +200,7 @@ extension SessionAccess {
 }
 
 extension Database {
-  /// The log is kept from here on, for those who follow it.
+  /// The oldest restart LSN of any slot. The WAL is retained from this position.
   var oldestPositionWanted: UInt64 { slots.values.map(\.restart).min() ?? .max }
 }
 

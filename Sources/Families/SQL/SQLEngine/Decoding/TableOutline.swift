@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// What is needed of a table to put a change of it into words, as it was when the change was made.
+/// The parts of a table's definition needed to decode a change, as of the time of the change.
 struct TableOutline {
   var id: ObjectID
   var schema: ObjectID
   var name: String
-  /// By attribute number less one; dropped ones keep their place.
+  /// Indexed by attribute number minus one. Dropped columns keep their slots.
   var columns: [RelationColumn]
   /// The columns of the replica identity; empty without one.
   var key: [Int]
   /// REPLICA IDENTITY FULL: every UPDATE reports the old row.
   var reportsOldRows: Bool
-  /// Of a partition, and of a table that inherits.
+  /// The parent tables of a partition or an inheritance child.
   var parents: [ObjectID]
   var isPartition: Bool
 
@@ -25,13 +25,14 @@ struct TableOutline {
   }
 }
 
-/// What tables were when the log had come to a place.
+/// Reconstructs table definitions as of a given LSN.
 ///
-/// The log has each definition whole, before and after each change. So a table was what the next
-/// change of it found; without one it is what it is now. That holds though transactions run side by
-/// side: who changes a table's columns is alone with it until the transaction ends.
+/// The WAL stores the full before and after images of each definition change. So a table's
+/// definition at an LSN is the before image of its next change, or else the current definition.
+/// This holds under concurrency, because changing a table's columns locks it exclusively until the
+/// transaction ends.
 struct TableHistory {
-  /// By heap: what was replaced, and where the log says so, ascending.
+  /// By heap, the superseded definitions and the LSNs that replaced them, in ascending order.
   private var replaced: [ObjectID: [(lsn: UInt64, table: TableOutline)]] = [:]
   private var current: [ObjectID: TableOutline] = [:]
 
@@ -41,7 +42,7 @@ struct TableHistory {
     }
   }
 
-  /// - Parameter session: reads the names of types.
+  /// - Parameter session: used to resolve type names.
   mutating func note(_ images: LogRecord.ObjectImages, at lsn: UInt64, _ session: SQLSession)
     throws(RecordFault)
   {
@@ -51,7 +52,7 @@ struct TableHistory {
     replaced[relation.heap, default: []].append((lsn, TableOutline(relation)))
   }
 
-  /// The table that a heap belonged to; nil for one that is none of a table.
+  /// The table that owned a heap at `lsn`; nil if the heap was not a table's.
   func table(ofHeap heap: ObjectID, at lsn: UInt64) -> TableOutline? {
     replaced[heap]?.first { $0.lsn > lsn }?.table ?? current[heap]
   }

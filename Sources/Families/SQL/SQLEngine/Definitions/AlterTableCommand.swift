@@ -35,7 +35,7 @@ struct AlterTableCommand {
     return session.tag(tagText)
   }
 
-  /// Refuses what a kind of relation cannot have.
+  /// Rejects an action that the relation's kind does not support.
   private func refuse(_ action: AlterTableAction, on relation: Relation) throws(EngineError) {
     let allowed: Bool
     switch (relation.kind, action) {
@@ -65,9 +65,9 @@ struct AlterTableCommand {
       detail: "This operation is not supported for \(plural).")
   }
 
-  // Composite types.
+  // MARK: - Composite types
 
-  /// ALTER TYPE … ADD, DROP and ALTER ATTRIBUTE.
+  /// Rejects an attribute type that would make a composite type contain itself.
   private func refuseRecursion(_ member: TypeName, in type: UserType) throws(EngineError) {
     guard session.types.holds(try session.names.resolve(member).id, type.info.id) else { return }
     throw .sql("42P16", "composite type \(type.name) cannot be made a member of itself")

@@ -7,7 +7,7 @@ import SQLSyntax
 struct CastCommands {
   let session: SQLSession
 
-  /// Casts of the session's database, in the order of their making.
+  /// The user-defined casts of the session's database, in creation order.
   var all: [UserCast] {
     session.catalog.entries(of: .cast).compactMap {
       $0.home == session.databaseID ? UserCast($0) : nil
@@ -87,7 +87,7 @@ struct CastCommands {
     return routine.id
   }
 
-  /// WITHOUT FUNCTION: the values of both types must look the same.
+  /// For WITHOUT FUNCTION, checks that the two types are binary-compatible.
   private func requireSameForm(_ source: SQLType, _ target: SQLType) throws(EngineError) {
     guard session.roles.isSuperuser else {
       throw .sql("42501", "must be superuser to create a cast WITHOUT FUNCTION")
@@ -110,7 +110,7 @@ struct CastCommands {
     }
   }
 
-  /// `cast from type text to type mood`.
+  /// Describes a cast for messages, such as `cast from type text to type mood`.
   private func castWords(_ source: TypeID, _ target: TypeID) -> String {
     "cast from type \(session.access.displayName(of: SQLType(source))) to type "
       + session.access.displayName(of: SQLType(target))
@@ -139,7 +139,7 @@ struct CastCommands {
 }
 
 extension Binder {
-  /// A call of the function of a cast that users have made.
+  /// Builds a call to the function of a user-defined cast.
   func castCall(_ expression: BoundExpression, _ id: ObjectID) throws(EngineError)
     -> BoundExpression?
   {

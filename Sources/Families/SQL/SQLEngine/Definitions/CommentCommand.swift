@@ -66,7 +66,7 @@ struct CommentCommand {
     return session.tag("COMMENT")
   }
 
-  /// A role, a database or a cast.
+  /// Sets the comment on a role, a database or a cast.
   private func commentOnEntry(_ object: ObjectAddress, _ kind: ObjectKind, _ text: String?)
     throws(EngineError)
   {
@@ -107,7 +107,7 @@ struct CommentCommand {
     session.catalogEditor.change(relation.id) { $0.constraints[place].comment = text }
   }
 
-  /// A trigger, a rule or a policy.
+  /// Sets the comment on a trigger, a rule or a policy.
   private func commentOnRule(
     _ kind: ObjectKind, _ name: Identifier, of table: QualifiedName, _ text: String?
   ) throws(EngineError) {

@@ -2,8 +2,9 @@ import EngineAPI
 
 /// Adds an attribute to a composite type or drops one, and rewrites the tables that store the type.
 ///
-/// **Differs** from PostgreSQL, which leaves stored values alone and numbers attributes for good.
-/// Here a value lists its fields, and a bound expression refers to a field by its index.
+/// **Differs** from PostgreSQL, which leaves stored values unchanged and never renumbers
+/// attributes. Here a value lists its fields, and a bound expression refers to a field by its
+/// index.
 struct CompositeChange {
   let session: SQLSession
   /// The type after the change.

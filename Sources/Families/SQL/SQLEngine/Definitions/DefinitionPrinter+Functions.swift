@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// Functions, procedures and aggregates.
+/// Printing of function, procedure and aggregate definitions.
 extension DefinitionPrinter {
   func functionDefinition(of routine: Routine) -> String {
     if case .aggregate(let aggregate) = routine.body {

@@ -1,17 +1,17 @@
 import EngineAPI
 import SQLSyntax
 
-/// Triggers and partitions.
+/// Printing of trigger and partition definitions.
 extension DefinitionPrinter {
-  /// A name with its schema, in quotes where it needs them.
+  /// The schema-qualified name, quoted where necessary.
   func qualifiedName(_ object: CatalogObject) -> String {
-    // The catalog knows a function by its name and its types.
+    // A routine's catalog name includes its argument types, so use the bare name.
     let name = if case .routine(let routine) = object { routine.name } else { object.name }
     return Deparser.quoted(session.catalog.schemaName(object.schemaID)) + "."
       + Deparser.quoted(name)
   }
 
-  /// - Parameter isShort: without the table's schema where the name alone finds it.
+  /// - Parameter isShort: omits the table's schema if the search path finds the table.
   func triggerDefinition(of trigger: Trigger, in relation: Relation, isShort: Bool = false)
     -> String
   {
@@ -60,7 +60,7 @@ extension DefinitionPrinter {
       ? name : "\(Deparser.quoted(session.catalog.schemaName(routine.schema))).\(name)"
   }
 
-  /// `RANGE (a, lower(b))`.
+  /// Prints a partition key, such as `RANGE (a, lower(b))`.
   func partitionKey(of relation: Relation) -> String? {
     guard let partitioning = relation.partitioning else { return nil }
     let keys = partitioning.keys.map { key in
@@ -75,7 +75,7 @@ extension DefinitionPrinter {
     return "\(partitioning.strategy.rawValue.uppercased()) (\(keys.joined(separator: ", ")))"
   }
 
-  /// `FOR VALUES FROM (0) TO (10)`, or `DEFAULT`.
+  /// Prints a partition bound, such as `FOR VALUES FROM (0) TO (10)` or `DEFAULT`.
   func partitionBound(of relation: Relation) -> String? {
     guard let bound = relation.partitionBound,
       let parent = relation.parents.first.flatMap({ session.catalog.relation($0) }),

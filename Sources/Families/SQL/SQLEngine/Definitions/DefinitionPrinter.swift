@@ -53,7 +53,7 @@ struct DefinitionPrinter {
     return text
   }
 
-  /// `EXCLUDE USING gist (room WITH =, during WITH &&)`.
+  /// Prints an exclusion constraint, such as `EXCLUDE USING gist (room WITH =, during WITH &&)`.
   private func exclusionText(
     of index: IndexDefinition, _ relation: Relation, _ style: Deparser.Style
   ) -> String {
@@ -108,7 +108,7 @@ struct DefinitionPrinter {
     return text
   }
 
-  /// Whether a view can be written through.
+  /// Whether a view is updatable.
   func isUpdatable(_ relation: Relation) -> Bool {
     let binder = Binder(session: session)
     let name = QualifiedName(
@@ -116,7 +116,7 @@ struct DefinitionPrinter {
     do throws(EngineError) {
       return try !binder.writeTarget(name, .update).attributes.allSatisfy { $0 == nil }
     } catch {
-      // Refused: that is the answer.
+      // A binding error means that the view is not updatable.
       return false
     }
   }

@@ -46,7 +46,7 @@ struct DomainCommands {
     domain.needs = resolver.needs
   }
 
-  // Domains.
+  // MARK: - ALTER DOMAIN
 
   func alter(_ statement: AlterDomainStatement) throws(EngineError) -> Outcome {
     var type = try session.names.userType(statement.name)
@@ -101,7 +101,7 @@ struct DomainCommands {
     domain.checks.append(check)
   }
 
-  /// Makes a check of a domain.
+  /// Binds a domain's CHECK constraint.
   private func domainCheck(
     _ expression: Expression, name: String?, of domain: String, _ base: SQLType,
     in schema: ObjectID, taken: [String]
@@ -138,7 +138,7 @@ struct DomainCommands {
     }
   }
 
-  /// Looks at every stored value of a domain.
+  /// Scans every stored value of a domain, and throws if one violates the constraint.
   private func prove(
     _ type: UserType, message: String, code: String,
     where isWrong: (SQLValue) throws(EngineError) -> Bool
@@ -161,7 +161,7 @@ struct DomainCommands {
     }
   }
 
-  /// Whether a type is a domain, or a domain over it.
+  /// Whether a type is `domain` or is a domain based on it.
   private func isDomain(_ id: TypeID, over domain: TypeID) -> Bool {
     if id == domain { return true }
     guard case .domain(let base)? = session.access.typeInfo(id)?.kind else { return false }

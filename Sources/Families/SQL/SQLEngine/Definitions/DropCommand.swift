@@ -32,8 +32,8 @@ struct DropCommand {
     session.notices = before
   }
 
-  /// Drops things with all that can't be without them.
-  /// - Parameter isCascade: what depends on them goes, too; else it is an obstacle.
+  /// Drops the parts along with their automatic and internal dependents.
+  /// - Parameter isCascade: whether other dependents are dropped too, instead of causing an error.
   func drop(_ parts: [CatalogPart], isCascade: Bool) throws(EngineError) {
     guard !parts.isEmpty else { return }
     for part in parts where part.object < Catalog.firstUserID {
@@ -72,7 +72,7 @@ struct DropCommand {
     for target in plan.targets { discard(target.part) }
   }
 
-  /// As many lines as a client is shown.
+  /// Truncates a list of dependents to the 100 lines that are reported to the client.
   private static func shortened(_ lines: [String]) -> [String] {
     let limit = 100
     guard lines.count > limit else { return lines }
@@ -94,7 +94,7 @@ struct DropCommand {
       detail: Self.shortened(lines).joined(separator: "\n"))
   }
 
-  // What is named.
+  // MARK: - Name resolution
 
   private func dropped(_ object: ObjectAddress, _ statement: DropStatement) throws(EngineError)
     -> CatalogPart?
@@ -115,7 +115,7 @@ struct DropCommand {
     }
   }
 
-  /// Kinds of which there is nothing yet: what is named does not exist.
+  /// Handles object kinds that Loupe does not store, by reporting that the object does not exist.
   private func droppedOther(_ object: ObjectAddress, _ statement: DropStatement)
     throws(EngineError) -> CatalogPart?
   {
@@ -178,7 +178,7 @@ struct DropCommand {
     return "\(word) \(NameTable.key(signature.name))(\(list)) does not exist"
   }
 
-  /// Whether the schema of a name exists; tells so, or throws, if it does not.
+  /// Whether the name's schema exists. If not, throws, or adds a notice with IF EXISTS.
   private func hasSchema(_ name: QualifiedName, _ statement: DropStatement) throws(EngineError)
     -> Bool
   {
@@ -263,9 +263,9 @@ struct DropCommand {
     return .object(type.id)
   }
 
-  // Taking away.
+  // MARK: - Removal
 
-  /// Takes one thing out of the catalog. What is a part of something that has gone is gone.
+  /// Removes one part from the catalog. Does nothing if its object has already been removed.
   private func discard(_ part: CatalogPart) {
     switch part {
     case .object(let id): discardObject(id)
@@ -312,7 +312,7 @@ struct DropCommand {
     session.catalogEditor.remove(id)
   }
 
-  /// Columns that drew from a sequence that has gone have no default.
+  /// Clears the default and identity of the column that owned a dropped sequence.
   private func forgetSequence(_ id: ObjectID) {
     guard let owner = session.catalog.relation(id)?.owner else { return }
     session.catalogEditor.change(owner.relation) { relation in
@@ -325,13 +325,13 @@ struct DropCommand {
     }
   }
 
-  /// Drops what can't be without temporary things of sessions that are gone: those were not logged.
-  /// Their end in an orderly session would have taken it along.
+  /// Drops the dependents of temporary objects, which were not logged and so are gone after
+  /// recovery. A clean session exit would have dropped them.
   func discardOrphans() {
     while let orphan = firstOrphan { discard(orphan.dependent) }
   }
 
-  /// Built-in objects are left out: there are hundreds, and none depends on a user's object.
+  /// Skips built-in objects: there are hundreds, and none depends on a user object.
   private var firstOrphan: Dependency? {
     let catalog = session.catalog
     return catalog.sorted.lazy.filter { $0.id >= Catalog.firstUserID }

@@ -84,7 +84,7 @@ struct ExtensionCommands {
     return first
   }
 
-  /// DROP EXTENSION: columns of its types are in the way, or go with CASCADE.
+  /// Resolves the target of DROP EXTENSION. Columns of its types block the drop without CASCADE.
   func droppedExtension(_ name: Identifier, _ statement: DropStatement) throws(EngineError)
     -> CatalogPart?
   {
@@ -122,14 +122,14 @@ struct ExtensionCommands {
     return Deparser.quoted(session.catalog.schemaName(schema)) + "." + name
   }
 
-  /// An extension of the session's database, or the one that every database has.
+  /// Finds an extension in the session's database, or the built-in `plpgsql`.
   func findExtension(_ name: String) -> CatalogObject? {
     session.catalog.find(.extension, name, in: session.databaseID)
       ?? (name == "plpgsql" ? session.catalog.find(.extension, name, in: 0) : nil)
   }
 
-  /// Functions of extensions that a name means.
-  /// - Parameter schema: nil for any on the search path.
+  /// The functions of installed extensions that have the given name.
+  /// - Parameter schema: nil for any schema on the search path.
   func bundledFunctions(named name: String, in schema: ObjectID?) -> [FunctionDefinition] {
     let parts = ExtensionLibrary.functions(named: name)
     guard !parts.isEmpty else { return [] }
@@ -141,21 +141,21 @@ struct ExtensionCommands {
     }
   }
 
-  /// Functions of extensions, wherever their schemas are.
+  /// The named functions of installed extensions, in any schema.
   func bundledFunctions(named name: String) -> [FunctionDefinition] {
     ExtensionLibrary.functions(named: name).compactMap { part in
       schema(ofMembersOf: part.owner) == nil ? nil : part.definition
     }
   }
 
-  /// Operators of extensions, wherever their schemas are: dumps write `OPERATOR(public.%)`.
+  /// The named operators of installed extensions, in any schema. Dumps write `OPERATOR(public.%)`.
   func bundledOperators(named name: String) -> [OperatorDefinition] {
     ExtensionLibrary.operators(named: name).compactMap { part in
       schema(ofMembersOf: part.owner) == nil ? nil : part.definition
     }
   }
 
-  /// A type of PostgreSQL's own, or of an extension that is there.
+  /// Resolves the name of a built-in type or of an installed extension's type.
   func builtinType(named name: String, schema: String?) -> TypeID? {
     guard let id = BuiltinTypes.byName[name] else { return nil }
     guard let owner = ExtensionLibrary.owner(of: id) else {

@@ -4,11 +4,10 @@ import EngineAPI
 struct IndexBuilder {
   let session: SQLSession
 
-  /// Makes an index hold every row of its table: all keys are sorted first, and the tree is built
-  /// from them at once.
-  /// - Parameter isRecovery: rows were let in when they were written. What a function refuses or
-  ///   gives by now can't keep the database from being opened: a row whose key can't be computed
-  ///   any more is left out, as no query can ask for it by that key either.
+  /// Bulk-loads an index: sorts the keys of all rows, then builds the tree in one pass.
+  /// - Parameter isRecovery: the rows were validated when written, so a function that now fails or
+  ///   returns other values must not block startup. A row whose key cannot be computed is skipped,
+  ///   since no query could look it up by that key.
   func fill(_ index: IndexDefinition, _ relation: Relation, isRecovery: Bool = false)
     throws(EngineError)
   {
@@ -44,7 +43,7 @@ struct IndexBuilder {
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
   }
 
-  /// - Parameter entries: sorted.
+  /// - Parameter entries: the index entries in key order.
   private func refuseDuplicates(
     in entries: [TreeKey], _ keys: IndexKeys, _ heap: Heap, _ relation: Relation,
     _ context: ExecutionContext
@@ -75,7 +74,7 @@ struct IndexBuilder {
     }
   }
 
-  /// Sees that the rows that are there live side by side.
+  /// Checks that the existing rows satisfy an exclusion constraint.
   /// - Throws: 23P01.
   private func requireExclusion(_ definition: IndexDefinition, _ relation: Relation, _ heap: Heap)
     throws(EngineError)

@@ -147,7 +147,7 @@ struct IndexCommands {
         changed.options = try StorageOptions.setting(
           options, known: IndexMethod.of(index).options, in: changed.options)
       case .resetOptions(let options): StorageOptions.reset(options, in: &changed.options)
-      // An index is whose its table is.
+      // An index is always owned by its table's owner, so only validate the role.
       case .setOwner(let role): _ = try session.owners.ownerID(role)
       case .attachPartition(let name, _): try attach(name, to: index)
       case .setTablespace(let name):

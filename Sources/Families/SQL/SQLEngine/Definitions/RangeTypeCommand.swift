@@ -50,7 +50,7 @@ struct RangeTypeCommand {
     try define(multirange.name, [arrayID], multirangeID, "multirange_constructor2")
   }
 
-  /// Each attribute's value is a name, which the grammar reads as that of a type.
+  /// Each attribute's value is a name, which the grammar parses as a type name.
   private static func attributes(_ settings: [OptionSetting]) throws(EngineError)
     -> [String: TypeName]
   {

@@ -86,7 +86,7 @@ struct RenameCommands {
     }
   }
 
-  /// The type of arrays gives way to what wants its name; any other type does not.
+  /// Renames an array type whose name is needed. Any other type with that name is an error.
   private func makeRoom(forType name: String, in schema: ObjectID) throws(EngineError) {
     guard case .type(var type)? = session.catalog.find(.type, name, in: schema) else { return }
     guard case .array = type.info.kind else {
@@ -193,7 +193,7 @@ struct RenameCommands {
     putFollowed(.routine(routine))
   }
 
-  /// Stores a function or a schema under its new name, which aggregates have to follow.
+  /// Stores a renamed function or schema, and updates the aggregates that reference it.
   private func putFollowed(_ object: CatalogObject) {
     let before = session.catalog
     session.catalogEditor.put(object)
@@ -242,7 +242,7 @@ struct RenameCommands {
     rename(constraint: place, of: relation, to: new)
   }
 
-  /// Inherited checks and foreign keys are matched by name, so the children's copies follow.
+  /// Inherited checks and foreign keys are matched by name, so rename the children's copies too.
   private func rename(constraint place: Int, of relation: Relation, to new: String) {
     let old = relation.constraints[place]
     for child in session.catalog.children(of: relation.id).compactMap(session.catalog.relation) {
@@ -287,7 +287,7 @@ struct RenameCommands {
     putFollowed(.schema(schema))
   }
 
-  // SET SCHEMA.
+  // MARK: - SET SCHEMA
 
   func setSchema(_ statement: SetSchemaStatement) throws(EngineError) -> Outcome {
     let old = statement.object.nameInDefinitions(statement.kind)
@@ -384,7 +384,7 @@ extension CatalogObject {
 }
 
 extension Relation {
-  /// Follows a renamed column in the syntax of the relation's own expressions.
+  /// Updates the relation's stored expressions for a renamed column.
   mutating func renameInExpressions(_ old: String, to new: String) {
     let mapping = SyntaxMapping.renaming(old, to: new, of: name)
     for place in constraints.indices {
@@ -408,7 +408,7 @@ extension IndexDefinition {
 }
 
 extension SyntaxMapping {
-  /// Renames a column in expressions that name no other table's.
+  /// A mapping that renames a column in expressions over a single table.
   static func renaming(_ old: String, to new: String, of table: String) -> SyntaxMapping {
     var mapping = SyntaxMapping()
     mapping.expression = { node in

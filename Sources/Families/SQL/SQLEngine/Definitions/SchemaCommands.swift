@@ -47,7 +47,7 @@ struct SchemaCommands {
 }
 
 extension Statement {
-  /// In which order CREATE SCHEMA makes its parts: what others need comes first.
+  /// The order in which CREATE SCHEMA runs its nested statements, dependencies first.
   fileprivate var definitionRank: Int {
     switch self {
     case .createSequence: 0

@@ -62,7 +62,7 @@ struct SequenceCommands {
     return session.tag("ALTER SEQUENCE")
   }
 
-  /// OWNED BY.
+  /// Applies OWNED BY.
   private func setOwner(of sequence: Relation, _ column: ColumnReference?) throws(EngineError) {
     if let owner = sequence.owner,
       session.catalog.relation(owner.relation)?.columns[owner.attribute].identity != nil
@@ -98,7 +98,7 @@ struct SequenceCommands {
     }
   }
 
-  /// Applies options to a sequence; a new type moves limits that were the old type's.
+  /// Applies options to a sequence. Changing the type also changes limits that were the type's own.
   func change(
     sequence id: ObjectID, _ options: [SequenceOption], type: SQLType?, owner: Identifier
   ) throws(EngineError) {
@@ -114,8 +114,8 @@ struct SequenceCommands {
     restart(sequence: id, state)
   }
 
-  /// Gives a sequence a new place to stand in, so that a rollback finds the old one: unlike
-  /// nextval, ALTER SEQUENCE and TRUNCATE … RESTART IDENTITY are part of their transaction.
+  /// Moves a sequence to new storage, so that a rollback restores the old state. Unlike nextval,
+  /// ALTER SEQUENCE and TRUNCATE … RESTART IDENTITY are transactional.
   func restart(sequence id: ObjectID, _ state: SequenceState) {
     let storage = session.database.newObjectID()
     session.database.setSequence(

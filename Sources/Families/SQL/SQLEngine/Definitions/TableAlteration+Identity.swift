@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Identity columns.
+/// ALTER TABLE actions for identity columns.
 extension TableAlteration {
   func addIdentity(_ name: Identifier, _ always: Bool, _ options: [SequenceOption])
     throws(EngineError)

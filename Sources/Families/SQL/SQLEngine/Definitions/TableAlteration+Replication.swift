@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// REPLICA IDENTITY.
+/// ALTER TABLE … REPLICA IDENTITY.
 extension TableAlteration {
   func setReplicaIdentity(_ identity: AlterTableAction.ReplicaIdentity) throws(EngineError) {
     switch identity {

@@ -1,5 +1,5 @@
-/// Which alterations make PostgreSQL rewrite a table. The others change only its catalog, so they
-/// must not change what an older snapshot sees.
+/// Determines which alterations make PostgreSQL rewrite a table. The others change only its
+/// catalog, so they must not change what an older snapshot sees.
 ///
 /// **Source:** PostgreSQL 15 manual, "ALTER TABLE" (Notes) and 13.6 "Caveats".
 extension TableAlteration {

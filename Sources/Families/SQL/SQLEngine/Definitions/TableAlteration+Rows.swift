@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What an alteration does to the rows that are there, and what it has them prove.
+/// Rewrites and validates the existing rows after an ALTER TABLE.
 extension TableAlteration {
   func finish() throws(EngineError) {
     let oldConstraints = Set(builder.relation.constraints.map(\.id))
@@ -78,10 +78,10 @@ extension TableAlteration {
     return .column(index, before.columns[index].type)
   }
 
-  /// The rows as they are to be, one column an attribute.
+  /// Computes the rows in their new form, with one column per attribute.
   private func readRows() throws(EngineError) -> Batch {
     let relation = builder.relation
-    // What lies in the heap still has the old types.
+    // Scan with the old definition, because the heap still holds the old types.
     session.catalogEditor.put(.relation(before))
     defer { session.catalogEditor.put(.relation(relation)) }
     let first = relation.columns.count + 1
@@ -101,7 +101,7 @@ extension TableAlteration {
     return try session.collect(plan, relation.columns.count, binder)
   }
 
-  /// Generated columns, over the others.
+  /// Computes the generated columns from the other columns.
   private func computed(_ items: [LogicalPlan.Computed], _ binder: Binder)
     -> [LogicalPlan.Computed]
   {
@@ -113,7 +113,7 @@ extension TableAlteration {
     }
   }
 
-  /// Sees to it that rows which stay as they are fulfil what is new.
+  /// Validates new CHECK and NOT NULL constraints when the table is not rewritten.
   private func proveRows() throws(EngineError) {
     let hasChecks = builder.relation.constraints.contains { constraint in
       guard case .check = constraint.kind else { return false }
@@ -146,7 +146,7 @@ extension TableAlteration {
     }
   }
 
-  /// Looks every row's key up in the table that it refers to.
+  /// Validates the new foreign keys against their referenced tables.
   private func proveReferences() throws(EngineError) {
     let holders = Set(unproven.flatMap { session.catalog.objects(with: .part($0)) })
     for relation in holders.sorted().compactMap(session.catalog.relation) {
@@ -157,7 +157,7 @@ extension TableAlteration {
     }
   }
 
-  /// Sees to it that the rows of a table have what a foreign key of theirs asks for.
+  /// Checks that every row of a table satisfies one of its foreign keys.
   func proveReference(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation)
     throws(EngineError)
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Actions that say how a table is kept, not what it holds.
+/// ALTER TABLE actions that change storage settings, not table contents.
 extension TableAlteration {
   func performStorage(_ action: AlterTableAction) throws(EngineError) {
     switch action {

@@ -32,7 +32,7 @@ extension TableAlteration {
     }
   }
 
-  /// Views, policies and generated columns know the type that they were made for.
+  /// Rejects a type change if a view, a policy or a generated column depends on the column.
   private func refuseDependents(of index: Int, _ name: Identifier) throws(EngineError) {
     let address = ColumnAddress(relation: before.id, attribute: index)
     for other in session.catalog.relations {
@@ -106,7 +106,7 @@ extension TableAlteration {
     builder.relation.columns[index].defaultValue?.bound = converted
   }
 
-  /// Binds anew what names a column whose type has changed.
+  /// Rebinds the expressions that reference a column whose type has changed.
   func rebindExpressions() throws(EngineError) {
     guard !retyped.isEmpty else { return }
     for (index, column) in builder.relation.liveColumns where column.isComputed {
@@ -139,7 +139,7 @@ extension TableAlteration {
     try rebindIndexes()
   }
 
-  /// A reference needs an equality of its two sides' types.
+  /// Checks that a foreign key's column types are still comparable, and queues its validation.
   private func recheck(
     _ key: ForeignKey, _ relation: Relation, _ constraint: Constraint, isOwn: Bool
   ) throws(EngineError) {

@@ -1,28 +1,27 @@
 import EngineAPI
 import SQLSyntax
 
-/// One ALTER TABLE: its actions in the order in which they must happen, then one pass over the
-/// rows for all of them.
+/// Executes one ALTER TABLE: runs its actions in pass order, then makes one pass over the rows.
 ///
-///     actions ─by pass─► catalog ──► rows rewritten once ──► new constraints seen to hold
+///     actions ─by pass─► catalog ──► rows rewritten once ──► new constraints validated
 ///
-/// **Source:** PostgreSQL 15, src/backend/commands/tablecmds.c: the passes (AlterTablePass), what
-/// is refused and in which words.
+/// **Source:** PostgreSQL 15, src/backend/commands/tablecmds.c, for the passes (AlterTablePass),
+/// the restrictions and the error messages.
 final class TableAlteration {
   let session: SQLSession
-  /// The relation as it was: what the rows still look like.
+  /// The original definition, which still describes the stored rows.
   let before: Relation
-  /// Holds the relation as it will be.
+  /// Builds the new definition.
   let builder: RelationBuilder
-  /// Values of new and changed columns, over the attributes of the rows as they are.
+  /// Expressions for new and changed columns, over the attributes of the stored rows.
   var newValues: [Int: BoundExpression] = [:]
-  /// Generated columns whose values have to be computed anew.
+  /// Whether a rewrite is forced, because a generated column must be recomputed.
   var rewritesRows = false
-  /// The change of a composite type that the stored values must follow.
+  /// The composite type change to apply to the stored values.
   var compositeChange: CompositeChange?
-  /// Columns that must turn out to hold no NULL.
+  /// The columns that must be checked for NULLs.
   var notNullColumns: Set<Int> = []
-  /// Constraints that existing rows must turn out to fulfil.
+  /// The constraints that must be validated against the existing rows.
   var unproven: Set<ObjectID> = []
   /// Columns whose type has changed.
   var retyped: Set<Int> = []
@@ -35,7 +34,7 @@ final class TableAlteration {
 
   var name: String { builder.relation.name }
 
-  /// When an action happens: what is dropped first makes room for what is added.
+  /// The execution phase of an action. Drops run first, which frees names for additions.
   private enum Pass: Int, CaseIterable {
     case drop, retype, addColumn, addConstraint, column, other
   }
@@ -85,7 +84,7 @@ final class TableAlteration {
     }
   }
 
-  /// The attribute of a column that may be altered.
+  /// The attribute index of a column to alter. System columns are rejected.
   func attribute(_ name: Identifier) throws(EngineError) -> Int {
     if let index = builder.relation.attribute(named: name.text) { return index }
     if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
@@ -94,14 +93,14 @@ final class TableAlteration {
     throw .undefinedColumn(name.text, of: self.name, at: name.span)
   }
 
-  /// Works on the catalog with the relation as it is by now.
+  /// Stores the current definition in the catalog, runs `work`, then reloads the definition.
   func inCatalog(_ work: () throws(EngineError) -> Void) throws(EngineError) {
     session.catalogEditor.put(.relation(builder.relation))
     try work()
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
   }
 
-  // Columns.
+  // MARK: - Columns
 
   private func addColumn(_ definition: ColumnDefinition, _ ifNotExists: Bool)
     throws(EngineError)
@@ -199,7 +198,7 @@ final class TableAlteration {
     builder.relation.columns[index].defaultValue = nil
   }
 
-  // Constraints.
+  // MARK: - Constraints
 
   private func constraint(_ name: Identifier) throws(EngineError) -> Int {
     guard let index = builder.relation.constraints.firstIndex(where: { $0.name == name.text })

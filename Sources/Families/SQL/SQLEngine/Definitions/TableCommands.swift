@@ -20,7 +20,7 @@ struct TableCommands {
       id: session.database.newObjectID(), schema: schema, name: name, kind: .table)
     relation.isTemporary = isTemporary || Catalog.isTemporary(schema)
     relation.isUnlogged = statement.persistence == .unlogged
-    // A partitioned table has no rows of its own.
+    // A partitioned table has no heap, because its partitions store the rows.
     if statement.partitionBy == nil {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
     }
@@ -54,7 +54,7 @@ struct TableCommands {
     return session.tag("CREATE TABLE")
   }
 
-  /// A table that a query fills, however it was written.
+  /// The target of CREATE TABLE AS, SELECT INTO or CREATE MATERIALIZED VIEW.
   private struct FilledTable {
     var name: QualifiedName
     var persistence: Persistence
@@ -160,7 +160,7 @@ struct TableCommands {
     }
   }
 
-  /// The rows of a query, its columns in their order.
+  /// Runs a query and returns its rows, with the columns in select list order.
   private func rows(of bound: BoundQuery, _ binder: Binder, _ values: [SQLValue])
     throws(EngineError)
     -> Batch
@@ -234,7 +234,7 @@ struct TableCommands {
 }
 
 extension Query {
-  /// INTO, which stands in the first SELECT of a query.
+  /// The INTO clause, which belongs to the first SELECT of a query.
   var intoClause: IntoClause? {
     get { body.intoClause }
     set { body.intoClause = newValue }

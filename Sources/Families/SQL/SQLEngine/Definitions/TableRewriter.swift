@@ -4,7 +4,7 @@ import EngineAPI
 struct TableRewriter {
   let session: SQLSession
 
-  /// Writes rows to a table that nobody else sees yet.
+  /// Inserts rows into a heap that is not yet visible to other transactions.
   func append(_ rows: Batch, to relation: Relation) {
     guard let heap = session.database.heaps[relation.heap], let transaction = session.transaction,
       rows.count > 0
@@ -30,7 +30,7 @@ struct TableRewriter {
     let manager = session.database.transactions
     return (0..<heap.versionCount).filter { place in
       let version = heap.version(place)
-      // Recovery would bring a copy of a rolled-back version to life.
+      // Skip aborted versions, because recovery would make their copies visible.
       return !version.isRemoved && manager.status(of: version.xmin) != .aborted
         && !limits.allowRemoval(of: version, manager)
     }
@@ -63,7 +63,7 @@ struct TableRewriter {
     return id
   }
 
-  /// Deletes the current rows of a table that nobody else sees yet.
+  /// Deletes the current rows of a heap that is not yet visible to other transactions.
   func deleteRows(of relation: Relation) {
     guard let heap = session.database.heaps[relation.heap], let transaction = session.transaction
     else { return }
@@ -72,7 +72,7 @@ struct TableRewriter {
     }
   }
 
-  /// Gives a table whose heap has changed new indexes, so that a rollback finds the old ones.
+  /// Rebuilds a table's indexes in new storage, so that a rollback restores the old ones.
   func replaceIndexes(of relation: Relation) throws(EngineError) {
     for id in relation.indexes {
       guard var index = session.catalog.index(id) else { continue }
@@ -82,7 +82,7 @@ struct TableRewriter {
     }
   }
 
-  /// The rows of a table have been written to a new heap. Nothing has happened to them.
+  /// Logs that the table was rewritten, so that logical decoding does not report the copied rows.
   func noteCopied(_ relation: Relation) {
     guard session.database.log.hasFollowers, !relation.isTemporary,
       let transaction = session.transaction
@@ -92,9 +92,10 @@ struct TableRewriter {
 }
 
 extension Heap {
-  /// Gives a version that was copied from another heap the maker and the end that it has there.
+  /// Restores the original xmin and xmax of a row version copied from another heap.
   ///
-  /// The log has the copy as its transaction's work: when it is read no older view is left.
+  /// The WAL attributes the copy to the current transaction. That is safe, because no older
+  /// snapshot survives recovery.
   fileprivate func takeOver(
     _ version: RowVersion, from old: Int, at place: Int, by transaction: Transaction,
     _ manager: TransactionManager
@@ -106,7 +107,7 @@ extension Heap {
         copy.xmax = TransactionManager.none
       } else {
         end(place, by: transaction.writerID, command: transaction.commandID)
-        // Its successor may stand before it now.
+        // The link to the successor version is no longer valid in the new heap.
         if version.next != old { copy.next = RowVersion.elsewhere }
       }
     }

@@ -6,7 +6,7 @@ import SQLSyntax
 struct TemporaryTables {
   let session: SQLSession
 
-  /// ON COMMIT.
+  /// Sets a table's ON COMMIT action.
   func setCommitAction(_ action: CreateTableStatement.OnCommit?, of relation: inout Relation)
     throws(EngineError)
   {
@@ -23,7 +23,7 @@ struct TemporaryTables {
     if relation.onCommit != .preserve { session.hasCommitActions = true }
   }
 
-  /// Drops everything temporary of the session: DISCARD TEMP, and its end.
+  /// Drops all of the session's temporary objects, for DISCARD TEMP and at session end.
   func dropAll() throws(EngineError) {
     guard session.catalog.objects[session.temporarySchema] != nil else { return }
     let parts = session.catalog.sorted.filter { object in
@@ -38,7 +38,7 @@ struct TemporaryTables {
     try session.dropper.dropQuietly(parts)
   }
 
-  /// ON COMMIT of the session's temporary tables.
+  /// Runs the ON COMMIT actions of the session's temporary tables.
   func runCommitActions() throws(EngineError) {
     guard session.hasCommitActions else { return }
     for relation in session.catalog.relations where relation.schema == session.temporarySchema {

@@ -47,7 +47,7 @@ struct TruncateCommand {
     return session.tag("TRUNCATE TABLE")
   }
 
-  /// Tables that refer to those that are emptied must be emptied, too.
+  /// Adds the tables that reference the targets, which must be truncated too (CASCADE).
   private func addReferring(_ statement: TruncateStatement, to targets: inout [Relation])
     throws(EngineError)
   {
@@ -69,8 +69,7 @@ struct TruncateCommand {
     }
   }
 
-  /// Tells who follows the log what its other records do not say: the rows have not been deleted
-  /// one by one.
+  /// Logs the TRUNCATE for logical decoding, because it writes no per-row delete records.
   private func noteTruncation(of relations: [Relation], _ statement: TruncateStatement) {
     guard session.database.log.hasFollowers, let transaction = session.transaction,
       !relations.isEmpty

@@ -46,7 +46,7 @@ struct TypeCommands {
     return session.tag("CREATE TYPE")
   }
 
-  // Enums.
+  // MARK: - Enums
 
   func alter(_ statement: AlterEnumStatement) throws(EngineError) -> Outcome {
     var type = try session.names.userType(statement.name)
@@ -100,7 +100,7 @@ struct TypeCommands {
       case .before(let neighbor): try index(of: neighbor)
       case .after(let neighbor): try index(of: neighbor) + 1
       }
-    // Values that are stored keep their numbers: the new one lies between its neighbours.
+    // Stored values keep their numbers, so the new label gets one between its neighbors.
     let low = position > 0 ? type.labels[position - 1].value : 0
     let high =
       position < type.labels.count ? type.labels[position].value : low + UserType.labelGap * 2
@@ -111,7 +111,7 @@ struct TypeCommands {
     type.labels.insert(UserType.Label(value: value, name: label.text), at: position)
   }
 
-  /// The composite type that a table's rows have.
+  /// Creates the composite type of a table's rows.
   func makeRowType(_ relation: Relation) {
     let id = TypeID(session.database.newObjectID())
     let arrayID = TypeID(session.database.newObjectID())
@@ -123,7 +123,7 @@ struct TypeCommands {
       kind: .composite(fields: fields), category: .composite, relation: relation.id)
   }
 
-  /// Brings the type of a relation's rows to what the relation is now: name, schema, columns.
+  /// Updates a relation's row type to match its current name, schema and columns.
   func refreshRowType(of id: ObjectID) {
     guard let relation = session.catalog.relation(id), var type = session.catalog.rowType(of: id)
     else { return }
@@ -134,7 +134,7 @@ struct TypeCommands {
     rename(&type, to: relation.name, schema: relation.schema)
   }
 
-  /// Gives a type, and the type of its arrays, a name and a schema.
+  /// Sets the name and schema of a type and of its array type.
   func rename(_ type: inout UserType, to name: String, schema: ObjectID) {
     if case .type(var array)? = session.catalog.objects[type.info.arrayID.rawValue] {
       array.schema = schema
@@ -150,14 +150,14 @@ struct TypeCommands {
     session.catalogEditor.put(.type(type))
   }
 
-  /// A name for the type of arrays: with as many underscores in front as it takes.
+  /// An unused array type name, made by prepending underscores as needed.
   func freeTypeName(_ name: String, in schema: ObjectID) -> String {
     var result = name
     while session.catalog.find(.type, result, in: schema) != nil { result = "_" + result }
     return result
   }
 
-  /// Adds a type and the type of its arrays.
+  /// Adds a type and its array type to the catalog.
   func putType(
     name: String, schema: ObjectID, id: TypeID, arrayID: TypeID, kind: TypeInfo.Kind,
     category: TypeInfo.Category, relation: ObjectID? = nil, labels: [UserType.Label] = [],
@@ -179,7 +179,7 @@ struct TypeCommands {
     session.catalogEditor.put(.type(UserType(schema: schema, info: array)))
   }
 
-  /// Rows of a table that lie in another have the fields that the table had then.
+  /// Rejects the change if a column uses the row type, because stored values keep the old fields.
   func refuseRowTypeUsers(of relation: Relation) throws(EngineError) {
     guard let type = session.catalog.rowType(of: relation.id) else { return }
     for other in session.catalog.relations where other.heap != 0 && other.kind != .sequence {
@@ -192,7 +192,7 @@ struct TypeCommands {
     }
   }
 
-  /// Whether values of a type hold values of another, at any depth.
+  /// Whether a type is or contains another type, at any depth.
   func holds(_ id: TypeID, _ part: TypeID) -> Bool {
     if id == part { return true }
     guard id >= .firstUserDefined, let info = session.access.typeInfo(id) else { return false }
@@ -205,7 +205,7 @@ struct TypeCommands {
     }
   }
 
-  /// Values that lie in tables have the fields that their type had when they were written.
+  /// Rejects the change if a column uses the type, because stored values keep the old fields.
   func refuseUsers(of type: UserType) throws(EngineError) {
     for relation in session.catalog.relations {
       for (_, column) in relation.liveColumns where holds(column.type.id, type.info.id) {

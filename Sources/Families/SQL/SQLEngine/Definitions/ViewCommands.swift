@@ -46,7 +46,7 @@ struct ViewCommands {
     return session.tag("CREATE VIEW")
   }
 
-  /// A view of what ends with the session ends with it, too.
+  /// Whether the view is temporary. A view that references a temporary table always is.
   private func isTemporary(_ statement: CreateViewStatement, _ names: NameTable)
     throws(EngineError) -> Bool
   {
@@ -58,7 +58,7 @@ struct ViewCommands {
     return true
   }
 
-  /// WITH (…) of a view.
+  /// Validates a view's `WITH (…)` options.
   private func checkOptions(_ statement: CreateViewStatement) throws(EngineError) {
     for option in statement.options {
       guard StorageOptions.isKnown(option, of: .view) else {

@@ -22,12 +22,12 @@ package struct DiagnosticFields: ExpressibleByDictionaryLiteral {
     /// The location in Loupe's source code.
     case file = "F"
     case line = "L"
-    /// The function of PostgreSQL that reports the condition. Drivers use it to tell apart
-    /// conditions that share an SQLSTATE.
+    /// The PostgreSQL function that reports the condition. Drivers use it to distinguish conditions
+    /// that share an SQLSTATE.
     case routine = "R"
   }
 
-  /// By the field's letter, as ``EngineError/driverFields`` stores them.
+  /// The values keyed by field letter, as ``EngineError/driverFields`` stores them.
   fileprivate var values: [String: String] = [:]
 
   package init(dictionaryLiteral elements: (Field, String?)...) {
@@ -78,7 +78,7 @@ extension EngineError {
   }
 
   /// Turns the error's position into a position in a query that a routine runs.
-  /// - Parameter prefixSizeBytes: of the text that was put before the query to parse it.
+  /// - Parameter prefixSizeBytes: the length of the text that was prepended to parse the query.
   func inInternalQuery(_ query: String, prefixSizeBytes: Int = 0) -> EngineError {
     guard let span, span.start >= prefixSizeBytes else { return withoutPlace }
     let before = query.utf8.prefix(span.start - prefixSizeBytes)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Class 23: a row that a constraint refuses.
+/// SQLSTATE class 23: integrity constraint violations.
 extension EngineError {
   static func notNull(_ column: String, of table: Relation, row: String, _ session: SQLSession)
     -> EngineError

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// The errors of the engine, in PostgreSQL's words, by the class of their SQLSTATE.
+/// The engine's errors with PostgreSQL's messages, grouped by SQLSTATE class.
 extension EngineError {
   static func sql(
     _ code: String, _ message: String, at span: SyntaxSpan, hint: String? = nil,
@@ -16,10 +16,10 @@ extension EngineError {
     .sql("0A000", "\(what) is not supported yet", at: span)
   }
 
-  /// An invariant of the engine does not hold; the statement ends, the process does not.
+  /// A violated engine invariant. It aborts the statement, but not the process.
   static func internalError(_ what: String) -> EngineError { .sql("XX000", what) }
 
-  // Class 42: names.
+  // MARK: - Class 42: names
 
   static func undefinedTable(_ name: String, at span: SyntaxSpan, hint: String? = nil)
     -> EngineError
@@ -71,7 +71,7 @@ extension EngineError {
     .sql("42809", "\"\(name)\" is not a \(kind)", at: span)
   }
 
-  // Class 42: grouping and types.
+  // MARK: - Class 42: grouping and types
 
   static func mustBeGrouped(_ column: String, at span: SyntaxSpan) -> EngineError {
     .sql(
@@ -109,7 +109,7 @@ extension EngineError {
       .with([.routine: "RevalidateCachedQuery"])
   }
 
-  // Transactions.
+  // MARK: - Transactions
 
   package static func failedTransaction() -> EngineError {
     .sql(

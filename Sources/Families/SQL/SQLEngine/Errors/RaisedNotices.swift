@@ -1,6 +1,7 @@
 /// The fields of the notices that RAISE has sent during the current statement.
 ///
-/// An outcome carries its notices as texts, so the protocol handler asks for their fields here.
+/// An outcome carries its notices as plain text, so the protocol handler looks up their fields
+/// here.
 struct RaisedNotices {
   private var notices: [(text: String, fields: DiagnosticFields)] = []
   private var takenCount = 0

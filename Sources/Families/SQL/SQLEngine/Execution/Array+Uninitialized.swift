@@ -1,4 +1,4 @@
-/// Making the arrays of a batch, without the overhead of the standard library's methods.
+/// Array construction for batches, without the overhead of the standard library's methods.
 extension Array {
   /// Like `init(unsafeUninitializedCapacity:initializingWith:)`, which looks up type metadata on
   /// every call.

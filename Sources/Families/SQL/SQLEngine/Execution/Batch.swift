@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Some rows, column by column.
+/// A batch of rows in columnar layout.
 struct Batch: Sendable {
   var columns: [ColumnVector]
   var count: Int
@@ -10,7 +10,7 @@ struct Batch: Sendable {
     self.count = count
   }
 
-  /// One row.
+  /// Creates a batch with a single row.
   init(row: [SQLValue]) {
     self.init(columns: row.map { ColumnVector(after: 0, nullsThen: $0) }, count: 1)
   }
@@ -25,12 +25,12 @@ struct Batch: Sendable {
 
   func row(_ index: Int) -> [SQLValue] { columns.map { $0[index] } }
 
-  /// The rows at some places, in that order.
+  /// The rows at the given indexes, in that order.
   func gathering(_ rows: [Int]) -> Batch {
     Batch(columns: columns.map { $0.gathering(rows) }, count: rows.count)
   }
 
-  /// Only some columns are needed; the others are left empty.
+  /// Gathers only the `needed` columns, and leaves the others empty.
   func gathering(_ rows: [Int], only needed: [Int]) -> Batch {
     var result = Batch.empty(columnCount: columns.count)
     for column in needed { result.columns[column] = columns[column].gathering(rows) }
@@ -38,7 +38,7 @@ struct Batch: Sendable {
     return result
   }
 
-  /// Some rows, or all for nil, without the columns behind so many.
+  /// Gathers `rows` (all if nil) from the first `keptCount` columns.
   func gathering(_ rows: [Int]?, firstColumns keptCount: Int) -> Batch {
     if let rows {
       return Batch(columns: columns[..<keptCount].map { $0.gathering(rows) }, count: rows.count)
@@ -47,7 +47,7 @@ struct Batch: Sendable {
       ? Batch(columns: Array(columns[..<keptCount]), count: count) : self
   }
 
-  /// Whether it has so few rows that it costs a node more than its rows do.
+  /// Whether the batch is less than half full, so per-batch overhead dominates.
   var isThin: Bool { count < ColumnVector.batchRowCountMax / 2 }
 
   mutating func append(_ other: Batch) {
@@ -55,16 +55,16 @@ struct Batch: Sendable {
     count += other.count
   }
 
-  /// Adds some rows of a batch that may have further columns.
+  /// Appends selected rows of another batch, ignoring its extra columns.
   mutating func append(_ other: Batch, at rows: [Int]) {
     for index in columns.indices { columns[index].append(other.columns[index], at: rows) }
     count += rows.count
   }
 
-  /// Rows that came in parts; nil if there is none.
+  /// Concatenates batches; nil if there are none.
   ///
-  /// Columns are joined one after the other, and the parts let go of each: so all rows are there
-  /// once, and one column twice. An array that grows would want them three times.
+  /// Columns are joined one at a time and released from the parts. Peak memory is thus all rows
+  /// plus one extra column, where a growing array would need three times the data.
   init?(joining parts: inout [Batch], _ budget: StatementBudget) throws(EngineError) {
     guard let first = parts.first else { return nil }
     guard parts.count > 1 else {
@@ -87,7 +87,7 @@ struct Batch: Sendable {
     parts = []
   }
 
-  /// Some of the columns, in another order.
+  /// Selects and reorders columns.
   func choosing(_ places: [Int]) -> Batch {
     Batch(columns: places.map { columns[$0] }, count: count)
   }

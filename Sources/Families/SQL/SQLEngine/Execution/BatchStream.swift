@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// Rows that come batch by batch.
+/// A pull-based stream of row batches.
 final class BatchStream {
   private let produce: () throws(EngineError) -> Batch?
 
   init(_ produce: @escaping () throws(EngineError) -> Batch?) { self.produce = produce }
 
-  /// No rows.
+  /// A stream with no rows.
   static var empty: BatchStream { BatchStream { () in nil } }
 
   /// - Returns: nil after the last row.
   func next() throws(EngineError) -> Batch? { try produce() }
 
-  /// All rows in one batch.
+  /// Collects all remaining rows into one batch.
   func collect(columnCount: Int, _ budget: StatementBudget) throws(EngineError) -> Batch {
     var parts: [Batch] = []
     while let batch = try next() {
@@ -22,7 +22,7 @@ final class BatchStream {
     return try Batch(joining: &parts, budget) ?? .empty(columnCount: columnCount)
   }
 
-  /// Hands out rows that are all there, in another order: so they are not there twice.
+  /// Streams the rows of `batch` in the order of `indexes`, without copying them all at once.
   static func over(_ batch: Batch, at places: [Int]) -> BatchStream {
     var start = 0
     return BatchStream { () throws(EngineError) in
@@ -33,7 +33,7 @@ final class BatchStream {
     }
   }
 
-  /// Hands out rows that are all there.
+  /// Streams the rows of a materialized batch.
   static func over(_ batch: Batch) -> BatchStream {
     var start = 0
     return BatchStream { () throws(EngineError) in

@@ -1,6 +1,6 @@
-/// Picking rows out of columns, and putting columns together.
+/// Construction, gathering and concatenation of column vectors.
 extension ColumnVector {
-  /// The vector of some values in the storage that suits them.
+  /// Creates a vector, choosing the storage from the first non-NULL value.
   init(_ values: [SQLValue], type: SQLType) {
     guard let first = values.firstIndex(where: { !$0.isNull }) else {
       self.init(emptyFor: type.id)
@@ -12,7 +12,7 @@ extension ColumnVector {
     for value in values[(first + 1)...] { append(value) }
   }
 
-  /// The same value over and over.
+  /// Creates a vector with `count` copies of a value.
   init(repeating value: SQLValue, count: Int, type: SQLType) {
     switch value {
     case .int(let number): self.init(.ints(Array(repeating: number, count: count)))
@@ -30,13 +30,13 @@ extension ColumnVector {
     }
   }
 
-  /// NULL over and over.
+  /// Creates a vector of `count` NULLs.
   init(nullCount count: Int) {
     self.init(
       .ints(Array(repeating: 0, count: count)), nulls: Array(repeating: true, count: count))
   }
 
-  /// NULLs, then a value that decides on the storage.
+  /// Creates a vector of `count` NULLs followed by `value`, which determines the storage.
   init(after count: Int, nullsThen value: SQLValue) {
     switch value {
     case .bool: self.init(.bools(Array(repeating: false, count: count)))
@@ -54,15 +54,15 @@ extension ColumnVector {
     append(value)
   }
 
-  /// Whether the values lie in no storage of their own kind.
+  /// Whether the vector uses generic `SQLValue` storage instead of a typed array.
   var isMixed: Bool { if case .values = storage { true } else { false } }
 
-  /// The values if they lie as integers and none is NULL.
+  /// The values, if they are stored as integers and none is NULL.
   var integers: [Int64]? {
     if case .ints(let values) = storage, !hasNulls { values } else { nil }
   }
 
-  /// Bytes of texts that lie together.
+  /// The size of the text arena; 0 for other storage.
   var textSizeBytes: Int { if case .texts(let arena) = storage { arena.bytes.count } else { 0 } }
 
   mutating func reserve(_ count: Int, textSizeBytes: Int = 0) {
@@ -91,7 +91,7 @@ extension ColumnVector {
     }
   }
 
-  /// Neighbouring rows.
+  /// A contiguous range of rows.
   func slice(_ rows: Range<Int>) -> ColumnVector {
     if rows == 0..<count { return self }
     var result = ColumnVector(.values([]), nulls: hasNulls ? Array(nulls[rows]) : [])
@@ -108,10 +108,10 @@ extension ColumnVector {
     return result
   }
 
-  /// The values at some places; a negative place is NULL.
+  /// The values at the given indexes. A negative index yields NULL.
   func gathering(_ rows: [Int]) -> ColumnVector {
     var result = ColumnVector(.values([]))
-    // Without a jump: a sign bit is left if one of them has it.
+    // A branch-free range check: ORing the values preserves any sign bit.
     var (signs, beyond) = (0, 0)
     let last = count - 1
     for row in rows { (signs, beyond) = (signs | row, beyond | (last &- row)) }
@@ -132,7 +132,7 @@ extension ColumnVector {
     return result
   }
 
-  /// - Parameter rows: none is beyond the values.
+  /// - Parameter rows: indexes below `values.count`. A negative one selects `missing`.
   private static func pick<Element>(_ values: [Element], _ rows: [Int], _ missing: Element)
     -> [Element]
   {
@@ -149,10 +149,10 @@ extension ColumnVector {
     }
   }
 
-  /// Adds the values at some places of another vector at the end.
+  /// Appends the values at the given indexes of another vector.
   mutating func append(_ other: ColumnVector, at rows: [Int]) {
     guard !hasNulls, !other.hasNulls else { return append(other.gathering(rows)) }
-    // The storage is taken out and put back, so that its array has one owner and is not copied.
+    // Move the array out of `storage` so that it is uniquely referenced and is not copied.
     switch other.storage {
     case .ints(let source):
       guard case .ints(var values) = storage else { break }
@@ -179,7 +179,7 @@ extension ColumnVector {
     }
   }
 
-  /// Adds the values of another vector at the end.
+  /// Appends all values of another vector.
   mutating func append(_ other: ColumnVector) {
     let oldCount = count
     if oldCount == 0 {
@@ -208,9 +208,9 @@ extension ColumnVector {
     storage = .values(mine + (0..<other.count).map { other.rawValue($0) })
   }
 
-  /// - Returns: false if the storages differ; then nothing has happened.
+  /// - Returns: false, leaving the vector unchanged, if the storage kinds differ.
   private mutating func appendTyped(_ other: ColumnVector) -> Bool {
-    // Each storage is taken out and put back, so that its array has one owner and is not copied.
+    // Move each array out of `storage` so that it is uniquely referenced and is not copied.
     switch other.storage {
     case .ints(let added):
       guard case .ints(var values) = storage else { return false }
@@ -248,20 +248,20 @@ extension ColumnVector {
     return true
   }
 
-  /// As ``nulls``, also where mixed values are their own marks.
+  /// Like ``nulls``, but also includes the NULLs held inline in generic storage.
   private var nullMarks: [Bool] {
     if hasNulls { return nulls }
     guard case .values(let values) = storage, values.contains(where: \.isNull) else { return [] }
     return values.map(\.isNull)
   }
 
-  /// Gives every place a mark, as one is about to be NULL.
+  /// Allocates a null flag for every row, before a NULL is added.
   mutating func markNulls() {
     let marks = nullMarks
     nulls = marks.isEmpty ? Array(repeating: false, count: count) : marks
   }
 
-  /// Places without a meaning, in the storage of another vector.
+  /// Creates `count` placeholder values with the same storage kind as `other`.
   private init(blankCount count: Int, like other: Storage) {
     switch other {
     case .bools: self.init(.bools(Array(repeating: false, count: count)))
@@ -277,17 +277,17 @@ extension ColumnVector {
     }
   }
 
-  /// A value whatever ``nulls`` say, for moving between storages.
+  /// The stored value, ignoring ``nulls``. Used when converting between storage kinds.
   private func rawValue(_ index: Int) -> SQLValue { ColumnVector(storage)[index] }
 
-  /// The truth of a condition in each row: NULL is not true.
+  /// Whether the value at `index` is true. NULL counts as false.
   func isTrue(at index: Int) -> Bool {
     if case .bools(let values) = storage { return values[index] && !isNull(at: index) }
     if case .bool(true) = self[index] { return true }
     return false
   }
 
-  /// The rows in which a condition is true.
+  /// The indexes of the rows whose value is true.
   var trueRows: [Int] {
     guard case .bools(let values) = storage else {
       return (0..<count).filter { isTrue(at: $0) }

@@ -1,43 +1,43 @@
 import EngineAPI
 
-/// What a running statement shares among its operators.
+/// The state shared by the operators of a running statement.
 final class ExecutionContext {
-  /// Held, as a cursor may read on, or a view draw, when nobody else knows the session any more.
+  /// A strong reference, because a cursor or a view may outlive the session's other owners.
   let session: SQLSession
   let budget: StatementBudget
   let visibility: Visibility
-  /// Values of `$n`.
+  /// The values of the `$n` parameters.
   var parameters: [SQLValue]
-  /// Values of columns of outer rows, by column number.
+  /// The current values of outer references, indexed by column ID.
   lazy var outer = [SQLValue](repeating: .null, count: columnCount + 1)
   private let columnCount: Int
-  /// Made when first asked for: a statement about one row has none.
+  /// Created lazily, because single-row statements do not need it.
   private(set) lazy var notes = Notes()
-  /// What has been done so far.
+  /// Work counters for the execution so far.
   var work = WorkCounts()
-  /// Counts what the plan's nodes do, if somebody wants to know.
+  /// Per-node instrumentation; nil unless the plan is being measured.
   var meter: PlanMeter?
-  /// Rows that the statement inserted, changed or deleted.
+  /// The number of rows inserted, updated or deleted.
   var affectedCount = 0
   /// The index of the input row that is being written, if rows are written one by one.
   var writtenRow: Int?
 
-  /// What operators keep for each other, and from batch to batch.
+  /// State that operators share with each other or keep between batches.
   final class Notes {
-    /// What common table expressions have put out.
+    /// The results of common table expressions, by CTE index.
     var commonTables: [Int: CommonTableState] = [:]
-    /// Expressions that are the same for all rows, by what computes them.
+    /// Cached values of constant expressions, by evaluator.
     var constants: [ObjectIdentifier: ColumnVector] = [:]
-    /// Lists of IN, by what looks in them.
+    /// The lookup tables of IN lists, by evaluator.
     var lists: [ObjectIdentifier: InListEvaluator.List] = [:]
-    /// What queries in expressions that name no outer row have answered, by what asks them.
+    /// Cached results of uncorrelated subqueries, by evaluator.
     var answers: [ObjectIdentifier: SubqueryEvaluator.Answer] = [:]
-    /// What joins want of the aggregates below them, by the first key of each.
+    /// Group key filters that joins push down to aggregates, by the aggregate's first key.
     var wantedGroups: [ColumnID: GroupKeyFilter] = [:]
-    /// What joins want of the scans that are being opened.
+    /// Runtime filters that joins push down to the scans being opened.
     var sieves: [JoinRuntimeFilter] = []
-    /// Versions that scans give instead of what they would find, by the number of the column that
-    /// names versions; nil for no row. While a row is looked at again: see ``RowRecheck``.
+    /// During a ``RowRecheck``, the row version that each scan must return, keyed by its version
+    /// column. A nil value means no row.
     var pins: [ColumnID: Int?] = [:]
     /// The system tables that have been read.
     var systemRows: [ObjectID: SystemRows] = [:]
@@ -53,8 +53,8 @@ final class ExecutionContext {
     self.columnCount = columnCount
   }
 
-  /// Hands the session's evaluation to an aggregate for a while. One that runs functions of users
-  /// gets a copy: those take the session's own.
+  /// Passes the session's evaluation context to an aggregate. One that runs user-defined functions
+  /// gets a copy, because those functions use the session's context themselves.
   func lending<T>(
     to definition: AggregateDefinition, _ work: (inout EvaluationContext) throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -63,8 +63,8 @@ final class ExecutionContext {
     return try work(&copy)
   }
 
-  /// Hands the session's evaluation to a function. One that may check a domain within its result
-  /// gets a copy, because the check uses the session's own.
+  /// Passes the session's evaluation context to a function. One that may check a domain in its
+  /// result gets a copy, because the check uses the session's context itself.
   func lending<T>(
     toFunctionReturning type: TypeID, _ work: (inout EvaluationContext) throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -74,12 +74,12 @@ final class ExecutionContext {
     return try work(&copy)
   }
 
-  /// Polled once a batch.
+  /// Checks for cancellation. Called once per batch.
   func checkInterrupt() throws(EngineError) { try budget.check() }
 
   static var pollRowCount: Int { 64 }
 
-  /// For a loop over the rows of one batch, each of which may take long.
+  /// Checks for cancellation periodically in a per-row loop, where each row may be slow.
   @inline(__always)
   func checkInterrupt(atRow row: Int) throws(EngineError) {
     if (row + 1) % Self.pollRowCount == 0 { try budget.check(taking: 0) }

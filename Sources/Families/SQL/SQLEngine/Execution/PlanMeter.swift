@@ -1,32 +1,31 @@
 import EngineAPI
 
-/// Counts what the nodes of a plan do while it runs, for EXPLAIN ANALYZE, `\view sql.plan` and
-/// `\why`.
+/// Collects per-node execution statistics for EXPLAIN ANALYZE, `\view sql.plan` and `\why`.
 ///
-/// Whatever a node counts in ``ExecutionContext/work`` while it runs is its own or that of a node
-/// below: so differences of that one counter tell what each has done.
+/// Work counted in ``ExecutionContext/work`` while a node runs belongs to that node or its
+/// descendants, so each node's share is a difference of that single counter.
 final class PlanMeter {
-  /// What one node did.
+  /// The statistics of one node.
   struct Reading: Sendable, Equatable {
-    /// How often it was begun.
+    /// The number of times the node was started.
     var loops = 0
     var rows = 0
-    /// Until its first row, and in all, with the nodes below.
+    /// The time to the first row and the total time, including descendants.
     var startNanoseconds: Int64 = 0
     var nanoseconds: Int64 = 0
-    /// With the nodes below.
+    /// The work done, including descendants.
     var work = WorkCounts()
-    /// Bytes that it held at once: of a sort, a hash table, groups.
+    /// The peak memory of the node's sort, hash table or groups.
     var memorySizeBytes = 0
-    /// Slots of its hash table.
+    /// The number of buckets in the node's hash table.
     var bucketCount = 0
   }
 
-  /// So many loops of a node are measured, unless all are to be: a loop may be shorter than it
-  /// takes to look at the clock. Of the others only the rows are counted, and the rest follows.
+  /// Unless ``isExact`` is set, only this many loops per node are timed, because reading the clock
+  /// can cost more than a loop. Later loops count only rows, and the rest is extrapolated.
   static let measuredLoopsMax = 1000
 
-  /// The reading of a node as it grows.
+  /// Accumulates one node's statistics.
   private final class Tally {
     var reading = Reading()
     var measuredLoops = 0
@@ -34,9 +33,9 @@ final class PlanMeter {
 
   private var tallies: [ObjectIdentifier: Tally] = [:]
   private let time: any TimeSource
-  /// Every loop is measured, and nothing goes past the nodes: for EXPLAIN ANALYZE.
+  /// Set for EXPLAIN ANALYZE: times every loop and disables shortcuts that bypass nodes.
   let isExact: Bool
-  /// Of the node that runs.
+  /// The tally of the node that is currently running.
   private var current: Tally?
 
   init(_ time: any TimeSource, isExact: Bool = false) {
@@ -58,7 +57,7 @@ final class PlanMeter {
     return reading
   }
 
-  /// Counts what was done for a node without running it.
+  /// Records work that was done on a node's behalf without running the node.
   func add(_ node: PlanNode, loops: Int = 0, rows: Int = 0, work: WorkCounts = WorkCounts()) {
     let tally = tally(of: node)
     tally.reading.work = tally.reading.work + work
@@ -66,7 +65,7 @@ final class PlanMeter {
     tally.reading.rows += rows
   }
 
-  /// Notes what the node that runs holds in memory.
+  /// Records the memory usage of the running node.
   func note(memorySizeBytes: Int, bucketCount: Int = 0) {
     guard let current else { return }
     current.reading.memorySizeBytes = max(current.reading.memorySizeBytes, memorySizeBytes)
@@ -108,7 +107,7 @@ final class PlanMeter {
     return fresh
   }
 
-  /// Counts a piece of a node's work.
+  /// Runs `work` and charges its time and work counts to `tally`.
   private func span<Result>(
     _ tally: Tally, _ context: ExecutionContext,
     _ work: () throws(EngineError) -> Result

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// What runs at a node of a plan: a filter, a sort, a way to join.
+/// The physical operator of a plan node, such as a filter, a sort or a join algorithm.
 ///
 ///     planning    Planner ─► PlanNode(running: Sort(input: …, order: …))
 ///     execution   open(context) ─► BatchStream ─► next() ─► batch, batch, …, nil
 ///
-/// An operator is a value without any state of an execution: ``open(_:)`` makes that, mostly as an
-/// object whose name ends in `Run`. So one plan can run many times, and inside of itself.
+/// An operator holds no execution state. ``open(_:)`` creates that state, usually as an object
+/// whose name ends in `Run`, so a plan can run repeatedly and reentrantly.
 protocol PlanOperator {
-  /// Begins an execution.
+  /// Starts an execution and returns its output stream.
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream
 
-  /// The scan from which a column comes as it is, if rows that are left out there because of its
-  /// value take no rows with other values along. See ``JoinRuntimeFilter``.
-  /// - Parameter place: among the columns that are put out.
+  /// The scan that supplies a column unchanged, if filtering that scan by the column's value cannot
+  /// affect rows with other values. See ``JoinRuntimeFilter``.
+  /// - Parameter position: the column's index in the operator's output.
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source?
 }
 

@@ -1,7 +1,7 @@
 import CPrefetch
 
 extension UnsafeBufferPointer {
-  /// Has an element fetched from memory, without waiting for it. Any place will do.
+  /// Prefetches an element into the CPU cache. An out-of-range index is harmless.
   @inline(__always)
   func prefetch(_ place: Int) { prefetch_memory(baseAddress?.advanced(by: place)) }
 }
@@ -10,7 +10,7 @@ extension Array {
   @inline(__always)
   func prefetch(_ place: Int) { withUnsafeBufferPointer { $0.prefetch(place) } }
 
-  /// Has all elements from a place on fetched from memory, a cache line at a time.
+  /// Prefetches all elements from `index` on, one cache line at a time.
   @inline(__always)
   func prefetch(from place: Int) {
     withUnsafeBytes { bytes in
@@ -22,7 +22,7 @@ extension Array {
 }
 
 extension ColumnVector {
-  /// Has a value fetched from memory. Where a text begins is guessed: that is in memory, too.
+  /// Prefetches a value. A string's offset is estimated, because reading it could miss the cache.
   @inline(__always)
   func prefetch(_ place: Int) {
     switch storage {

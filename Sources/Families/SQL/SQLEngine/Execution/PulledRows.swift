@@ -1,34 +1,34 @@
 import EngineAPI
 
-/// The rows of a query that go on being made while they are read, for results that are long.
+/// A large query result whose rows are produced lazily, as the client reads them.
 ///
-/// What it reads through is the view of its statement, which VACUUM respects until the last row or
-/// until nobody holds this any more. Before anything else runs in the engine, ``finish()`` makes
-/// the rows that are left: so nothing that they are made from changes under them, and the next
-/// statement finds all as if they had been read.
+/// It holds its statement's snapshot, which VACUUM respects until the last row is produced or this
+/// object is released. Before anything else runs in the engine, ``finish()`` materializes the
+/// remaining rows. So the input never changes mid-query, and the next statement sees the same state
+/// as if all rows had been read.
 ///
 ///     SELECT ─► first rows ─► [PulledRows] ─► nextBatch() … ─► end
 ///                                  └── next statement, of any session: finish()
 ///
-/// Only queries that do nothing but read are pulled; see ``LogicalPlan/canBePulled``.
+/// Only read-only queries are streamed this way; see ``LogicalPlan/canBePulled``.
 final class PulledRows: RowSource {
-  /// A result of fewer rows is there whole, and an error in it leaves nothing to be shown.
+  /// Smaller results are materialized completely, so an error returns no partial rows.
   static let firstRowCount = 1 << 15
 
   let columns: [Column]
   private(set) var tag: String?
   var notices: [String] = []
-  /// The statement's, for `\view sql.slow`.
+  /// The statement text, for `\view sql.slow`.
   var text: [UInt8] = []
-  /// Counted when the last row has been made.
+  /// The statement's statistics sample, completed after the last row is produced.
   var sample: StatementSample?
   private let plan: StatementPlan
   private let session: SQLSession
-  /// Sessions don't keep their engine.
+  /// Keeps the engine alive, because sessions do not retain it.
   private let engine: SQLEngine
-  /// As the session had them when the statement came.
+  /// The session's result formats when the statement started.
   private let forms: ResultForms?
-  /// Nil when all rows have been made.
+  /// Nil once all rows have been produced.
   private var run: Run?
   private var made: [RowBatch]
   private var failure: EngineError?
@@ -38,13 +38,13 @@ final class PulledRows: RowSource {
   private struct Run {
     let context: ExecutionContext
     let stream: BatchStream
-    /// Fails with the query if it is still open.
+    /// The transaction to abort if the query fails while it is still open.
     let transaction: Transaction?
   }
 
   /// - Parameters:
-  ///   - first: the rows that have been made.
-  ///   - start: from ``StatementRecorder/now(_:)``.
+  ///   - first: the rows produced so far.
+  ///   - start: the start time, from ``StatementRecorder/now(_:)``.
   init(
     _ plan: StatementPlan, _ session: SQLSession, _ context: ExecutionContext,
     _ stream: BatchStream, first: RowBatch, since start: Int64
@@ -68,7 +68,7 @@ final class PulledRows: RowSource {
   /// The plan, if it is this session's and still running.
   func plan(of session: SQLSession) -> StatementPlan? { isRunning(in: session) ? plan : nil }
 
-  /// What VACUUM must leave alone.
+  /// The snapshot whose row versions VACUUM must keep.
   var view: ReadView? { run?.context.visibility.view }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
@@ -81,7 +81,7 @@ final class PulledRows: RowSource {
     return nil
   }
 
-  /// Makes all rows that are left.
+  /// Materializes all remaining rows.
   func finish() { while run != nil { makeBatch() } }
 
   /// Ends the result with an error if it belongs to a session that is ending.
@@ -126,8 +126,8 @@ final class PulledRows: RowSource {
 }
 
 extension LogicalPlan {
-  /// Whether nothing but the answer tells that the plan has run: no row is written or locked, no
-  /// function draws from a sequence or from randomness, or runs statements of its own.
+  /// Whether the plan has no side effects: it writes and locks no rows, and calls no function that
+  /// uses sequences or random numbers or that runs statements.
   var canBePulled: Bool { onlyReads(orCalls: []) }
 
   /// Like ``canBePulled``, but allows calls of some built-in functions.

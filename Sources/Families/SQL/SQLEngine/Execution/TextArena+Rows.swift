@@ -1,4 +1,4 @@
-/// Picking texts out of an arena, and parts of texts.
+/// Gathering and slicing of the strings in a text arena.
 extension ColumnVector.TextArena {
   init(repeating text: [UInt8], count: Int) {
     precondition(text.count * count <= Int32.max)
@@ -20,7 +20,7 @@ extension ColumnVector.TextArena {
     self.init(bytes: bytes, ends: ends)
   }
 
-  /// The text that all rows have; nil if they differ or there is none.
+  /// The string shared by all rows; nil if they differ or the arena is empty.
   var commonText: [UInt8]? {
     guard let length = ends.first, Int(length) * count == bytes.count else { return nil }
     let text = Array(bytes[..<Int(length)])
@@ -44,8 +44,8 @@ extension ColumnVector.TextArena {
     ends += other.ends.mapped { start + $0 }
   }
 
-  /// The texts at some places, empty ones at negative places. What grows beyond an arena, as a text
-  /// that is repeated often enough can, is put into values.
+  /// The strings at the given indexes, empty for a negative index. Falls back to generic storage if
+  /// the result is too large for an arena.
   func gathering(_ rows: [Int]) -> ColumnVector.Storage {
     if rows.count <= count, rows.count * 16 > count * 15, let result = gatheringRuns(rows) {
       return .texts(result)
@@ -69,7 +69,7 @@ extension ColumnVector.TextArena {
     }
     var result = ColumnVector.TextArena()
     result.ends = newEnds
-    // Room behind the end, as short texts are copied as 32 bytes.
+    // Add padding at the end, because short strings are copied as 32-byte blocks.
     result.bytes = [UInt8](uninitializedCapacity: total + Self.shortLength) { target, count in
       bytes.withUnsafeBytes { source in
         ends.withUnsafeBufferPointer { ends in
@@ -95,8 +95,8 @@ extension ColumnVector.TextArena {
 
   private static let shortLength = 32
 
-  /// The same where few rows are left out: what lies between them is copied in one piece.
-  /// - Returns: nil if the rows do not ascend.
+  /// A fast path for selections that omit few rows, which copies each contiguous run at once.
+  /// - Returns: nil if the indexes are not ascending.
   private func gatheringRuns(_ rows: [Int]) -> ColumnVector.TextArena? {
     var result = ColumnVector.TextArena()
     result.bytes.reserveCapacity(bytes.count)
@@ -123,13 +123,13 @@ extension ColumnVector.TextArena {
     return isAscending ? result : nil
   }
 
-  /// The texts without the blanks at their ends.
+  /// The strings without trailing spaces.
   var unpadded: ColumnVector.TextArena {
     cut { bytes, range in TextBytes.withoutPadding(bytes, range) }
   }
 
-  /// The same part of each text, by characters from 1.
-  /// - Returns: nil if a character may have more than one byte.
+  /// The same substring of each string, starting at the one-based character `first`.
+  /// - Returns: nil if any string has non-ASCII bytes.
   func substrings(from first: Int, count: Int) -> ColumnVector.TextArena? {
     guard first >= 1, count >= 0, bytes.allSatisfy({ $0 < 0x80 }) else { return nil }
     return cut { _, range in
@@ -138,7 +138,7 @@ extension ColumnVector.TextArena {
     }
   }
 
-  /// A part of each text.
+  /// Builds an arena from the subrange that `part` selects in each string.
   private func cut(_ part: (UnsafeBufferPointer<UInt8>, Range<Int>) -> Range<Int>)
     -> ColumnVector.TextArena
   {

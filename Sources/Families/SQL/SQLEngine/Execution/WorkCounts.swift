@@ -1,30 +1,30 @@
-/// What a statement has done, in counts that are the same on every machine and under every clock.
+/// Deterministic counts of a statement's work, independent of the machine and the clock.
 struct WorkCounts: Equatable, Sendable {
-  /// Pages of tables that were looked at, once for each time.
+  /// Heap page accesses, counting repeats.
   var heapPages = 0
-  /// Pages of indexes that were looked at: from the root to a leaf for each look-up.
+  /// Index page accesses: one root-to-leaf path per lookup.
   var indexPages = 0
-  /// Versions of rows that scans have come by, visible or not.
+  /// Row versions examined by scans, whether visible or not.
   var versions = 0
-  /// Rows that conditions have held back.
+  /// Rows removed by filter conditions.
   var filtered = 0
-  /// Rows that scans have left out, as a join above has no partner for them.
+  /// Rows removed in scans by a join's runtime filter.
   var sieved = 0
-  /// Pairs of rows that joins have put together, before their other conditions.
+  /// Row pairs produced by joins, before their residual conditions.
   var pairs = 0
-  /// Pairs that these other conditions have held back.
+  /// Row pairs removed by residual join conditions.
   var filteredPairs = 0
-  /// Rows that an index-only scan has looked up in the table all the same.
+  /// Rows that an index-only scan still had to fetch from the heap.
   var heapFetches = 0
-  /// Rows written, and rows changed or deleted.
+  /// Rows inserted, updated or deleted.
   var written = 0
 
-  /// One figure for all: a page, a version, a pair or a written row counts one.
+  /// The total work: each page, row version, pair and written row counts as one unit.
   var units: Int { pages + versions + pairs + written }
 
   var pages: Int { heapPages + indexPages }
 
-  /// A scan comes by a page of a table.
+  /// Counts a scan of one heap page.
   mutating func notePage(_ page: HeapPage, of heap: Heap) {
     heapPages += 1
     versions += page.count
@@ -32,14 +32,13 @@ struct WorkCounts: Equatable, Sendable {
     heap.usage.rowCount += page.count
   }
 
-  /// A look-up in an index has gone from the root to a leaf, and found versions that are read from
-  /// the table.
+  /// Counts an index lookup and the heap fetches for the row versions that it found.
   mutating func noteLookup(in index: BTreeIndex, of heap: Heap, found: [Int]) {
     noteEntries(in: index, count: found.count)
     noteFetch(of: found, from: heap)
   }
 
-  /// Versions that an index has found are read from their pages.
+  /// Counts the heap pages read to fetch row versions found by an index.
   mutating func noteFetch(of versions: [Int], from heap: Heap) {
     var last = -1
     for version in versions where version / HeapPage.rowCountMax != last {
@@ -49,7 +48,7 @@ struct WorkCounts: Equatable, Sendable {
     }
   }
 
-  /// A look-up that has not read rows.
+  /// Counts an index lookup without heap fetches.
   mutating func noteEntries(in index: BTreeIndex, count: Int) {
     let height = index.height
     indexPages += height
@@ -66,7 +65,7 @@ struct WorkCounts: Equatable, Sendable {
     combined(self) { count, _ in Int(Double(count) * factor) }
   }
 
-  /// Without what would be less than nothing.
+  /// The counts with negative values replaced by zero.
   var clamped: WorkCounts { combined(self) { count, _ in max(0, count) } }
 
   private func combined(_ other: WorkCounts, _ operation: (Int, Int) -> Int) -> WorkCounts {

@@ -1,6 +1,6 @@
-/// Rewriting the expressions of whole plans.
+/// Rewriting of all expressions in a plan tree.
 extension LogicalPlan {
-  /// The same plan with every expression replaced, those of the plans below too.
+  /// A copy with `change` applied to every expression, including those of descendant nodes.
   func mapExpressions<E: Error>(_ change: (BoundExpression) throws(E) -> BoundExpression)
     throws(E) -> LogicalPlan
   {
@@ -34,7 +34,7 @@ extension LogicalPlan {
     }
   }
 
-  /// The part of ``mapExpressions(_:)`` for plans that are more than an input and a list.
+  /// The cases of ``mapExpressions(_:)`` for nodes that have their own struct.
   private func mapNodeExpressions<E: Error>(
     _ change: (BoundExpression) throws(E) -> BoundExpression
   ) throws(E) -> LogicalPlan {

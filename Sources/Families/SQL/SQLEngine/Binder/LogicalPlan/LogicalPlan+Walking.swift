@@ -1,6 +1,6 @@
-/// Parts of plans, and what they name.
+/// Traversal of plans and their column references.
 extension LogicalPlan {
-  /// The plans below.
+  /// The child plans.
   var inputs: [LogicalPlan] {
     switch self {
     case .single, .nothing, .scan, .values, .functions, .commonTable: []
@@ -18,7 +18,7 @@ extension LogicalPlan {
     }
   }
 
-  /// The numbers of the columns that it puts out, in order.
+  /// The IDs of the output columns, in order.
   var outputs: [ColumnID] {
     switch self {
     case .single: []
@@ -44,7 +44,7 @@ extension LogicalPlan {
     }
   }
 
-  /// The expressions of this node alone.
+  /// The expressions of this node, excluding its children.
   var expressions: [BoundExpression] {
     switch self {
     case .single, .nothing, .scan, .commonTable, .distinct, .setOperation, .lockRows: []
@@ -64,7 +64,7 @@ extension LogicalPlan {
     }
   }
 
-  /// Every number that the plan or a plan below makes.
+  /// Adds the ID of every column that the plan or a descendant produces.
   private func collectProduced(into columns: inout Set<ColumnID>) {
     columns.formUnion(outputs)
     for input in inputs { input.collectProduced(into: &columns) }
@@ -79,7 +79,7 @@ extension LogicalPlan {
     for input in inputs { input.collectNamed(into: &columns) }
   }
 
-  /// Adds the columns of outer rows that the plan names.
+  /// Adds the columns of outer queries that the plan references.
   func collectFreeColumns(into columns: inout Set<ColumnID>) {
     var named: Set<ColumnID> = []
     collectNamed(into: &named)
@@ -137,7 +137,7 @@ extension ModifyNode {
     return found
   }
 
-  /// The columns of its input that say what is to be done.
+  /// The input columns that supply the target row version and the new values.
   var inputColumns: [ColumnID] {
     switch action {
     case .insert(let values, _): values.map(\.value)
@@ -146,7 +146,7 @@ extension ModifyNode {
     }
   }
 
-  /// Numbers that name the rows that it handles.
+  /// The column IDs that the node itself defines for the rows it writes.
   var ownColumns: [ColumnID] {
     if case .insert(_, let conflict?) = action, let update = conflict.update {
       return rowColumns + systemColumns + update.existing + update.proposed

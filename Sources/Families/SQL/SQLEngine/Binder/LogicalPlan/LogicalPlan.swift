@@ -1,19 +1,19 @@
 import SQLSyntax
 
-/// Names one column of one plan, unique within a statement.
+/// Identifies a plan column. IDs are unique within a statement.
 typealias ColumnID = Int
 
-/// A column that a plan puts out.
+/// An output column of a plan.
 struct PlanColumn: Equatable, Sendable {
   var id: ColumnID
   var name: String
   var type: SQLType
 }
 
-/// What a statement asks for, with all names, types and coercions resolved.
+/// A statement's relational operator tree, with all names, types and coercions resolved.
 ///
-/// Plans name columns by number and not by place, so that a node can be moved or pruned without
-/// touching what is above it. A number that no node below produces belongs to an outer row.
+/// Plans refer to columns by ID, not by position, so a node can be moved or pruned without changing
+/// its ancestors. An ID that no descendant produces is an outer reference.
 indirect enum LogicalPlan: Sendable {
   /// One row without columns: SELECT without FROM.
   case single
@@ -23,35 +23,35 @@ indirect enum LogicalPlan: Sendable {
   case values([ColumnID], rows: [[BoundExpression]])
   case functions(FunctionScan)
   case filter(LogicalPlan, BoundExpression)
-  /// Computes columns and keeps nothing else.
+  /// Computes the listed columns and drops all others.
   case project(LogicalPlan, [Computed])
   case join(JoinNode)
   case aggregate(AggregateNode)
   case window(LogicalPlan, [WindowCall])
-  /// Expands set-returning calls side by side; keeps the input's columns.
+  /// Expands set-returning calls in lockstep, and keeps the input's columns.
   case projectSet(LogicalPlan, [Computed])
   case sort(LogicalPlan, [SortTerm])
   case limit(LimitNode)
-  /// Keeps the first row of those that agree in the columns.
+  /// Keeps the first row for each distinct value of the columns.
   case distinct(LogicalPlan, [ColumnID])
   case setOperation(SetOperationNode)
-  /// What a common table expression put out, under numbers of its own.
+  /// Scans a common table expression's rows under new column IDs.
   case commonTable(index: Int, columns: [ColumnID])
-  /// Defines common tables for a plan.
+  /// Defines common table expressions for a plan.
   case with([CommonTable], LogicalPlan)
   case lockRows(LogicalPlan, [RowLock])
   case modify(ModifyNode)
 
-  /// An expression and the number that its value gets.
+  /// An expression and the ID of its result column.
   struct Computed: Sendable {
     var id: ColumnID
     var expression: BoundExpression
   }
 }
 
-/// The rows of a table that a statement may see.
+/// A scan of the table rows that are visible to the statement.
 struct TableScan: Sendable {
-  /// A system column, by its number in pg_attribute.
+  /// The attribute numbers of system columns, as in pg_attribute.
   enum System {
     static let ctid = -1
     static let xmin = -2
@@ -59,9 +59,9 @@ struct TableScan: Sendable {
     static let xmax = -4
     static let cmax = -5
     static let tableoid = -6
-    /// The version's index: how UPDATE, DELETE and FOR UPDATE find the row again.
+    /// The row version's index, which UPDATE, DELETE and FOR UPDATE use to locate the row.
     static let version = -100
-    /// The same in a tree of tables: a ``RowAddress``.
+    /// A ``RowAddress``, which locates a row version in an inheritance or partition tree.
     static let address = -101
   }
 
@@ -72,19 +72,19 @@ struct TableScan: Sendable {
   }
 
   var relation: ObjectID
-  /// The name that the statement gives it; nil for its own.
+  /// The table's alias in the statement, if any.
   var alias: String?
   var outputs: [Output]
-  /// With the rows of the tables that inherit from it.
+  /// Whether child tables are scanned too.
   var includesChildren = false
 }
 
-/// Functions in FROM, side by side; shorter ones are filled with NULL.
+/// Functions in FROM, evaluated in lockstep. Shorter results are padded with NULL.
 struct FunctionScan: Sendable {
   struct Item: Sendable {
     var call: BoundExpression
     var outputs: [ColumnID]
-    /// The call gives a composite that is taken apart.
+    /// Whether the call returns a composite, which is expanded into columns.
     var isComposite: Bool
   }
 
@@ -92,7 +92,7 @@ struct FunctionScan: Sendable {
   var ordinality: ColumnID?
 }
 
-/// Two plans joined.
+/// A join of two plans.
 struct JoinNode: Sendable {
   enum Kind: Sendable { case inner, left, right, full, semi, anti }
 
@@ -100,7 +100,7 @@ struct JoinNode: Sendable {
   var left: LogicalPlan
   var right: LogicalPlan
   var condition: BoundExpression?
-  /// The right side may name columns of the left.
+  /// Whether the right side may reference columns of the left side.
   var isLateral = false
 }
 
@@ -115,7 +115,7 @@ struct AggregateNode: Sendable {
   var groupings: [(id: ColumnID, keys: [Int])] = []
 }
 
-/// One key of an order.
+/// One sort key.
 struct SortTerm: Sendable {
   var expression: BoundExpression
   var isDescending: Bool
@@ -127,7 +127,7 @@ struct LimitNode: Sendable {
   var input: LogicalPlan
   var count: BoundExpression?
   var offset: BoundExpression?
-  /// The order by which ties are told.
+  /// The sort keys that define ties, for FETCH … WITH TIES.
   var ties: [SortTerm]?
 }
 
@@ -150,27 +150,26 @@ struct CommonTable: Sendable {
   /// The plan's outputs in order.
   var columns: [ColumnID]
   var recursion: Recursion?
-  /// Runs to its end even if nobody asks: a data-modifying statement.
+  /// Whether this is a data-modifying CTE, which runs to completion even if it is never read.
   var isModifying = false
 
   /// The recursive term of WITH RECURSIVE.
   struct Recursion: Sendable {
     var step: LogicalPlan
     var columns: [ColumnID]
-    /// UNION instead of UNION ALL.
+    /// True for UNION, false for UNION ALL.
     var isDistinct: Bool
   }
 }
 
-/// FOR UPDATE and its kin.
+/// A row lock requested by FOR UPDATE, FOR SHARE or a similar clause.
 struct RowLock: Sendable {
   var relation: ObjectID
   var version: ColumnID
   var strength: RowLockStrength
   var wait: LockingClause.Wait
-  /// Where the versions of the other tables' rows are, which stay the same when a row is looked at
-  /// again.
+  /// The row version columns of the other joined tables, which stay fixed during a recheck.
   var others: [ColumnID] = []
-  /// Rows are asked for one at a time, and only those that are asked for are locked.
+  /// Whether rows are locked one at a time as they are fetched, as with LIMIT or a cursor.
   var isStepwise = false
 }

@@ -1,9 +1,9 @@
-/// INSERT, UPDATE, DELETE or MERGE: what its input's rows do to a table.
+/// An INSERT, UPDATE, DELETE or MERGE, which applies its input rows to a table.
 struct ModifyNode: Sendable {
   enum Action: Sendable {
-    /// Values by attribute; the others are NULL.
+    /// The inserted values by attribute. Omitted attributes are NULL.
     case insert([(attribute: Int, value: ColumnID)], conflict: ConflictAction?)
-    /// `version` names the row; new values by attribute.
+    /// `version` identifies the target row, and the list has the new values by attribute.
     case update(version: ColumnID, [(attribute: Int, value: ColumnID)])
     case delete(version: ColumnID)
     case merge(version: ColumnID, [MergeBranch])
@@ -12,24 +12,24 @@ struct ModifyNode: Sendable {
   var relation: ObjectID
   var input: LogicalPlan
   var action: Action
-  /// Under which numbers the row as it is afterwards (or was, for DELETE) is known to
-  /// ``returning`` and to the checks of a view.
+  /// The column IDs of the new row (the old row, for DELETE), used by ``returning`` and view
+  /// checks.
   var rowColumns: [ColumnID]
-  /// Under which numbers RETURNING knows the row's ctid, xmin and so on, in the order of
-  /// ``Binder/systemColumns``; empty for a view.
+  /// The IDs of the row's system columns for RETURNING, in the order of ``Binder/systemColumns``.
+  /// Empty for a view.
   var systemColumns: [ColumnID] = []
-  /// Where the versions of the rows of FROM or USING are.
+  /// The row version columns of the FROM or USING tables.
   var others: [ColumnID] = []
-  /// What it does is what the statement's tag counts: not so in WITH.
+  /// Whether the affected rows count toward the command tag. False inside WITH.
   var isCounted = true
-  /// nil without RETURNING.
+  /// The RETURNING list; nil if there is none.
   var returning: [LogicalPlan.Computed]?
-  /// The relation is a view with INSTEAD OF triggers: the columns of its rows as they are, none for
-  /// INSERT. Nil for a table.
+  /// For a view with INSTEAD OF triggers, the columns of the old row (empty for INSERT). Nil for a
+  /// table.
   var viewRow: [ColumnID]?
-  /// WITH CHECK OPTION of the views that were written through.
+  /// The WITH CHECK OPTION conditions of the views that the statement writes through.
   var viewChecks: [ViewCheck] = []
-  /// Row security of the table, over ``rowColumns``.
+  /// The table's row security checks, evaluated over ``rowColumns``.
   var policyChecks: [PolicyCheck] = []
 
   struct ViewCheck: Sendable {
@@ -38,24 +38,24 @@ struct ModifyNode: Sendable {
   }
 }
 
-/// ON CONFLICT.
+/// A bound ON CONFLICT clause.
 struct ConflictAction: Sendable {
-  /// The unique indexes that arbitrate; empty for all.
+  /// The arbiter indexes; empty means all unique indexes.
   var indexes: [ObjectID]
-  /// nil: DO NOTHING.
+  /// The DO UPDATE action; nil for DO NOTHING.
   var update: Update?
 
   struct Update: Sendable {
     /// The existing row's columns.
     var existing: [ColumnID]
-    /// The proposed row's: EXCLUDED.
+    /// The columns of the proposed row, EXCLUDED.
     var proposed: [ColumnID]
     var assignments: [(attribute: Int, value: BoundExpression)]
     var filter: BoundExpression?
   }
 }
 
-/// WHEN [NOT] MATCHED of MERGE.
+/// A WHEN [NOT] MATCHED clause of MERGE.
 struct MergeBranch: Sendable {
   enum Action: Sendable {
     case nothing, delete
@@ -67,7 +67,7 @@ struct MergeBranch: Sendable {
   var condition: BoundExpression?
   var action: Action
 
-  /// What policies are asked about.
+  /// The row security checks that the action requires.
   var policyEvents: [PolicyCheck.Event] {
     switch action {
     case .nothing: []

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// One execution of a grouping set, fed batch by batch.
+/// Aggregates one grouping set, consuming the input batch by batch.
 ///
-/// Memory: the keys and states of the groups; the different values of DISTINCT; and all rows of the
-/// input if an aggregate wants them in order.
+/// Memory: each group's key and state, the distinct values of DISTINCT aggregates, and all input
+/// rows if an aggregate needs them sorted.
 final class AggregateRun {
   private let grouping: CompiledGrouping
   private let keys: [any Evaluator]
@@ -13,17 +13,17 @@ final class AggregateRun {
   private let context: ExecutionContext
   private var table: KeyTable
   private var states: [(any GroupedAccumulator)?]
-  /// The values that have come, by group, of aggregates that take the first of each.
+  /// For each hash-based DISTINCT aggregate, the (group, value) pairs seen so far.
   private var seen: [KeyTable?]
-  /// The rows so far, for aggregates that need them all, and their groups.
+  /// The buffered input rows and their group numbers, for aggregates that need all rows.
   private var rows: [Batch] = []
   private var groups: [Int32] = []
   private let keepsRows: Bool
-  /// Row numbers of a batch, and the one group of all: the same for every batch.
+  /// Reused for every batch: the identity selection, and the group numbers when there are no keys.
   private var allRows: [Int32] = []
   private var onlyGroup: [Int32] = []
 
-  /// - Parameter set: places of the keys that rows are grouped by.
+  /// - Parameter set: the indexes of the grouping keys in this set.
   init(_ grouping: CompiledGrouping, set: [Int], _ context: ExecutionContext) throws(EngineError) {
     self.grouping = grouping
     keys = grouping.keys
@@ -39,7 +39,7 @@ final class AggregateRun {
         : nil
     }
     keepsRows = calls.contains { $0.needsAllRows || !$0.direct.isEmpty }
-    // Without keys there is a group even if there is no row.
+    // Without keys there is one group, even if the input is empty.
     if set.isEmpty { _ = table.insert([], count: 1) }
     for (index, call) in calls.enumerated() where !call.needsAllRows && call.direct.isEmpty {
       let definition = call.call.definition
@@ -84,7 +84,7 @@ final class AggregateRun {
     rows.append(batch)
   }
 
-  /// Those of some rows whose arguments come for the first time in their group.
+  /// Filters `rows` to those whose arguments are new in their group.
   private func fresh(
     _ rows: [Int32], _ groups: [Int32], _ arguments: [ColumnVector], _ index: Int
   ) throws(EngineError) -> [Int32] {
@@ -156,7 +156,7 @@ final class AggregateRun {
     return results
   }
 
-  /// An aggregate over rows that are all there.
+  /// Computes an aggregate over the fully buffered input.
   private func aggregate(_ compiled: CompiledAggregate, _ rows: Batch, _ groupCount: Int)
     throws(EngineError) -> [SQLValue]
   {
@@ -199,8 +199,7 @@ final class AggregateRun {
     return try results(of: state, call.definition, groupCount)
   }
 
-  /// An ordered-set or hypothetical-set aggregate, whose direct arguments may be others in every
-  /// group.
+  /// Computes an ordered-set or hypothetical-set aggregate. Its direct arguments can vary by group.
   private func orderedSet(
     _ compiled: CompiledAggregate, _ rows: Batch, _ selected: [Int], _ groups: [Int32],
     _ groupCount: Int, _ arguments: [ColumnVector]

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An aggregate, compiled for the rows of its input.
+/// An aggregate call compiled for its input's column layout.
 struct CompiledAggregate {
   let call: AggregateCall
   let arguments: FilteredArguments
@@ -16,20 +16,20 @@ struct CompiledAggregate {
     order = try FilteredArguments(call.orderBy.map(\.expression), of: call.filter, compiler)
   }
 
-  /// Whether it must see all rows before it can begin: in an order, or each value once.
+  /// Whether the aggregate must buffer its whole input in order to sort or deduplicate it.
   var needsAllRows: Bool {
     !call.orderBy.isEmpty || call.isDistinct && !takesFirstOfEach || call.isOrderedSet
   }
 
-  /// Whether it takes each value once, and in any order: when the value comes first.
+  /// Whether DISTINCT can use a hash table, because the input order does not matter.
   var takesFirstOfEach: Bool { call.isDistinct && call.orderBy.isEmpty && call.ignoresOrder }
 }
 
 extension AggregateCall {
-  /// Whether its arguments are those of WITHIN GROUP.
+  /// Whether the aggregate takes its arguments from WITHIN GROUP.
   var isOrderedSet: Bool { if case .normal = definition.kind { false } else { true } }
 
-  /// Whether the result is the same in whatever order values come. Sums of doubles are not.
+  /// Whether the result is independent of the input order. Floating-point sums are not.
   var ignoresOrder: Bool {
     switch name {
     case "count", "min", "max", "bool_and", "bool_or", "every", "bit_and", "bit_or", "bit_xor": true

@@ -1,14 +1,13 @@
 import EngineAPI
 
-/// Keys and aggregates, compiled for the rows of their input.
+/// Group keys and aggregates compiled for their input's column layout.
 struct CompiledGrouping {
   let keys: [any Evaluator]
-  /// Of the keys.
+  /// The types of the keys.
   let types: [SQLType]
   let calls: [CompiledAggregate]
-  /// GROUPING(…): places of keys.
+  /// The key indexes of each GROUPING(…) call.
   let groupings: [[Int]]
-  /// Columns of the input.
   let inputColumnCount: Int
 
   init(_ node: AggregateNode, over columns: [ColumnID], _ planner: Planner) throws(EngineError) {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The arguments of an aggregate or window function, whose FILTER may keep rows away for which they
-/// can't be computed: `sum(1 / x) FILTER (WHERE x <> 0)`.
+/// The arguments of an aggregate or window function. FILTER may exclude rows for which they would
+/// fail, as in `sum(1 / x) FILTER (WHERE x <> 0)`.
 struct FilteredArguments {
   private let evaluators: [any Evaluator]
   private let isGuarded: Bool
@@ -13,8 +13,8 @@ struct FilteredArguments {
     isGuarded = filter != nil && arguments.contains(where: \.mayFail)
   }
 
-  /// - Parameter passing: the rows that FILTER lets pass, nil for all. Other rows' values mean
-  ///   nothing.
+  /// - Parameter passing: the rows that pass FILTER, or nil for all. Other rows get undefined
+  ///   values.
   func values(_ batch: Batch, passing: [Int]?, _ context: ExecutionContext) throws(EngineError)
     -> [ColumnVector]
   {
@@ -25,7 +25,7 @@ struct FilteredArguments {
       return columns
     }
     let rows = batch.gathering(passing)
-    // Where the value of each row is among those that are computed; below 0 for none.
+    // Maps each row to its position among the evaluated rows, or -1 if it was filtered out.
     var places = [Int](repeating: -1, count: batch.count)
     for (place, row) in passing.enumerated() { places[row] = place }
     for evaluator in evaluators {

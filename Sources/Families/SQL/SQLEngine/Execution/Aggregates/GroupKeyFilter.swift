@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The keys that a join has on its other side, told to the aggregate below it: groups of other keys
-/// would find no partner, so their rows need not be counted.
+/// A join's build keys, pushed down to an aggregate on its other side. Groups with other keys
+/// cannot match, so their rows are skipped before aggregation.
 ///
-///     part (18 rows) ─► hash table ─┬─► join
-///     lineitem ──► only rows of its keys ─► GROUP BY partkey ─┘
+///     part (18 rows) ─► hash table ────────────────────────────┬─► join
+///     lineitem ─► rows with matching keys ─► GROUP BY partkey ─┘
 struct GroupKeyFilter {
   let table: KeyTable
-  /// Where the join's keys are among those of GROUP BY.
+  /// The positions of the join keys among the GROUP BY keys.
   let places: [Int]
 
-  /// The rows whose groups are wanted.
+  /// Keeps the rows whose group keys are in the join's hash table.
   func narrowed(_ batch: Batch, _ keys: [any Evaluator], _ context: ExecutionContext)
     throws(EngineError) -> Batch
   {
@@ -22,7 +22,7 @@ struct GroupKeyFilter {
 }
 
 extension KeyTable {
-  /// The rows whose keys are there.
+  /// The rows whose keys are in the table.
   func rows(in keys: [ColumnVector], count: Int) -> [Int] {
     find(keys, count: count).withUnsafeBufferPointer { numbers in
       SelectionVector.rows(below: numbers.count) { numbers[$0] >= 0 }
@@ -30,13 +30,13 @@ extension KeyTable {
   }
 }
 
-/// Groups that a join may ask for alone: an aggregate, and where the join's keys are among its own.
+/// Identifies an aggregate that a join can filter, and the join keys' positions among its keys.
 struct GroupKeys {
-  /// The first key of the aggregate, by which it is known while the plan runs.
+  /// The aggregate's first key, which identifies the aggregate at run time.
   let aggregate: ColumnID
   let places: [Int]
 
-  /// - Returns: nil if the keys are not all keys of GROUP BY.
+  /// - Returns: nil unless every join key is a GROUP BY key.
   init?(_ keys: [BoundExpression], of plan: LogicalPlan) {
     guard let node = plan.aggregateBelow, node.sets == nil, let first = node.keys.first else {
       return nil
@@ -54,7 +54,7 @@ struct GroupKeys {
 }
 
 extension LogicalPlan {
-  /// The aggregate whose groups the plan puts out, some of them perhaps.
+  /// The aggregate below any filters and projections at the top of the plan.
   fileprivate var aggregateBelow: AggregateNode? {
     switch self {
     case .aggregate(let node): node
@@ -63,7 +63,7 @@ extension LogicalPlan {
     }
   }
 
-  /// The number that a column has below projections, if they hand it on as it is.
+  /// Traces a column through projections to its input ID; nil if a projection computes it.
   fileprivate func passed(_ id: ColumnID) -> ColumnID? {
     switch self {
     case .filter(let input, _): return input.passed(id)

@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// GROUP BY with a hash table for each grouping set, and aggregates without groups.
+/// Hash aggregation, with one hash table per grouping set. Also handles aggregates without GROUP
+/// BY.
 struct HashAggregation: PlanOperator {
   let input: PlanNode
   let grouping: CompiledGrouping
-  /// Places of keys, a list for each grouping set.
+  /// The key indexes of each grouping set.
   let sets: [[Int]]
-  /// Under which a join above may have said which groups it wants; nil for several sets.
+  /// The ID under which a join may register a ``GroupKeyFilter``; nil for multiple grouping sets.
   let name: ColumnID?
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {

@@ -1,5 +1,5 @@
-/// rank, dense_rank, percent_rank and cume_dist of a row that is not there: where it would stand
-/// among the rows of its group.
+/// Computes rank, dense_rank, percent_rank and cume_dist for a hypothetical row, as if it were
+/// added to its group.
 struct HypotheticalRun {
   let function: WindowFunction
   let order: KeyOrder

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// One execution of a grouping whose input comes in an order of the keys: a group is put out as
-/// soon as the next one begins.
+/// Streaming aggregation over input sorted by the group keys. A group is emitted as soon as the
+/// next one begins.
 ///
-/// Memory: the groups of one batch; and the rows of a group if an aggregate wants them all.
+/// Memory: the groups of one batch, plus one group's rows if an aggregate needs them all.
 final class SortedAggregateRun {
   private let grouping: CompiledGrouping
   private let context: ExecutionContext
-  /// The groups so far, of which the last goes on, and the key of that one.
+  /// The pending groups, of which the last may be incomplete, and that last group's key.
   private var open: AggregateRun?
   private var lastKey: [UInt8] = []
 
@@ -46,7 +46,7 @@ final class SortedAggregateRun {
     return isEmpty ? nil : try run.finish()
   }
 
-  /// Where the last group of the batch begins; nil if it began before.
+  /// The row at which the batch's last group starts; nil if it started in an earlier batch.
   private func lastBoundary(_ batch: Batch) throws(EngineError) -> Int? {
     var columns: [ColumnVector] = []
     for key in grouping.keys { columns.append(try key.evaluate(batch, context)) }

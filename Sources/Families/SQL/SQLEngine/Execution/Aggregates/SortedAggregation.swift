@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// GROUP BY of rows that come in an order of the keys, see ``SortedAggregateRun``.
+/// GROUP BY over input sorted by the group keys; see ``SortedAggregateRun``.
 struct SortedAggregation: PlanOperator {
   let input: PlanNode
   let grouping: CompiledGrouping

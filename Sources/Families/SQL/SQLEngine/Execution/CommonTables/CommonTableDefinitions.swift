@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// WITH: makes tables known to the plan below. Each is computed when it is first read, and once.
+/// Registers the CTEs of a WITH clause for the plan below. Each is computed once, on first read.
 struct CommonTableDefinitions: PlanOperator {
-  /// A common table, planned.
+  /// A planned common table expression.
   struct Definition {
     let table: CommonTable
-    /// Its query; of a recursive one the first term.
+    /// The CTE's query, or the non-recursive term of a recursive CTE.
     let base: PlanNode
     /// The recursive term.
     let step: PlanNode?
-    /// A shorter way for the recursive term, if it has one.
+    /// A row-at-a-time fast path for the recursive term, if it qualifies.
     let rows: RecursiveStep?
   }
 
   let definitions: [Definition]
   let body: PlanNode
-  /// Of columns that are compared as values.
+  /// The types of the columns that are compared by value.
   let types: [ColumnID: TypeID]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    // Rows that are made one by one go past the nodes, where EXPLAIN counts.
+    // The row-at-a-time path bypasses the plan nodes, so EXPLAIN ANALYZE disables it.
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
       let table = CommonTableState(definition, stepsByRow: !isCounted, types)

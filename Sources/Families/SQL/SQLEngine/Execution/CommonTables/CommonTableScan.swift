@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads a common table; within its recursive term, the rows that the last round gave.
+/// Scans a CTE. Inside the recursive term, it scans the previous iteration's rows.
 struct CommonTableScan: PlanOperator {
   let index: Int
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The rows of a common table expression, as far as they have been asked for.
+/// The rows of a common table expression, materialized on demand.
 final class CommonTableState {
   private let definition: CommonTableDefinitions.Definition
   private let stepsByRow: Bool
@@ -9,10 +9,10 @@ final class CommonTableState {
   private var batches: [Batch] = []
   private var source: BatchStream?
   private var isComplete = false
-  /// While the recursive term runs: what it sees as the table.
+  /// The working table: the rows that the recursive term reads in the current iteration.
   private(set) var working: Batch?
 
-  /// - Parameter stepsByRow: whether a ``RecursiveStep`` may stand for the recursive term.
+  /// - Parameter stepsByRow: whether a ``RecursiveStep`` may replace the recursive term's plan.
   init(
     _ definition: CommonTableDefinitions.Definition, stepsByRow: Bool, _ types: [ColumnID: TypeID]
   ) {
@@ -21,16 +21,16 @@ final class CommonTableState {
     self.types = types
   }
 
-  /// All rows.
+  /// Runs the CTE to completion and returns all rows.
   func all(_ context: ExecutionContext) throws(EngineError) -> [Batch] {
     while !isComplete { try advance(context) }
     return batches
   }
 
-  /// The rows from the first on, computed as far as they are asked for.
+  /// Streams the rows from the beginning, computing them on demand.
   ///
-  /// A recursion often gives its rows one by one: they are put together, each time up to as many
-  /// as there were before, so that LIMIT does not wait for many more than it wants.
+  /// Recursion often yields one row at a time, so rows are merged into batches that double in size.
+  /// That limits the extra rows computed under a LIMIT.
   func stream(_ context: ExecutionContext) -> BatchStream {
     var next = 0
     var wanted = 1
@@ -70,7 +70,7 @@ final class CommonTableState {
     return recursing(from: rows, recursion, step, context)
   }
 
-  /// The first rows, and then those that each round of the recursive term gives.
+  /// Streams the non-recursive term's rows, then those of each iteration of the recursive term.
   private func recursing(
     from first: Batch, _ recursion: CommonTable.Recursion, _ step: PlanNode,
     _ context: ExecutionContext

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// The recursive term of WITH RECURSIVE, where it just computes each row from one before: rows are
-/// taken one by one, as most recursions give few at a time.
+/// A row-at-a-time evaluator for a recursive term that computes each row from one previous row.
+/// Most such recursions yield only a few rows per iteration.
 ///
 ///     WITH RECURSIVE g(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM g WHERE n < 1000000) …
 struct RecursiveStep {
-  /// With more rows than these batches are faster.
+  /// Above this many rows per iteration, batch execution is faster.
   static let rowCountMax = 8
 
   private let condition: (any Evaluator)?
   private let items: [any Evaluator]
   private let types: [TypeID]
 
-  /// - Returns: nil if the term is of another form.
+  /// - Returns: nil if the recursive term does not have this simple form.
   init?(_ table: CommonTable, _ recursion: CommonTable.Recursion, _ planner: Planner)
     throws(EngineError)
   {
@@ -41,7 +41,7 @@ struct RecursiveStep {
     self.types = types
   }
 
-  /// The rows that follow from some.
+  /// Computes the next iteration's rows.
   func rows(after rows: [[SQLValue]], _ context: ExecutionContext) throws(EngineError)
     -> [[SQLValue]]
   {
@@ -59,8 +59,8 @@ struct RecursiveStep {
     return next
   }
 
-  /// All rows of the recursion, from those of its first term on: each time about as many as there
-  /// were before, so that LIMIT does not wait for many more than it wants.
+  /// Streams all rows of the recursion, starting with `first`. Batches roughly double in size,
+  /// which limits the extra rows computed under a LIMIT.
   func stream(_ first: Batch, _ context: ExecutionContext) -> BatchStream {
     var current = (0..<first.count).map { first.row($0) }
     var wanted = 1

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// `a[1] = x`, `a[2:3] = '{…}'`: an array with elements replaced, made longer where needed.
+/// Assigns to an array element or slice (`a[1] = x`, `a[2:3] = '{…}'`), extending it if needed.
 ///
-/// **Source:** PostgreSQL 15, arrayfuncs.c (array_set_element, array_set_slice): what grows, what
-/// is refused.
+/// **Source:** PostgreSQL 15, arrayfuncs.c (array_set_element, array_set_slice), for when an array
+/// is extended and when the assignment is an error.
 struct ArrayAssignment: Sendable {
   enum Subscript: Sendable {
     case element
@@ -16,7 +16,7 @@ struct ArrayAssignment: Sendable {
 
   static let elementCountMax = 134_217_727
 
-  /// - Parameter values: the array, the subscripts, the new element or array.
+  /// - Parameter values: the array, then the subscripts, then the new element or slice.
   func apply(_ values: [SQLValue], _ budget: StatementBudget) throws(EngineError) -> SQLValue {
     guard let new = values.last else { return .null }
     var indices: [Int] = []
@@ -60,7 +60,7 @@ struct ArrayAssignment: Sendable {
     return .array(array)
   }
 
-  /// Makes a one-dimensional array reach from one subscript to another, filled up with NULL.
+  /// Extends a one-dimensional array to cover `low...high`, padding it with NULLs.
   private func extend(
     _ array: inout SQLArray, from low: Int, to high: Int, _ budget: StatementBudget
   ) throws(EngineError) {
@@ -152,7 +152,7 @@ struct ArrayAssignment: Sendable {
       }
       result.append((low, high))
     }
-    // Dimensions that were not named are taken whole.
+    // A dimension without a subscript is included in full.
     for dimension in old.dimensions.dropFirst(result.count) {
       result.append((dimension.lowerBound, dimension.lowerBound + dimension.count - 1))
     }

@@ -1,13 +1,13 @@
-/// Casts that are the same for every value and need no catalog: whole columns at once.
+/// Fast paths for casts that need no catalog access and can convert a whole column at once.
 enum CastKernel {
-  /// The value is the same in both types.
+  /// Both types have the same representation.
   case same
   case integerToNumeric, integerToDouble, integerToText, dateToTimestamp, numericToDouble
-  /// Already of the scale and within the precision; other values go the general way.
+  /// A numeric that already has the target scale and precision. Other values use the general cast.
   case numericFits(scale: Int16, magnitudeMax: Int64)
-  /// char(n) without the blanks behind it.
+  /// Strips the trailing spaces of `char(n)`.
   case unpadded
-  /// Not longer than so many bytes, and so not than so many characters.
+  /// Text within the limit in bytes, and therefore also in characters.
   case textFits(Int)
 
   init?(from source: SQLType, to target: SQLType) {
@@ -35,8 +35,8 @@ enum CastKernel {
     }
   }
 
-  /// Below it a double holds every integer; so does it every power of ten up to the 22nd, and a
-  /// quotient of two such numbers is rounded as if it had been read from its digits.
+  /// A double represents every integer below this and every power of ten up to 10^22 exactly, so
+  /// their quotient is correctly rounded, as if parsed from decimal digits.
   private static let exactMax: UInt64 = 1 << 53
   private static let powers: [Double] = [
     1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
@@ -45,7 +45,7 @@ enum CastKernel {
 
   private static let dayMicroseconds: Int64 = 86_400_000_000
 
-  /// - Returns: nil if the value has to go the general way.
+  /// - Returns: nil if the value needs the general cast.
   func cast(_ value: SQLValue) -> SQLValue? {
     switch (self, value) {
     case (.same, _): return value
@@ -67,7 +67,7 @@ enum CastKernel {
     }
   }
 
-  /// - Returns: nil if the column has to go the general way.
+  /// - Returns: nil if the column needs the general cast.
   func cast(_ column: ColumnVector) -> ColumnVector? {
     switch (self, column.storage) {
     case (.same, _): return column

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// `commitdate < receiptdate`: two columns of numbers, compared where they lie if all that is asked
-/// is in which rows it is true.
+/// Compares two numeric columns in place, as in `commitdate < receiptdate`, when only the matching
+/// rows are needed.
 final class ColumnComparison: Evaluator {
   private let general: CallEvaluator
   private let rowTest: RowTest
 
-  /// - Returns: nil if the call is none of these.
+  /// - Returns: nil if the call is not a supported comparison of two columns.
   init?(_ call: BoundCall, _ general: CallEvaluator) {
     guard call.isOperator, call.vectorBody != nil, general.arguments.count == 2,
       let test = ConstantComparison.Test(call.name),

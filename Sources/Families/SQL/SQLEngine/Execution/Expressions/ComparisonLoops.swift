@@ -1,8 +1,8 @@
 import DateTime
 
-/// The loops of a ``ConstantComparison``, one for each storage of a column.
+/// The inner loops of a ``ConstantComparison``, one per column storage kind.
 ///
-/// Decimals are brought to one scale and moments to days once, and not for every row.
+/// The constant is rescaled, or converted from a timestamp to a day, once instead of per row.
 struct ComparisonLoops: Sendable {
   typealias Test = ConstantComparison.Test
 
@@ -10,8 +10,8 @@ struct ComparisonLoops: Sendable {
   let operandType: TypeID
   let constantType: TypeID
 
-  /// The rows that pass the test, of some or of all.
-  /// - Returns: nil if there is no loop for the two.
+  /// The matching rows among `rows`, or among all rows if it is nil.
+  /// - Returns: nil if there is no loop for this storage and constant.
   func rows(in column: ColumnVector, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
     if let (values, bound, test) = numbers(column, value) {
       return values.withUnsafeBufferPointer { values in
@@ -32,15 +32,15 @@ struct ComparisonLoops: Sendable {
     }
   }
 
-  /// The same for packed numbers, whose codes are tested without unpacking them.
+  /// The matching rows of a bit-packed column, whose codes are tested without unpacking.
   func rows(in column: PackedColumn, among rows: [Int]?, _ value: SQLValue) -> [Int]? {
     guard case .offsets(let base, let scale) = column.encoding,
       let (bound, test) = comparison(scale: scale, value)
     else { return nil }
-    // Codes have at most 32 bits, so a bound outside of them acts like one just outside.
+    // Codes have at most 32 bits, so a bound outside that range can be clamped to just outside it.
     let limit: Int64 = 1 << 32
     let code = bound < base ? -1 : Int64(min(UInt64(bitPattern: bound &- base), UInt64(limit)))
-    // Each test is a range of codes. That of `<>` wraps around.
+    // Each test is a range of codes. The range for `<>` wraps around.
     let (first, last): (Int64, Int64) =
       switch test {
       case .equal: (code, code)
@@ -64,7 +64,7 @@ struct ComparisonLoops: Sendable {
     }
   }
 
-  /// - Returns: nil if there is no loop for the two.
+  /// - Returns: nil if there is no loop for this storage and constant.
   func compare(_ column: ColumnVector, _ value: SQLValue) -> [Bool]? {
     if let (values, bound, test) = numbers(column, value) {
       return Self.compare(values, bound, test)
@@ -78,7 +78,7 @@ struct ComparisonLoops: Sendable {
     }
   }
 
-  /// What it comes to if both are integers in the end: numbers of one scale, days, moments.
+  /// Reduces the comparison to integers, for decimals of one scale, dates and timestamps.
   private func numbers(_ column: ColumnVector, _ value: SQLValue)
     -> (values: [Int64], bound: Int64, test: Test)?
   {
@@ -90,7 +90,7 @@ struct ComparisonLoops: Sendable {
     }
   }
 
-  /// - Parameter scale: of the column's decimals; nil for integers.
+  /// - Parameter scale: the scale of a decimal column; nil for integers.
   private func comparison(scale: Int16?, _ value: SQLValue) -> (bound: Int64, test: Test)? {
     switch (scale, value) {
     case (nil, .int(let number)):
@@ -121,7 +121,7 @@ struct ComparisonLoops: Sendable {
     }
   }
 
-  /// - Returns: nil if the scale cannot hold the number, or the number not the digits.
+  /// - Returns: nil if rescaling would overflow or lose digits.
   private static func rescaled(_ coefficient: Int64, from scale: Int, to wanted: Int) -> Int64? {
     var result = coefficient
     for _ in scale..<max(scale, wanted) {
@@ -136,8 +136,8 @@ struct ComparisonLoops: Sendable {
     return result
   }
 
-  /// A moment that days are compared with as a day: each day is its midnight.
-  /// - Returns: nil if no day is the moment.
+  /// Converts a comparison with a timestamp to one with a day number, treating dates as midnight.
+  /// - Returns: nil if the timestamp is infinite, or is not midnight in an `=` or `<>` test.
   private func day(_ moment: Int64) -> (bound: Int64, test: Test)? {
     guard DateTimeRange.isFinite(timestamp: moment) else { return nil }
     let (day, rest) = Calendar.floorDivide(moment, Calendar.microsecondsPerDay)

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// `x < 24`, `day >= DATE '1995-01-01' + INTERVAL '1 year'`, `name = 'abc'`: a column compared with
-/// what is the same for all rows, in a loop over the column's own storage.
+/// Compares a column with a constant in a tight loop over its storage, as in `x < 24`, `day >= DATE
+/// '1995-01-01' + INTERVAL '1 year'` or `name = 'abc'`.
 ///
-/// What has no such loop goes the way of every call.
+/// Cases without a specialized loop fall back to the general call evaluator.
 final class ConstantComparison: Evaluator {
-  /// The operators, as ``ComparisonOperators`` numbers them.
+  /// The comparison operators, numbered as in ``ComparisonOperators``.
   enum Test: Int {
     case equal, notEqual, below, notAbove, above, notBelow
 
@@ -15,7 +15,7 @@ final class ConstantComparison: Evaluator {
       self.init(rawValue: place)
     }
 
-    /// The same with the sides exchanged.
+    /// The equivalent test with the operands swapped.
     var mirrored: Test {
       switch self {
       case .equal, .notEqual: self
@@ -32,7 +32,7 @@ final class ConstantComparison: Evaluator {
   private let constant: any Evaluator
   private let loops: ComparisonLoops
 
-  /// - Returns: nil if the call is none of these.
+  /// - Returns: nil if the call is not a supported comparison with a constant.
   init?(_ call: BoundCall, _ general: CallEvaluator) {
     guard call.isOperator, call.arguments.count == 2, let test = Test(call.name) else {
       return nil
@@ -46,7 +46,7 @@ final class ConstantComparison: Evaluator {
       test: isMirrored ? test.mirrored : test, operandType: call.arguments[place].type.id,
       constantType: call.arguments[1 - place].type.id)
     self.general = general
-    // It may be computed twice.
+    // The operand may be evaluated twice, so it must not be volatile.
     guard !call.arguments[place].isVolatile else { return nil }
     let isDay = loops.operandType == .date && loops.constantType == .timestamp
     guard isDay || call.vectorBody != nil else { return nil }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An expression that is the same for all rows of a run: computed once.
+/// Evaluates a constant expression once per execution and caches the result.
 final class OnceEvaluator: Evaluator {
   private let inner: any Evaluator
 
@@ -31,7 +31,7 @@ final class OnceEvaluator: Evaluator {
   }
 }
 
-/// `x IN (a, b, …)` with values that are known before the first row: looked up in a hash table.
+/// Evaluates `x IN (a, b, …)` with a hash table, when the list is constant for the execution.
 final class InListEvaluator: Evaluator {
   private let operand: any Evaluator
   private let elements: [any Evaluator]
@@ -47,11 +47,11 @@ final class InListEvaluator: Evaluator {
     self.isNegated = isNegated
   }
 
-  /// What is looked in: made once for a run.
+  /// The lookup structure for the list, built once per execution.
   final class List: Sendable {
     let table: KeyTable
     let hasNull: Bool
-    /// Few texts, which are compared one by one; nil for the table.
+    /// A short list of strings for linear search; nil if the hash table is used.
     private let texts: ColumnVector.TextArena?
 
     init(_ table: KeyTable, _ values: ColumnVector, hasNull: Bool, type: TypeID) {
@@ -64,9 +64,9 @@ final class InListEvaluator: Evaluator {
       texts = type == .bpchar ? arena.unpadded : arena
     }
 
-    /// The rows whose texts are in the list, or are not.
-    /// - Parameter rows: which are looked at; nil for all.
-    /// - Returns: nil if the table has to be asked.
+    /// The rows whose string is in the list, or is not in it if `isNegated`.
+    /// - Parameter rows: the rows to test; nil for all.
+    /// - Returns: nil if the caller must use the hash table.
     func rows(
       _ arena: ColumnVector.TextArena, among rows: [Int]?, isPadded: Bool, isNegated: Bool
     ) -> [Int]? {
@@ -148,7 +148,7 @@ final class InListEvaluator: Evaluator {
 }
 
 extension BoundExpression {
-  /// Whether it is the same for all rows of a run.
+  /// Whether the expression is constant for the duration of one execution.
   var isFixed: Bool {
     switch self {
     case .constant, .parameter: true
@@ -160,7 +160,7 @@ extension BoundExpression {
     }
   }
 
-  /// The list of an IN whose values are known before the first row, with the left side.
+  /// The operand and elements of an IN whose list is constant for the execution.
   var fixedList: (operand: BoundExpression, elements: [BoundExpression], isNegated: Bool)? {
     guard case .quantified(let quantified) = self, quantified.call.vectorBody != nil,
       quantified.call.isOperator, quantified.call.name == (quantified.isAll ? "<>" : "="),
@@ -180,7 +180,7 @@ extension BoundExpression {
 }
 
 extension ExecutionContext {
-  /// A column with one value in every row. A text is copied for each, so a long one needs memory.
+  /// Repeats a value in a column. A string is copied for each row, so check the memory budget.
   func column(repeating value: SQLValue, count: Int, type: SQLType) throws(EngineError)
     -> ColumnVector
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// AND and OR: the later parts are computed only for rows that the earlier ones leave open.
+/// Short-circuit AND and OR: later operands are evaluated only for rows that are still undecided.
 final class LogicEvaluator: Evaluator {
   let isAnd: Bool
   let parts: [NarrowEvaluator]
@@ -74,14 +74,14 @@ final class LogicEvaluator: Evaluator {
     return rows
   }
 
-  /// The rows that a part without NULLs leaves open.
+  /// The rows that remain undecided after an operand that has no NULLs.
   private func narrowed(
     _ open: [Int], _ flags: [Bool], _ values: inout [Bool], _ nulls: inout [Bool]
   ) -> [Int] {
     [Int](uninitializedCapacity: open.count) { left, count in
       for place in open.indices {
         let row = open[place]
-        // Written in any case, and overwritten by the next unless it counts: no jumps.
+        // Branch-free: always write the row, and advance `count` only if it is still undecided.
         left[count] = row
         let isOpen = flags[place] == isAnd
         count += Int(counting: isOpen)
@@ -94,10 +94,10 @@ final class LogicEvaluator: Evaluator {
   }
 }
 
-/// An expression that may be asked for some rows only.
+/// Evaluates an expression for a subset of a batch's rows.
 final class NarrowEvaluator {
   let evaluator: any Evaluator
-  /// The columns that it reads.
+  /// The input columns that the expression reads.
   let columns: [Int]
 
   init(_ evaluator: any Evaluator, columns: [Int]) {
@@ -112,7 +112,7 @@ final class NarrowEvaluator {
     return try evaluator.evaluate(batch.gathering(rows, only: columns), context)
   }
 
-  /// Those of some rows for which the expression is true.
+  /// The subset of `rows` for which the expression is true.
   func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
     throws(EngineError) -> [Int]
   {
@@ -123,7 +123,7 @@ final class NarrowEvaluator {
   }
 }
 
-/// NOT, IS NULL, IS TRUE: one column in, one of booleans out.
+/// Evaluates NOT, IS NULL and IS TRUE, which map one column to a boolean column.
 final class TestEvaluator: Evaluator {
   enum Test {
     case not
@@ -181,7 +181,7 @@ final class TestEvaluator: Evaluator {
     }
   }
 
-  /// A row is NULL if all its fields are, and NOT NULL if none is.
+  /// A row IS NULL if all its fields are NULL, and IS NOT NULL if none is.
   private static func isNull(_ value: SQLValue, _ isNegated: Bool) -> Bool {
     guard case .record(let record) = value else { return value.isNull != isNegated }
     return record.values.allSatisfy { $0.isNull != isNegated }
@@ -219,7 +219,7 @@ final class DistinctEvaluator: Evaluator {
   }
 }
 
-/// CASE and COALESCE: each row takes the first branch whose condition holds.
+/// Evaluates CASE: each row takes the first branch whose condition is true.
 final class ConditionalEvaluator: Evaluator {
   let branches: [(condition: NarrowEvaluator, result: NarrowEvaluator)]
   let otherwise: NarrowEvaluator
@@ -264,7 +264,7 @@ final class ConditionalEvaluator: Evaluator {
     return ColumnVector(results, type: type)
   }
 
-  /// What the branches give if all give integers; nil otherwise.
+  /// Merges the branch results if they are all non-NULL integers; nil otherwise.
   private static func integers(_ parts: [(rows: [Int], values: ColumnVector)], count: Int)
     -> [Int64]?
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Expressions that are computed row by row from the values of their parts.
+/// Evaluates an expression row by row from the values of its operands.
 final class RowwiseEvaluator: Evaluator {
   let parts: [any Evaluator]
   let type: SQLType
@@ -32,7 +32,7 @@ final class RowwiseEvaluator: Evaluator {
   }
 }
 
-/// Values made of values.
+/// Constructors and accessors for arrays and other values built from values.
 enum Composing {
   static func extreme(_ values: [SQLValue], isGreatest: Bool, type: TypeID) -> SQLValue {
     var best = SQLValue.null
@@ -47,7 +47,7 @@ enum Composing {
     return best
   }
 
-  /// ARRAY[…]; nested arrays must have the same shape.
+  /// Builds `ARRAY[…]`. Nested arrays must have the same dimensions.
   static func array(_ values: [SQLValue], element: TypeID, isNested: Bool) throws(EngineError)
     -> SQLValue
   {
@@ -91,7 +91,7 @@ enum Composing {
     return place < array.elements.count ? array.elements[place] : .null
   }
 
-  /// `a[low:high]`; a nil bound is the array's own.
+  /// `a[low:high]`. A nil bound defaults to the array's bound.
   static func slice(of array: SQLArray, _ bounds: [(low: SQLValue?, high: SQLValue?)]) -> SQLValue {
     var ranges: [Range<Int>] = []
     for (index, dimension) in array.dimensions.enumerated() {
@@ -124,7 +124,7 @@ enum Composing {
         of: array.elementType))
   }
 
-  /// `left op ANY (array)`.
+  /// Evaluates `left op ANY (array)` or `left op ALL (array)`.
   static func quantified(
     _ left: SQLValue, _ array: SQLValue, _ call: BoundCall, isAll: Bool,
     _ context: ExecutionContext

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An expression compiled for rows of one layout: a tree of operators on columns.
+/// A vectorized expression, compiled for one input column layout.
 protocol Evaluator: AnyObject {
   /// The expression's value for every row.
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> ColumnVector
@@ -8,18 +8,18 @@ protocol Evaluator: AnyObject {
   /// The rows for which the expression is true.
   func trueRows(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> [Int]
 
-  /// Those of some rows for which the expression is true, read where they lie.
-  /// - Returns: nil if the expression can't do so: then the rows are copied for it.
+  /// The subset of `rows` for which the expression is true, evaluated without copying.
+  /// - Returns: nil if that is not supported, in which case the caller gathers the rows first.
   func trueRows(_ batch: Batch, among rows: [Int], _ context: ExecutionContext)
     throws(EngineError) -> [Int]?
 
-  /// The condition as a value for the rest of a run; nil if it needs more than a batch.
+  /// The condition as a self-contained test for this execution; nil if it needs more than a batch.
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest?
 
-  /// Where the expression's values are in a batch; nil if they have to be computed.
+  /// The batch column that holds the expression's values; nil if they must be computed.
   var place: Int? { get }
 
-  /// The expression's value for one row: for statements that touch a row or two.
+  /// Evaluates the expression for a single row, for statements that touch only a few rows.
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue
 }
 
@@ -42,7 +42,7 @@ extension Evaluator {
 }
 
 extension [any Evaluator] {
-  /// The value of each for one row.
+  /// Evaluates each expression for a single row.
   func values(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue] {
     try map { (evaluator) throws(EngineError) in try evaluator.value(row, context) }
   }
@@ -51,7 +51,7 @@ extension [any Evaluator] {
 final class ConstantEvaluator: Evaluator {
   let value: SQLValue
   let type: SQLType
-  /// The last answer: batches mostly have the same count.
+  /// The previous result, reused because most batches have the same row count.
   private var last: ColumnVector?
 
   init(_ value: SQLValue, _ type: SQLType) {
@@ -83,7 +83,7 @@ final class ColumnEvaluator: Evaluator {
   func value(_ row: [SQLValue], _ context: ExecutionContext) -> SQLValue { row[index] }
 }
 
-/// A column of an outer row: the same for every row of the batch.
+/// An outer reference, which is constant for all rows of the batch.
 final class OuterEvaluator: Evaluator {
   let id: ColumnID
   let type: SQLType
@@ -120,7 +120,7 @@ final class ParameterEvaluator: Evaluator {
   }
 }
 
-/// A call of a function or operator: by its column kernel where that fits, else value by value.
+/// Evaluates a function or operator with its vectorized kernel if possible, else row by row.
 final class CallEvaluator: Evaluator {
   let call: BoundCall
   let arguments: [any Evaluator]
@@ -159,7 +159,7 @@ final class CallEvaluator: Evaluator {
         results.append(try call.value(values, context))
       }
     }
-    // A batch of texts is copied on its way, and may grow to twice its size.
+    // Appending to a text column copies it, and can double its memory.
     if results.textSizeBytes > StatementBudget.batchSizeBytes {
       try context.budget.check(taking: 2 * results.textSizeBytes)
     }
@@ -167,13 +167,13 @@ final class CallEvaluator: Evaluator {
   }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
-    // All are computed, also beside a NULL: one of them may fail.
+    // Evaluate all arguments even if one is NULL, because another may raise an error.
     let values = try arguments.values(row, context)
     if call.isStrict, values.contains(where: \.isNull) { return .null }
     return try call.value(values, context)
   }
 
-  /// Of LIKE and NOT LIKE.
+  /// A row test for LIKE and NOT LIKE with a simple constant pattern.
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
     guard call.isOperator, call.vectorBody != nil, call.name == "~~" || call.name == "!~~",
       let place = arguments[0].place, call.arguments[1].isFixed,
@@ -189,7 +189,7 @@ final class CallEvaluator: Evaluator {
 }
 
 extension BoundCall {
-  /// The call's value for values that are not to be skipped.
+  /// Calls the function. The caller has already handled NULL arguments of a strict function.
   func value(_ values: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
     let result = try run(values, context)
     // A part of a jsonb value is no larger than the whole.
@@ -208,7 +208,7 @@ extension BoundCall {
         (evaluation) throws(EngineError) in try body(values, types, &evaluation)
       }
     case .asking(let body):
-      // Whoever binds something takes the session's own.
+      // Use a copy, because the body may run the binder, which uses the session's context.
       var evaluation = context.session.evaluation
       defer { context.session.evaluation.notices = evaluation.notices }
       return try body(values, &evaluation)
@@ -221,7 +221,7 @@ extension BoundCall {
 }
 
 extension ColumnVector {
-  /// The result of a strict kernel: null where an argument is.
+  /// Sets the result of a strict kernel to NULL wherever an argument is NULL.
   func withNulls(of arguments: [ColumnVector]) -> ColumnVector {
     let places = count
     var result = self
@@ -262,7 +262,7 @@ final class CastEvaluator: Evaluator {
     if let result = kernel?.cast(column) { return result }
     var results = ColumnVector(emptyFor: target.id)
     results.reserve(batch.count)
-    // A copy: a cast to a domain runs its checks, which take the session's own.
+    // Use a copy, because a domain's checks use the session's evaluation context.
     var evaluation = context.session.evaluation
     for row in 0..<batch.count {
       try context.checkInterrupt(atRow: row)
@@ -303,7 +303,7 @@ final class DomainEvaluator: Evaluator {
     -> ColumnVector
   {
     let column = try operand.evaluate(batch, context)
-    // A copy: the checks are expressions, too, and take the session's own.
+    // Use a copy, because the check expressions use the session's evaluation context.
     var evaluation = context.session.evaluation
     for row in 0..<batch.count {
       try context.session.access.checkDomain(column[row], type: type.id, &evaluation)
