@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `$2a$06$…`: how often to repeat, and 16 random bytes.
+/// A bcrypt salt such as `$2a$06$…`: a cost factor and 16 random bytes.
 struct BcryptSalt {
-  /// 2^cost repetitions.
+  /// The base-2 logarithm of the iteration count.
   var cost: Int
   var bytes: [UInt8]
 
@@ -14,7 +14,7 @@ struct BcryptSalt {
     self.bytes = bytes
   }
 
-  /// Reads a salt, or a hash that begins with it.
+  /// Parses a salt, or the salt at the start of a hash.
   init?(_ text: [UInt8]) {
     guard text.count >= 29, text[0] == 0x24, text[1] == UInt8(ascii: "2"), text[3] == 0x24,
       text[6] == 0x24, let cost = Int(String(decoding: text[4..<6], as: UTF8.self)),
@@ -39,7 +39,7 @@ struct BcryptSalt {
     Array("$2a$\(cost < 10 ? "0" : "")\(cost)$".utf8) + Self.encoded(bytes)
   }
 
-  /// Six bits a letter, in an alphabet of its own and without padding.
+  /// Encodes bytes in bcrypt's base64 variant, which has its own alphabet and no padding.
   static func encoded(_ bytes: [UInt8]) -> [UInt8] {
     var letters: [UInt8] = []
     var bits: UInt32 = 0
@@ -57,11 +57,12 @@ struct BcryptSalt {
   }
 }
 
-/// The password hash that takes long on purpose.
+/// The bcrypt password hash, which is deliberately slow.
 ///
 /// **Source:** Provos and Mazières, *A Future-Adaptable Password Scheme* (1999).
 enum Bcrypt {
-  /// - Throws: 57014 if it is stopped: each step of the cost doubles the time.
+  /// - Throws: 57014 if the statement is canceled. Each increment of the cost doubles the running
+  ///   time.
   static func hash(_ password: [UInt8], _ salt: BcryptSalt, budget: StatementBudget)
     throws(EngineError) -> [UInt8]
   {

@@ -1,6 +1,6 @@
-/// The cipher of which bcrypt uses the slow beginning.
+/// The Blowfish cipher, whose expensive key schedule is the basis of bcrypt.
 ///
-/// Its tables are the digits of π behind the point, which are computed once.
+/// Its initial tables are the fractional digits of π, which are computed once.
 ///
 /// **Source:** Schneier, *Description of a New Variable-Length Key, 64-Bit Block Cipher* (1994).
 struct Blowfish {
@@ -8,7 +8,7 @@ struct Blowfish {
   private static let boxSize = 256
 
   private var subkeys: [UInt32]
-  /// The four boxes, one behind the other.
+  /// The four S-boxes, concatenated.
   private var boxes: [UInt32]
 
   init() {
@@ -16,7 +16,7 @@ struct Blowfish {
     boxes = Array(Self.digits[Self.subkeyCount...])
   }
 
-  /// Mixes a key in, and a salt if there is one.
+  /// Runs the key schedule, mixing in `salt` if it is not empty.
   mutating func expand(key: [UInt8], salt: [UInt8]) {
     var place = 0
     for index in subkeys.indices {
@@ -69,16 +69,18 @@ struct Blowfish {
     (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(bytes[start + $1]) }
   }
 
-  /// π − 3 in words of 32 bits: 16 arctan(1/5) − 4 arctan(1/239), in fixed point.
+  /// The fractional part of π in 32-bit words, computed in fixed point as 16 arctan(1/5) − 4
+  /// arctan(1/239).
   private static let digits: [UInt32] = {
     let count = subkeyCount + 4 * boxSize
-    // Two words behind the last one that counts take the rounding.
+    // Two extra guard words absorb the rounding error.
     var sum = arctangent(ofInverse: 5, times: 16, wordCount: count + 3)
     subtract(arctangent(ofInverse: 239, times: 4, wordCount: count + 3), from: &sum)
     return Array(sum[1...count])
   }()
 
-  /// The whole part, then the fraction.
+  /// Returns `factor` × arctan(1/`divisor`) in fixed point: the integer word, then the fraction
+  /// words.
   private static func arctangent(
     ofInverse divisor: UInt64, times factor: UInt32, wordCount: Int
   ) -> [UInt32] {

@@ -1,19 +1,20 @@
-/// An extension that PostgreSQL ships and that is answered here.
+/// A built-in implementation of an extension that ships with PostgreSQL.
 ///
-/// Its functions, operators and types have names only where CREATE EXTENSION has been said: in the
-/// schema that it was given. What stored expressions call is found without that.
+/// Its functions, operators, and types can be named only after CREATE EXTENSION, in the schema
+/// given there. Calls in stored expressions resolve regardless.
 struct BundledExtension: Sendable {
   var name: String
-  /// Of PostgreSQL 15.
+  /// The extension's version in PostgreSQL 15.
   var version: String
   var comment: String
   var functions: [FunctionDefinition] = []
   var operators: [OperatorDefinition] = []
   var types: [TypeID] = []
-  /// Each selects all from a call of one of ``functions``, and every role may read it.
+  /// The extension's views. Each selects all columns from a call to one of ``functions`` and is
+  /// readable by every role.
   var views: [(name: String, call: String)] = []
   /// Whether a role other than a superuser may create it.
   var isTrusted = true
-  /// What is said when it is created: for those that have nothing to do here.
+  /// A notice sent on CREATE EXTENSION, for extensions that have no effect in Loupe.
   var remark: String?
 }

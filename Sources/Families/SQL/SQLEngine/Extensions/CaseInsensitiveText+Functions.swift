@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The functions of citext that are its operators, or functions of text, under another name.
+/// The citext functions that are aliases of its operators or of text functions.
 extension CaseInsensitiveText {
   static let derivedFunctions: [FunctionDefinition] =
     operatorFunctions + orderFunctions + conversions + regularExpressions + [splitPart, translate]
@@ -57,7 +57,7 @@ extension CaseInsensitiveText {
     }
   }
 
-  /// The built-in function of texts with some number of arguments.
+  /// Looks up the built-in text function with this name and argument count.
   private static func builtin(_ name: String, _ count: Int) -> FunctionDefinition.Implementation? {
     FunctionRegistry.overloads(of: name).first {
       $0.arguments == Array(repeating: .text, count: count)

@@ -1,9 +1,9 @@
 import EngineAPI
 import RegularExpressions
 
-/// citext: a text that is equal to itself in other letters.
+/// citext: the case-insensitive text type.
 ///
-/// Its order, equality and keys are those of the text in lower case (``folded(_:)``).
+/// Ordering, equality, and keys use the lowercased text (``folded(_:)``).
 ///
 /// **Source:** PostgreSQL 15, manual, "citext".
 enum CaseInsensitiveText {

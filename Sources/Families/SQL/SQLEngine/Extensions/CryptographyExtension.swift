@@ -1,7 +1,7 @@
 import Digests
 import EngineAPI
 
-/// pgcrypto: digests, random bytes, passwords by bcrypt. What encrypts is not there.
+/// pgcrypto: digests, random bytes, and bcrypt password hashing. Encryption is not implemented.
 ///
 /// **Source:** PostgreSQL 15, manual, "pgcrypto".
 enum CryptographyExtension {

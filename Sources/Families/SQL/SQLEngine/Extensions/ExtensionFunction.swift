@@ -1,10 +1,10 @@
-/// A function of a bundled extension, with its number in pg_proc.
+/// A function of a bundled extension, with its OID in pg_proc.
 struct ExtensionFunction: Sendable {
   var id: ObjectID
   var owner: String
   var definition: FunctionDefinition
 
-  /// Above the numbers of the system's tables, and below those of users' objects.
+  /// The first OID, above those of the system tables and below those of user objects.
   private static let firstID: ObjectID = 14_500
 
   static let all: [ExtensionFunction] = ExtensionLibrary.all

@@ -1,6 +1,6 @@
-/// All extensions that can be created, and where their parts are found.
+/// The registry of bundled extensions and their functions, operators, and types.
 enum ExtensionLibrary {
-  /// A function or operator with the extension that brings it.
+  /// A function or operator, with the name of the extension that provides it.
   struct Part<Definition: Sendable>: Sendable {
     var owner: String
     var definition: Definition
@@ -8,7 +8,7 @@ enum ExtensionLibrary {
 
   static func named(_ name: String) -> BundledExtension? { byName[name] }
 
-  /// In the order of their names.
+  /// All bundled extensions, sorted by name.
   static var all: [BundledExtension] { byName.keys.sorted().compactMap { byName[$0] } }
 
   static func functions(named name: String) -> [Part<FunctionDefinition>] {
@@ -19,10 +19,10 @@ enum ExtensionLibrary {
     operatorsByName[name] ?? []
   }
 
-  /// The extension that a type comes with; nil for PostgreSQL's own.
+  /// Returns the extension that provides a type, or nil for a built-in type.
   static func owner(of type: TypeID) -> String? { typeOwners[type] }
 
-  /// What helps where an extension is not there.
+  /// Returns the error hint for an extension that is not available.
   static func hint(for name: String) -> String {
     switch name {
     case "postgis", "postgis_topology", "earthdistance", "cube":
@@ -80,7 +80,8 @@ enum ExtensionLibrary {
       StatementStatisticsExtension.bundle, DistanceExtension.bundle,
     ] + withoutFunctions
 
-  /// Operator classes need no code here, and a server's tools find no server.
+  /// Extensions that need no implementation: operator classes, and server inspection tools that do
+  /// not apply to Loupe.
   private static let withoutFunctions: [BundledExtension] = [
     BundledExtension(
       name: "bloom", version: "1.0", comment: "bloom access method - signature file based index"),

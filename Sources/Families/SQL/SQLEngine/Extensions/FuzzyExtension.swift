@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// fuzzystrmatch: how far texts are from each other, and how English names sound.
+/// fuzzystrmatch: edit distance between strings and phonetic matching of English names.
 ///
 /// **Source:** PostgreSQL 15, manual, "fuzzystrmatch". Differs: metaphone and dmetaphone are not
-/// there.
+/// implemented.
 enum FuzzyExtension {
   static let bundle = BundledExtension(
     name: "fuzzystrmatch", version: "1.1",
@@ -27,7 +27,7 @@ enum FuzzyExtension {
     return costs
   }
 
-  /// The first letter and three digits for the consonants behind it.
+  /// Returns the Soundex code: the first letter, then three digits for the following consonants.
   private static func soundex(_ text: [UInt8]) -> [UInt8] {
     let codes = Array("01230120022455012623010202".utf8)
     func code(_ letter: UInt8) -> UInt8 { codes[Int(letter - 65)] }
@@ -39,7 +39,7 @@ enum FuzzyExtension {
       guard ASCII.isLetter(letter) else { continue }
       let next = code(letter)
       if next != last, next != 48 { result.append(next) }
-      // H and W don't part equal sounds.
+      // H and W do not separate consonants that have the same code.
       if letter != 72, letter != 87 { last = next }
     }
     return result + [UInt8](repeating: 48, count: 4 - result.count)

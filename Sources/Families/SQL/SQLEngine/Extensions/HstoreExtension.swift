@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// hstore: sets of keys with values.
+/// hstore: sets of key/value pairs stored in a single value.
 ///
 /// **Source:** PostgreSQL 15, manual, "hstore".
 enum HstoreExtension {
@@ -26,7 +26,7 @@ enum HstoreExtension {
     if case .text(let bytes) = value { bytes } else { nil }
   }
 
-  /// From an array in which keys and values alternate.
+  /// Builds an hstore from an array of alternating keys and values.
   static func value(ofPairs array: SQLArray) throws(EngineError) -> SQLValue {
     let parts = array.elements
     guard parts.count % 2 == 0 else {
@@ -96,7 +96,7 @@ enum HstoreExtension {
     },
   ]
 
-  /// The functions that are another name for an operator.
+  /// The functions that are aliases of operators.
   private static let named: [FunctionDefinition] = [
     ("exist(hstore, text) bool", "?"), ("exists_any(hstore, text[]) bool", "?|"),
     ("exists_all(hstore, text[]) bool", "?&"), ("fetchval(hstore, text) text", "->"),
@@ -119,7 +119,7 @@ enum HstoreExtension {
     return array
   }
 
-  /// Replaces the fields of a row that are keys of an hstore.
+  /// Replaces each field of a record whose name is a key in the hstore.
   private static let populate: TypedScalarBody = { a, types, context throws(EngineError) in
     var row: SQLRecord
     let type = context.catalog.baseType(of: types.arguments[0]).id
@@ -169,7 +169,7 @@ enum HstoreExtension {
       })
   }
 
-  /// The order of an index, which has no further meaning.
+  /// The B-tree sort order of hstore values, which is otherwise meaningless.
   private static func precedes(_ a: SQLValue, _ b: SQLValue) -> Bool {
     a.bytes.lexicographicallyPrecedes(b.bytes)
   }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Keys with values or NULL, each key once: `"a"=>"1", "b"=>NULL`.
+/// An hstore value: unique keys, each with a string value or NULL, as in `"a"=>"1", "b"=>NULL`.
 ///
-/// Kept as its text, the pairs in the order in which PostgreSQL keeps them: shorter keys first.
+/// It is stored as text, with the pairs in PostgreSQL's order: shorter keys first.
 struct HstoreText {
   struct Pair {
     var key: [UInt8]
@@ -11,7 +11,7 @@ struct HstoreText {
 
   private(set) var pairs: [Pair]
 
-  /// The first of several equal keys counts.
+  /// If a key occurs more than once, its first pair is kept.
   init(_ pairs: [Pair]) {
     self.pairs = []
     var seen: Set<[UInt8]> = []
@@ -22,7 +22,7 @@ struct HstoreText {
     }
   }
 
-  /// - Throws: 42601 for what is no such text.
+  /// - Throws: 42601 if `text` is not a valid hstore literal.
   init(parsing text: [UInt8]) throws(EngineError) {
     var scanner = Scanner(text: text)
     var pairs: [Pair] = []
@@ -80,7 +80,7 @@ struct HstoreText {
       while index < text.count, ASCII.isSpace(text[index]) { index += 1 }
     }
 
-    /// - Returns: nil at the end.
+    /// - Returns: the next key or value, or nil at the end of the input.
     mutating func word(endsAtArrow: Bool) throws(EngineError) -> ([UInt8], isQuoted: Bool)? {
       skipBlanks()
       guard index < text.count else { return nil }

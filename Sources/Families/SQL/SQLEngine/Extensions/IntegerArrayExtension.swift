@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// intarray: sets of integers.
+/// intarray: set operations on integer arrays.
 ///
-/// **Source:** PostgreSQL 15, manual, "intarray". Differs: query_int is not there.
+/// **Source:** PostgreSQL 15, manual, "intarray". Differs: query_int is not implemented.
 enum IntegerArrayExtension {
   static let bundle = BundledExtension(
     name: "intarray", version: "1.5",

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// lquery: a pattern of labels, `Top.*{0,2}.sport*@.!football|tennis.Russ*`.
+/// lquery: a pattern that matches ltree paths, such as `Top.*{0,2}.sport*@.!football|tennis.Russ*`.
 struct LabelQuery {
-  /// One way that a label may look.
+  /// One of the `|`-separated alternatives for a label.
   struct Variant {
     var text: [UInt8]
-    /// `*` behind it: the label begins so.
+    /// The `*` modifier: match any label with this prefix.
     var isPrefix = false
-    /// `@`: in whatever letters.
+    /// The `@` modifier: match case-insensitively.
     var ignoresCase = false
-    /// `%`: a word of the label, between underscores.
+    /// The `%` modifier: match underscore-separated words of the label.
     var isWord = false
 
     /// The label with its modifiers.
@@ -18,7 +18,7 @@ struct LabelQuery {
       return text + marks.utf8
     }
 
-    /// - Throws: 42601.
+    /// - Throws: 42601 on a syntax error.
     init(_ bytes: some Collection<UInt8>) throws(EngineError) {
       text = Array(bytes)
       while let last = text.last, [42, 64, 37].contains(last) {
@@ -48,7 +48,7 @@ struct LabelQuery {
   }
 
   private struct Level {
-    /// Empty for `*`.
+    /// The alternatives for this level, or empty for `*`.
     var variants: [Variant]
     var isNegated: Bool
     var count: ClosedRange<Int>
@@ -71,7 +71,7 @@ struct LabelQuery {
 
   var text: [UInt8] { Array(levels.map(\.written).joined(separator: [46])) }
 
-  /// - Throws: 42601.
+  /// - Throws: 42601 on a syntax error.
   init(parsing text: [UInt8]) throws(EngineError) {
     var levels: [Level] = []
     for part in text.split(separator: 46, omittingEmptySubsequences: false) {
@@ -96,7 +96,7 @@ struct LabelQuery {
     self.levels = levels
   }
 
-  /// `{n}`, `{n,}`, `{n,m}`, `{,m}`.
+  /// Parses a repetition count: `{n}`, `{n,}`, `{n,m}`, or `{,m}`.
   private static func range(_ text: ArraySlice<UInt8>) throws(EngineError) -> ClosedRange<Int> {
     let sides = text.split(separator: 44, omittingEmptySubsequences: false).map {
       String(decoding: $0, as: UTF8.self)
@@ -109,7 +109,8 @@ struct LabelQuery {
     return low...high
   }
 
-  /// The places that can be reached, level by level: no pattern takes exponential time.
+  /// Matches by tracking the set of reachable label positions after each level, which avoids
+  /// exponential backtracking.
   func matches(_ labels: [LabelTreeExtension.Label], _ budget: StatementBudget)
     throws(EngineError) -> Bool
   {

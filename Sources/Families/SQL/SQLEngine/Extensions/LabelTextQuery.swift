@@ -14,7 +14,7 @@ struct LabelTextQuery {
 
   private let root: Node
 
-  /// - Throws: 42601.
+  /// - Throws: 42601 on a syntax error.
   init(parsing text: [UInt8]) throws(EngineError) {
     var rest = text[...]
     root = try Self.alternatives(&rest, depth: 0)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// ltree: labels on the way from a root, `Top.Science.Astronomy`.
+/// ltree: label paths from the root of a tree, such as `Top.Science.Astronomy`.
 ///
 /// **Source:** PostgreSQL 15, manual, "ltree".
 enum LabelTreeExtension {
@@ -14,7 +14,7 @@ enum LabelTreeExtension {
     value.bytes.isEmpty ? [] : value.bytes.split(separator: 46, omittingEmptySubsequences: false)
   }
 
-  /// - Throws: 42601 for what is no path.
+  /// - Throws: 42601 if `text` is not a valid label path.
   static func parse(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
     var position = 0
     for label in text.isEmpty ? [] : text.split(separator: 46, omittingEmptySubsequences: false) {
@@ -62,7 +62,7 @@ enum LabelTreeExtension {
     return .int(place ?? -1)
   }
 
-  /// The elements of an array.
+  /// Returns the paths in an array, which must not contain NULL.
   private static func paths(_ array: SQLValue) throws(EngineError) -> [SQLValue] {
     let elements = array.array.elements
     guard !elements.contains(where: \.isNull) else {

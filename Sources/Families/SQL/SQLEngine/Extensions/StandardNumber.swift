@@ -3,8 +3,9 @@ import EngineAPI
 /// The types `issn`, `issn13` and `upc` of the `isn` extension. A value is stored as the 13 digits
 /// of its EAN-13.
 ///
-/// **Source:** PostgreSQL 15, manual, appendix "isn". **Differs:** the types for books, music and
-/// any EAN-13 are missing, because their hyphens follow the agencies' tables. So is the weak mode.
+/// **Source:** PostgreSQL 15, manual, appendix "isn". **Differs:** the ISBN, ISMN, and general
+/// EAN-13 types are not implemented, because their hyphenation depends on agency tables. Weak mode
+/// is also missing.
 enum StandardNumber {
   static let bundle = BundledExtension(
     name: "isn", version: "1.2",
@@ -15,8 +16,8 @@ enum StandardNumber {
   private static let serialPrefix = Array("977".utf8)
   private static let zero = UInt8(ascii: "0")
 
-  /// A `?` in place of the check digit computes it, and a final `!` corrects it.
-  /// - Throws: 22P02.
+  /// Parses a number. A `?` instead of the check digit computes it, and a trailing `!` corrects it.
+  /// - Throws: 22P02 if the input is invalid.
   static func parse(_ text: [UInt8], as type: TypeID) throws(EngineError) -> [UInt8] {
     let title = type == .upc ? "UPC" : "ISSN"
     let shown = "\(title) number: \"\(String(decoding: text, as: UTF8.self))\""
@@ -46,13 +47,13 @@ enum StandardNumber {
     return Array(groups.joined(separator: [UInt8(ascii: "-")]))
   }
 
-  /// EAN-13 weighs its digits by 1 and 3 in turn, modulo 10.
+  /// Computes the EAN-13 check digit: alternating weights of 1 and 3, modulo 10.
   private static func articleCheck(_ digits: [UInt8]) -> UInt8 {
     let sum = digits.enumerated().reduce(0) { $0 + Int($1.element & 15) * ($1.offset % 2 * 2 + 1) }
     return zero + UInt8((10 - sum % 10) % 10)
   }
 
-  /// ISSN weighs its digits from 8 down to 2, modulo 11.
+  /// Computes the ISSN check digit: weights from 8 down to 2, modulo 11.
   private static func serialCheck(_ digits: [UInt8]) -> UInt8 {
     let sum = digits.enumerated().reduce(0) { $0 + Int($1.element & 15) * (8 - $1.offset) }
     return sum % 11 == 1 ? UInt8(ascii: "X") : zero + UInt8((11 - sum % 11) % 11)

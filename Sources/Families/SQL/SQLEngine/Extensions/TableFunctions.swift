@@ -22,8 +22,9 @@ enum TableFunctions {
     return querying("crosstab\(count)(text)", columns: names, pivot)
   }
 
-  /// A function that computes rows of text, which are then read as the requested column types.
-  /// - Parameter columns: empty if the call lists them.
+  /// Defines a function that produces rows of text, which are then parsed as the requested column
+  /// types.
+  /// - Parameter columns: empty if the call supplies a column definition list.
   static func querying(
     _ signature: String, columns: [String] = [],
     _ body:
@@ -55,7 +56,7 @@ enum TableFunctions {
     return try TextForm.parse(text, as: type, &context)
   }
 
-  /// Consecutive rows with the same first column.
+  /// Groups consecutive rows that have the same first column.
   private static func groups(_ rows: [TextRow]) -> [ArraySlice<TextRow>] {
     var groups: [ArraySlice<TextRow>] = []
     var rest = rows[...]
@@ -67,7 +68,7 @@ enum TableFunctions {
     return groups
   }
 
-  /// Fills the columns from left to right, whatever the categories are.
+  /// Fills the output columns from left to right, ignoring the categories.
   @Sendable private static func pivot(_ a: [SQLValue], _ types: [SQLType], _ queries: InnerQueries)
     throws(EngineError) -> [TextRow]
   {

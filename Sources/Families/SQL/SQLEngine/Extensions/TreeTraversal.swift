@@ -23,7 +23,7 @@ struct TreeTraversal {
   private let parentKey: String
   private let order: String?
   private let root: [UInt8]
-  /// 0 for no limit.
+  /// The maximum traversal depth, or 0 for no limit.
   private let depthMax: Int
   /// Separates the keys in the branch column; nil if there is none.
   private let delimiter: [UInt8]?

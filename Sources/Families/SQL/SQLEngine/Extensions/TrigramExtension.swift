@@ -1,11 +1,12 @@
 import EngineAPI
 import TextAnalysis
 
-/// pg_trgm: texts are alike as far as they have the same runs of three letters.
+/// pg_trgm: measures text similarity by the number of shared trigrams (three-character sequences).
 ///
 ///     'cat' → "  c" " ca" "cat" "at "
 ///
-/// **Source:** PostgreSQL 15, manual, "pg_trgm". Its indexes are scans here, with the same answers.
+/// **Source:** PostgreSQL 15, manual, "pg_trgm". Queries that would use a trigram index run as
+/// scans here, with the same results.
 enum TrigramExtension {
   static let bundle = BundledExtension(
     name: "pg_trgm", version: "1.6",
@@ -14,7 +15,7 @@ enum TrigramExtension {
     operators: operators + wordOperators(isStrict: false) + wordOperators(isStrict: true),
     types: BuiltinTypes.indexKeyTypes(prefix: "gtrgm"))
 
-  /// The trigrams of a text in their order, and where its words begin among them.
+  /// Returns a string's trigrams in order, and the index of each word's first trigram.
   private static func sequence(_ text: [UInt8]) -> (trigrams: [[UInt8]], wordStarts: [Int]) {
     var trigrams: [[UInt8]] = []
     var wordStarts: [Int] = []
@@ -40,8 +41,9 @@ enum TrigramExtension {
     return share(left.intersection(right).count, left.count, right.count)
   }
 
-  /// The best similarity of the first text to a run of trigrams of the second.
-  /// - Parameter isStrict: the run begins and ends with words.
+  /// The greatest similarity between the first string and any continuous extent of trigrams in the
+  /// second.
+  /// - Parameter isStrict: whether the extent must start and end at word boundaries.
   private static func extent(_ a: [SQLValue], isStrict: Bool, _ budget: StatementBudget)
     throws(EngineError) -> Double
   {
@@ -62,7 +64,7 @@ enum TrigramExtension {
         }
         guard !isStrict || ends.contains(end + 1) else { continue }
         best = max(best, share(common, wanted.count, seen.count))
-        // A run this long can't be better than what was found.
+        // No longer extent can beat the best similarity found so far.
         if Double(wanted.count) / Double(seen.count) < best { break }
       }
     }

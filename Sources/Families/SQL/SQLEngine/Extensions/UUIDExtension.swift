@@ -1,7 +1,7 @@
 import Digests
 import EngineAPI
 
-/// uuid-ossp.
+/// uuid-ossp: UUID generation functions.
 ///
 /// **Source:** RFC 4122; PostgreSQL 15, manual, "uuid-ossp".
 enum UUIDExtension {
@@ -9,7 +9,7 @@ enum UUIDExtension {
     name: "uuid-ossp", version: "1.1", comment: "generate universally unique identifiers (UUIDs)",
     functions: constants + generators)
 
-  /// The namespaces of appendix C differ in one byte.
+  /// Returns a predefined namespace from appendix C of RFC 4122. They differ in only one byte.
   private static func namespace(_ byte: UInt64) -> UUIDValue {
     UUIDValue(high: 0x6BA7_B810_9DAD_11D1 + byte << 32, low: 0x80B4_00C0_4FD4_30C8)
   }
@@ -36,8 +36,8 @@ enum UUIDExtension {
     },
   ]
 
-  /// The time in steps of 100 ns since the Gregorian calendar, and a random node: its multicast bit
-  /// says that it is no network card.
+  /// A version 1 UUID: 100 ns ticks since the start of the Gregorian calendar, and a random node ID
+  /// with the multicast bit set so that it cannot be a real MAC address.
   private static func timeBased(_ context: inout EvaluationContext) -> SQLValue {
     let now = context.time?.nowMicroseconds ?? 0
     let ticks = UInt64(bitPattern: now &+ UUIDFunctions.gregorianOffsetMicroseconds) &* 10

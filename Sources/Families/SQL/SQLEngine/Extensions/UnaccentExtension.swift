@@ -1,6 +1,6 @@
 import TextAnalysis
 
-/// unaccent: letters without their accents.
+/// unaccent: removes diacritics from letters.
 enum UnaccentExtension {
   static let bundle = BundledExtension(
     name: "unaccent", version: "1.1",

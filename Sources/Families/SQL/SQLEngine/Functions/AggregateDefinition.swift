@@ -4,65 +4,68 @@ import EngineAPI
 struct AggregateDefinition: Sendable {
   enum Kind: Sendable {
     case normal
-    /// `WITHIN GROUP (ORDER BY …)`: so many direct arguments come before the sorted ones. The
-    /// executor sorts the input and passes the sorted arguments to `step` in that order.
+    /// An ordered-set aggregate, `WITHIN GROUP (ORDER BY …)`, whose direct arguments precede the
+    /// sorted ones. The executor sorts the input and passes the sorted arguments to `step` in that
+    /// order.
     case orderedSet(directArgumentCount: Int)
-    /// As ordered-set, but the direct arguments are as many as the sorted ones: a row for which the
-    /// executor computes what the window function would say.
+    /// A hypothetical-set aggregate. Its direct arguments, one per sorted argument, form a
+    /// hypothetical row for which the executor computes the window function.
     case hypothetical(WindowFunction)
   }
 
   var kind: Kind
-  /// Whether rows in which an argument is null are passed over before `step`.
+  /// Whether rows with a NULL argument are skipped before `step`.
   var isStrict: Bool
-  /// What the result is for no rows at all; count says 0, others NULL.
+  /// The result for an empty input: 0 for `count`, NULL for the others.
   var emptyResult: SQLValue
-  /// Its ID if a user created it.
+  /// The routine ID, if this is a user-defined aggregate.
   var routine: UInt32?
-  /// Makes the states of all groups of one execution.
-  /// - Parameter directArguments: those of an ordered-set aggregate, evaluated once.
+  /// Creates the accumulator that holds all groups' states for one execution.
+  /// - Parameter directArguments: an ordered-set aggregate's direct arguments, evaluated once.
   var makeAccumulator:
     @Sendable (
       _ types: CallTypes, _ directArguments: [SQLValue], _ context: inout EvaluationContext
     ) throws(EngineError) -> any GroupedAccumulator
 
-  /// Its steps run functions that users made: see ``ExecutionContext/lending(to:_:)``.
+  /// Whether the aggregate calls user-defined functions; see ``ExecutionContext/lending(to:_:)``.
   var runsRoutines: Bool { routine != nil }
 }
 
-/// The states of one aggregate for all groups of an execution: one call does a batch.
+/// The transition states of one aggregate for all groups of an execution, updated a batch at a
+/// time.
 protocol GroupedAccumulator {
-  /// Makes room for groups `0 ..< count`; never shrinks.
+  /// Allocates state for groups `0 ..< count`. Never shrinks.
   mutating func reserve(groupCount count: Int)
 
-  /// Takes in a batch.
+  /// Accumulates a batch of rows.
   /// - Parameters:
   ///   - arguments: the aggregated columns; none for `count(*)`.
-  ///   - rows: which rows of the batch, after WHERE and FILTER.
-  ///   - groups: the group of each place in `rows`.
+  ///   - rows: the rows of the batch that pass WHERE and FILTER.
+  ///   - groups: the group number of each entry in `rows`.
   mutating func step(
     _ arguments: [ColumnVector], rows: [Int32], groups: [Int32], _ context: inout EvaluationContext
   ) throws(EngineError)
 
-  /// Takes in one row: for windows and small inputs.
+  /// Accumulates one row. Used for window functions and small inputs.
   mutating func step(_ arguments: [SQLValue], group: Int, _ context: inout EvaluationContext)
     throws(EngineError)
 
-  /// The result of a group; the state stays, so that a window can go on.
+  /// Returns a group's result without consuming its state, so a window aggregate can keep
+  /// accumulating.
   func finish(group: Int, _ context: inout EvaluationContext) throws(EngineError) -> SQLValue
 
-  /// The results of all groups at once.
-  /// - Returns: nil if they have to be asked for one by one.
+  /// Returns the results of all groups as one column.
+  /// - Returns: nil if the caller must call `finish` for each group instead.
   func column(groupCount: Int) -> ColumnVector?
 
-  /// Forgets what a group has seen.
+  /// Resets a group to its initial state.
   mutating func reset(group: Int)
 }
 
 extension GroupedAccumulator {
   func column(groupCount: Int) -> ColumnVector? { nil }
 
-  /// Goes along rows and their groups.
+  /// Calls `take` with each row index and its group number.
   @inline(__always)
   static func forEach(
     _ rows: [Int32], _ groups: [Int32], _ take: (_ row: Int, _ group: Int) -> Void
@@ -76,14 +79,14 @@ extension GroupedAccumulator {
   }
 }
 
-/// The state of one group; ``StateArray`` makes a ``GroupedAccumulator`` of it.
+/// The transition state of one group. ``StateArray`` adapts it to ``GroupedAccumulator``.
 protocol AggregateState: Sendable {
   mutating func step(_ arguments: [SQLValue], _ context: inout EvaluationContext)
     throws(EngineError)
   func finish(_ context: inout EvaluationContext) throws(EngineError) -> SQLValue
 }
 
-/// One state per group, in an array.
+/// An accumulator that stores one ``AggregateState`` per group in an array.
 struct StateArray<State: AggregateState>: GroupedAccumulator {
   private let initial: State
   private let isStrict: Bool

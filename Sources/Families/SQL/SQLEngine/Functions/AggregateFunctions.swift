@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The aggregates: count, sum, avg, min, max, bool and bit ones, and those that collect.
+/// The general-purpose aggregates: count, sum, avg, min, max, the Boolean and bitwise aggregates,
+/// and those that collect values.
 enum AggregateFunctions {
   static var functions: [FunctionDefinition] {
     counts + sums + extremes + logic + collections + StatisticalAggregates.functions
@@ -105,7 +106,7 @@ enum AggregateFunctions {
   ]
 }
 
-/// count: a number per group.
+/// Implements `count` with one counter per group.
 struct CountAccumulator: GroupedAccumulator {
   private var counts: [Int64] = []
 
@@ -142,10 +143,10 @@ struct CountAccumulator: GroupedAccumulator {
   mutating func reset(group: Int) { counts[group] = 0 }
 }
 
-/// sum and avg of integers, exact in 128 bits.
+/// Implements `sum` and `avg` of integers with exact 128-bit sums.
 struct IntegerSumAccumulator: GroupedAccumulator {
   let isAverage: Bool
-  /// Whether the result is numeric.
+  /// Whether the result type is `numeric`.
   let isWide: Bool
   private var sums: [Int128] = []
   private var counts: [Int64] = []
@@ -218,13 +219,14 @@ struct IntegerSumAccumulator: GroupedAccumulator {
   }
 }
 
-/// sum and avg of doubles, in the order of the rows.
+/// Implements `sum` and `avg` of floating-point values, adding them in row order.
 struct DoubleSumAccumulator: GroupedAccumulator {
   let isAverage: Bool
   let isReal: Bool
   private var sums: [Double] = []
   private var counts: [Int64] = []
-  /// Whether an infinite or NaN value came in, so that an infinite sum is no overflow.
+  /// Whether a group has seen an infinite or NaN input, in which case an infinite sum is not an
+  /// overflow.
   private var sawSpecial: [Bool] = []
 
   init(isAverage: Bool, isReal: Bool) {

@@ -20,7 +20,7 @@ struct IntervalSumState: AggregateState {
   }
 }
 
-/// Puts values together two by two.
+/// An aggregate state that folds its inputs with a binary function.
 struct FoldState: AggregateState {
   private let combine: @Sendable (SQLValue, SQLValue) -> SQLValue
   private var value: SQLValue = .null
@@ -54,7 +54,7 @@ struct ArrayState: AggregateState {
   }
 }
 
-/// array_agg of arrays: one dimension more.
+/// The state of `array_agg` over arrays, whose result has one more dimension.
 struct NestedArrayState: AggregateState {
   private var arrays: [SQLArray] = []
 
@@ -134,7 +134,7 @@ struct JSONArrayState: AggregateState {
     count += 1
   }
 
-  /// Arrays and rows begin on a line of their own.
+  /// Whether a value is an array or record, which `json_agg` starts on a new line.
   private func isStructured(_ value: SQLValue) -> Bool {
     switch value {
     case .array, .record: true

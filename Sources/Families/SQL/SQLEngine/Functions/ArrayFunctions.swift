@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions and operators of arrays.
+/// Array functions.
 enum ArrayFunctions {
   static var functions: [FunctionDefinition] { shapes + changes + searches + texts }
 
@@ -263,7 +263,7 @@ enum ArrayFunctions {
   ]
 }
 
-/// Rows that are all there.
+/// Produces rows from a precomputed list.
 struct ListProducer: RowProducer {
   private var rows: [[SQLValue]]
   private var offset = 0

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `||`, `@>`, `<@`, `&&` of arrays and ranges.
+/// The `||`, `@>`, `<@`, and `&&` operators for arrays and ranges.
 enum ArrayOperators {
   private static func has(_ array: SQLArray, _ wanted: SQLValue, _ budget: StatementBudget)
     throws(EngineError) -> Bool

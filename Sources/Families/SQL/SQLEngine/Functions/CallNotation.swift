@@ -1,20 +1,20 @@
 import EngineAPI
 import SQLSyntax
 
-/// What `name(x)` means if `name` is also a type or a field of `x`.
+/// Resolves `name(x)` when `name` may also be a type or a field of `x`.
 ///
 /// In order: a function whose parameter has exactly the type of `x`; a cast that needs no function;
 /// the best matching function; the field; any other cast, unless `x` is a row.
 ///
 /// **Source:** PostgreSQL 15, manual, "Type Conversion: Functions" and "Using Composite Types in
-/// Queries". **Differs:** the last step stands in for PostgreSQL's built-in cast functions.
+/// Queries". **Differs:** the last step replaces PostgreSQL's built-in cast functions.
 enum CallNotation {
   case function
   case cast(TypeID)
   case field(Int)
 
   /// - Parameters:
-  ///   - fields: of the argument, if it is a row and the name has no schema.
+  ///   - fields: the argument's fields, if it is a row and the name is unqualified.
   ///   - type: the type that the name refers to.
   init(
     _ name: String, of argument: TypeID, among functions: [FunctionDefinition],

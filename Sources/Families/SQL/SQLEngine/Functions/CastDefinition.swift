@@ -1,34 +1,35 @@
 import EngineAPI
 
-/// Where a cast may be applied without being asked for.
+/// The contexts in which a cast may be applied, as in `pg_cast.castcontext`.
 enum CoercionContext: Int, Comparable, Sendable {
-  /// Anywhere: operands, arguments.
+  /// Applied automatically in any context, including operands and arguments.
   case implicit = 0
-  /// When a value is stored in a column.
+  /// Applied automatically only when a value is assigned to a column.
   case assignment = 1
-  /// Only by CAST or `::`.
+  /// Applied only by CAST or `::`.
   case explicit = 2
 
   static func < (a: CoercionContext, b: CoercionContext) -> Bool { a.rawValue < b.rawValue }
 }
 
-/// Converts a value to a type, its modifier included.
-/// - Parameter isExplicit: an explicit cast cuts off what is too long; an implicit one refuses it.
+/// Converts a value to a target type and applies its type modifier.
+/// - Parameter isExplicit: an explicit cast truncates an overlong value; an implicit cast rejects
+///   it.
 typealias CastBody =
   @Sendable (
     SQLValue, _ source: SQLType, _ target: SQLType, _ isExplicit: Bool,
     inout EvaluationContext
   ) throws(EngineError) -> SQLValue
 
-/// One cast: a row of pg_cast, or one of the general ways through text.
+/// A cast: either a row of pg_cast or an automatic I/O conversion through text.
 struct CastDefinition: Sendable {
   enum Method: Sendable {
-    /// The value is the same in both types.
+    /// The types are binary coercible, so the value is unchanged.
     case relabel
     case convert(CastBody)
-    /// Written as text and read again.
+    /// An I/O conversion: the value is formatted as text and parsed as the target type.
     case throughText
-    /// By a function that users made, which expressions call.
+    /// The cast calls a user-defined function.
     case routine(UInt32)
   }
 

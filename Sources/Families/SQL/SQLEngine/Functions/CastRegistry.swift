@@ -1,11 +1,12 @@
 import EngineAPI
 
-/// How values of one type become values of another.
+/// Finds and applies casts between types.
 enum CastRegistry {
-  /// The way from one type to another that is allowed in a context; nil if there is none.
+  /// Returns the cast method from one type to another that `context` allows, or nil if there is
+  /// none.
   ///
-  /// Domains count as their base types; every type can be assigned to a string type, and made from
-  /// one explicitly, through its text.
+  /// Domains are treated as their base types. Through I/O conversion, every type has an assignment
+  /// cast to the string types and an explicit cast from them.
   ///
   /// **Source:** PostgreSQL 15, parse_coerce.c: find_coercion_pathway.
   static func path(
@@ -45,9 +46,11 @@ enum CastRegistry {
     return nil
   }
 
-  /// Converts a value; null becomes null, checked against a domain.
-  /// - Parameter isExplicit: whether CAST was written, which cuts off what is too long.
-  /// - Throws: 42846 if there is no way, and what reading or fitting the value throws.
+  /// Casts a value. NULL stays NULL, but is still checked against a target domain's constraints.
+  /// - Parameter isExplicit: whether the cast was written explicitly, in which case overlong values
+  ///   are truncated.
+  /// - Throws: 42846 if no cast exists, or any error from parsing the value or applying the type
+  ///   modifier.
   static func cast(
     _ value: SQLValue, from source: SQLType, to target: SQLType, isExplicit: Bool,
     _ context: inout EvaluationContext
@@ -70,7 +73,8 @@ enum CastRegistry {
   ) throws(EngineError) -> SQLValue {
     let from = context.catalog.baseType(of: source)
     if from.id == .unknown, case .text(let text) = value {
-      // A typed literal may be cut to its length, so the length is applied afterwards.
+      // An explicit cast may truncate a literal, so parse it without the length limit and apply
+      // that afterward.
       let plain = isExplicit && Casts.isCut(target.id) ? SQLType(target.id) : target
       return try TextForm.parse(text, as: plain, &context)
     }
@@ -98,7 +102,7 @@ enum CastRegistry {
   }
 }
 
-/// PostgreSQL's pg_cast: from which type to which, and how freely.
+/// The built-in casts of PostgreSQL's pg_cast: source type, target type, and coercion context.
 enum CastTable {
   private struct Pair: Hashable {
     var source: TypeID
@@ -109,7 +113,7 @@ enum CastTable {
     pairs[Pair(source: source, target: target)]
   }
 
-  /// In the order of their types.
+  /// All built-in casts, sorted by source and target type.
   static var all: [(source: TypeID, target: TypeID, context: CoercionContext)] {
     pairs.map { ($0.key.source, $0.key.target, $0.value) }.sorted {
       ($0.source, $0.target) < ($1.source, $1.target)

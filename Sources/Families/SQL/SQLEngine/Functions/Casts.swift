@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the casts of ``CastTable`` do.
+/// The conversion functions for the casts in ``CastTable``.
 enum Casts {
   static func convert(
     _ value: SQLValue, _ source: SQLType, _ target: SQLType, _ isExplicit: Bool,
@@ -52,7 +52,7 @@ enum Casts {
     let number: Int64
     switch value {
     case .int(let integer):
-      // Unsigned oids wrap around into integer.
+      // An oid is unsigned, so large values wrap around when cast to integer.
       number =
         source == .oid && target == .int4 ? Int64(Int32(truncatingIfNeeded: integer)) : integer
     case .bool(let flag): number = flag ? 1 : 0
@@ -234,7 +234,7 @@ enum Casts {
     return .record(SQLRecord(type: target.id, fields: fields, values: values))
   }
 
-  /// Whether an explicit cast cuts values of a type to their length.
+  /// Whether an explicit cast to `type` truncates values to the declared length.
   static func isCut(_ type: TypeID) -> Bool {
     [.varchar, .bpchar, .bit, .varbit].contains(type)
   }

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// What a function asks of the catalog: a definition's text, a name, a privilege.
+/// A catalog lookup made by a SQL function, such as for a definition, a name, or a privilege.
 enum CatalogQuery: Sendable {
   enum RoutinePart: Sendable {
     case definition, arguments, identityArguments, result, body
@@ -26,7 +26,7 @@ enum CatalogQuery: Sendable {
   case role(String)
   case schemas(withImplicit: Bool)
   case routineText(UInt32, RoutinePart)
-  /// What a text means for regproc, or with the types of its parameters for regprocedure.
+  /// Resolves a function name for regproc, or a name with parameter types for regprocedure.
   case routine(String, withTypes: Bool)
   case routineName(UInt32, withTypes: Bool)
   case triggerDefinition(UInt32, Deparser.Style)
@@ -34,14 +34,14 @@ enum CatalogQuery: Sendable {
   case isPublishable(UInt32)
   case ruleDefinition(UInt32, Deparser.Style)
   case partitionKey(UInt32)
-  /// A relation, and those that it is a partition of.
+  /// A relation and its partitioned ancestors.
   case partitionAncestors(UInt32)
-  /// Of all tables, in bytes.
+  /// The total size of all tables, in bytes.
   case databaseSize
   case privilege(PrivilegeQuestion)
 }
 
-/// Functions that look into the catalog.
+/// The system information functions that query the catalog.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Information Functions and Operators".
 enum CatalogFunctions {
@@ -52,19 +52,19 @@ enum CatalogFunctions {
     return ""
   }
 
-  /// What a true for "pretty" means.
+  /// Converts a `pretty` argument to a deparser style.
   private static func style(_ value: SQLValue) -> Deparser.Style {
     value.boolean ? .pretty : .catalog
   }
 
-  /// A function of one argument.
+  /// Defines a one-argument function that runs a catalog query.
   private static func ask(
     _ signature: String, _ question: @escaping @Sendable (SQLValue) -> CatalogQuery
   ) -> FunctionDefinition {
     askAll(signature) { question($0[0]) }
   }
 
-  /// A function of several arguments.
+  /// Defines a function that builds a catalog query from all of its arguments.
   private static func askAll(
     _ signature: String, volatility: Volatility = .stable,
     _ question: @escaping @Sendable ([SQLValue]) -> CatalogQuery

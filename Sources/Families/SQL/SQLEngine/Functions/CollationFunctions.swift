@@ -1,7 +1,7 @@
 import Collations
 
-/// Functions about collations. Earlier releases called those named `… root` for COLLATE, and stored
-/// constraints, defaults and index expressions may still name them.
+/// Collation functions. Earlier releases implemented COLLATE with the functions named `… root`,
+/// which stored constraints, defaults and index expressions may still reference.
 enum CollationFunctions {
   private static let mapping = CaseMapping(rules: .root)
 

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// `=`, `<>`, `<`, `<=`, `>`, `>=` of all types that have an order, within a type and across the
-/// integers and floats.
+/// The comparison operators `=`, `<>`, `<`, `<=`, `>`, `>=` for all ordered types, including mixed
+/// integer and float types.
 enum ComparisonOperators {
   private static let types = [
     "bool", "char", "name", "text", "bpchar", "bytea", "oid", "numeric", "date", "time", "timetz",
@@ -12,7 +12,7 @@ enum ComparisonOperators {
   static var operators: [OperatorDefinition] {
     var table: [OperatorDefinition] = []
     for type in types { table += six(type, type, BuiltinTypes.byName[type] ?? .text) }
-    // Their columns are not compared as the bytes that they are.
+    // These types cannot be compared by their stored bytes.
     for type in [
       "citext", "ltree", "inet", "macaddr", "macaddr8", "tsvector", "tsquery", "vector", "issn",
       "issn13", "upc",
@@ -33,12 +33,13 @@ enum ComparisonOperators {
     return table + temporal + names
   }
 
-  /// name compares with text as text.
+  /// Operators that compare `name` with `text`, treating both as text.
   private static var names: [OperatorDefinition] {
     six("name", "text", .text) + six("text", "name", .text)
   }
 
-  /// Days and moments compare after the day becomes a moment.
+  /// Cross-type operators for dates and timestamps, which convert both operands to a common
+  /// timestamp type.
   private static var temporal: [OperatorDefinition] {
     let pairs: [(String, String, TypeID, TypeID)] = [
       ("date", "timestamp", .date, .timestamp), ("timestamp", "date", .timestamp, .date),
@@ -63,7 +64,7 @@ enum ComparisonOperators {
     return table
   }
 
-  /// A day too far away for a timestamp is beyond all of them.
+  /// Converts an operand to the common timestamp type. An out-of-range date compares as infinity.
   private static func moment(
     _ value: SQLValue, _ type: TypeID, _ common: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> Int64 {
@@ -92,9 +93,9 @@ enum ComparisonOperators {
   }
 }
 
-/// Comparisons of whole columns.
+/// Vectorized comparison of two columns.
 enum ComparisonVectors {
-  /// - Parameter index: of the operator: `=`, `<>`, `<`, `<=`, `>`, `>=`.
+  /// - Parameter index: the operator's position in `=`, `<>`, `<`, `<=`, `>`, `>=`.
   static func body(_ index: Int, _ type: TypeID) -> VectorBody {
     { columns, _ throws(EngineError) in
       let nulls = ColumnVector.union(columns[0].nulls, columns[1].nulls)

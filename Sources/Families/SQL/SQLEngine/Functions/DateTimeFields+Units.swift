@@ -8,7 +8,7 @@ enum DateTimeUnit: String, Sendable {
   case timezoneHour = "timezone_hour"
   case timezoneMinute = "timezone_minute"
 
-  /// Abbreviations and plurals.
+  /// The abbreviations and plurals accepted as unit names.
   private static let names: [String: DateTimeUnit] = [
     "us": .microseconds, "usec": .microseconds, "usecs": .microseconds,
     "microsecond": .microseconds, "microsecon": .microseconds, "ms": .milliseconds,
@@ -22,7 +22,7 @@ enum DateTimeUnit: String, Sendable {
     "millennia": .millennium, "jd": .julian, "j": .julian,
   ]
 
-  /// - Returns: nil for what is no unit.
+  /// - Returns: nil if `text` is not a unit name.
   init?(_ text: [UInt8]) {
     let word = String(decoding: text.prefix(20), as: UTF8.self).lowercased()
     guard let unit = Self.names[word] ?? DateTimeUnit(rawValue: word) else { return nil }
@@ -30,9 +30,9 @@ enum DateTimeUnit: String, Sendable {
   }
 }
 
-/// extract and date_part.
+/// Implements `extract` and `date_part`.
 enum DateTimeExtraction {
-  /// `coefficient / 10^scale`.
+  /// An extracted field value, equal to `coefficient / 10^scale`.
   typealias Part = (coefficient: Int64, scale: Int16)
 
   static func unit(_ text: [UInt8], _ typeName: String) throws(EngineError) -> DateTimeUnit {
@@ -46,7 +46,7 @@ enum DateTimeExtraction {
     return .sql("0A000", "unit \"\(word)\" not supported for type \(typeName)")
   }
 
-  /// A part of the time of day; nil for units of the date.
+  /// Extracts a time-of-day field, or returns nil for other units.
   static func part(_ unit: DateTimeUnit, ofTime fields: DateTimeFields) -> Part? {
     let micros = Int64(fields.second) * 1_000_000 + Int64(fields.microsecond)
     switch unit {
@@ -59,7 +59,7 @@ enum DateTimeExtraction {
     }
   }
 
-  /// A part of the date; nil for other units.
+  /// Extracts a date field, or returns nil for other units.
   static func part(_ unit: DateTimeUnit, ofDate fields: DateTimeFields) -> Int? {
     let year = fields.year
     let day = fields.julianDay
@@ -85,7 +85,7 @@ enum DateTimeExtraction {
     }
   }
 
-  /// Of a timestamp, or a timestamptz where `zone` shows it.
+  /// Extracts a field from a timestamp, or from a timestamptz in `zone`.
   static func extract(_ text: [UInt8], fromMoment moment: Int64, zone: SQLTimeZone?)
     throws(EngineError) -> Numeric?
   {
@@ -120,7 +120,7 @@ enum DateTimeExtraction {
     }
   }
 
-  /// Of a column of dates, if all rows ask for the same part of the calendar.
+  /// Vectorized `extract` from a date column, used when all rows request the same calendar field.
   static let dateVector: VectorBody = { columns, _ in
     guard case .texts(let units) = columns[0].storage, case .ints(let days) = columns[1].storage,
       let name = units.commonText, let unit = DateTimeUnit(name),
@@ -195,7 +195,7 @@ enum DateTimeExtraction {
     case .century: return Numeric(Int64(p.years / 100))
     case .millennium: return Numeric(Int64(p.years / 1000))
     case .epoch:
-      // A year counts 365.25 days here, a month of the rest 30.
+      // Each year counts as 365.25 days and each remaining month as 30 days.
       let quarterDays =
         Int128(p.years) * 1461 + (Int128(p.months) * 30 + Int128(p.days)) * 4
       let seconds = quarterDays * 21_600

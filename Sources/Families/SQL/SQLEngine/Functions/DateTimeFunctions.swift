@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Functions of dates and times.
+/// Date and time functions.
 enum DateTimeFunctions {
   static var functions: [FunctionDefinition] {
     clocks + extractions + truncations + makers + zones + others
@@ -20,7 +20,8 @@ enum DateTimeFunctions {
     },
   ]
 
-  /// extract gives numeric, date_part double precision.
+  /// Defines `extract`, which returns numeric, and `date_part`, which returns double precision, for
+  /// one type.
   private static func both(
     _ type: String, _ volatility: Volatility = .immutable,
     _ body:
@@ -134,7 +135,8 @@ enum DateTimeFunctions {
     },
   ]
 
-  /// Offsets are POSIX-like in make_timestamptz: `+2` is east of Greenwich here.
+  /// Parses the time zone argument of `make_timestamptz`, in which an offset of `+2` is east of
+  /// Greenwich.
   private static func explicitZone(_ text: [UInt8]) throws(EngineError) -> SQLTimeZone {
     guard let first = text.first, first == 43 || first == 45 else {
       return try SQLTimeZone.atTimeZone(text)

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Arithmetic of dates, times, timestamps and intervals.
+/// Arithmetic operators for dates, times, timestamps, and intervals.
 enum DateTimeOperators {
   static var operators: [OperatorDefinition] { dates + times + moments + intervals }
 

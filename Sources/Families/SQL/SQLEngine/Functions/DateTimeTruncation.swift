@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// date_trunc, date_bin and age.
+/// Implements `date_trunc`, `date_bin`, and `age`.
 enum DateTimeTruncation {
   static func truncate(_ moment: Int64, _ text: [UInt8], _ typeName: String) throws(EngineError)
     -> Int64
@@ -29,7 +29,8 @@ enum DateTimeTruncation {
       return try truncate(moment, text, name)
     }
     let local = try truncate(zone.local(of: moment), text, name)
-    // Within a day the offset of the moment itself stays, as in a double hour.
+    // For units smaller than a day, keep the timestamp's own UTC offset, which matters in the
+    // repeated hour when DST ends.
     if let unit = DateTimeUnit(text),
       [.hour, .minute, .second, .milliseconds, .microseconds].contains(unit)
     {
@@ -135,9 +136,10 @@ enum DateTimeTruncation {
     return result
   }
 
-  /// The difference in years, months, days and time, each within its bounds.
+  /// The difference between two timestamps in normalized years, months, days, and time.
   static func age(_ a: Int64, _ b: Int64) throws(EngineError) -> Interval {
-    // Before PostgreSQL 17 infinity is the last moment that fits here.
+    // As in PostgreSQL before version 17, `infinity` is treated as the largest timestamp, and
+    // `-infinity` is out of range.
     if a == DateTimeRange.negativeInfinity || b == DateTimeRange.negativeInfinity {
       throw .sql("22008", "timestamp out of range")
     }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Measures a nested value as if it were written out.
+/// Measures the size that a nested value would have if fully expanded.
 ///
 /// Arrays, rows and jsonb values share their parts in memory, so a few steps can build a value that
 /// is too large to print or too deep to walk. Checking values where they are built protects all the
@@ -11,7 +11,7 @@ struct ExpandedSize {
 
   private let budget: StatementBudget
   private(set) var sizeBytes = 0
-  /// The depths of all jsonb nodes, added up: what indenting them takes.
+  /// The sum of the depths of all jsonb nodes, which determines the size of their indentation.
   private(set) var depthTotal = 0
   private var nextPollBytes = pollIntervalBytes
 
@@ -28,7 +28,7 @@ struct ExpandedSize {
     case .text(let text): try count(text.count)
     case .bits(let bits): try count(bits.count)
     case .numeric(.big(let number)): try count(Self.sizeBytes(of: number))
-    // A jsonb value has a depth limit of its own.
+    // A jsonb value has a separate depth limit.
     case .jsonb(let node): try add(node, depth: 0)
     case .array(let array):
       try enter(depth)

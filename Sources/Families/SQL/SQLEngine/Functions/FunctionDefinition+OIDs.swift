@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Built-in functions that read the catalog take and return IDs. This translates them from and to
-/// the OIDs of SQL values; see ``OIDMap``.
+/// Built-in catalog functions take and return internal IDs. This extension translates between those
+/// and the OIDs in SQL values; see ``OIDMap``.
 extension FunctionDefinition {
   var implementationWithOIDs: Implementation {
     guard volatility != .immutable else { return implementation }

@@ -1,27 +1,29 @@
 import EngineAPI
 
-/// The argument and result types of one call, as the binder resolved them: polymorphic types are
-/// replaced by actual ones, and a variadic call's surplus arguments are listed one by one.
+/// The argument and result types of one call, as resolved by the binder. Polymorphic types are
+/// replaced by concrete ones, and variadic arguments are listed individually.
 struct CallTypes: Sendable {
   var arguments: [SQLType]
   var result: SQLType
-  /// Whether the call passed its last argument by `VARIADIC array`.
+  /// Whether the call passed its last argument as `VARIADIC array`.
   var isVariadicArray = false
-  /// The columns that FROM asks for, where a function returns any record.
+  /// The column definition list from FROM, for a function that returns `record`.
   var fields: [TypeInfo.Field] = []
 }
 
-/// Computes one value from others.
+/// The implementation of a scalar function.
 typealias ScalarBody =
   @Sendable ([SQLValue], inout EvaluationContext) throws(EngineError) -> SQLValue
 
-/// Computes one value from others and from their types: for polymorphic functions.
+/// The implementation of a polymorphic scalar function, which also receives the resolved types.
 typealias TypedScalarBody =
   @Sendable ([SQLValue], CallTypes, inout EvaluationContext) throws(EngineError) -> SQLValue
 
-/// Computes a column from columns of the same length. Nulls are already dealt with if the function
-/// is strict: the body may compute any value where an argument is null, and must not throw there.
-/// - Returns: nil if the storages don't fit; the caller then goes value by value.
+/// A vectorized implementation over columns of equal length. For a strict function the caller
+/// handles NULLs: the body may produce any value for a row with a NULL argument, but must not throw
+/// for it.
+/// - Returns: nil if it does not support the columns' storage formats. The caller then evaluates
+///   row by row.
 typealias VectorBody =
   @Sendable ([ColumnVector], inout EvaluationContext) throws(EngineError)
   -> ColumnVector?
@@ -32,12 +34,13 @@ typealias SetBody =
 
 /// The rows of one call of a set-returning function, in batches.
 protocol RowProducer {
-  /// The next rows, at most `count`; an empty answer ends the set.
+  /// Returns up to `count` rows. An empty result marks the end of the set.
   mutating func next(count: Int, _ context: inout EvaluationContext) throws(EngineError)
     -> [[SQLValue]]
 
-  /// The next values of a function with one column, made as a column; empty at the end.
-  /// - Returns: nil if it has no such way.
+  /// Returns the next values of a single-column function as a column, which is empty at the end of
+  /// the set.
+  /// - Returns: nil if the producer does not support columnar output.
   mutating func nextColumn(count: Int) -> ColumnVector?
 
   /// All rows at once, if producing them needs the running statement; otherwise nil.
@@ -50,42 +53,45 @@ extension RowProducer {
   mutating func nextColumn(count: Int) -> ColumnVector? { nil }
 }
 
-/// How far a function's result depends on more than its arguments.
+/// A function's volatility category: how much its result may depend on anything besides its
+/// arguments.
 enum Volatility: Sendable { case immutable, stable, volatile }
 
-/// One function of the library: a row of pg_proc and what it does.
+/// A function's pg_proc entry together with its implementation.
 struct FunctionDefinition: Sendable {
   enum Implementation: Sendable {
     case scalar(ScalarBody)
-    /// Asks the session for what it may have to bind first.
+    /// A scalar function that queries the session's catalog, which may first have to bind stored
+    /// definitions.
     case asking(ScalarBody)
     case typedScalar(TypedScalarBody)
     case set(SetBody)
     case aggregate(AggregateDefinition)
     case window(WindowFunction)
-    /// A function that users made, by its number in the catalog.
+    /// A user-defined function, identified by its catalog ID.
     case routine(UInt32)
   }
 
-  /// An output column of a function with several.
+  /// An output column of a function that returns a record.
   struct Output: Sendable, Equatable {
     var name: String
     var type: TypeID
   }
 
   var name: String
-  /// The declared types; a variadic function's last one is the array type (or ``TypeID/any``).
+  /// The declared argument types. For a variadic function, the last is the array type (or
+  /// ``TypeID/any``).
   var arguments: [TypeID]
-  /// As long as `arguments` if arguments may be named in calls, otherwise empty.
+  /// One name per argument if the function supports named notation; otherwise empty.
   var argumentNames: [String]
   var isVariadic: Bool
-  /// The values of the last arguments if a call leaves them out.
+  /// The default values of the trailing arguments.
   var defaults: [SQLValue]
   var result: TypeID
-  /// More than one column, or a named one, for `record` results.
+  /// The output columns of a `record` result, or the single named output column.
   var outputs: [Output]
   var returnsSet: Bool
-  /// Whether a null argument makes the result null without a call.
+  /// Whether a NULL argument yields NULL without calling the function.
   var isStrict: Bool
   var volatility: Volatility
   var implementation: Implementation

@@ -1,19 +1,19 @@
-/// All functions of the library, by name. Immutable; user functions are the catalog's affair and
-/// are added to the candidates by the binder.
+/// The immutable registry of built-in functions, by name. User-defined functions are stored in the
+/// catalog, and the binder adds them to the candidates.
 enum FunctionRegistry {
   /// Every overload of a name, in order of registration.
   static func overloads(of name: String) -> [FunctionDefinition] {
     byName[name] ?? TypeFunctions.overloads(of: name)
   }
 
-  /// All names, sorted.
+  /// The names of all built-in functions, sorted.
   static var names: [String] { (Array(byName.keys) + TypeFunctions.names).sorted() }
 
   private static let byName: [String: [FunctionDefinition]] =
     Dictionary(grouping: FunctionTables.all.flatMap { $0 }, by: \.name)
 }
 
-/// All operators, by name.
+/// The registry of built-in operators, by name.
 enum OperatorRegistry {
   static func overloads(of name: String) -> [OperatorDefinition] { byName[name] ?? [] }
 
@@ -21,7 +21,7 @@ enum OperatorRegistry {
     Dictionary(grouping: OperatorTables.all.flatMap { $0 }, by: \.name)
 }
 
-/// The tables that make up ``FunctionRegistry``: one for each family.
+/// The function tables that make up ``FunctionRegistry``, one per category.
 enum FunctionTables {
   static var all: [[FunctionDefinition]] {
     [

@@ -26,7 +26,7 @@ enum HashFunctions {
     ]
   }
 
-  /// The low 32 bits.
+  /// The low 32 bits of `number`, as little-endian bytes.
   private static func bytes(of number: Int64) -> [UInt8] {
     (0..<4).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
   }
@@ -61,7 +61,8 @@ struct Lookup3 {
     (a, b, c) = (a &+ x, b &+ y, c &+ z)
   }
 
-  /// Each step changes one word, and then the words move up by one.
+  /// The lookup3 mixing rounds. Each step updates one word and then rotates the roles of the three
+  /// words.
   private mutating func mix() {
     for count: UInt32 in [4, 6, 8, 16, 19, 4] {
       (a, b, c) = (b, c &+ b, (a &- c) ^ Self.rotated(c, count))

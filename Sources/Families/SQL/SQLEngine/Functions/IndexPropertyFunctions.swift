@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The properties that PostgreSQL's index methods have. Tools read the sort order of an index's
-/// columns through them. An unknown property is null.
+/// Functions that report the properties of PostgreSQL's index access methods. Tools use them to
+/// read the sort order of index columns. An unknown property is NULL.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Catalog Information Functions".
 enum IndexPropertyFunctions {

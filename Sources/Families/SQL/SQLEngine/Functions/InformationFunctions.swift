@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions with which tools decode the columns of system tables.
+/// Helper functions that client tools use to decode system catalog columns.
 enum InformationFunctions {
   static let functions: [FunctionDefinition] = measures + objects
 
@@ -29,7 +29,8 @@ enum InformationFunctions {
     }
   }
 
-  /// Takes a row of pg_attribute and the row of its type in pg_type, and looks through a domain.
+  /// Defines a function that takes a pg_attribute row and its pg_type row, and resolves a domain to
+  /// its base type.
   private static func underlying(_ signature: String, _ ofColumn: String, _ ofDomain: String)
     -> FunctionDefinition
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Arithmetic of smallint, integer and bigint in all combinations.
+/// Arithmetic operators for every combination of smallint, integer, and bigint.
 enum IntegerOperators {
   static let ranges: [(name: String, title: String, range: ClosedRange<Int64>)] = [
     ("int2", "smallint", Int64(Int16.min)...Int64(Int16.max)),
@@ -62,7 +62,7 @@ enum IntegerOperators {
       operation("\(left) & \(left) = \(left)") { a, _ in .int(a[0].integer & a[1].integer) },
       operation("\(left) | \(left) = \(left)") { a, _ in .int(a[0].integer | a[1].integer) },
       operation("\(left) # \(left) = \(left)") { a, _ in .int(a[0].integer ^ a[1].integer) },
-      // C shifts by the distance modulo the width; smallint is promoted to 32 bits.
+      // As in C, the shift distance is taken modulo the width, and smallint is promoted to 32 bits.
       operation("\(left) << int4 = \(left)") { a, _ in
         .int(narrow(a[0].integer &<< (a[1].integer & (bits - 1)), left))
       },
@@ -99,7 +99,7 @@ enum IntegerOperators {
 
   private enum Operation { case add, subtract, multiply }
 
-  /// Whole columns at once; what is out of range is looked for after the loop.
+  /// Vectorized arithmetic. Overflow is reported after the loop.
   private static func vector(
     _ operation: Operation, _ range: ClosedRange<Int64>, _ title: String
   ) -> VectorBody {

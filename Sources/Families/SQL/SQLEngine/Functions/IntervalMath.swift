@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Arithmetic of intervals, and of moments with intervals.
+/// Arithmetic on intervals, and on timestamps with intervals.
 ///
 /// **Source:** PostgreSQL 15, timestamp.c.
 enum IntervalMath {
@@ -37,7 +37,8 @@ enum IntervalMath {
     return try scale(a, { $0 / divisor })
   }
 
-  /// What months lose goes to days of 1/30, what days lose to time.
+  /// Scales an interval. Fractional months carry into days at 30 days per month, and fractional
+  /// days into time.
   private static func scale(_ a: Interval, _ body: (Double) -> Double) throws(EngineError)
     -> Interval
   {
@@ -63,7 +64,7 @@ enum IntervalMath {
     return Interval(months: months, days: days, microseconds: microseconds)
   }
 
-  /// A local time so much later: months first, then days, then time.
+  /// Adds an interval to a local timestamp: months first, then days, then time.
   static func add(_ span: Interval, toLocal moment: Int64) throws(EngineError) -> Int64 {
     guard DateTimeRange.isFinite(timestamp: moment) else { return moment }
     let shifted = try addDays(span, toLocal: moment)
@@ -72,7 +73,7 @@ enum IntervalMath {
     return try TemporalCasts.checked(sum)
   }
 
-  /// In a zone: months and days are counted by its calendar.
+  /// Adds an interval to a timestamptz. Months and days are added in the local time of `zone`.
   static func add(_ span: Interval, to moment: Int64, in zone: SQLTimeZone) throws(EngineError)
     -> Int64
   {

@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// What is asked before a value is made that may be large: PostgreSQL's limits, then whether there
-/// is the memory. While it is made and handed on, a value is there several times.
+/// Checks to run before building a potentially large value: PostgreSQL's size limits, then
+/// available memory. Several copies of a value exist while it is built and passed on.
 enum LargeValues {
-  /// PostgreSQL's limit of an allocation, without the head that a value has there.
+  /// PostgreSQL's maximum allocation size, minus the 4-byte varlena header.
   static let sizeBytesMax = 0x3FFF_FFFF - 4
-  /// Below this nobody is asked.
+  /// Values up to this size skip the checks.
   private static let smallSizeBytes = 1 << 16
   private static let copyCount = 4
 
-  /// - Throws: XX000 beyond PostgreSQL's limit, 53200, 57014.
+  /// - Throws: XX000 above PostgreSQL's limit, 53200 if memory is exhausted, or 57014 if the
+  ///   statement is canceled.
   static func check(_ sizeBytes: Int, _ budget: StatementBudget) throws(EngineError) {
     guard sizeBytes > smallSizeBytes else { return }
     guard sizeBytes <= sizeBytesMax else {
@@ -18,8 +19,9 @@ enum LargeValues {
     try budget.check(taking: copyCount * sizeBytes)
   }
 
-  /// For a size that a call names.
-  /// - Throws: 54000 beyond PostgreSQL's limit, 53200, 57014.
+  /// Checks a size that was requested through a function argument.
+  /// - Throws: 54000 above PostgreSQL's limit, 53200 if memory is exhausted, or 57014 if the
+  ///   statement is canceled.
   static func check(requested sizeBytes: Int, _ budget: StatementBudget) throws(EngineError) {
     guard sizeBytes <= sizeBytesMax else { throw .sql("54000", "requested length too large") }
     try check(sizeBytes, budget)
@@ -30,7 +32,7 @@ enum LargeValues {
     if sizeBytes > smallSizeBytes { try budget.check(taking: 2 * sizeBytes) }
   }
 
-  /// After a call, before its result is copied into a column.
+  /// Checks a function's result before it is copied into a column.
   @inline(__always)
   static func check(_ result: SQLValue, _ budget: StatementBudget) throws(EngineError) {
     switch result {
@@ -46,7 +48,7 @@ enum LargeValues {
     }
   }
 
-  /// Joins parts, if the result may be as large.
+  /// Joins `parts` with a separator, after checking the size of the result.
   static func joined(_ parts: [[UInt8]], by separator: [UInt8], _ budget: StatementBudget)
     throws(EngineError) -> [UInt8]
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// LIKE over whole columns.
+/// Vectorized LIKE matching.
 enum LikeVectors {
   static func body(isNegated: Bool) -> VectorBody {
     { columns, _ throws(EngineError) in
@@ -37,12 +37,12 @@ enum LikeVectors {
 }
 
 extension ColumnVector.TextArena {
-  /// The text that all are, if they are one.
+  /// The string shared by all rows, or nil if they differ.
   fileprivate var only: ArraySlice<UInt8>? {
     guard let length = ends.first.map({ Int($0) }), bytes.count == length * count else {
       return nil
     }
-    // Each has the length of the first, and the bytes of the one before it.
+    // All strings are equal if each has the first one's length and the previous one's bytes.
     for row in 0..<count where Int(ends[row]) != (row + 1) * length { return nil }
     let isSame = bytes.withUnsafeBytes { bytes in
       var place = length
@@ -58,11 +58,12 @@ extension ColumnVector.TextArena {
   }
 }
 
-/// A LIKE pattern of texts between `%`, without `_` and escapes.
+/// A LIKE pattern made of literal strings separated by `%`, with no `_` or escapes.
 struct SimplePattern {
   private var prefix: [UInt8] = []
   private var middle: [[UInt8]] = []
-  /// nil if there is no `%`: then the prefix is all.
+  /// The literal after the last `%`, or nil if there is no `%` and the prefix must match the whole
+  /// string.
   private var suffix: [UInt8]?
 
   init?(_ pattern: ArraySlice<UInt8>) {
@@ -112,8 +113,8 @@ struct SimplePattern {
       let one: UInt64 = 0x0101_0101_0101_0101
       let (first, end) = (UInt64(part[0]) &* one, UInt64(part[last]) &* one)
       var place = range.lowerBound
-      // Eight places at once: those where the first byte stands and, further on, the last one.
-      // They may reach into the next text.
+      // Test eight positions at once for the pattern's first and last bytes. The loads may extend
+      // into the next string.
       let placeMax = range.upperBound &- part.count
       while place <= placeMax, place &+ last &+ 8 <= bytes.count {
         let ahead = UInt64(

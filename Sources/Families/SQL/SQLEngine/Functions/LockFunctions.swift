@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// A lock on a key that means something to the application only.
+/// An advisory lock, whose key has only an application-defined meaning.
 struct AdvisoryLock: Equatable, Sendable {
   /// One key of 64 bits, or two of 32.
   var keys: [Int64]
   var isShared = false
-  /// Held until the end of the transaction, and not of the session.
+  /// True if the lock is released at the end of the transaction rather than the session.
   var isOfTransaction = false
 
   func target(in database: ObjectID) -> LockTarget {
@@ -16,7 +16,7 @@ struct AdvisoryLock: Equatable, Sendable {
   }
 }
 
-/// Advisory locks, waiting, and what a session knows of its transaction.
+/// Functions for advisory locks, sleeping, and information about the current transaction.
 enum LockFunctions {
   private static func sleep(seconds: Double, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
@@ -32,8 +32,8 @@ enum LockFunctions {
 
   static let functions: [FunctionDefinition] = advisory + others + AdministrationFunctions.functions
 
-  /// `pg_[try_]advisory_[xact_]lock[_shared]` and `pg_advisory_unlock[_shared]`, each over one key
-  /// of 64 bits and over two of 32.
+  /// `pg_[try_]advisory_[xact_]lock[_shared]` and `pg_advisory_unlock[_shared]`, each with one
+  /// 64-bit key or two 32-bit keys.
   private static let advisory: [FunctionDefinition] = {
     var result: [FunctionDefinition] = []
     for keys in ["int8", "int4, int4"] {

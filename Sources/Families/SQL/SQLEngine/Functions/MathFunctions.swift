@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Mathematical functions of numbers.
+/// Mathematical functions.
 enum MathFunctions {
   static var functions: [FunctionDefinition] { integers + numerics + doubles + others + buckets }
 
@@ -111,7 +111,7 @@ enum MathFunctions {
     -> FunctionDefinition
   { function("\(name)(float8) float8") { a, _ in .double(body(a[0].double)) } }
 
-  /// A function of a bounded argument; NaN goes through.
+  /// Defines a function whose argument must be within `range`. NaN is returned unchanged.
   private static func bounded(
     _ name: String, _ range: ClosedRange<Double>, _ body: @escaping @Sendable (Double) -> Double
   ) -> FunctionDefinition {
@@ -205,7 +205,7 @@ enum MathFunctions {
       let place = low < high ? x : -x
       if place < near { return .int(0) }
       if place >= far { return try lastBucket(count) }
-      // Halved against overflow of the width.
+      // Halve the operands so that the width of the range cannot overflow.
       let bucket = Double(count) * ((place / 2 - near / 2) / (far / 2 - near / 2))
       return .int(min(Int64(bucket), count - 1) + 1)
     },

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions that fit nowhere else: types, settings, sequences, enums, uuid, bytes, ranges.
+/// Miscellaneous functions for types, settings, sequences, enums, uuid, bytea, and ranges.
 enum MiscellaneousFunctions {
   static var functions: [FunctionDefinition] {
     system + sequences + enums + bytes + ranges + windows
@@ -177,9 +177,9 @@ enum MiscellaneousFunctions {
   ]
 }
 
-/// Base 64 as PostgreSQL's decode reads it.
+/// Base64 decoding that follows PostgreSQL's `decode`.
 enum Base64Text {
-  /// - Throws: 22023.
+  /// - Throws: 22023 if the input is not valid base64.
   static func decode(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
     var result: [UInt8] = []
     var word = 0

@@ -85,7 +85,7 @@ enum MoneyFunctions {
     func finish(_ context: inout EvaluationContext) -> SQLValue { total }
   }
 
-  // Amounts in words.
+  // Spells out an amount of money in English words.
 
   private static func words(forCents amount: Int64) -> String {
     let (dollars, cents) = amount.magnitude.quotientAndRemainder(dividingBy: 100)
@@ -102,7 +102,7 @@ enum MoneyFunctions {
     return text.prefix(1).uppercased() + text.dropFirst()
   }
 
-  /// - Parameter number: below 1,000.
+  /// - Parameter number: a value below 1,000.
   private static func words(for number: Int) -> String {
     let small = [
       "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",

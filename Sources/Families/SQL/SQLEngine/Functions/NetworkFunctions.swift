@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions and operators of inet, cidr, and of points.
+/// Functions and operators for inet and cidr.
 ///
 /// **Source:** PostgreSQL 15, manual, "Network Address Functions and Operators".
 enum NetworkFunctions {
@@ -80,10 +80,10 @@ enum NetworkFunctions {
   }
 }
 
-/// What can be asked of points, boxes and circles.
+/// Functions and operators for points, boxes, and circles.
 ///
-/// **Source:** PostgreSQL 15, manual, "Geometric Functions and Operators". Differs: most are
-/// not there.
+/// **Source:** PostgreSQL 15, manual, "Geometric Functions and Operators". Differs: most are not
+/// implemented.
 enum GeometricFunctions {
   private static func numbers(_ value: SQLValue) -> [Double] {
     GeometricText.numbers(in: value.bytes)

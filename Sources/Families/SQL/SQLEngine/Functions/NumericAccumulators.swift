@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// sum and avg of numeric: coefficients of one scale are added in 128 bits; what has another form
-/// is added as it is.
+/// Implements `sum` and `avg` of numeric. Coefficients with a common scale are summed in 128 bits;
+/// other values use general numeric addition.
 struct NumericSumAccumulator: GroupedAccumulator {
   let isAverage: Bool
   private var sums: [Int128] = []
-  /// How many are in ``sums``: a sum of zeros has a scale to show, one of nothing has none.
+  /// The number of values in each of ``sums``. A sum of zeros has a display scale, but an empty sum
+  /// does not.
   private var summedCounts: [Int64] = []
-  /// The scale of ``sums``; what comes with another one goes to ``others``.
+  /// The scale of ``sums``. Values with a different scale are added to ``others``.
   private var scale: Int16?
-  /// Empty until one comes.
+  /// Per-group sums of the values that do not fit ``sums``, allocated on first use.
   private var others: [Numeric?] = []
   private var otherCounts: [Int64] = []
 
@@ -53,7 +54,7 @@ struct NumericSumAccumulator: GroupedAccumulator {
       sums.withUnsafeMutableBufferPointer { sums in
         summedCounts.withUnsafeMutableBufferPointer { counts in
           Self.forEach(rows, groups) { row, group in
-            // 2^63 numbers of 64 bits fit.
+            // A 128-bit sum cannot overflow with fewer than 2^63 values of 64 bits.
             sums[group] &+= Int128(values[row])
             counts[group] &+= 1
           }
@@ -62,9 +63,10 @@ struct NumericSumAccumulator: GroupedAccumulator {
     }
   }
 
-  /// Where there are few groups, a batch is first added up in one word for each: the sum above the
-  /// count. A row then costs one addition in memory, and not three.
-  /// - Returns: false if groups are too many or values too large; then nothing has happened.
+  /// Fast path for few groups: accumulates the batch in packed words, with the sum above the count.
+  /// Each row then costs one memory addition instead of three.
+  /// - Returns: false, without changing the state, if there are too many groups or the values are
+  ///   too large.
   private mutating func addToFewGroups(_ values: [Int64], rows: [Int32], groups: [Int32]) -> Bool {
     precondition(rows.count == groups.count)
     // A value plus the bias is positive and has 41 bits, so 2,047 of them fit above their count.
@@ -162,12 +164,12 @@ struct NumericSumAccumulator: GroupedAccumulator {
   }
 }
 
-/// min and max: numbers of one storage are compared as they lie there.
+/// Implements `min` and `max`. Numbers in the same storage format are compared without conversion.
 struct ExtremeAccumulator: GroupedAccumulator {
   let type: TypeID
   let sign: Int
   private var best: [SQLValue] = []
-  /// Of columns of integers, and whether a group has one.
+  /// The current extreme of each group for integer columns, and whether the group has one yet.
   private var integers: [Int64] = []
   private var hasInteger: [Bool] = []
 

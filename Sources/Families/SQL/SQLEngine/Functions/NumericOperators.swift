@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Arithmetic of numeric, real and double precision.
+/// Arithmetic operators for numeric, real, and double precision.
 enum NumericOperators {
   static var operators: [OperatorDefinition] {
     numeric + floats("float4", "float4", "float4") + floats("float8", "float8", "float8")
@@ -97,7 +97,7 @@ enum NumericOperators {
   }
 }
 
-/// Functions of doubles with PostgreSQL's errors.
+/// Floating-point functions that raise PostgreSQL's errors.
 enum FloatMath {
   static let overflow = EngineError.sql("22003", "value out of range: overflow")
   static let underflow = EngineError.sql("22003", "value out of range: underflow")

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Arithmetic of whole columns of numbers.
+/// Vectorized arithmetic on numeric and floating-point columns.
 enum NumericVectors {
-  /// Operation, as the statement has it.
   enum Operation { case add, subtract, multiply }
 
-  /// numeric, as long as all results have the small form; otherwise value by value.
+  /// Vectorized numeric arithmetic. Falls back to row-by-row evaluation unless every result fits
+  /// the small representation.
   static func decimals(_ operation: Operation) -> VectorBody {
     { columns, _ throws(EngineError) in
       guard case .decimals(let a, let x) = columns[0].storage,
@@ -52,15 +52,16 @@ enum NumericVectors {
     }
   }
 
-  /// Ten to the power of some digits; nil if no coefficient but 0 can have so many more.
+  /// Returns 10^`digits`, or nil if scaling by it would overflow every nonzero coefficient.
   private static func power(_ digits: Int) -> Int64? {
     digits <= Numeric.smallScaleMax ? (0..<digits).reduce(1) { power, _ in power * 10 } : nil
   }
 
   private static var limit: UInt64 { UInt64(Numeric.smallMagnitudeMax) }
 
-  /// The results of an operation on values from 0 to 2^32 - 1, in a loop that is vectorized.
-  /// - Parameter bound: of two upper bounds, at least half the magnitude of any result.
+  /// Applies an operation to values in 0...2^32 - 1, in a loop that the compiler vectorizes.
+  /// - Parameter bound: given upper bounds on both operands, returns at least half the magnitude of
+  ///   any result.
   /// - Returns: nil if a value is outside of that range, or a result may be too large.
   @inline(__always)
   private static func narrow(
@@ -87,7 +88,7 @@ enum NumericVectors {
     return bound(UInt64(x), UInt64(y)) <= limit / 2 ? result : nil
   }
 
-  /// The results of an operation row by row; nil if one is too large that is not NULL.
+  /// Applies an operation to each row. Returns nil if a non-NULL result is too large.
   @inline(__always)
   private static func computed(
     _ a: [Int64], _ b: [Int64], _ nulls: [Bool],
@@ -113,7 +114,8 @@ enum NumericVectors {
     return isTooLarge ? nil : result
   }
 
-  /// double precision; what is not finite is left to the single values, for their errors.
+  /// Vectorized double precision arithmetic. Non-finite results fall back to the scalar path, which
+  /// raises the errors.
   static func doubles(_ operation: Operation) -> VectorBody {
     { columns, _ throws(EngineError) in
       guard case .doubles(let a) = columns[0].storage, case .doubles(let b) = columns[1].storage

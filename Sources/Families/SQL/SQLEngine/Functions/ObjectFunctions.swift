@@ -1,7 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// Functions that name the object at an address of pg_depend: a catalog, a number and a column.
+/// Functions that describe the object at a pg_depend address: a catalog OID, an object OID, and a
+/// column number.
 ///
 /// **Source:** PostgreSQL 15, manual, "Object Information and Addressing Functions".
 enum ObjectFunctions {
@@ -55,7 +56,7 @@ enum ObjectFunctions {
   }
 }
 
-/// A result of `pg_identify_object`. Names are qualified whatever the search path is.
+/// A result of `pg_identify_object`. Names are always qualified, regardless of the search path.
 private struct ObjectIdentity {
   var type: String
   var schema: String?
@@ -111,7 +112,7 @@ private struct ObjectIdentity {
     }
   }
 
-  /// The standard's type names are keywords, so they have no schema.
+  /// SQL-standard type names are keywords, so they are not schema-qualified.
   private static func qualified(_ type: TypeID, _ session: SQLSession) -> String {
     guard let info = session.access.typeInfo(type) else { return "???" }
     if let element = info.elementID, !type.isVector { return qualified(element, session) + "[]" }

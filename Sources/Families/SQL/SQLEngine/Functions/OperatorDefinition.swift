@@ -1,7 +1,7 @@
-/// One operator: a row of pg_operator and what it does.
+/// An operator's pg_operator entry together with its implementation.
 struct OperatorDefinition: Sendable {
   var name: String
-  /// ``TypeID/none`` for a prefix operator.
+  /// The left operand type, or ``TypeID/none`` for a prefix operator.
   var left: TypeID
   var right: TypeID
   var result: TypeID

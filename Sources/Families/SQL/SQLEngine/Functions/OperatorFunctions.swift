@@ -1,11 +1,12 @@
-/// The functions behind operators, which may be called by their own names: `int4pl(1, 2)`,
+/// The functions that implement operators, which can also be called by name: `int4pl(1, 2)`,
 /// `texteq('a', 'b')`.
 ///
 /// **Source:** PostgreSQL 15, pg_operator.dat: `oprcode`.
 enum OperatorFunctions {
   static var functions: [FunctionDefinition] { comparisons + arithmetic + texts + choices }
 
-  /// A type as the names of its functions begin, and what stands between that and the operator.
+  /// The function name prefix of each comparable type, including any underscore before the operator
+  /// suffix.
   private static let compared: [(prefix: String, type: TypeID)] = [
     ("bool", .bool), ("int2", .int2), ("int4", .int4), ("int8", .int8), ("float4", .float4),
     ("float8", .float8), ("numeric_", .numeric), ("name", .name), ("bpchar", .bpchar),
@@ -21,7 +22,7 @@ enum OperatorFunctions {
   private static var comparisons: [FunctionDefinition] {
     compared.flatMap { prefix, type in
       orders.compactMap { symbol, suffix in
-        // texteq and textne are the two without a line between.
+        // Unlike `text_lt` and the others, `texteq` and `textne` have no underscore.
         let isPlainText = type == .text && (suffix == "eq" || suffix == "ne")
         return function((isPlainText ? "text" : prefix) + suffix, symbol, type, type)
       }
@@ -58,7 +59,7 @@ enum OperatorFunctions {
     ("textregexeq", "~"), ("textregexne", "!~"), ("texticregexeq", "~*"), ("texticregexne", "!~*"),
   ]
 
-  /// The operators that depend on a collation, by the names of their functions.
+  /// The collation-dependent operators, keyed by function name.
   static let textOperators: [String: String] = Dictionary(
     uniqueKeysWithValues: patterns
       + orders.flatMap { symbol, suffix in
@@ -70,7 +71,7 @@ enum OperatorFunctions {
       .compactMap { $0 } + patterns.compactMap { function($0, $1, .text, .text) }
   }
 
-  /// The steps of min() and max().
+  /// The transition functions of `min` and `max`, such as `int4smaller` and `int4larger`.
   private static var choices: [FunctionDefinition] {
     let types: [(String, TypeID)] = [
       ("int2", .int2), ("int4", .int4), ("int8", .int8), ("float4", .float4), ("float8", .float8),

@@ -33,7 +33,7 @@ extension OverloadResolution {
         + "You might need to add explicit type casts.")
   }
 
-  /// `name(type, type)`.
+  /// Formats a call as `name(type, type)` for error messages.
   static func signature(_ name: String, _ arguments: [TypeID], _ catalog: any CatalogAccess)
     -> String
   {
@@ -48,14 +48,14 @@ extension OverloadResolution {
     return types.count == 1 ? "\(name) \(types[0])" : "\(types[0]) \(name) \(types[1])"
   }
 
-  /// The common type of UNION, CASE, VALUES, arrays, GREATEST.
+  /// Resolves the common type of the inputs of UNION, CASE, VALUES, ARRAY, or GREATEST.
   ///
   /// **Source:** PostgreSQL 15, parse_coerce.c: select_common_type.
-  /// - Parameter context: the construct's name in the error 42804, as `CASE`.
+  /// - Parameter context: the construct's name for error 42804, such as `CASE`.
   static func commonType(_ types: [TypeID], context: String, catalog: any CatalogAccess)
     throws(EngineError) -> TypeID
   {
-    // All of one type, a domain perhaps: that one.
+    // If all inputs have the same type, use it, even if it is a domain.
     if let first = types.first, first != .unknown, types.allSatisfy({ $0 == first }) {
       return first
     }

@@ -7,7 +7,7 @@ extension OverloadResolution {
     var defaultCount: Int
   }
 
-  /// Whether every argument can be coerced to a parameter without being asked.
+  /// Whether every argument can be implicitly coerced to its parameter type.
   static func canCoerce(
     _ arguments: [TypeID], to parameters: [TypeID], catalog: any CatalogAccess
   ) -> Bool {
@@ -30,13 +30,13 @@ extension OverloadResolution {
     return CastRegistry.path(from: argument, to: parameter, in: .implicit, catalog: catalog) != nil
   }
 
-  /// The survivors of PostgreSQL's rules; one if the call is decided.
+  /// Narrows the candidates by PostgreSQL's rules. The call is resolved if exactly one remains.
   ///
   /// **Source:** PostgreSQL 15, parse_func.c: func_select_candidate.
   static func select(
     _ arguments: [TypeID], among candidates: [Candidate], catalog: any CatalogAccess
   ) -> [Candidate] {
-    // Domains count as their base types.
+    // Treat domains as their base types.
     let actual = arguments.map { $0 == .unknown ? $0 : catalog.baseType(of: SQLType($0)).id }
     var survivors = best(candidates) { candidate in
       zip(actual, candidate.parameters).count { $0 != .unknown && $0 == $1 }
@@ -54,7 +54,8 @@ extension OverloadResolution {
     guard actual.contains(.unknown) else { return survivors }
     let narrowed = resolveUnknowns(actual, categories, survivors, catalog)
     if narrowed.count == 1 { return narrowed }
-    // Last: take the unknown ones to be of the type of the known ones, if these agree.
+    // As a last resort, if all known arguments have the same type, assume that the unknown ones
+    // have it too.
     let known = Set(actual.filter { $0 != .unknown })
     guard known.count == 1, let type = known.first else { return narrowed }
     let assumed = [TypeID](repeating: type, count: actual.count)
@@ -62,7 +63,7 @@ extension OverloadResolution {
     return fitting.count == 1 ? fitting : narrowed
   }
 
-  /// Those with the highest count; all if the highest is 0.
+  /// Keeps the candidates with the highest count, or all of them if the highest count is 0.
   private static func best(_ candidates: [Candidate], _ count: (Candidate) -> Int) -> [Candidate] {
     let counts = candidates.map(count)
     guard let most = counts.max(), most > 0 else { return candidates }
@@ -82,8 +83,8 @@ extension OverloadResolution {
     return info.category == category
   }
 
-  /// For each unknown argument: the string category if a candidate accepts it there, otherwise the
-  /// one category that all accept; preferred types win within it.
+  /// Resolves each unknown argument to the string category if any candidate accepts it, otherwise
+  /// to the one category that all candidates accept. Preferred types win within the category.
   private static func resolveUnknowns(
     _ actual: [TypeID], _ categories: [TypeInfo.Category], _ candidates: [Candidate],
     _ catalog: any CatalogAccess

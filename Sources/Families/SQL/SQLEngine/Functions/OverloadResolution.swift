@@ -1,29 +1,29 @@
 import EngineAPI
 
-/// PostgreSQL's choice among functions or operators of one name, by argument types.
+/// Chooses among overloaded functions or operators by argument types, following PostgreSQL's rules.
 ///
 /// **Source:** PostgreSQL 15, parse_func.c: func_match_argtypes, func_select_candidate,
 /// func_get_detail; parse_oper.c: oper_select_candidate; manual, chapter 10.
 enum OverloadResolution {
-  /// What was chosen, with the actual types.
+  /// The chosen overload with its resolved argument and result types.
   struct Resolved<Definition: Sendable>: Sendable {
     var definition: Definition
-    /// What each argument of the call is coerced to, defaults excluded; polymorphic types are
-    /// already actual, and a variadic call's surplus arguments are listed one by one.
+    /// The type that each argument is coerced to, excluding defaults. Polymorphic types are
+    /// resolved, and variadic arguments are listed individually.
     var argumentTypes: [TypeID]
     var resultType: TypeID
     /// How many of the definition's defaults the call needs.
     var defaultCount: Int
-    /// The first of the arguments that the binder collects into an array of the variadic
-    /// parameter's type; nil for calls that pass the array, or are not variadic. A parameter of
-    /// type `"any"` collects nothing: its arguments are passed one by one.
+    /// The index of the first argument that the binder packs into the variadic array. Nil if the
+    /// call is not variadic or passes the array itself, and for a `"any"` parameter, whose
+    /// arguments are passed individually.
     var variadicStart: Int?
   }
 
   /// Picks the function for a call.
   /// - Parameters:
-  ///   - arguments: their types; ``TypeID/unknown`` for quoted literals and NULL.
-  ///   - names: the names of the last arguments, in `name => value` notation.
+  ///   - arguments: the argument types; ``TypeID/unknown`` for quoted literals and NULL.
+  ///   - names: the names of the trailing arguments, in `name => value` notation.
   ///   - isVariadicArray: whether the last argument was written `VARIADIC …`.
   /// - Throws: 42883, 42725 with PostgreSQL's messages and hints.
   static func function(
@@ -56,7 +56,8 @@ enum OverloadResolution {
       defaultCount: chosen.defaultCount, variadicStart: collects ? start : nil)
   }
 
-  /// Where the arguments go if the last ones are named.
+  /// Maps each argument to its parameter position in a call with named arguments. Returns nil if
+  /// they do not match.
   private static func namedOrder(
     _ definition: FunctionDefinition, _ count: Int, _ names: [String]
   ) -> [Int]? {
@@ -115,7 +116,7 @@ enum OverloadResolution {
     var fitting = candidates.filter {
       canCoerce(arguments, to: $0.parameters, catalog: catalog)
     }
-    // Of equal parameter lists the one without defaults or variadic expansion counts.
+    // Among identical parameter lists, prefer the one that needs no defaults or variadic expansion.
     fitting = fitting.filter { a in
       !fitting.contains { b in
         b.index != a.index && b.parameters == a.parameters && precedes(b, a)
@@ -156,7 +157,8 @@ enum OverloadResolution {
       variadicStart: nil)
   }
 
-  /// As ``choose(_:_:_:_:_:)``, after taking a lone unknown operand to be of the other's type.
+  /// Like ``choose(_:_:_:_:_:)``, but first assumes that a single unknown operand has the other
+  /// operand's type.
   private static func chooseOperator(
     _ name: String, _ arguments: [TypeID], _ candidates: [Candidate],
     _ catalog: any CatalogAccess

@@ -1,8 +1,8 @@
-/// What anyelement and its kin stand for in one call.
+/// Resolves `anyelement` and the other polymorphic types to concrete types for one call.
 ///
 /// **Source:** PostgreSQL 15, parse_coerce.c: enforce_generic_type_consistency.
 enum PolymorphicTypes {
-  /// The actual types of the parameters, and of a polymorphic result.
+  /// The concrete types bound to a call's polymorphic parameters and result.
   struct Assignment {
     var element: TypeID?
     var array: TypeID?
@@ -25,7 +25,7 @@ enum PolymorphicTypes {
     }
   }
 
-  /// - Returns: nil if the arguments don't agree.
+  /// - Returns: nil if the argument types are inconsistent.
   static func resolve(
     _ parameters: [TypeID], _ arguments: [TypeID], catalog: any CatalogAccess
   ) -> Assignment? {
@@ -48,7 +48,7 @@ enum PolymorphicTypes {
     if result.element == nil, let array = result.array {
       result.element = catalog.typeInfo(array)?.elementID
     }
-    // Which range a literal is can't be told from its elements.
+    // The range type of an untyped literal cannot be inferred from the element type.
     let ranges: [TypeID] = [.anyRange, .anyMultirange, .anyCompatibleRange]
     for (parameter, argument) in zip(parameters, arguments)
     where argument == .unknown && ranges.contains(parameter) {

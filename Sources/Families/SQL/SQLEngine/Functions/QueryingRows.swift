@@ -37,7 +37,7 @@ struct InnerQueries {
     }
   }
 
-  /// All rows, with each value in its text form.
+  /// Runs a plan and returns all rows, with each value in its text form.
   func texts(_ plan: PreparedPlan) throws(EngineError) -> [[[UInt8]?]] {
     try session.checkStack()
     let cursor = try plan.open([], session, context.visibility)

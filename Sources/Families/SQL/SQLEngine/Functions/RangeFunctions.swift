@@ -13,7 +13,8 @@ enum RangeFunctions {
     ("tstzrange", "timestamptz", .timestamptz),
   ]
 
-  /// The functions that pg_range names for the built-in types. A user's type may use them too.
+  /// The support functions that pg_range lists for the built-in range types. User-defined ranges
+  /// may use them too.
   private static var supportFunctions: [FunctionDefinition] {
     types.flatMap { name, subtype, id in
       let unit = id == .timestamp || id == .timestamptz ? 1e6 : 1
@@ -47,7 +48,7 @@ enum RangeFunctions {
     }
   }
 
-  /// Each test between ranges, between multiranges, and between one of each.
+  /// The Boolean operators, for every combination of range and multirange operands.
   private static var tests: [OperatorDefinition] {
     let table: [(String, @Sendable (RangeSet, RangeSet) -> Bool)] = [
       ("<<", { $0.isBefore($1) }), (">>", { $1.isBefore($0) }), ("&<", { $0.endsBefore($1) }),
@@ -59,7 +60,7 @@ enum RangeFunctions {
     for (name, test) in table {
       for left in kinds {
         for right in kinds {
-          // ``ArrayOperators`` has these of two ranges.
+          // ``ArrayOperators`` already defines these operators for two ranges.
           let isOfRanges = left == "anyrange" && right == "anyrange"
           if isOfRanges, ["-|-", "@>", "<@", "&&"].contains(name) { continue }
           result.append(
@@ -150,7 +151,7 @@ enum RangeFunctions {
     }
   }
 
-  /// range_agg and range_intersect_agg.
+  /// The state of `range_agg` and `range_intersect_agg`.
   private struct RangeSetState: AggregateState {
     let isIntersection: Bool
     private var set: RangeSet?
@@ -177,6 +178,6 @@ enum RangeFunctions {
 }
 
 extension String {
-  /// `int4range` as `int4multirange`.
+  /// The multirange type name for a range type name, such as `int4multirange` for `int4range`.
   fileprivate var replacingRange: String { dropLast("range".utf8.count) + "multirange" }
 }

@@ -1,8 +1,8 @@
-/// Sets of values as sorted ranges that neither overlap nor touch: what ranges and multiranges are.
+/// A sorted list of ranges that neither overlap nor touch. Represents both ranges and multiranges.
 ///
 /// **Source:** PostgreSQL 15, multirangetypes.c.
 struct RangeSet {
-  /// Without empty ones.
+  /// The ranges in ascending order, none of them empty.
   var ranges: [SQLRange]
 
   init(_ value: SQLValue) {
@@ -28,19 +28,19 @@ struct RangeSet {
     ranges.contains { mine in other.ranges.contains { SQLRange.overlaps(mine, $0) } }
   }
 
-  /// Whether all of it lies before the other.
+  /// Whether this set is strictly left of `other` (`<<`).
   func isBefore(_ other: RangeSet) -> Bool {
     guard let last = ranges.last, let first = other.ranges.first else { return false }
     return SQLRange.compareUpperToLower(last, first) < 0
   }
 
-  /// Whether it does not go beyond the other's end.
+  /// Whether this set does not extend to the right of `other` (`&<`).
   func endsBefore(_ other: RangeSet) -> Bool {
     guard let mine = ranges.last, let last = other.ranges.last else { return false }
     return SQLRange.compareUpper(mine, last) <= 0
   }
 
-  /// Whether it does not begin before the other.
+  /// Whether this set does not extend to the left of `other` (`&>`).
   func startsAfter(_ other: RangeSet) -> Bool {
     guard let mine = ranges.first, let first = other.ranges.first else { return false }
     return SQLRange.compareLower(mine, first) >= 0
@@ -76,7 +76,7 @@ struct RangeSet {
     return RangeSet(result)
   }
 
-  /// What is left of a range, on both sides of another.
+  /// Returns the parts of `a` that are below and above `b`.
   private static func difference(_ a: SQLRange, _ b: SQLRange) -> [SQLRange] {
     guard SQLRange.overlaps(a, b) else { return [a] }
     var result: [SQLRange] = []
@@ -93,7 +93,7 @@ struct RangeSet {
     return result
   }
 
-  /// The smallest range that has all of it.
+  /// The smallest range that contains the whole set.
   var hull: SQLRange {
     guard let first = ranges.first, let last = ranges.last else { return .empty }
     return SQLRange(

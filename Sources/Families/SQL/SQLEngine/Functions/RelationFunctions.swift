@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// A function that reads the session. Outside a session its result is null.
+/// Defines a function that reads session state. Outside a session, it returns NULL.
 func sessionFunction(
   _ signature: String, _ volatility: Volatility = .stable,
   _ body: @escaping @Sendable ([SQLValue], SQLSession) throws(EngineError) -> SQLValue?
@@ -14,11 +14,11 @@ func sessionFunction(
 }
 
 extension SQLValue {
-  /// The value of an `oid`, a `regclass` or the like.
+  /// The value of an `oid`, or of an OID alias type such as `regclass`.
   var objectID: ObjectID { ObjectID(truncatingIfNeeded: integer) }
 }
 
-/// Functions that describe a relation: its size, its partitions and what it accepts.
+/// Functions that report a relation's size, partitions, and updatability.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Administration Functions".
 enum RelationFunctions {
@@ -76,7 +76,7 @@ enum RelationFunctions {
     },
   ]
 
-  /// In breadth-first order.
+  /// Lists a partition tree in breadth-first order.
   private static func partitionTree(_ root: ObjectID, _ catalog: Catalog) -> [[SQLValue]] {
     var rows: [[SQLValue]] = []
     var tables = [root].compactMap(catalog.relation).filter { $0.isPartition || $0.isPartitioned }

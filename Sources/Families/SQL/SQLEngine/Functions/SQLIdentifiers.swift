@@ -1,7 +1,7 @@
-/// Names as they are written in SQL.
+/// Quotes SQL identifiers.
 enum SQLIdentifiers {
-  /// In double quotes unless it is lower case and no reserved word.
-  /// - Parameter context: its `quote_all_identifiers` adds the quotes to every name.
+  /// Double-quotes a name unless it is a plain lowercase identifier and not a reserved word.
+  /// - Parameter context: supplies `quote_all_identifiers`, which forces quoting of every name.
   static func quoted(_ name: [UInt8], in context: EvaluationContext? = nil) -> [UInt8] {
     let isPlain =
       name.first.map { (97...122).contains($0) || $0 == 95 } == true
@@ -19,7 +19,8 @@ enum SQLIdentifiers {
     return result + [34]
   }
 
-  /// All keywords that are not unreserved. Source: PostgreSQL 15, kwlist.h.
+  /// The keywords that need quoting: all but the unreserved category. Source: PostgreSQL 15,
+  /// kwlist.h.
   static let reserved: Set<String> = Set(
     """
     all analyse analyze and any array as asc asymmetric authorization between bigint binary bit \

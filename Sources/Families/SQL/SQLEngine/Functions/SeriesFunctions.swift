@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// generate_series.
+/// The `generate_series` functions.
 enum SeriesFunctions {
   static var functions: [FunctionDefinition] { integers + others }
 

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Functions that tell of the session, or change it.
+/// Functions that report or change session state.
 enum SessionFunctions {
   static var functions: [FunctionDefinition] { facts + settings + zones }
 

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// What a function asks of a slot.
+/// An operation on a replication slot, requested by a SQL function.
 enum SlotRequest: Sendable {
   case create(name: String, plugin: String)
   case drop(name: String)
-  /// - isTaken: the slot moves behind what is told.
+  /// Reads decoded changes. If `isConsuming`, the slot advances past the returned changes.
   case changes(
     name: String, before: UInt64?, countMax: Int?, options: [String], isTaken: Bool)
   case advance(name: String, to: UInt64)
 }
 
-/// Following the log: slots, and places in it.
+/// Functions for replication slots and WAL positions (LSNs).
 ///
 /// **Source:** PostgreSQL 15, manual, 9.27.6 "Replication Management Functions".
 enum SlotFunctions {
@@ -52,7 +52,7 @@ enum SlotFunctions {
     },
   ]
 
-  /// Each with options of the slot's plugin, and without.
+  /// The get and peek functions, each with and without output plugin options.
   private static let changes = ["get", "peek"].flatMap { verb in
     ["", ", variadic options:text[]"].map { options in
       setFunction(

@@ -52,7 +52,7 @@ enum StatisticalAggregates {
         }))
   }
 
-  /// - Throws: 22003 for what is no fraction.
+  /// - Throws: 22003 if the value is not between 0 and 1.
   private static func fraction(_ value: SQLValue) throws(EngineError) -> Double {
     let fraction = value.double
     guard (0...1).contains(fraction) else {
@@ -175,7 +175,7 @@ struct SortedState: AggregateState {
   }
 }
 
-/// Variance of exact numbers: sums of values and squares.
+/// The variance of exact numbers, computed from the sum and the sum of squares.
 struct NumericSpreadState: AggregateState {
   let isSample: Bool
   let isRoot: Bool
@@ -217,7 +217,7 @@ struct NumericSpreadState: AggregateState {
   }
 }
 
-/// Variance of doubles by Youngs and Cramer's updates, as PostgreSQL computes it.
+/// The variance of doubles, computed with the Youngs-Cramer algorithm as in PostgreSQL.
 struct DoubleSpreadState: AggregateState {
   let isSample: Bool
   let isRoot: Bool

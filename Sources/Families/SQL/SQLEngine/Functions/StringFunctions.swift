@@ -1,7 +1,7 @@
 import Digests
 import EngineAPI
 
-/// Functions of text.
+/// String functions.
 enum StringFunctions {
   static var functions: [FunctionDefinition] {
     lengths + parts + trims + changes + codes + quoting + PatternFunctions.functions
@@ -33,7 +33,7 @@ enum StringFunctions {
     },
   ]
 
-  /// The character position, from 1; 0 if it is not there.
+  /// Returns the 1-based character position of `needle`, or 0 if it is not found.
   static func position(of needle: [UInt8], in text: [UInt8]) -> Int {
     guard let offset = offset(of: needle, in: text, from: 0) else { return 0 }
     return UTF8Text.characterCount(Array(text[..<offset])) + 1
@@ -52,7 +52,8 @@ enum StringFunctions {
     return nil
   }
 
-  /// SQL's substring by characters, from 1. - Throws: 22011.
+  /// Implements SQL `substring`, with 1-based character positions.
+  /// - Throws: 22011 for a negative length.
   static func substring(_ text: [UInt8], from start: Int, count: Int?) throws(EngineError)
     -> [UInt8]
   {
@@ -66,7 +67,7 @@ enum StringFunctions {
     return Array(text[from..<max(from, UTF8Text.offset(ofCharacter: end - 1, in: text))])
   }
 
-  /// The same part of every text in a column.
+  /// Vectorized `substring`, used when the start and length are the same for all rows.
   private static let substrings: VectorBody = { columns, _ in
     guard case .texts(let arena) = columns[0].storage, case .ints(let starts) = columns[1].storage,
       case .ints(let counts) = columns[2].storage, let start = starts.first,
@@ -192,7 +193,7 @@ enum StringFunctions {
   private static func pad(
     _ text: [UInt8], _ count: Int, _ fill: [UInt8], isLeft: Bool, _ budget: StatementBudget
   ) throws(EngineError) -> SQLValue {
-    // On the way a character takes four bytes.
+    // Padding works on Unicode scalars, which take four bytes per character.
     try LargeValues.check(requested: count, budget)
     let scalars = UTF8Text.scalars(text)
     let filling = UTF8Text.scalars(fill)
@@ -247,7 +248,7 @@ enum StringFunctions {
       var result: [UInt8] = []
       result.reserveCapacity(part.count * count)
       if part.count == 1 { return .text(Array(repeating: part[0], count: count)) }
-      // Copying long blocks is so quick that it needs no check for an interrupt.
+      // Copying large blocks is fast enough that it needs no interrupt check.
       var block = part
       while !part.isEmpty, result.count < part.count * count {
         result += block.prefix(part.count * count - result.count)
@@ -343,7 +344,7 @@ enum StringFunctions {
     },
   ]
 
-  /// `'it''s'`; with a backslash in it `E'…'`.
+  /// Quotes a string literal, as in `'it''s'`. Uses the `E'…'` form if it contains a backslash.
   static func quotedLiteral(_ text: [UInt8]) -> [UInt8] {
     var result: [UInt8] = text.contains(92) ? Array(" E'".utf8.dropFirst()) : [39]
     for byte in text {

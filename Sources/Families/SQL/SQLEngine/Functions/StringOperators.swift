@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// `||` of texts and what is printed as text, LIKE, and prefix tests.
+/// String operators: `||` (including with non-text operands), LIKE, and prefix tests.
 enum StringOperators {
   static var operators: [OperatorDefinition] { concatenation + patterns }
 
-  /// A value cast to text, which for booleans is not what they are printed as.
+  /// Casts a value to text. For booleans, this differs from their output format.
   private static func text(
     of value: SQLValue, _ type: SQLType, _ context: inout EvaluationContext
   ) throws(EngineError) -> [UInt8] {
@@ -24,8 +24,8 @@ enum StringOperators {
     try joined(values[0].bytes, values[1].bytes, context.budget)
   }
 
-  /// `text || integer` as `text || integer::text`, which runs over whole columns.
-  /// - Returns: nil if the call is another.
+  /// Rewrites `text || integer` as `text || integer::text`, which can be vectorized.
+  /// - Returns: nil if the call does not have that form.
   static func joiningTexts(_ call: BoundCall) -> BoundCall? {
     guard call.isOperator, call.name == "||", call.types.result.id == .text,
       let place = call.types.arguments.firstIndex(where: {
@@ -41,7 +41,8 @@ enum StringOperators {
     return joining
   }
 
-  /// `||` over whole columns, if their texts are short: long ones are weighed one by one.
+  /// Vectorized `||` for small batches. Large inputs use the scalar path, which checks each
+  /// result's size.
   private static func joinedColumns(
     _ columns: [ColumnVector], _ context: inout EvaluationContext
   ) throws(EngineError) -> ColumnVector? {

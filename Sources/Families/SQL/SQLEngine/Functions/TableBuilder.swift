@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Rows of the function and operator tables, written as PostgreSQL's signatures:
+/// Builders for the function and operator tables, which take PostgreSQL-style signatures:
 ///
 ///     function("lpad(text, int4, text) text") { a, _ in … }
 ///     operation("int4 + int4 = int4") { a, _ in … }
 ///
-/// Type names are those of pg_type, with `[]` for arrays; `name:type` names an argument, `variadic`
-/// before the last type collects the rest, `setof` before the result makes rows.
+/// Type names are those of pg_type, with `[]` for arrays. `name:type` names an argument, `variadic`
+/// marks the last parameter as variadic, and `setof` marks a set-returning function.
 func function(
   _ signature: String, strict: Bool = true, _ volatility: Volatility = .immutable,
   defaults: [SQLValue] = [], vector: VectorBody? = nil, _ body: @escaping ScalarBody
@@ -15,7 +15,7 @@ func function(
     signature, isStrict: strict, volatility, defaults: defaults, vector: vector, .scalar(body))
 }
 
-/// A function that needs to know the types of its arguments.
+/// Defines a function whose body receives the resolved argument types.
 func typedFunction(
   _ signature: String, strict: Bool = true, _ volatility: Volatility = .immutable,
   defaults: [SQLValue] = [], _ body: @escaping TypedScalarBody
@@ -24,7 +24,7 @@ func typedFunction(
     signature, isStrict: strict, volatility, defaults: defaults, vector: nil, .typedScalar(body))
 }
 
-/// A set-returning function.
+/// Defines a set-returning function.
 func setFunction(
   _ signature: String, outputs: [FunctionDefinition.Output] = [], strict: Bool = true,
   _ volatility: Volatility = .immutable, defaults: [SQLValue] = [], _ body: @escaping SetBody
@@ -66,7 +66,8 @@ func definition(
     implementation: implementation, vectorBody: vector)
 }
 
-/// `"left name right = result"`, `"name right = result"` for a prefix operator.
+/// Defines an operator from `"left name right = result"`, or `"name right = result"` for a prefix
+/// operator.
 func operation(
   _ signature: String, strict: Bool = true, _ volatility: Volatility = .immutable,
   vector: VectorBody? = nil, _ body: @escaping ScalarBody

@@ -56,7 +56,7 @@ enum TemporalCasts {
     return moment
   }
 
-  /// Midnight of a day.
+  /// Converts a date to the timestamp of its midnight.
   static func timestamp(ofDate date: Int64) throws(EngineError) -> Int64 {
     if date == DateTimeRange.dateInfinity { return DateTimeRange.infinity }
     if date == DateTimeRange.dateNegativeInfinity { return DateTimeRange.negativeInfinity }

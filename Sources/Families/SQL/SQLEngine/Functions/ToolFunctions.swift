@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// Functions that tools call on their way to something else. Where PostgreSQL has more to tell than
-/// there is here, they answer what it answers of a database without any of it.
+/// Functions that client tools call incidentally. For features that Loupe lacks, they return what
+/// PostgreSQL returns for a database that does not use them.
 enum ToolFunctions {
   static let functions: [FunctionDefinition] = visible + SearchTokenType.functions + facts + sizes
 
-  /// Whether a thing is found without its schema: there are the system's only.
+  /// The `pg_*_is_visible` functions for object kinds that exist only in the system catalog.
   private static let visible = [
     "operator", "opclass", "opfamily", "conversion", "ts_parser", "ts_template",
   ].map { kind in function("pg_\(kind)_is_visible(oid) bool", .stable) { _, _ in .bool(true) } }
@@ -58,7 +58,7 @@ enum ToolFunctions {
     },
   ]
 
-  /// What the owner of a new thing may do with it, and what everybody may.
+  /// Returns the default privileges of a new object, for its owner and for PUBLIC.
   ///
   /// **Source:** PostgreSQL 15, acl.c, `acldefault`.
   private static func ownPrivileges(_ kind: UInt8, of owner: String) -> SQLValue {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Trigonometry beyond ``Math``: inverse, hyperbolic, and in degrees, where PostgreSQL is exact at
-/// the multiples of 30° and 45°.
+/// Trigonometric functions that ``Math`` lacks: inverse, hyperbolic, and degree-based. As in
+/// PostgreSQL, the degree-based ones are exact at multiples of 30° and 45°.
 enum Trigonometry {
   static func acos(_ x: Double) -> Double { .pi / 2 - Math.asin(x) }
 
@@ -43,7 +43,7 @@ enum Trigonometry {
     return Math.log((1 + x) / (1 - x)) / 2
   }
 
-  /// The decimal logarithm, exact at the powers of ten.
+  /// The base-10 logarithm, exact at powers of ten.
   static func log10(_ natural: Double, _ x: Double) -> Double {
     let value = natural / 2.302585092994046
     let whole = value.rounded(.toNearestOrEven)
@@ -53,7 +53,7 @@ enum Trigonometry {
   private static let sin30 = Math.sin(30 * Double.pi / 180)
   private static let oneMinusCos60 = 1 - Math.cos(60 * Double.pi / 180)
 
-  /// Of 0…90°: scaled so that 30° gives exactly a half.
+  /// The sine for 0…90°, scaled so that 30° gives exactly 0.5.
   private static func sinFirst(_ x: Double) -> Double {
     if x <= 30 { return Math.sin(x * .pi / 180) / sin30 / 2 }
     return 1 - (1 - Math.cos((90 - x) * .pi / 180)) / oneMinusCos60 / 2
@@ -95,7 +95,7 @@ enum Trigonometry {
 
   static func asinDegrees(_ x: Double) -> Double { x < 0 ? -asinFirst(-x) : asinFirst(x) }
 
-  /// Of 0…1: exact at 0, 30 and 90 degrees.
+  /// The arcsine in degrees for 0…1, exact at 0, 30, and 90 degrees.
   private static func asinFirst(_ x: Double) -> Double {
     if x <= 0.5 { return Math.asin(x) / Math.asin(0.5) * 30 }
     return 90 - acos(x) / acos(0.5) * 60

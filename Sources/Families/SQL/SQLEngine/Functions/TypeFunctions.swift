@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The functions that pg_type names: input, output, receive and send functions, and support
-/// functions. ``TypeLayout`` has their names.
+/// The input, output, receive, send, and support functions listed in pg_type. Their names come from
+/// ``TypeLayout``.
 ///
 /// They are built on first use, because few statements call them. As in PostgreSQL, SQL cannot call
 /// those with an argument of type `internal`.
@@ -51,7 +51,8 @@ enum TypeFunctions {
     }
   }
 
-  /// - Parameter extra: the further arguments of an input function: a type and its modifier.
+  /// - Parameter extra: the additional arguments of an input function: a type OID and a type
+  ///   modifier.
   private static func conversion(
     _ name: String, _ stage: TypeLayout.Conversion, _ type: String, extra: String
   ) -> FunctionDefinition {
@@ -75,7 +76,7 @@ enum TypeFunctions {
     }
   }
 
-  /// Only the modifiers of strings are applied, since any number is valid for them.
+  /// Only varchar and bpchar modifiers are accepted, because any number in range is valid for them.
   private static func checked(_ modifier: Int32, of type: TypeID) throws(EngineError) -> Int32 {
     if modifier < 0 { return SQLType.noModifier }
     guard type == .varchar || type == .bpchar, (5...10_485_764).contains(modifier) else {
@@ -107,6 +108,6 @@ enum TypeFunctions {
 }
 
 extension IndexMethod {
-  /// pg_am.amhandler.
+  /// The name of the access method's handler function, as in `pg_am.amhandler`.
   var handler: String { (["btree": "bt", "spgist": "spg"][name] ?? name) + "handler" }
 }

@@ -30,16 +30,16 @@ enum UUIDFunctions {
     "uuidv4", "uuidv7", "uuid_extract_version", "uuid_extract_timestamp",
   ]
 
-  /// From the start of the Gregorian calendar, which version 1 counts from, to 1970.
+  /// The time from the version 1 epoch (the start of the Gregorian calendar) to 1970.
   static let gregorianOffsetMicroseconds: Int64 = 12_219_292_800_000_000
 
-  /// Version 4.
+  /// Generates a random (version 4) UUID.
   static func random(_ context: inout EvaluationContext) -> UUIDValue {
     UUIDValue(
       high: context.random.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000, low: randomHalf(&context))
   }
 
-  /// The variant and 62 random bits.
+  /// The low half of a UUID: the variant bits and 62 random bits.
   private static func randomHalf(_ context: inout EvaluationContext) -> UInt64 {
     context.random.next() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
   }
@@ -59,7 +59,7 @@ enum UUIDFunctions {
       UUIDValue(high: (unix / 1000) << 16 | 0x7000 | fraction, low: randomHalf(&context)))
   }
 
-  /// Nil for a variant that RFC 9562 does not define.
+  /// Returns the UUID's version, or nil for a variant that RFC 9562 does not define.
   private static func version(of uuid: UUIDValue) -> Int64? {
     uuid.low >> 62 == 2 ? Int64(uuid.high >> 12 & 15) : nil
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The functions behind pg_stat_all_tables and related views.
+/// The functions that implement pg_stat_all_tables and related views.
 enum UsageFunctions {
   static let functions: [FunctionDefinition] = counts + resets
 
@@ -36,7 +36,7 @@ enum UsageFunctions {
       a, session throws(EngineError) in
       try reset([a[0].objectID], "_single_table_counters", session)
     },
-    // Counts are neither cached nor delayed, so these two have nothing to do.
+    // Statistics are neither cached nor delayed, so these two functions are no-ops.
     function("pg_stat_clear_snapshot() void", .volatile) { _, _ in .text("") },
     function("pg_stat_force_next_flush() void", .volatile) { _, _ in .text("") },
   ]

@@ -1,10 +1,11 @@
-/// CREATE CAST: a way from one type to another that users have made.
+/// A user-defined cast, created by CREATE CAST.
 struct UserCast {
-  /// pg_cast calls them `f`, `i` and `b`.
+  /// The cast method, stored in `pg_cast.castmethod` as `f`, `i`, or `b`.
   enum Method: Equatable {
     case function(UInt32)
     case throughText
-    /// WITHOUT FUNCTION: both types write values the same way, so going through the text does.
+    /// WITHOUT FUNCTION. Both types have the same text format, so converting through text is
+    /// sufficient.
     case relabel
   }
 
@@ -48,7 +49,7 @@ struct UserCast {
     "\(source.rawValue) \(target.rawValue)"
   }
 
-  /// - Parameter home: the database that it is in.
+  /// - Parameter home: the ID of the database that contains the cast.
   func entry(in home: UInt32) -> CatalogEntry {
     var entry = CatalogEntry(
       id: id, kind: .cast, home: home, name: Self.name(source, target))
@@ -65,7 +66,7 @@ struct UserCast {
     return entry
   }
 
-  /// As pg_cast has the context.
+  /// The coercion context as a `pg_cast.castcontext` code.
   var letter: String {
     switch context {
     case .implicit: "i"

@@ -1,7 +1,8 @@
 import SQLSyntax
 
 extension BTreePages {
-  /// How close the leaf on the path is to a split; without a path, the last leaf that is shown.
+  /// Reports how close the leaf on the path is to splitting. Without a path, it uses the last leaf
+  /// shown.
   func growth(among leaves: [BTreeSnapshot.Page], _ engine: SQLEngine) -> BTreeSnapshot.Growth {
     let page = leaves.first(where: \.isOnPath) ?? leaves.last
     var growth = BTreeSnapshot.Growth(
@@ -16,7 +17,7 @@ extension BTreePages {
       }
       way.append(node.children[next])
     }
-    // A full page above is split with it, and a root that is split gets a new one above.
+    // The split propagates to each full ancestor, and splitting the root adds a new root.
     let fullCount = way.dropLast().reversed().prefix { $0.children.count == BTreeIndex.fanOut }
       .count
     growth.pageCount += fullCount + (fullCount == way.count - 1 ? 1 : 0)
@@ -30,8 +31,8 @@ extension BTreePages {
       ? node.children.count : node.children.reduce(0) { $0 + leafCount(below: $1) }
   }
 
-  /// Statements that give a leaf more entries: each change of a row enters its key anew, behind the
-  /// entries with the same key.
+  /// Builds statements that fill a leaf. Each update of a row inserts its key again, after the
+  /// existing entries with that key.
   private func fill(_ leaf: BTreeIndex.Node, _ engine: SQLEngine) -> [String]? {
     let relation = text.relation
     guard relation.kind == .table, relation.triggers.isEmpty,
@@ -57,7 +58,7 @@ extension BTreePages {
     let change = "UPDATE ONLY \(table) SET \(name) = \(name) WHERE ctid = "
     let place = String(
       decoding: TupleID.printed(TupleID.value(ofVersion: entry.version)), as: UTF8.self)
-    // What was changed last lies at the end of the table.
+    // The most recently updated row version is at the end of the table.
     let again = change + "(SELECT ctid FROM ONLY \(table) ORDER BY 1 DESC LIMIT 1)"
     switch BTreeIndex.fanOut - leaf.entries.count {
     case 0: return [change + "'\(place)'"]

@@ -1,10 +1,11 @@
-/// Reads an index for people.
+/// Extracts the pages of a B-tree index for display.
 struct BTreePages {
   let tree: BTreeIndex
   let text: IndexKeyText
-  /// The children to follow to what was touched last; to the first leaf if nothing was.
+  /// The child indexes from the root to the most recently accessed leaf, or to the first leaf if
+  /// there was no access.
   private let path: [Int]
-  /// How many pages are left of the page of the path, on each level.
+  /// The number of pages on all higher levels, for each level. Used to number the pages.
   let levelStarts: [Int]
   let pageCount: Int
   let leafCount: Int
@@ -30,7 +31,7 @@ struct BTreePages {
 
   var root: BTreeSnapshot.Page { page(tree.root, depth: 0, offset: 0, isOnPath: true) }
 
-  /// - Parameter offset: how many pages of its level are left of it.
+  /// - Parameter offset: the number of pages to its left on the same level.
   private func page(_ node: BTreeIndex.Node, depth: Int, offset: Int, isOnPath: Bool)
     -> BTreeSnapshot.Page
   {
@@ -60,7 +61,7 @@ struct BTreePages {
     return page
   }
 
-  /// How many pages of the level below are children of pages left of the path.
+  /// Counts the children of the pages that are left of the path at `depth`.
   private func childrenBefore(depth: Int) -> Int {
     var level = [tree.root]
     var place = 0
@@ -71,8 +72,8 @@ struct BTreePages {
     return level[..<place].reduce(0) { $0 + $1.children.count }
   }
 
-  /// - Parameter child: of an inner page, the one that the path goes on to.
-  /// - Returns: the keys that are shown, and how many are left out before them.
+  /// - Parameter child: for an inner page, the index of the child on the path.
+  /// - Returns: the keys to show, and the number omitted before them.
   private func keys(of node: BTreeIndex.Node, around child: Int) -> ([String], Int) {
     guard node.isLeaf else {
       let separators = node.children.dropFirst()
@@ -138,7 +139,7 @@ struct BTreePages {
     var key = place < node.entries.count ? node.entries[place] : nil
     if key == nil {
       var versions: [Int] = []
-      // What a search finds may begin on the next leaf.
+      // The first match of a search may be on the next leaf.
       let touched = tree.lastTouch
       _ = tree.collect(from: last.key, to: .above([0xFF]), limit: 1, into: &versions)
       tree.lastTouch = touched

@@ -53,8 +53,8 @@ extension BTreeSnapshot {
     return ["root"] + Array(repeating: "inner", count: height - 2) + ["leaf"]
   }
 
-  /// - Parameter columnsMax: what the widest level may take; children farthest from the path are
-  ///   left out where it does not do.
+  /// - Parameter columnsMax: the maximum width of any level. If the children do not fit, those
+  ///   farthest from the path are omitted.
   private static func node(_ whole: Page, columnsMax: Int) -> LayeredTree.Node {
     if whole.isLeaf {
       return LayeredTree.Node(
@@ -86,7 +86,7 @@ extension BTreeSnapshot {
     return LayeredTree.Node(label(of: page), isMarked: page.isOnPath, children: children)
   }
 
-  /// A page beside the path has its number only.
+  /// Returns a page's label. An inner page that is not on the path shows only its number.
   private static func label(of page: Page) -> String {
     if page.isLeaf {
       return page.keys.joined(separator: page.usedCount > page.keys.count ? " … " : " ")
@@ -103,7 +103,7 @@ extension BTreeSnapshot {
     gapColumns + (page.isLeaf ? max(11, label(of: page).count) : label(of: page).count)
   }
 
-  /// Of the children, and of the words for those that are left out.
+  /// The display width of a page's children, including the markers for omitted ones.
   private static func columns(below page: Page) -> Int {
     page.children.reduce(0) { $0 + columns(of: $1) }
       + [page.omittedBefore, page.omittedAfter].reduce(0) { sum, count in
@@ -154,6 +154,6 @@ extension BTreeSnapshot {
 }
 
 extension BTreeSnapshot.Page {
-  /// Those that are shown below it, or itself.
+  /// The displayed leaves below this page, or the page itself if it is a leaf.
   var leaves: [BTreeSnapshot.Page] { isLeaf ? [self] : children.flatMap(\.leaves) }
 }

@@ -4,26 +4,26 @@ import SQLSyntax
 /// `\view sql.btree [INDEX]`: the pages of an index from the root to the leaves, and the path of
 /// the last search or insert.
 struct BTreeSnapshot: Snapshot {
-  /// Leaves, and pages of an inner level, that are shown beside each other.
+  /// The maximum numbers of pages, separators, and entries shown side by side.
   static let leavesShownMax = 5
   static let innerShownMax = 3
   static let separatorsShownMax = 3
   static let entriesShownMax = 10
 
-  /// A page and what of the level below it is shown.
+  /// An index page and the children that are shown below it.
   struct Page: Equatable, Sendable {
-    /// Counted level by level from the root, which is 1.
+    /// The page number, assigned level by level starting with 1 at the root.
     var number: Int
-    /// Of a leaf: the first and the last, or all of a few. Of an inner page: the first of each
-    /// child but the first; around the path, where they are many.
+    /// The keys to show. For a leaf: the first and last, or all if there are few. For an inner
+    /// page: the separator keys, limited to those near the path if there are many.
     var keys: [String]
-    /// Keys of an inner page that are left out before those.
+    /// The number of an inner page's keys omitted before `keys`.
     var omittedKeyCount = 0
     var usedCount: Int
     var isLeaf: Bool
     var isOnPath: Bool
     var children: [Page]
-    /// Children left of those that are shown, and right of them.
+    /// The numbers of children omitted to the left and right of those shown.
     var omittedBefore: Int
     var omittedAfter: Int
   }
@@ -31,7 +31,8 @@ struct BTreeSnapshot: Snapshot {
   /// The last search, insertion or removal.
   struct Touch: Equatable, Sendable {
     var kind: String
-    /// The key, or the first that is not below where a search began; nil beyond the last.
+    /// The affected key, or for a search the first key at or after its start. Nil past the last
+    /// key.
     var key: String?
     var pages: [Int]
     var splitCount: Int
@@ -44,7 +45,7 @@ struct BTreeSnapshot: Snapshot {
   var height: Int
   var pageCount: Int
   var entryCount: Int
-  /// Of the entries that the leaves have room for: `0 ... 1`.
+  /// The fraction of leaf capacity in use, in `0 ... 1`.
   var fill: Double
   var fanOut: Int
   var root: Page
@@ -52,11 +53,11 @@ struct BTreeSnapshot: Snapshot {
   var growth: Growth
   /// The leaf at the end of the path, or the first leaf.
   var leaf: Leaf
-  /// The table and the first key column as a statement names them; no column for an expression.
+  /// The table and first key column as written in SQL. The column is nil for an expression index.
   var typedTable: String
   var typedColumn: String?
 
-  /// The entries of a leaf around the one that was touched last.
+  /// The leaf entries around the most recently accessed one.
   struct Leaf: Equatable, Sendable {
     struct Entry: Equatable, Sendable {
       var key: String
@@ -71,14 +72,14 @@ struct BTreeSnapshot: Snapshot {
     var omittedAfter: Int
   }
 
-  /// How far a leaf is from being split.
+  /// How close a leaf is to splitting.
   struct Growth: Equatable, Sendable {
     var leaf: Int
     var usedCount: Int
-    /// When it has been split.
+    /// The index's page count after the split.
     var pageCount: Int
-    /// Changes a row of the leaf so many times that the leaf is full, and once more; each time it
-    /// gets another entry. Nil if that can't be done without disturbing others.
+    /// Statements that update one row until its new index entries split the leaf. Nil if they would
+    /// disturb other sessions.
     var fill: [String]?
   }
 
@@ -106,7 +107,7 @@ struct BTreeSnapshot: Snapshot {
 }
 
 extension SQLEngine {
-  /// The names of all indexes of users, sorted.
+  /// The names of all user-defined indexes, sorted.
   var indexNames: [String] {
     database.catalog.sorted.compactMap { object in
       guard case .index(let index) = object else { return nil }
@@ -124,7 +125,7 @@ extension SQLEngine {
     return (tree, text)
   }
 
-  /// The index that a view's argument names.
+  /// Resolves the index name passed to a `\view` command.
   func index(named name: String) throws(EngineError) -> IndexDefinition {
     let parts = name.split(separator: ".").map(String.init)
     let named = database.catalog.objects(with: .name(parts.last ?? ""))

@@ -12,7 +12,8 @@ struct CatalogListings {
     return try session.execute(query)
   }
 
-  /// A pattern as a regular expression over names: `*` and `?` as in a shell, quotes keep case.
+  /// Converts a psql name pattern to a regular expression. `*` and `?` work as in a shell, and
+  /// double quotes preserve case.
   private static func expression(_ pattern: String) -> String {
     var result = "^("
     var isQuoted = false
@@ -29,7 +30,7 @@ struct CatalogListings {
     return result + ")$"
   }
 
-  /// Splits `schema.name` and makes a condition of it.
+  /// Builds a WHERE condition from a `name` or `schema.name` pattern.
   private func condition(_ pattern: String?, name: String, schema: String, visible: String)
     -> String
   {
@@ -67,7 +68,8 @@ struct CatalogListings {
     }
   }
 
-  /// Columns, constraints and indexes of relations, for a catalog that only queries can reach.
+  /// A query that lists relations' columns, constraints, and indexes, for a catalog accessible only
+  /// through SQL.
   private static func partsQuery(_ chosen: String) -> String {
     """
     WITH chosen AS (SELECT c.oid, c.relname FROM pg_class c
@@ -187,7 +189,7 @@ struct CatalogListings {
       + " ORDER BY 1, 2"
   }
 
-  /// `\d NAME`: one relation, or all that fit.
+  /// Implements `\d NAME`, describing every relation that matches the pattern.
   private func description(_ pattern: String, isLong: Bool) throws(EngineError) -> Outcome {
     let query =
       "SELECT c.oid::int8 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE true"
@@ -216,7 +218,7 @@ struct CatalogListings {
   }
 }
 
-/// A drawing of a part of the catalog.
+/// A view that holds a rendered catalog listing.
 struct ListingSnapshot: Snapshot {
   let drawing: Figure
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The keys of an index as a person reads them.
+/// Formats an index's keys for display.
 struct IndexKeyText {
   static let lengthMax = 60
 
@@ -11,7 +11,7 @@ struct IndexKeyText {
   private let keys: [any Evaluator]
   private let types: [SQLType]
 
-  /// Nil if the table has no rows of its own.
+  /// Returns nil if the table has no heap storage.
   init?(_ definition: IndexDefinition, _ engine: SQLEngine) throws(EngineError) {
     guard let relation = engine.database.catalog.relation(definition.relation),
       let heap = engine.database.heaps[relation.heap]
@@ -27,7 +27,8 @@ struct IndexKeyText {
       .compile(definition.keys.map(\.bound))
   }
 
-  /// The key of a version: its values, cut to a length; `·` if the version is gone.
+  /// Returns a row version's key values, truncated for display, or `·` if the version has been
+  /// removed.
   func text(ofVersion version: Int) -> String {
     guard version >= 0, version < heap.versionCount, !heap.version(version).isRemoved else {
       return "·"

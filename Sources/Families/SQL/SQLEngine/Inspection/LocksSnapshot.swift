@@ -1,43 +1,43 @@
 import EngineAPI
 
-/// `\view sql.locks`: who holds what, and who waits for whom.
+/// `\view sql.locks`: the locks that each session holds, and which sessions block which.
 struct LocksSnapshot: Snapshot {
   static let rowsShownMax = 11
 
   struct Row: Equatable, Sendable {
-    /// `table stock`, `row stock (1)`, `advisory 42`.
+    /// The locked object, such as `table stock`, `row stock (1)`, or `advisory 42`.
     var target: String
-    /// `AccessShareLock`, `FOR UPDATE`, `changed`.
+    /// The lock mode, such as `AccessShareLock`, `FOR UPDATE`, or `changed`.
     var mode: String
     var session: String
     var isGranted: Bool
-    /// Of a wait.
+    /// How long the session has been waiting, if the lock is not granted.
     var waitMilliseconds: Int64 = 0
     var blockers: [String] = []
 
-    /// A wait in a line: `B waits for A: row stock (1) ┄ 2 s`.
+    /// A one-line description of the wait, such as `B waits for A: row stock (1) ┄ 2 s`.
     var waitText: FigureText {
       let cause = blockers.isEmpty ? "" : " for " + blockers.joined(separator: ", ")
       return "\(session) \("waits", .warning)\(cause): \(target) ┄ \(time(waitMilliseconds))"
     }
   }
 
-  /// A statement that would have to wait for what is held.
+  /// An example statement that would block on a lock currently held.
   struct Obstacle: Equatable, Sendable {
-    /// `a DELETE of stock (1)`.
+    /// A description of the blocked statement, such as `a DELETE of stock (1)`.
     var who: String
     var holder: String
-    /// Run in a new session, the last of them waits.
+    /// Statements to run in a new session. The last one blocks.
     var statements: [String]
   }
 
-  /// Waits first, so that none is left out for a lock that nobody minds.
+  /// The listed locks. Waits come first, so that uncontended locks never crowd them out.
   var rows: [Row]
   var waitCount: Int
-  /// Locks beyond those that are listed.
+  /// The number of locks not listed.
   var omittedCount: Int
   var waits: Waits
-  /// Nil if no lock is held.
+  /// An example of a statement that would block, or nil if no lock is held.
   var obstacle: Obstacle?
 
   init(_ engine: SQLEngine, _ arguments: [String]) throws(EngineError) {
@@ -105,14 +105,14 @@ struct LocksSnapshot: Snapshot {
   }
 }
 
-/// Reads locks for people.
+/// Collects the current locks for display.
 struct LockReader {
-  /// What a session holds.
+  /// The locks that one session holds.
   struct Held {
     var rows: [LocksSnapshot.Row] = []
-    /// Row locks that were only counted.
+    /// The number of row locks that were counted but not listed.
     var unlistedCount = 0
-    /// What would have to wait for it, and how much that matters: less is more.
+    /// The best example of a statement that these locks would block. A lower rank is better.
     var obstacle: (rank: Int, obstacle: LocksSnapshot.Obstacle)?
 
     mutating func offer(_ rank: Int, _ obstacle: LocksSnapshot.Obstacle) {
@@ -120,14 +120,14 @@ struct LockReader {
     }
   }
 
-  /// Changed rows of a transaction that are looked for.
+  /// The maximum number of modified rows to find per transaction.
   private static let changesMax = 200
 
   private let engine: SQLEngine
   private let database: Database
-  /// For the text of keys.
+  /// A session used only to format key values.
   private let scribe: SQLSession
-  /// What a new session sees.
+  /// The visibility that a new session would have.
   private let newcomer: Visibility
 
   init(_ engine: SQLEngine) {
@@ -137,7 +137,7 @@ struct LockReader {
     newcomer = scribe.visibility()
   }
 
-  /// What a session waits for; nil if it does not.
+  /// Describes the lock that a session is waiting for, or returns nil if it is not waiting.
   func wait(of session: SQLSession, _ waits: Waits) -> LocksSnapshot.Row? {
     guard let run = session.run, let wait = run.wait else { return nil }
     var (target, mode) = words(of: wait)
@@ -173,7 +173,7 @@ struct LockReader {
     return table.name + table.key(ofVersion: row.version)
   }
 
-  /// What a session holds: of one table only, if that is asked for.
+  /// Collects a session's locks, restricted to one table if `only` is given.
   func held(by session: SQLSession, _ only: Relation?) -> Held {
     var held = Held()
     func add(_ target: String, _ mode: String) {
@@ -206,8 +206,8 @@ struct LockReader {
     return held
   }
 
-  /// Rows that a transaction has changed or deleted. There is no lock on them: their old versions
-  /// say by whom they were ended.
+  /// Finds the rows that a transaction has updated or deleted. They have no lock table entry; the
+  /// `xmax` of the old version identifies the transaction.
   private func changes(
     of transaction: Transaction, _ session: SQLSession, _ only: Relation?
   ) -> [(row: RowLocks.Row, isDeleted: Bool)] {
@@ -235,7 +235,7 @@ struct LockReader {
     return found
   }
 
-  // What has to wait.
+  // Builds an example statement that would block on this row.
 
   private func obstacle(_ row: RowLocks.Row, _ session: SQLSession) -> LocksSnapshot.Obstacle? {
     guard let heap = database.heaps[row.heap], newcomer.sees(heap.version(row.version)),

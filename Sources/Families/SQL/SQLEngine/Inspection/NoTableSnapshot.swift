@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// What a view that follows the table written last shows while there is no table, or no index.
+/// The placeholder shown by a view that defaults to the last written table, when there is no such
+/// table or it has no index.
 struct NoTableSnapshot: Snapshot {
   var view: String
   /// The table that has no index; nil if there is no table.

@@ -1,22 +1,24 @@
 import EngineAPI
 
-/// `\view sql.pages TABLE`: the pages of a table's rows, what of them is alive, and in what storage
-/// each column lies.
+/// `\view sql.pages TABLE`: a table's heap pages, their live and dead row versions, and each
+/// column's storage format.
 struct PagesSnapshot: Snapshot {
   static let pagesShownMax = 8
   static let columnsShownMax = 5
 
   struct Page: Equatable, Sendable {
     var number: Int
-    /// Versions that a new snapshot sees.
+    /// The number of row versions visible to a new snapshot.
     var liveCount: Int
-    /// Ended, or of a writer that was rolled back: VACUUM's, sooner or later.
+    /// The number of row versions that were deleted, superseded, or rolled back, and that VACUUM
+    /// will eventually remove.
     var deadCount: Int
-    /// Made or ended by a transaction that runs.
+    /// The number of row versions inserted or deleted by a transaction in progress.
     var doubtfulCount: Int
-    /// Removed: only their numbers are left.
+    /// The number of row versions already removed by VACUUM, of which only the slots remain.
     var removedCount: Int
-    /// Every version is there for everybody, and no scan asks for each of them.
+    /// True if every version is visible to all transactions, so scans skip the per-row visibility
+    /// check.
     var isAllVisible: Bool
 
     var usedCount: Int { liveCount + deadCount + doubtfulCount + removedCount }
@@ -25,7 +27,8 @@ struct PagesSnapshot: Snapshot {
   struct Column: Equatable, Sendable {
     var name: String
     var type: String
-    /// How many pages keep it in which storage: `ints`, `texts`; `all NULL` where there is none.
+    /// The number of pages per storage format, such as `ints` or `texts`, or `all NULL` for pages
+    /// that store no values.
     var storages: [Storage]
     var nullCount: Int
 
@@ -40,11 +43,11 @@ struct PagesSnapshot: Snapshot {
   var columns: [Column]
   var pageSizeRows: Int
   var versionCount: Int
-  /// Dead versions that no snapshot in use may show.
+  /// The number of dead row versions that no active snapshot can see.
   var removableCount: Int
-  /// Rows that a new session sees.
+  /// The number of rows visible to a new session.
   var rowCount: Int
-  /// Removed versions in all pages.
+  /// The total number of removed row versions across all pages.
   var removedCount: Int
   var reach: ProofTable
 
@@ -94,7 +97,7 @@ struct PagesSnapshot: Snapshot {
     return result
   }
 
-  /// What is left of removed versions counts for nothing.
+  /// Summarizes a column's storage across pages, ignoring removed row versions.
   private static func column(
     _ name: String, _ type: String, _ attribute: Int, _ pages: [HeapPage]
   ) -> Column {
@@ -213,7 +216,7 @@ struct PagesSnapshot: Snapshot {
 }
 
 extension ColumnVector {
-  /// How its values are kept, for people.
+  /// The display name of the column's storage format.
   var storageName: String {
     switch storage {
     case .bools: "bools"
@@ -233,7 +236,7 @@ extension PackedColumn {
 }
 
 extension HeapPage {
-  /// A column as it is kept; nil if all its values are NULL.
+  /// Returns a column in its stored format, or nil if all its values are NULL.
   func storedColumn(_ attribute: Int) -> ColumnVector? {
     guard attribute < width else { return nil }
     let column = column(attribute)

@@ -1,43 +1,46 @@
 import EngineAPI
 
-/// `\view sql.plan [SESSION]`: the plan of a session's last statement, what was expected of each
-/// node and what came.
+/// `\view sql.plan [SESSION]`: the plan of a session's last statement, with each node's estimated
+/// and actual rows.
 struct PlanSnapshot: Snapshot {
   static let nodesShownMax = 12
-  /// How far an estimate may be off before it is marked.
+  /// The factor by which a row estimate must be wrong to be flagged.
   static let factorMax = 10.0
 
   /// A node of the plan.
   struct Node: Equatable, Sendable {
     var depth: Int
-    /// Whether it is the last of its parent's, and whether its parents are, from the root on.
+    /// For each node from the root down to this one, whether it is its parent's last child.
     var lastMarks: [Bool]
     var label: String
     var condition: String
     var expectedRows: Double
     var cost: Double
-    /// Of one loop, on average; nil if the plan was not measured, or the node never begun.
+    /// The average number of rows per loop. Nil if the plan was not instrumented or the node never
+    /// ran.
     var actualRows: Double?
     var loops: Int
-    /// Of this node alone, over all loops, as the time is.
+    /// The work done by this node over all loops, excluding its children. The time is counted the
+    /// same way.
     var work: Int
     var nanoseconds: Int64
-    /// By how much the estimate was off, where that is much; below 1 for too many expected.
+    /// The ratio of actual to estimated rows, if flagged as a misestimate. Below 1 means an
+    /// overestimate.
     var factor: Double?
   }
 
   var session: String
-  /// Nil before the first query or change.
+  /// The last execution's statistics, or nil before the session's first query or write.
   var run: Run?
   var nodes: [Node]
-  /// Why the worst estimate may have been off.
+  /// The worst row misestimate and its likely cause.
   var misestimate: Misestimate?
-  /// What was typed, if it can be run again from the state before.
+  /// The statement text, if it can be rerun from the preceding state.
   var repeatable: String?
-  /// Run again, it comes by the same pages and versions.
+  /// Whether a rerun would visit the same pages and row versions, and so report the same counts.
   var isCountedAlike = true
 
-  /// A run that takes longer is told by its time, not by its work.
+  /// Executions at least this long are summarized by time rather than by work.
   static let nanosecondsToldMin: Int64 = 10_000_000
 
   struct Run: Equatable, Sendable {
@@ -184,7 +187,7 @@ struct PlanSnapshot: Snapshot {
     place + 1 < nodes.count && nodes[place + 1].depth > nodes[place].depth
   }
 
-  /// A claim about a figure of a node, which is the same when the statement is run again.
+  /// Builds a claim about one statistic of a node, verifiable by rerunning the statement.
   private func claim(
     _ words: String, _ place: Int, _ figure: String, _ value: some CustomStringConvertible
   ) -> Claim {
@@ -214,13 +217,13 @@ struct PlanSnapshot: Snapshot {
 }
 
 extension PlanTree {
-  /// Without the nodes below.
+  /// The time spent in this node, excluding its children.
   var ownNanoseconds: Int64 {
     guard let actual else { return 0 }
     return max(0, actual.nanoseconds - children.reduce(0) { $0 + ($1.actual?.nanoseconds ?? 0) })
   }
 
-  /// By how much more rows came than were expected, where that is ten times or a tenth; nil else.
+  /// The ratio of actual to estimated rows if it is off by a factor of ten or more; otherwise nil.
   var misestimate: Double? {
     guard let actual, actual.loops > 0, name != "Insert", name != "Update", name != "Delete",
       !["Merge", "Limit", "Hash", "Materialize", "Sort", "WorkTable Scan"].contains(name)
@@ -232,18 +235,18 @@ extension PlanTree {
   }
 }
 
-/// The node whose estimate was off by most, and why that may be.
+/// The plan node with the worst row estimate, and the likely cause.
 struct Misestimate: Equatable, Sendable {
   let sentence: String
-  /// Of the node, in the order in which a plan is drawn.
+  /// The node's index in the plan's display order.
   let place: Int
 
-  /// Nil if every estimate was good enough.
+  /// Returns nil if all estimates were close enough.
   init?(_ tree: PlanTree, _ session: SQLSession) {
     func distance(_ node: PlanTree) -> Double {
       node.misestimate.map { $0 >= 1 ? $0 : 1 / $0 } ?? 0
     }
-    // What is wrong below is wrong above, too: the lowest of those that are off is the cause.
+    // Estimation errors propagate upward, so the lowest misestimated node is the cause.
     let wrong = tree.all.enumerated().filter { _, node in
       node.misestimate != nil && !node.children.contains { $0.misestimate != nil }
     }

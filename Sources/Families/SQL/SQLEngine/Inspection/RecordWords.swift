@@ -1,17 +1,17 @@
 import EngineAPI
 import SQLSyntax
 
-/// A log record in words, as a line of a table: operation, place, what it did.
+/// A WAL record formatted as a table row: its operation, target, and change.
 struct RecordWords: Equatable, Sendable {
-  /// Of the transaction; empty where none is meant.
+  /// The transaction ID, or empty if the record does not belong to a transaction.
   var transaction: String
   var operation: String
-  /// The table and the row's key, or the object.
+  /// The affected table and row key, or the affected catalog object.
   var place: String
-  /// What was there before, and what after.
+  /// The old and new values.
   var change: String
 
-  /// Values longer than this are cut.
+  /// Values longer than this are truncated.
   static let valueLengthMax = 100
   static let changeLengthMax = 300
 
@@ -118,7 +118,7 @@ struct RecordWords: Equatable, Sendable {
       change = "→ " + table.text(of: row) + (count > 1 ? " and \(count - 1) more" : "")
     case .update(_, _, let new, _, let changes):
       place += table.key(ofVersion: new)
-      // Where somebody follows the log, it has all columns.
+      // With logical decoding, the record contains all columns, so show only those that changed.
       change = changes.filter { $0.before != $0.after }.map { change in
         let texts = [change.before, change.after].map {
           table.text(of: $0.value, attribute: change.attribute)
@@ -139,7 +139,8 @@ struct RecordWords: Equatable, Sendable {
     }
   }
 
-  /// What it is and how it is called, as the newer image says: it may be gone by now.
+  /// The object's kind and name, read from the newest image in the record because the object may no
+  /// longer exist.
   private static func name(_ images: LogRecord.ObjectImages) -> String {
     guard let bytes = images.after ?? images.before,
       let (kind, name) = ObjectCodec.title(of: bytes)
@@ -148,7 +149,7 @@ struct RecordWords: Equatable, Sendable {
   }
 }
 
-/// A table as records name it: by its heap.
+/// Formats names and values for a table, which WAL records identify by its heap ID.
 struct TableText {
   let name: String
   private let relation: Relation?
@@ -191,7 +192,7 @@ struct TableText {
     return "(" + parts.joined(separator: ", ") + ")"
   }
 
-  /// A value of a column, however long it is.
+  /// Formats a column value without truncating it.
   func whole(_ value: SQLValue, attribute: Int) -> String {
     if value.isNull { return "null" }
     guard let relation, attribute < relation.columns.count else { return "…" }

@@ -1,9 +1,10 @@
 import EngineAPI
 import Storage
 
-/// What opening found: analysis, redo and undo.
+/// A report of crash recovery at startup, covering the analysis, redo, and undo phases.
 struct RecoverySnapshot: Snapshot {
-  /// Records shown of the log's end, and of each transaction that lost.
+  /// The maximum numbers of records shown from the end of the WAL and from each uncommitted
+  /// transaction.
   static let recordsShownMax = 5
   static let lostShownMax = 4
 
@@ -12,11 +13,11 @@ struct RecoverySnapshot: Snapshot {
     var text: RecordWords
   }
 
-  /// A transaction that had not ended.
+  /// A transaction that was still in progress at the crash.
   struct Lost: Equatable, Sendable {
     var transaction: TransactionID
     var recordCount: Int
-    /// The newest of its records.
+    /// The transaction's most recent WAL records.
     var undone: [Line] = []
   }
 
@@ -26,14 +27,15 @@ struct RecoverySnapshot: Snapshot {
   var committedCount = 0
   var rolledBackCount = 0
   var lost: [Lost] = []
-  /// Transactions that wait for COMMIT PREPARED, by their identifiers.
+  /// The identifiers of the prepared transactions awaiting COMMIT PREPARED.
   var prepared: [String] = []
   var objectCount = 0
   var indexCount = 0
-  /// The end of the log.
+  /// The last records replayed from the WAL.
   var redone: [Line] = []
 
-  /// Records that are not text yet: names are known only when the catalog is.
+  /// Records not yet formatted, because object names are unavailable until the catalog is
+  /// recovered.
   private var newest = Pending()
 
   private struct Pending: Equatable, Sendable {
@@ -57,7 +59,7 @@ struct RecoverySnapshot: Snapshot {
       transaction.newest.map { Pending.Item(lsn: $0.lsn, record: $0.record) })
   }
 
-  /// Puts the records into words, now that the names are known.
+  /// Formats the pending records once the catalog has been recovered.
   mutating func resolve(_ database: Database, _ session: SQLSession) {
     let line = { (item: Pending.Item) in
       Line(lsn: item.lsn, text: RecordWords(item.record, database, session))

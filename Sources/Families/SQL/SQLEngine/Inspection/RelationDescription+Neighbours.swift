@@ -1,10 +1,10 @@
 import SQLSyntax
 
-/// What else `\d NAME` says of a table: partitions, its family, policies, rules and triggers.
+/// The `\d NAME` footers for a table's partitions, inheritance, policies, rules, and triggers.
 ///
 /// **Source:** PostgreSQL 15, psql, describe.c.
 extension RelationDescription {
-  /// Before the indexes.
+  /// The partitioning lines, printed before the indexes.
   func partitionLines(_ relation: Relation) -> [String] {
     var lines: [String] = []
     if let bound = session.printer.partitionBound(of: relation),
@@ -18,7 +18,7 @@ extension RelationDescription {
     return lines
   }
 
-  /// Behind the constraints.
+  /// The row security lines, printed after the constraints.
   func policyLines(_ relation: Relation) -> [String] {
     let policies = session.policies.policies(of: relation.id)
     let rules = session.privileges.accessRules(of: relation.id)
@@ -83,7 +83,7 @@ extension RelationDescription {
     }
   }
 
-  /// At the end: what it inherits, and what inherits from it.
+  /// The lines that list the table's parents and children, printed last.
   func familyLines(_ relation: Relation) -> [String] {
     var lines: [String] = []
     let parents = parents(of: relation)

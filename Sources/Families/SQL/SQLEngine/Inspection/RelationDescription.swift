@@ -1,8 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// One relation as `\d NAME` shows it: its columns, then its indexes, constraints and what refers
-/// to it.
+/// The `\d NAME` output for one relation: its columns, followed by its indexes, constraints, and
+/// incoming references.
 struct RelationDescription {
   let session: SQLSession
   let isLong: Bool
@@ -181,7 +181,7 @@ struct RelationDescription {
 }
 
 extension String {
-  /// What stands behind a word, or all of it.
+  /// Returns the text after the first occurrence of `word`, or the whole string if there is none.
   func part(behind word: String) -> String {
     let text = Array(utf8)
     let sought = Array(word.utf8)

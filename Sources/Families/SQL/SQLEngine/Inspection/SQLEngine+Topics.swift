@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What `\view` shows of the sql engine.
+/// The `\view` topics of the SQL engine.
 extension SQLEngine {
   var topics: [Topic] {
     [
@@ -69,7 +69,7 @@ extension SQLEngine {
       hint: NearestName.hint(topic, among: topics.map(\.name)))
   }
 
-  /// Names beyond these are not offered.
+  /// The maximum number of names offered as argument completions.
   private static let argumentCountMax = 200
 
   func arguments(of topic: String, after words: [String]) -> [String] {
@@ -100,7 +100,8 @@ extension SQLEngine {
     return tables.first { $0.heap == database.log.lastChange.heap } ?? tables.last
   }
 
-  /// The named index, or else the primary key or first index of the table that was written last.
+  /// Returns the named index, or by default the primary key or first index of the last written
+  /// table.
   private func followedIndex(_ name: String?) throws(EngineError) -> IndexDefinition? {
     if let name { return try index(named: name) }
     guard let table = lastWrittenTable else { return nil }
@@ -114,7 +115,7 @@ extension SQLEngine {
     sessions.contains { !$0.isDriver && $0.names.isHere(id) }
   }
 
-  /// The table that a view's argument names.
+  /// Resolves the table name passed to a `\view` command.
   func table(named name: String) throws(EngineError) -> Relation {
     let parts = name.split(separator: ".").map { part in part.filter { $0 != "\"" } }
     let tables = database.catalog.relations.filter { relation in

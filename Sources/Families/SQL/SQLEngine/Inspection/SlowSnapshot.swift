@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// `\view sql.slow [NUMBER]`: statements that took long or did much; with a number, one of them and
-/// its plan.
+/// `\view sql.slow [NUMBER]`: lists slow or expensive statements. With a number, shows one
+/// statement and its plan.
 struct SlowSnapshot: Snapshot {
   static let rowsShownMax = 11
   static let planLinesMax = 9
 
   struct Statement: Equatable, Sendable {
-    /// From 1, as they are listed: the one with the most work first.
+    /// The 1-based rank in the list, which is sorted by work in descending order.
     var number: Int
     var text: String
     var callCount: Int
@@ -17,12 +17,12 @@ struct SlowSnapshot: Snapshot {
     var maxMilliseconds: Double
     var totalWork: Int
     var maxWork: Int
-    /// The plan of the slowest run, as EXPLAIN draws it.
+    /// The EXPLAIN output for the slowest execution.
     var plan: [String]
   }
 
   var statements: [Statement]
-  /// The one that was asked for.
+  /// The statement selected by the view's argument, if any.
   var chosen: Int?
   var limits: [String]
   var keptMax: Int

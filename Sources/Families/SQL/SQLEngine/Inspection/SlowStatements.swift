@@ -1,17 +1,17 @@
 import EngineAPI
 import SQLSyntax
 
-/// The statements that took long or did much, by what they say without their literals.
+/// Statistics on slow or expensive statements, keyed by normalized statement text.
 ///
-/// The clock is the environment's, which may stand still: so the work is kept beside the time, in
-/// units that are the same on every machine. Bounded: the one that was slow longest ago gives way.
+/// The environment's clock may be frozen, so work is recorded alongside time, in
+/// machine-independent units. When the table is full, the least recently slow statement is evicted.
 final class SlowStatements {
   static let countMax = 64
   static let textLengthMax = 2000
 
-  /// All slow runs of one statement.
+  /// The combined statistics of one statement's slow executions.
   struct Entry: Equatable, Sendable {
-    /// With `$1`, `$2` … for its literals.
+    /// The statement text, with literals replaced by `$1`, `$2`, and so on.
     var text: String
     var callCount = 0
     var rowCount = 0
@@ -19,9 +19,9 @@ final class SlowStatements {
     var maxNanoseconds: Int64 = 0
     var totalWork = 0
     var maxWork = 0
-    /// Of the slowest run.
+    /// The plan of the slowest execution.
     var plan: PlanTree?
-    /// When it was slow last, in the order of all.
+    /// The sequence number of the most recent slow execution, used for eviction.
     var lastNumber = 0
   }
 
@@ -47,7 +47,8 @@ final class SlowStatements {
     }
   }
 
-  /// A statement with its literals numbered, its blanks made one, and without comments.
+  /// Normalizes a statement: replaces literals with parameters, collapses whitespace, and removes
+  /// comments.
   static func normalized(_ text: String) -> String {
     let bytes = Array(text.utf8.prefix(textLengthMax))
     let shortened = String(decoding: bytes, as: UTF8.self)

@@ -2,9 +2,9 @@ import EngineAPI
 
 /// `\view sql.split [INDEX]`: the last insert that split pages of an index, step by step.
 struct SplitSnapshot: Snapshot {
-  /// A page at one moment of the split.
+  /// A page at one step of the split.
   struct Page: Equatable, Sendable {
-    /// `1 … 128`.
+    /// The page's key range, such as `1 … 128`.
     var keys: String
     var usedCount: Int
   }
@@ -15,7 +15,7 @@ struct SplitSnapshot: Snapshot {
     var left: Page
     var right: Page
     var separator: String
-    /// The parent's separators next to the page, and the numbers of its siblings on each side.
+    /// The parent's separators on either side of the page, and the number of siblings on each side.
     var separatorBefore: String?
     var separatorAfter: String?
     var siblingsBefore: Int
@@ -25,9 +25,9 @@ struct SplitSnapshot: Snapshot {
 
   var index: String
   var fanOut = BTreeIndex.fanOut
-  /// The inserted key: `id = 129`; nil if no page has been split.
+  /// The inserted key, such as `id = 129`, or nil if no page has been split.
   var key: String?
-  /// From the leaf up.
+  /// The pages that were split, from the leaf upward.
   var levels: [Level]
 
   init(_ engine: SQLEngine, _ definition: IndexDefinition) throws(EngineError) {
@@ -91,7 +91,7 @@ struct SplitSnapshot: Snapshot {
         claim: claim))
   }
 
-  /// Three steps for each page: it overflows, it is divided, and its parent is updated.
+  /// Three animation steps per page: it overflows, it splits, and its parent is updated.
   private var steps: [Playback.Frame] {
     levels.enumerated().flatMap { depth, level -> [Playback.Frame] in
       let (page, items) = depth == 0 ? ("leaf", "entries") : ("inner page", "children")
@@ -128,7 +128,7 @@ struct SplitSnapshot: Snapshot {
       text: "\(page.usedCount)/\(fanOut)  \(page.keys)", role: role)
   }
 
-  /// A page under its parent. The new page appears once the parent points to it.
+  /// Draws a page under its parent. The new page appears once the parent points to it.
   private func tree(_ depth: Int, isDivided: Bool = true, isLinked: Bool = false) -> Figure {
     let level = levels[depth]
     let name = depth == 0 ? "leaf" : "inner"

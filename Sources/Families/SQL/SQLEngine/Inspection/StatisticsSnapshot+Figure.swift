@@ -126,7 +126,7 @@ extension StatisticsSnapshot {
       ])
   }
 
-  /// As the planner judges it: see ``StatisticsStore``.
+  /// Whether the statistics are stale by the planner's rule; see ``StatisticsStore``.
   private static func isOld(_ table: Table) -> Bool {
     table.sample != nil
       && (table.versionsNow > table.versionsThen + table.versionsThen / 2 + 50
@@ -141,7 +141,7 @@ extension StatisticsSnapshot {
     share == 0 ? "0 %" : "\(Math.format(share * 100, decimals: share < 0.1 ? 1 : 0)) %"
   }
 
-  /// A bar of one cell for each share.
+  /// Draws a sparkline with one character per value.
   private static func spark(_ shares: [Double]) -> String {
     let glyphs: [Character] = ["▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"]
     let most = shares.max() ?? 0

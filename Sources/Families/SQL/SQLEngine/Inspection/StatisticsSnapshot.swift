@@ -1,29 +1,30 @@
 import EngineAPI
 import SQLSyntax
 
-/// `\view sql.stats [TABLE [COLUMN]]`: what the planner believes of the data.
+/// `\view sql.stats [TABLE [COLUMN]]`: the planner's statistics for tables and columns.
 struct StatisticsSnapshot: Snapshot {
   static let rowsShownMax = 11
   static let commonKeptMax = 8
   static let barCount = 8
 
-  /// A table, with its columns if it was asked for by name.
+  /// A table's statistics. Columns are included only if the table was named in the command.
   struct Table: Equatable, Sendable {
     var name: String
-    /// By the statistics, and versions now.
+    /// The row count from the statistics, followed by the row version counts at sampling time and
+    /// now.
     var rowCount: Double
     var versionsThen: Int
     var versionsNow: Int
-    /// Nil before the first sample.
+    /// The most recent sample, or nil if the table has not been sampled.
     var sample: Sample?
     var columns: [Column]
   }
 
   struct Sample: Equatable, Sendable {
-    /// By ANALYZE and not by the planner, which draws a small one where there is none.
+    /// True if ANALYZE took the sample; false if the planner took a small one because none existed.
     var isRequested: Bool
     var rowCount: Int
-    /// `2024-01-01 00:00:00`.
+    /// The sampling time, such as `2024-01-01 00:00:00`.
     var time: String
   }
 
@@ -35,45 +36,47 @@ struct StatisticsSnapshot: Snapshot {
     var averageWidth: Int
     var correlation: Double?
     var common: [Share]
-    /// The shares of stretches of equal length from the least value to the greatest; of numbers.
+    /// For numeric columns, the fraction of rows in each equal-width bucket from the minimum to the
+    /// maximum.
     var histogram: [Share]
-    /// The bounds of parts with equally many rows, of what is not common.
+    /// The number of equi-depth histogram bounds, which exclude the most common values.
     var boundCount: Int
     var least: String?
     var greatest: String?
   }
 
-  /// A value, or where a stretch begins, and what part of the rows has it.
+  /// A value or a bucket's lower bound, with its fraction of the rows.
   struct Share: Equatable, Sendable {
     var value: String
     var share: Double
   }
 
-  /// How many rows the planner expects of a query.
+  /// The planner's row estimate for a sample query.
   struct Expectation: Equatable, Sendable {
-    /// `city = 'Rome'`; nil if nothing is known of any value, and all rows are asked for.
+    /// The query's condition, such as `city = 'Rome'`. Nil if no value has statistics, in which
+    /// case it selects all rows.
     var condition: String?
     var rowCount: Double
     var query: String
   }
 
   var tables: [Table]
-  /// Of the table that is most worth a word: one without a fresh sample, else the largest.
+  /// The table featured in the summary: one without a fresh sample, or else the largest.
   var told: Told?
-  /// One table was asked for.
+  /// True if the command named a single table.
   var isOne: Bool
-  /// One column of it was.
+  /// The column named in the command, if any.
   var column: String?
 
-  /// A table, and what the planner makes of it.
+  /// The table featured in the summary, with the planner's estimate for it.
   struct Told: Equatable, Sendable {
     var table: String
     var reach: ProofTable
     var hasFreshSample: Bool
     var versionCount: Int
-    /// Its first column.
+    /// The name of the table's first column.
     var column: String
-    /// Nil before the first sample.
+    /// The planner's estimate, or nil if the table has not been sampled.
     var expectation: Expectation?
   }
 
@@ -107,7 +110,7 @@ struct StatisticsSnapshot: Snapshot {
   }
 }
 
-/// Reads statistics for people.
+/// Collects planner statistics for display.
 private struct StatisticsReader {
   private let engine: SQLEngine
   private let session: SQLSession
@@ -117,8 +120,8 @@ private struct StatisticsReader {
     session = SQLSession(name: "view", number: 0, engine: engine)
   }
 
-  /// What is to be said of the one of some tables that is most worth it.
-  /// - Parameter column: the only one that matters, if one was asked for.
+  /// Chooses the table to feature in the summary and describes it.
+  /// - Parameter column: the column named in the command, if any.
   func told(of relations: [Relation], column: String? = nil) throws(EngineError)
     -> StatisticsSnapshot.Told?
   {
@@ -139,7 +142,7 @@ private struct StatisticsReader {
       expectation: try expectation(best, reach, column))
   }
 
-  /// Asks the planner about the value that is most common, or else the least.
+  /// Gets the planner's row estimate for the most common value, or else for the smallest.
   private func expectation(_ relation: Relation, _ reach: ProofTable, _ wanted: String?)
     throws(EngineError) -> StatisticsSnapshot.Expectation?
   {
@@ -199,7 +202,7 @@ private struct StatisticsReader {
       greatest: found.bounds.last.map { text($0, column.type) })
   }
 
-  /// Stretches of equal length, with the shares of rows in them.
+  /// Builds an equal-width histogram with the fraction of rows in each bucket.
   private func histogram(of found: ColumnStatistics) -> [StatisticsSnapshot.Share] {
     let values = found.bounds + found.common.map(\.value)
     let numbers = values.compactMap { ColumnStatistics.number($0) }

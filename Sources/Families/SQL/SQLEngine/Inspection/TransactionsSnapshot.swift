@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// `\view sql.transactions`: what is open, what it looks at, what it has to fear.
+/// `\view sql.transactions`: the open transactions, their snapshots, and their serialization
+/// conflicts.
 struct TransactionsSnapshot: Snapshot {
   static let rowsShownMax = 11
 
@@ -11,19 +12,19 @@ struct TransactionsSnapshot: Snapshot {
     var session: String
     var isolation: String
     var state: State
-    /// What its snapshot shows: all below `end`, but for `running`.
+    /// The snapshot: transaction IDs below `viewEnd` are visible, except those in `viewRunning`.
     var viewEnd: TransactionID?
     var viewRunning: [TransactionID]
-    /// A snapshot stays between its statements: its own, or that of a cursor.
+    /// Whether a snapshot is held between statements, by the transaction or by a cursor.
     var keepsView: Bool
     var hasWritten: Bool
     var savepointCount: Int
     var heldMilliseconds: Int64
-    /// Of a serializable one: those that come before and after it in every serial order.
+    /// For a serializable transaction, those that must precede and follow it in any serial order.
     var comesAfter: [TransactionID]
     var comesBefore: [TransactionID]
     var isReadOnly: Bool
-    /// It can't be put in a serial order any more.
+    /// True if the transaction can no longer be serialized and must abort.
     var isDoomed: Bool
   }
 
@@ -128,7 +129,8 @@ struct TransactionsSnapshot: Snapshot {
     return vacuumClaim
   }
 
-  /// A transaction that has to fail if another commits before it.
+  /// Finds the pivot of an SSI dangerous structure: a transaction that must abort if `last` commits
+  /// first.
   private func pivot(in live: [Row]) -> (pivot: Row, last: Row)? {
     for pivot in live where !pivot.comesAfter.isEmpty {
       for last in live where pivot.comesBefore.contains(last.id) && last.id != pivot.id {
@@ -141,7 +143,7 @@ struct TransactionsSnapshot: Snapshot {
     return nil
   }
 
-  /// Whose snapshots keep what is deleted from now on.
+  /// States which sessions' snapshots would keep VACUUM from removing rows deleted from now on.
   private var vacuumClaim: Claim {
     let holders = rows.filter(\.keepsView).map(\.session)
     let removable = { (count: Int) in

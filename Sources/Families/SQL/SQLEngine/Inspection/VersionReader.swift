@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// Finds and describes the versions of rows.
+/// Finds and describes row versions for the MVCC view.
 struct VersionReader {
-  /// The newest heap slots that are searched for recent rows.
+  /// The maximum number of heap slots, counted from the newest, searched for recent rows.
   private static let slotsSearchedMax = 512
-  /// The newest versions of one row that are examined, and those that are listed even if no
-  /// session sees them.
+  /// The number of a row's newest versions to examine, and the number to list even if no session
+  /// sees them.
   private static let chainLengthMax = 64
   private static let chainShownMax = 4
 
@@ -32,7 +32,7 @@ struct VersionReader {
     keyColumns = primary ?? relation.liveColumns.prefix(1).map(\.index)
   }
 
-  /// Versions whose key has some text, oldest first.
+  /// Returns the row versions whose key matches the given text values, oldest first.
   func versions(withKey key: [String]) -> [Int] {
     guard key.count <= keyColumns.count else { return [] }
     return (0..<heap.versionCount).filter { index in
@@ -43,7 +43,7 @@ struct VersionReader {
     }
   }
 
-  /// The versions of the rows that were written last, row by row.
+  /// Returns the versions of the most recently written rows, grouped by row.
   /// - Complexity: O(`countMax` · log n).
   func recentVersions(countMax: Int) -> (versions: [Int], isPartial: Bool) {
     let start = max(0, heap.versionCount - Self.slotsSearchedMax)
@@ -72,8 +72,8 @@ struct VersionReader {
     index >= 0 && index < heap.versionCount && !heap.version(index).isRemoved
   }
 
-  /// The newest versions of a version's row, oldest first. The primary key's index has an entry for
-  /// each; without one, the links between the candidates are followed.
+  /// Returns the newest versions of the same row, oldest first. Uses the primary key index if there
+  /// is one, and otherwise follows the update links among `candidates`.
   private func chain(of index: Int, among candidates: [Int]) -> [Int] {
     var found = [index]
     if let definition = relation.primaryKeyIndex.flatMap(engine.database.catalog.index),
@@ -97,15 +97,15 @@ struct VersionReader {
     return Set(found).filter(exists).sorted()
   }
 
-  /// What a query asks that wants the rows with the key of a version.
-  /// - Parameter partCount: how many parts of the key matter.
+  /// Builds a WHERE condition that selects the rows with this version's key.
+  /// - Parameter partCount: the number of leading key columns to compare.
   func condition(for index: Int, partCount: Int) -> String {
     keyColumns.prefix(partCount).map { attribute in
       let column = relation.columns[attribute]
       let name = Deparser.quoted(column.name)
       let value = heap.value(index, attribute)
       if value.isNull { return "\(name) IS NULL" }
-      // JSON has no equality.
+      // The json type has no equality operator.
       let isComparable = column.type.id != .json
       return (isComparable ? name : "\(name)::text") + " = "
         + Deparser.literal(text.whole(value, attribute: attribute))
@@ -137,7 +137,7 @@ struct VersionReader {
     }
   }
 
-  /// - Parameter session: nil for one that would begin now.
+  /// - Parameter session: nil for a hypothetical new session.
   func viewer(_ session: SQLSession?, _ versions: [(number: Int, index: Int)])
     -> VersionsSnapshot.Viewer
   {

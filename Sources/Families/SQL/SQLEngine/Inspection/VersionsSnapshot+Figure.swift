@@ -93,7 +93,7 @@ extension VersionsSnapshot {
     return FigureNote("snapshot", "\(viewer.session) (\(viewer.isolation)): \(limits)")
   }
 
-  /// Explains the marks of the transactions that have not committed.
+  /// A legend for the status markers of uncommitted transactions.
   private var transactionsNote: FigureNote? {
     var texts: [FigureText] = []
     for (id, mark) in versions.flatMap({ [($0.xmin, $0.xminMark), ($0.xmax, $0.xmaxMark)] })

@@ -8,62 +8,63 @@ struct VersionsSnapshot: Snapshot {
   static let viewersShownMax = 6
 
   struct Version: Equatable, Sendable {
-    /// From 1, in the order in which they were made: within the row, or without a key, the table.
+    /// The 1-based creation order within the row, or within the table if no key was given.
     var number: Int
     var xmin: TransactionID
     var xmax: TransactionID
-    /// Of `xmin` and `xmax`: `?` while it runs, `✗` if it was rolled back, nothing once committed.
+    /// Status markers for `xmin` and `xmax`: `?` if in progress, `✗` if rolled back, and empty if
+    /// committed.
     var xminMark: String
     var xmaxMark: String
-    /// Its place in the table: `(0,1)`.
+    /// The tuple ID, such as `(0,1)`.
     var ctid: String
     var text: String
-    /// VACUUM can remove it.
+    /// True if VACUUM can remove this version.
     var isRemovable: Bool
-    /// A committed transaction has replaced or deleted it.
+    /// True if a committed transaction has updated or deleted this version.
     var isDead: Bool
   }
 
-  /// A session that looks at the row.
+  /// A session and the row versions that it sees.
   struct Viewer: Equatable, Sendable {
     var session: String
     var transaction: TransactionID?
     var isolation: String
-    /// The versions that it sees, by number: one, or none.
+    /// The numbers of the versions visible to the session, at most one per row.
     var sees: [Int]
-    /// Where they are, as a query finds them.
+    /// The tuple IDs of the visible versions, in scan order.
     var ctids: [String]
-    /// It would answer a query now.
+    /// True if the session can run a verification query now.
     var answers: Bool
-    /// The snapshot that it keeps; nil if its next statement takes a new one.
+    /// The snapshot that the session holds, or nil if its next statement takes a new one.
     var snapshot: Bounds?
   }
 
-  /// The transactions that a snapshot does not see: those from `xmax` on, and the running ones.
+  /// A snapshot's bounds. Transactions at or above `xmax`, and those in `running`, are invisible.
   struct Bounds: Equatable, Sendable {
     var xmin: TransactionID
     var xmax: TransactionID
     var running: [TransactionID]
   }
 
-  /// What was asked for: the table, the parts of the key.
+  /// The view's arguments: the table name, followed by the key values.
   var arguments: [String]
   var table: String
-  /// Empty for the rows that were written last.
+  /// The row's key, or empty when showing the most recently written rows.
   var key: String
-  /// The newest.
+  /// The newest row versions.
   var versions: [Version]
   var versionCount: Int
   var removableCount: Int
   var viewers: [Viewer]
-  /// A session that would begin now.
+  /// A hypothetical session that starts now.
   var newcomer: Viewer
   var waits: [String]
   var blocked: [LocksSnapshot.Row]
   /// Without a key: the table may have versions that are not listed.
   var isPartial = false
   var nextID: TransactionID
-  /// What finds the row.
+  /// A query that selects the row.
   var query: String
   var reach: ProofTable
 
@@ -129,7 +130,8 @@ struct VersionsSnapshot: Snapshot {
     return Claim(words, shownBy: steps)
   }
 
-  /// The versions that a session sees. Without a key, those that every session sees are left out.
+  /// Describes the versions that a session sees. Without a key, those that every session sees are
+  /// omitted.
   private func sight(of viewer: Viewer) -> String {
     let seen = viewer.sees.filter { number in
       !key.isEmpty || !(viewers + [newcomer]).allSatisfy { $0.sees.contains(number) }
@@ -140,7 +142,7 @@ struct VersionsSnapshot: Snapshot {
     return "does not see " + list(Array(missed), "or")
   }
 
-  /// `v1, v2 and v4`, or only the count of many.
+  /// Formats version numbers as `v1, v2 and v4`, or only their count if there are many.
   private func list(_ numbers: [Int], _ conjunction: String) -> String {
     guard numbers.count <= 3 else { return "\(numbers.count) of these versions" }
     let names = numbers.sorted().map { "v\($0)" }

@@ -1,17 +1,17 @@
 import EngineAPI
 import Storage
 
-/// `\view sql.wal`: the end of the log, record by record, and what of it a power cut would lose.
+/// `\view sql.wal`: the most recent WAL records, and which of them a power failure would lose.
 struct WALSnapshot: Snapshot {
   static let recordsShownMax = 9
-  /// More open transactions than this are counted, not named.
+  /// The maximum number of open transactions listed by ID. Beyond it, only a count is shown.
   static let namesShownMax = 4
 
   struct Record: Equatable, Sendable {
     var lsn: UInt64
     var sizeBytes: Int
     var text: RecordWords
-    /// Of a COMMIT, as far back as it is known.
+    /// For a COMMIT record, its durability level, if still known.
     var promise: Durability?
     var isDurable: Bool
   }
@@ -21,13 +21,14 @@ struct WALSnapshot: Snapshot {
   var endLSN: UInt64
   var durableLSN: UInt64
   var bufferedSizeBytes: Int
-  /// Of the open sessions, each once.
+  /// The distinct durability levels of the open sessions.
   var durabilities: [Durability]
   var records: [Record]
   var olderRecordCount: Int
-  /// Transactions that have written and not ended: what a crash would undo.
+  /// The open transactions that have written, which a crash would roll back.
   var openTransactions: [TransactionID]
-  /// COMMIT records since the last checkpoint, and those of them that are not durable.
+  /// The number of COMMIT records since the last checkpoint, and how many of them are not yet
+  /// durable.
   var commitCount: Int
   var lostCommitCount: Int
   var checkpointFile: String?
@@ -55,7 +56,7 @@ struct WALSnapshot: Snapshot {
       }, olderRecordCount: olderRecordCount, claim: claim)
   }
 
-  /// `UPDATE stock (A1) qty 9 → 8`.
+  /// Formats a record as, for example, `UPDATE stock (A1) qty 9 → 8`.
   private static func words(_ record: Record) -> String {
     let text = record.text
     guard text.operation != "COMMIT" else {
@@ -91,7 +92,7 @@ struct WALSnapshot: Snapshot {
       ])
   }
 
-  /// An LSN as PostgreSQL writes it.
+  /// Formats an LSN in PostgreSQL's notation.
   static func text(_ lsn: UInt64) -> String {
     String(lsn >> 32, radix: 16, uppercase: true) + "/"
       + String(lsn & 0xFFFF_FFFF, radix: 16, uppercase: true)
@@ -99,7 +100,7 @@ struct WALSnapshot: Snapshot {
 }
 
 extension WALSnapshot {
-  /// Nil before the log is open.
+  /// Returns nil if the WAL is not open yet.
   init?(_ engine: SQLEngine) {
     let database = engine.database
     guard let log = database.log.log else { return nil }

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Compiles bound expressions for rows of one layout. A column that is not in the layout belongs to
-/// an outer row.
+/// Compiles bound expressions into evaluators for one row layout. A column missing from the layout
+/// is an outer reference.
 struct ExpressionCompiler {
   let layout: [ColumnID: Int]
   let planner: Planner
-  /// Inside of an expression that is computed once, nothing needs to be on its own.
+  /// True inside an expression that is evaluated only once, so its subexpressions need no caching.
   private var isWithinConstant = false
 
   init(_ columns: [ColumnID], _ planner: Planner) {
@@ -15,7 +15,7 @@ struct ExpressionCompiler {
     self.planner = planner
   }
 
-  /// - Returns: nil without an expression.
+  /// - Returns: nil if `expression` is nil.
   func compile(ifAny expression: BoundExpression?) throws(EngineError) -> (any Evaluator)? {
     guard let expression else { return nil }
     return try compile(expression)
@@ -90,7 +90,7 @@ struct ExpressionCompiler {
     return result
   }
 
-  /// New values by attribute.
+  /// Compiles column assignments, keeping each one's attribute number.
   func compile(_ assignments: [(attribute: Int, value: BoundExpression)]) throws(EngineError)
     -> [(attribute: Int, value: any Evaluator)]
   {
@@ -152,7 +152,7 @@ struct ExpressionCompiler {
     _ base: BoundExpression, _ parts: [BoundExpression.Subscript], _ type: SQLType
   ) throws(EngineError) -> any Evaluator {
     var operands = [try compile(base)]
-    /// Where the bounds of each subscript are among the operands.
+    /// The operand indexes of each subscript's bounds.
     var places: [(low: Int?, high: Int?, isSlice: Bool)] = []
     func add(_ expression: BoundExpression?) throws(EngineError) -> Int? {
       guard let expression else { return nil }

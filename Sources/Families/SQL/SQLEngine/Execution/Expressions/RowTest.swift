@@ -1,8 +1,8 @@
-/// A condition as a value: it reads columns where they lie, needs no session, and can't fail. So
-/// either core may apply it.
+/// A row predicate that reads columns in place, needs no session, and cannot fail, so it can run on
+/// either core.
 struct RowTest: Sendable {
-  /// Those of some rows for which the condition is true; nil among them stands for all rows.
-  /// - Returns: nil if a column is kept in a way that the test has no loop for.
+  /// Returns the rows in `among` that satisfy the predicate. A nil `among` means all rows.
+  /// - Returns: nil if the predicate does not support a column's storage format.
   let rowsOfPage: @Sendable (_ page: inout PageBatch, _ among: [Int]?) -> [Int]?
 
   func rows(_ batch: Batch, _ among: [Int]?) -> [Int]? {
@@ -12,7 +12,8 @@ struct RowTest: Sendable {
 }
 
 extension RowTest {
-  /// A test of one column, which no NULL passes. Of a dictionary, it tests each text once.
+  /// A single-column predicate that rejects NULL. On a dictionary-encoded column, it tests each
+  /// distinct string once.
   init(ofColumnAt place: Int, _ rows: @escaping @Sendable (ColumnVector, [Int]?) -> [Int]?) {
     self.init { page, among in
       if let packed = page.packedColumn(place), case .dictionary(let texts) = packed.encoding {
@@ -23,7 +24,7 @@ extension RowTest {
     }
   }
 
-  /// AND.
+  /// The conjunction (AND) of `parts`.
   init(all parts: [RowTest]) {
     self.init { page, among in
       var rows = among
@@ -35,7 +36,7 @@ extension RowTest {
     }
   }
 
-  /// OR.
+  /// The disjunction (OR) of `parts`.
   init(any parts: [RowTest]) {
     self.init { page, among in
       Self.rows(among: among ?? Array(0..<page.count), of: page.count, trueForAny: parts) {
@@ -44,8 +45,9 @@ extension RowTest {
     }
   }
 
-  /// The rows that any of some parts finds. A part is asked only of the rows that are still open.
-  /// - Returns: nil if a part has no answer.
+  /// Returns the rows that satisfy at least one of `parts`. Each part is evaluated only on the rows
+  /// that have not matched yet.
+  /// - Returns: nil if `find` returns nil for any part.
   static func rows<Part, Failure>(
     among rows: [Int], of count: Int, trueForAny parts: [Part],
     _ find: (Part, [Int]) throws(Failure) -> [Int]?
@@ -63,7 +65,7 @@ extension RowTest {
 }
 
 extension PackedColumn {
-  /// Those of some rows that are not NULL and have one of some dictionary codes.
+  /// Filters `rows` to the non-NULL rows whose dictionary code is in `wanted`.
   fileprivate func rows(among rows: [Int]?, withCodeIn wanted: [Int]) -> [Int] {
     guard !wanted.isEmpty else { return [] }
     var isWanted = [Bool](repeating: false, count: TextDictionary.countMax)
@@ -75,7 +77,7 @@ extension PackedColumn {
 }
 
 extension ColumnVector {
-  /// Those of some rows that are not marked as NULL. Nil stands for all, here and there.
+  /// Filters out the rows marked as NULL. In both the argument and the result, nil means all rows.
   func rowsWithValues(among rows: [Int]?) -> [Int]? {
     guard hasNulls else { return rows }
     if let rows { return SelectionVector.rows(among: rows) { !nulls[$0] } }

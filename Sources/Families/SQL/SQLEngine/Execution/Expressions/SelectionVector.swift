@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The rows for which something holds, in loops without jumps: every row is written, and the next
-/// one takes its place unless it counts.
+/// Builds selection vectors with branch-free loops: every row index is written, and the output
+/// position advances only if the row matches.
 enum SelectionVector {
   @inline(__always)
   static func rows(below count: Int, where holds: (Int) -> Bool) -> [Int] {
@@ -30,8 +30,8 @@ enum SelectionVector {
     }
   }
 
-  /// The rows in which two numbers compare as a test asks.
-  /// - Parameter rows: which are looked at; nil for all.
+  /// Selects the rows in which two numbers satisfy a comparison operator.
+  /// - Parameter rows: the candidate rows, or nil for all rows.
   @inline(__always)
   static func rows(
     _ test: ConstantComparison.Test, count: Int, among rows: [Int]?, _ left: (Int) -> Int64,
@@ -54,8 +54,8 @@ enum SelectionVector {
 }
 
 extension ColumnVector.TextArena {
-  /// The rows whose texts may begin with some bytes. The first eight are compared at once.
-  /// - Parameter rows: which are looked at; nil for all.
+  /// Selects the rows whose string may start with `text`, comparing up to eight bytes as one word.
+  /// - Parameter rows: the candidate rows, or nil for all rows.
   func rows(among rows: [Int]?, mayBeginWith text: [UInt8]) -> [Int] {
     var (wanted, mask): (UInt64, UInt64) = (0, 0)
     for byte in text.prefix(8).reversed() {
@@ -75,8 +75,8 @@ extension ColumnVector.TextArena {
     }
   }
 
-  /// The rows whose texts are as asked.
-  /// - Parameter rows: which are looked at; nil for all.
+  /// Selects the rows whose string satisfies the predicate.
+  /// - Parameter rows: the candidate rows, or nil for all rows.
   @inline(__always)
   func rows(among rows: [Int]?, where holds: (UnsafeBufferPointer<UInt8>, Range<Int>) -> Bool)
     -> [Int]

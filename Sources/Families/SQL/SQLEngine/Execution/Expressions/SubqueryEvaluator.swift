@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// A query inside of an expression: run once if it names no outer row, else once for each
-/// different set of outer values.
+/// Evaluates a subquery in an expression. An uncorrelated subquery runs once; a correlated one runs
+/// once per distinct set of outer values.
 final class SubqueryEvaluator: Evaluator {
-  /// Results that are kept for outer values that come again.
+  /// The maximum number of results cached for repeated outer values.
   static let rememberedCountMax = 4096
 
   let subquery: BoundSubquery
   let plan: PlanNode
   let test: (any Evaluator)?
-  /// Columns of outer rows that it names, with their place in the layout; nil for those that are
-  /// outside of this layout too.
+  /// The outer columns that the subquery references, each with its index in the layout, or nil if
+  /// it belongs to a query further out.
   let free: [(id: ColumnID, place: Int?)]
   let isVolatile: Bool
-  /// It names no outer row at all: one answer holds for the whole run.
+  /// True if the subquery has no outer references, so one result is valid for the whole execution.
   let isClosed: Bool
   let elementType: TypeID
 
@@ -31,10 +31,10 @@ final class SubqueryEvaluator: Evaluator {
     elementType = access.typeInfo(subquery.type.id)?.elementID ?? .text
   }
 
-  /// What a query answered.
+  /// The cached result of a subquery.
   enum Answer {
     case value(SQLValue)
-    /// The values of its column.
+    /// The set of values in the subquery's output column.
     case set(KeyTable, hasNull: Bool)
   }
 
@@ -70,7 +70,8 @@ final class SubqueryEvaluator: Evaluator {
 
   private func answer(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
     guard isClosed else { return try run(context) }
-    // A condition may be compiled twice, for an index and for a recheck. Both get one answer.
+    // A condition may be compiled twice, as an index condition and as a recheck. Both must see the
+    // same result.
     let key = ObjectIdentifier(subquery.plan)
     if case .value(let value)? = context.notes.answers[key] { return value }
     let value = try run(context)
@@ -144,7 +145,7 @@ final class SubqueryEvaluator: Evaluator {
   }
 }
 
-/// `x IN (SELECT …)` where the query names no outer row: its values go into a hash table.
+/// Evaluates an uncorrelated `x IN (SELECT …)` by loading the subquery's values into a hash table.
 final class HashedSubqueryEvaluator: Evaluator {
   private let operand: any Evaluator
   private let plan: PlanNode

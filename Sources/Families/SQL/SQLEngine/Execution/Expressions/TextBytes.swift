@@ -1,8 +1,8 @@
-/// Texts where they lie.
+/// Compares strings as UTF-8 bytes, without copying them.
 enum TextBytes {
   typealias Bytes = UnsafeBufferPointer<UInt8>
 
-  /// Without the blanks at its end.
+  /// Returns `range` with trailing spaces trimmed.
   @inline(__always)
   static func withoutPadding(_ bytes: Bytes, _ range: Range<Int>) -> Range<Int> {
     var end = range.upperBound
@@ -30,7 +30,7 @@ enum TextBytes {
     a.withUnsafeBufferPointer { a in b.withUnsafeBufferPointer { areEqual(a, a.indices, $0) } }
   }
 
-  /// - Parameter isPadded: blanks at the end mean nothing, neither here nor there.
+  /// - Parameter isPadded: whether to ignore trailing spaces in both strings.
   @inline(__always)
   static func areEqual(_ bytes: Bytes, _ range: Range<Int>, _ other: Bytes, isPadded: Bool)
     -> Bool

@@ -1,29 +1,30 @@
 import EngineAPI
 
-/// Joins by hashing, by merging, or by testing all pairs; see ``JoinRun``.
+/// A hash join, merge join, or nested loop join; see ``JoinRun``.
 struct BatchJoin: PlanOperator {
   let kind: JoinNode.Kind
   let matching: JoinRun.Matching
   let left: PlanNode
   let right: PlanNode
-  /// Of the keys.
+  /// The types of the join keys.
   let types: [TypeID]
   let leftKeys: [any Evaluator]
   let rightKeys: [any Evaluator]
-  /// Over the pairs of the shape.
+  /// The residual join condition, evaluated on the columns in `shape.pairs`.
   let residual: (any Evaluator)?
   let shape: JoinShape
-  /// The left side is much smaller: it is read first, and of the right side only what has its keys
-  /// is kept.
+  /// Set when the left input is much smaller. It is then read first, and only right rows that match
+  /// its keys are kept.
   var readsLeftFirst = false
-  /// The groups of one side, which need not be there for keys that the other side does not have.
+  /// Lets an aggregate on one side skip the groups whose keys do not occur on the other side.
   var groups: GroupKeys?
-  /// For each key, where the side that is read second has it from; empty if all its rows count.
+  /// For each join key, the scan column that supplies it on the side read second. Empty if no rows
+  /// of that side may be filtered out.
   var sources: [JoinRuntimeFilter.Source?] = []
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
     let origin = shape.origin(ofOutput: place)
-    // A row that has lost its partners would be filled up with NULL.
+    // Filtering the nullable side of an outer join would produce extra NULL-extended rows.
     guard kind != .full, kind != (origin.isLeft ? .right : .left) else { return nil }
     return (origin.isLeft ? left : right).source(ofColumnAt: origin.place)
   }

@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// Which columns of the two sides of a join go where.
+/// Maps the columns of a join's two inputs to its output columns.
 struct JoinShape {
-  /// Of pairs: what the residual condition names and what is put out.
+  /// The columns of a joined row pair: those that the residual condition or the output needs.
   let pairs: [ColumnID]
-  /// Places of the left and right columns of a pair.
+  /// The indexes of a pair's columns in the left and right inputs.
   let leftPlaces: [Int]
   let rightPlaces: [Int]
-  /// What is put out: the first of the left and the first of the right places.
+  /// The output columns: a prefix of the left columns followed by a prefix of the right columns.
   let outputs: [ColumnID]
-  /// Places of what is put out among the columns of a pair; for a half join, of the left side.
+  /// The index of each output column within a pair, or within the left input for a semi or anti
+  /// join.
   let outputPlaces: [Int]
   let isHalf: Bool
 
@@ -33,7 +34,7 @@ struct JoinShape {
     }
   }
 
-  /// The side that a column of the result comes from, and its place there.
+  /// Returns the input that an output column comes from, and its index in that input.
   func origin(ofOutput output: Int) -> (isLeft: Bool, place: Int) {
     let place = outputPlaces[output]
     if isHalf { return (true, place) }
@@ -44,13 +45,14 @@ struct JoinShape {
   var putsOutAll: Bool { outputPlaces.count == pairs.count }
 }
 
-/// Makes rows of the pairs that a join finds: tests them, and knows who has found no partner.
+/// Turns a join's candidate row pairs into output rows: applies the residual condition and tracks
+/// unmatched rows.
 struct JoinOutput {
-  /// Pairs that are tested at once, and what they may take in memory.
+  /// Limits on the number and total size of the row pairs tested at once.
   private static let pairCountMax = 65536
   private static let pairSizeBytesMax = 64 << 20
 
-  /// How many pairs of a width are tested at once.
+  /// The number of row pairs of `width` bytes to test at once.
   static func pairCountMax(ofBytes width: Int) -> Int {
     max(1, min(pairCountMax, pairSizeBytesMax / max(1, width)))
   }
@@ -62,19 +64,19 @@ struct JoinOutput {
 
   var isHalf: Bool { kind == .semi || kind == .anti }
 
-  /// What one batch of the left side has found so far.
+  /// The candidate pairs and output rows collected so far for one left batch.
   struct Pairs {
     var lefts: [Int] = []
-    /// Rows of the right side, as whoever finds them numbers them.
+    /// Right-side row numbers, in a numbering chosen by the caller.
     var rights: [Int] = []
     var hasPartner: [Bool]
     var result: Batch?
-    /// The rows before this one are in the result, with or without a partner.
+    /// Left rows below this index are already in the result, matched or not.
     var completedCount = 0
 
     init(_ count: Int) { hasPartner = Array(repeating: false, count: count) }
 
-    /// What has been found so far, if it is worth handing on.
+    /// Removes and returns the accumulated output once it fills a batch.
     mutating func takeResult() -> Batch? {
       guard let found = result, found.count >= ColumnVector.batchRowCountMax else { return nil }
       result = nil
@@ -84,10 +86,10 @@ struct JoinOutput {
 
   /// Tests the pairs found so far and adds those that pass to the result.
   /// - Parameters:
-  ///   - fetch: gives the columns of rows of the right side.
-  ///   - found: hears of the rows of the right side that have a partner.
-  ///   - end: all pairs of the left rows before this one are known. A left join then adds those
-  ///     without a partner in their positions, and so keeps the order of its left side.
+  ///   - fetch: returns the columns of the given right rows.
+  ///   - found: called with the right rows that matched.
+  ///   - end: all pairs for left rows below this index are known. A left join then inserts the
+  ///     unmatched rows at their positions, which preserves the order of its left input.
   func flush(
     _ batch: Batch, _ pairs: inout Pairs, completing end: Int? = nil,
     _ fetch: ([Int]) -> [ColumnVector], found: ([Int]) -> Void
@@ -141,15 +143,15 @@ struct JoinOutput {
     return order + (next..<first.count)
   }
 
-  /// Rows of the left side with NULL in the columns of the right.
+  /// Returns the given left rows with NULL in the right-side columns.
   private func nullExtended(_ batch: Batch, _ rows: [Int]) -> Batch {
     let nulls = shape.rightPlaces.map { _ in ColumnVector(nullCount: rows.count) }
     return pair(batch, rows, nulls).choosing(shape.outputPlaces)
   }
 
-  /// Rows of the left beside rows of the right, with the columns that are wanted.
+  /// Combines left rows with their matching right rows, keeping only the needed columns.
   private func pair(_ batch: Batch, _ lefts: [Int], _ rights: [ColumnVector]) -> Batch {
-    // Often every row of the left has just one partner: then its columns are there already.
+    // If every left row has exactly one match, which is common, the left columns need no copying.
     let isSame = lefts.count == batch.count && lefts.indices.allSatisfy { lefts[$0] == $0 }
     let left = shape.leftPlaces.map {
       isSame ? batch.columns[$0] : batch.columns[$0].gathering(lefts)
@@ -157,7 +159,7 @@ struct JoinOutput {
     return Batch(columns: left + rights, count: lefts.count)
   }
 
-  /// Some rows of the left side alone.
+  /// Returns the given left rows as the output of a semi or anti join.
   func half(_ batch: Batch, _ rows: [Int]) -> Batch {
     let isWhole = rows.count == batch.count
     return Batch(
@@ -166,7 +168,7 @@ struct JoinOutput {
       }, count: rows.count)
   }
 
-  /// What the batch puts out, now that all of its pairs are known.
+  /// Returns the remaining output for `batch` once all its pairs have been tested.
   func finish(_ batch: Batch, _ pairs: Pairs) -> Batch {
     let hasPartner = pairs.hasPartner
     switch kind {

@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// One execution of a join: the right side is read whole, the left batch by batch. What it puts out
-/// at once is bounded, however many partners a row has.
+/// One execution of a join. The right input is read in full, and the left input batch by batch.
+/// Output batches are bounded in size regardless of how many matches a row has.
 ///
-/// The rows of the right side are put together by their keys; the three methods differ in how a row
-/// of the left finds its own: in a hash table, by walking along two sorted inputs, or not at all.
+/// The right rows are grouped by key. The three join methods differ in how a left row finds its
+/// group: by a hash table lookup, by merging two sorted inputs, or by pairing with every row.
 ///
-/// A hash table is read from the smaller side. Where that is the left one and the kind of the join
-/// does not let it be the other, its keys are collected first, and rows of the right side without
-/// one of them are not kept.
+/// The hash table is built from the smaller input. If that is the left one and the join type does
+/// not allow swapping the inputs, the left keys are collected first and right rows that match none
+/// of them are dropped.
 ///
-/// Memory: the right side's columns, and for a hash join a number for each of its rows and a slot
-/// or two for each different key; for a merge join the bytes of each different key.
+/// Memory: the right input's columns, plus one integer per row and one or two slots per distinct
+/// key for a hash join, or the bytes of each distinct key for a merge join.
 final class JoinRun {
   enum Matching { case hash, merge, loop }
 
@@ -23,26 +23,27 @@ final class JoinRun {
   private let output: JoinOutput
   private var table: KeyTable
   private var walk: KeyWalk
-  /// Rows of the right side, those of one key together; key `n` has those from `starts[n]` on.
+  /// Right row indexes, grouped by key. The rows of key `n` begin at `starts[n]`.
   private var rows: [Int] = []
   private var starts: [Int] = []
   private var right = Batch.empty(columnCount: 0)
-  /// Rows of the right side that found a partner, for RIGHT and FULL.
+  /// Whether each right row has matched, for RIGHT and FULL joins.
   private var isMatched: [Bool] = []
-  /// Bytes of a row of the right side, on average.
+  /// The average size of a right row, in bytes.
   private var rightWidthBytes = 0
   private var progress: Progress?
 
-  /// A batch of the left side, and how far its rows have been put beside their partners.
+  /// The current left batch and the position reached in joining it.
   private struct Progress {
     let batch: Batch
-    /// Of the rows' keys; −1 without a partner, nil if everything is one.
+    /// The key number of each row, or −1 if it has no match. Nil for a nested loop, which has no
+    /// keys.
     let numbers: [Int]?
-    /// Pairs that are tested at once.
+    /// The maximum number of row pairs tested at once.
     let pairCountMax: Int
     var pairs: JoinOutput.Pairs
     var row = 0
-    /// Partners of the row that have had their turn.
+    /// The number of the current row's candidate matches processed so far.
     var partnerCount = 0
   }
 
@@ -92,7 +93,7 @@ final class JoinRun {
     }
   }
 
-  /// The side that is read second, which may leave out what the other has no key of.
+  /// Opens the input that is read second, allowing it to skip rows whose key is not in `keys`.
   private func open(_ side: PlanNode, wanting keys: KeyTable) throws(EngineError) -> BatchStream {
     if let groups = join.groups {
       context.notes.wantedGroups[groups.aggregate] = GroupKeyFilter(
@@ -102,8 +103,8 @@ final class JoinRun {
     return try context.open(side, join.sources, wanting: keys.columns)
   }
 
-  /// Reads the left side, and of the right one what has a key of it.
-  /// - Returns: the left side.
+  /// Reads the left input, then only the right rows that match one of its keys.
+  /// - Returns: a stream of the buffered left rows.
   private func readSmallSides() throws(EngineError) -> BatchStream {
     let left = try join.left.open(context).collect(
       columnCount: join.left.outputs.count, context.budget)
@@ -136,7 +137,7 @@ final class JoinRun {
     }
     var columns: [ColumnVector] = []
     for key in join.rightKeys { columns.append(try key.evaluate(right, context)) }
-    // A key with a NULL equals nothing, not even itself.
+    // A key that contains NULL matches nothing, not even itself.
     var kept = Array(0..<right.count)
     if columns.contains(where: { $0.hasNulls || $0.isMixed }) {
       kept = kept.filter { row in !columns.contains { $0.isNull(at: row) } }
@@ -152,7 +153,7 @@ final class JoinRun {
     context.meter?.note(
       memorySizeBytes: table.sizeBytes + right.sizeBytes, bucketCount: table.bucketCount)
     if table.count == kept.count {
-      // Every row has a key of its own, and the keys have the rows' order.
+      // All keys are unique, so the key numbers follow the row order.
       starts = Array(0...kept.count)
       rows = kept
       return
@@ -171,7 +172,7 @@ final class JoinRun {
     self.rows = rows
   }
 
-  /// The numbers of the keys of the left's rows; −1 without a partner.
+  /// Looks up the key number of each left row, or −1 if it has no match. Nil for a nested loop.
   private func numbers(_ batch: Batch) throws(EngineError) -> [Int]? {
     guard matching != .loop else { return nil }
     var columns: [ColumnVector] = []
@@ -180,8 +181,8 @@ final class JoinRun {
       ? walk.find(columns, count: batch.count) : table.find(columns, count: batch.count)
   }
 
-  /// Takes up a batch of the left side.
-  /// - Returns: the rows that it puts out, if they are known by now.
+  /// Starts joining a left batch.
+  /// - Returns: the batch's output rows, if they are available immediately.
   private func begin(_ batch: Batch) throws(EngineError) -> Batch? {
     let numbers = try numbers(batch)
     if let numbers, output.residual == nil, output.isHalf {
@@ -200,13 +201,13 @@ final class JoinRun {
     return nil
   }
 
-  /// Puts all rows of a batch beside their partners.
-  /// - Returns: false if those are more than are tested at once; then nothing has happened.
+  /// Pairs every row of a batch with its candidate matches.
+  /// - Returns: false, leaving `pairs` unchanged, if there would be more than `countMax` pairs.
   private func collect(_ numbers: [Int], _ pairs: inout JoinOutput.Pairs, countMax: Int) -> Bool {
     let met = SelectionVector.rows(below: numbers.count) { numbers[$0] >= 0 }
     let rows = rows
     if starts.count == rows.count + 1, met.count <= countMax {
-      // Each key has one row. Unless rows with NULL were left out, its number is that row's.
+      // Keys are unique. Unless rows with NULL keys were dropped, a key's number is its row index.
       let isInOrder = matching == .hash && rows.count == right.count
       pairs.rights = isInOrder ? met.mapped { numbers[$0] } : met.mapped { rows[numbers[$0]] }
       pairs.lefts = met
@@ -231,7 +232,7 @@ final class JoinRun {
     }
   }
 
-  /// The next rows of the batch that has been taken up; nil if there is none.
+  /// Returns the next output rows for the current left batch, or nil if no batch is in progress.
   private func goOn() throws(EngineError) -> Batch? {
     guard var progress else { return nil }
     self.progress = nil
@@ -262,7 +263,8 @@ final class JoinRun {
     return output.finish(progress.batch, progress.pairs)
   }
 
-  /// Where the partners of the row are that has its turn. A half join needs no more than one.
+  /// The range in `rows` of the current row's candidate matches. A semi or anti join stops at the
+  /// first match.
   private func partners(of progress: Progress) -> Range<Int> {
     if output.isHalf, progress.partnerCount > 0, progress.pairs.hasPartner[progress.row] {
       return 0..<progress.partnerCount
@@ -279,7 +281,7 @@ final class JoinRun {
     }
   }
 
-  /// Rows of the right side without a partner.
+  /// Returns the unmatched right rows, NULL-extended, for RIGHT and FULL joins.
   private func unmatched() -> Batch? {
     guard keepsRightAlone else { return nil }
     let alone = isMatched.indices.filter { !isMatched[$0] }

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// The integers that a join has on one side, told to the scan that its other side has them from.
-/// Rows with other keys would find no partner, so they are not tested, copied or joined on the way.
+/// The integer keys of one join input, pushed down to the scan that supplies the other input. Rows
+/// with other keys cannot match, so the scan drops them before they are tested, copied, or joined.
 ///
 ///     orders of one year ─► hash table ────────────────────┬─► join
 ///                               │ a bit for each key        │
 ///     lineitem ─────────────────▼─► join with supplier ─────┘
 ///
-/// EXPLAIN ANALYZE does without, so that each node has the rows that it has in PostgreSQL.
+/// EXPLAIN ANALYZE disables these filters so that each node's row count matches PostgreSQL's.
 ///
 /// **Source:** Ives & Taylor, "Sideways Information Passing for Push-Style Query Processing", 2008.
 struct JoinRuntimeFilter {
@@ -17,7 +17,7 @@ struct JoinRuntimeFilter {
     let column: ColumnID
   }
 
-  /// For a smaller table the bits cost more than they save.
+  /// The minimum table size in pages. On smaller tables, the bitmap costs more than it saves.
   static let pageCountMin = 32
 
   let column: ColumnID
@@ -25,8 +25,8 @@ struct JoinRuntimeFilter {
 }
 
 extension ExecutionContext {
-  /// Opens one side of a join, whose scans are told of the keys that the other side has.
-  /// - Parameter sources: of its keys.
+  /// Opens one join input, pushing the other input's keys down to its scans as runtime filters.
+  /// - Parameter sources: the scan column that supplies each join key.
   func open(_ side: PlanNode, _ sources: [JoinRuntimeFilter.Source?], wanting keys: [ColumnVector])
     throws(EngineError) -> BatchStream
   {

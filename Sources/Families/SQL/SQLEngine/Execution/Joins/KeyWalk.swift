@@ -1,9 +1,10 @@
-/// The different keys of a sorted input, and a walk along them with the keys of another one.
+/// A merge join's cursor over the distinct keys of one sorted input, advanced by the keys of the
+/// other.
 struct KeyWalk {
   private let terms: [KeyOrder.Term]
   private var bytes: [UInt8] = []
   private var ends: [Int] = []
-  /// The first key that is not below the last one that was looked for.
+  /// The index of the first key greater than or equal to the last key searched for.
   private var place = 0
 
   init(types: [TypeID]) { terms = types.map { KeyOrder.Term(type: $0) } }
@@ -17,8 +18,8 @@ struct KeyWalk {
     bytes[(number == 0 ? 0 : ends[number - 1])..<ends[number]]
   }
 
-  /// Takes the keys of sorted rows.
-  /// - Returns: where the rows of each different key begin, and the number of rows.
+  /// Stores the distinct keys of sorted rows.
+  /// - Returns: the first row of each distinct key, followed by the row count.
   mutating func collect(_ columns: [ColumnVector], count: Int) -> [Int] {
     var starts: [Int] = []
     var current: [UInt8] = []
@@ -32,7 +33,8 @@ struct KeyWalk {
     return starts + [count]
   }
 
-  /// The numbers of the keys of rows that are sorted, and not before those of the last call.
+  /// Returns each row's key number, or −1 if it has no match. Keys must be ascending, within and
+  /// across calls.
   mutating func find(_ columns: [ColumnVector], count: Int) -> [Int] {
     var numbers = [Int](repeating: -1, count: count)
     var current: [UInt8] = []

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// A nested loop whose inner side is an index scan: its keys are looked up a batch at a time, see
+/// An index nested loop join that looks up the outer keys one batch at a time; see
 /// ``LookupJoinRun``.
 struct LookupJoin: PlanOperator {
   let kind: JoinNode.Kind
   let probe: IndexProbe
   let reading: TableReading
-  /// Over the pairs of the shape.
+  /// The residual join condition, evaluated on the columns in `shape.pairs`.
   let residual: (any Evaluator)?
   let shape: JoinShape
   let outer: PlanNode
-  /// The node that the lookups stand for, in what EXPLAIN ANALYZE counts.
+  /// The plan node to which EXPLAIN ANALYZE attributes the index lookups.
   let inner: PlanNode
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {

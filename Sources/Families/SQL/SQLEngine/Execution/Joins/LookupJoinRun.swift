@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// One execution of a nested loop whose inner side is an index scan: the keys of a batch of the
-/// outer side are looked up one after the other, and what is found is read and tested as one batch.
+/// One execution of an index nested loop join. The keys of an outer batch are looked up in order,
+/// and the matching rows are fetched and tested as one batch.
 ///
-/// Invariant: rows come in the order of the outer side, including those without a partner.
+/// Invariant: the output preserves the order of the outer input, including unmatched rows.
 final class LookupJoinRun {
   private let join: LookupJoin
   private let probe: IndexProbe
@@ -11,7 +11,7 @@ final class LookupJoinRun {
   private let output: JoinOutput
   private var progress: Progress?
 
-  /// A batch of the outer side, and how many of its rows have been looked up.
+  /// The current outer batch and the number of its rows looked up so far.
   private struct Progress {
     let batch: Batch
     let keys: [ColumnVector]
@@ -49,7 +49,7 @@ final class LookupJoinRun {
     }
   }
 
-  /// The next rows of the batch that has been taken up; nil if there is none.
+  /// Returns the next output rows for the current outer batch, or nil if no batch is in progress.
   private func goOn(_ heap: Heap, _ index: BTreeIndex, _ reader: HeapReader) throws(EngineError)
     -> Batch?
   {
@@ -58,7 +58,7 @@ final class LookupJoinRun {
     let batch = progress.batch
     let reads = SerializableReads(context)
     let terms = index.order.terms
-    // What the lookups do is the inner node's work, not the join's.
+    // Charge the lookups to the inner node, not to the join.
     var lookups = WorkCounts()
     defer {
       context.work = context.work + lookups

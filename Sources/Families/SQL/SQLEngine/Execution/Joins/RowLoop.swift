@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// A nested loop whose inner side runs once for each row of the outer one, see ``RowLoopRun``.
+/// A nested loop join that rescans its inner input for each outer row; see ``RowLoopRun``.
 struct RowLoop: PlanOperator {
   let kind: JoinNode.Kind
   let outer: PlanNode
   let inner: PlanNode
   let shape: JoinShape
-  /// Over the pairs of the shape.
+  /// The join condition, evaluated on the columns in `shape.pairs`.
   let condition: (any Evaluator)?
-  /// Columns of the outer side that the inner one names, with their places.
+  /// The outer columns that the inner plan references, with their indexes in the outer input.
   let bound: [(place: Int, id: ColumnID)]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

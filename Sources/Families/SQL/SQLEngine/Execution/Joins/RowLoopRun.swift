@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// One execution of a join whose inner side runs once for each row of the outer one: LATERAL, and
-/// index scans whose keys are not looked up all at once.
+/// One execution of a join that rescans its inner input for each outer row. Used for LATERAL and
+/// for index scans whose lookups are not batched.
 ///
-/// The inner side is read as far as it is asked for, so neither many rows of it nor a LIMIT above
-/// costs more than what is handed on.
+/// The inner input is read lazily, so its cost is limited to the rows that the parent node, such as
+/// a LIMIT, consumes.
 final class RowLoopRun {
   private let kind: JoinNode.Kind
   private let outerNode: PlanNode
   private let innerNode: PlanNode
   private let shape: JoinShape
   private let condition: (any Evaluator)?
-  /// Columns of the outer side that the inner one names, with their places.
+  /// The outer columns that the inner plan references, with their indexes in the outer input.
   private let bound: [(place: Int, id: ColumnID)]
   private let context: ExecutionContext
   private var batch = Batch.empty(columnCount: 0)
   private var row = 0
-  /// The inner side for the row that has its turn, and whether that has found a partner.
+  /// The inner stream for the current outer row, and whether that row has matched.
   private var inner: BatchStream?
   private var hasPartner = false
 
@@ -48,11 +48,11 @@ final class RowLoopRun {
     }
   }
 
-  /// The next pairs of the row that has its turn, or what the row puts out when it is done; nil for
-  /// nothing.
+  /// Returns the next joined rows for the current outer row, or its final output once the inner
+  /// input is exhausted. Returns nil if there is nothing to emit.
   private func next() throws(EngineError) -> Batch? {
     try context.checkInterrupt()
-    // Whatever ran since the last call may have put other values there.
+    // Rebind the outer values, since other nodes may have overwritten them since the last call.
     for (place, id) in bound where id < context.outer.count {
       context.outer[id] = batch.columns[place][row]
     }
@@ -85,7 +85,7 @@ final class RowLoopRun {
       Batch(columns: shape.leftPlaces.map { batch.columns[$0].gathering([row]) } + nulls, count: 1))
   }
 
-  /// The row beside each of some rows of the inner side.
+  /// Pairs the current outer row with each of the given inner rows.
   private func pairs(_ rights: Batch) -> Batch {
     let lefts = Array(repeating: row, count: rights.count)
     return Batch(

@@ -1,14 +1,15 @@
 import EngineAPI
 
-/// Sorting that a statement can be stopped in.
+/// An interruptible sort, so that a statement can be canceled while it sorts.
 extension Array {
-  /// What the standard library sorts in one go: some milliseconds.
+  /// The number of elements that the standard library sorts without interruption, which takes a few
+  /// milliseconds.
   private static var pieceCount: Int { 1 << 15 }
 
-  /// Sorts pieces one by one and merges them, and asks in between whether the statement may go on.
+  /// Sorts the array in chunks and merges them, checking for cancellation between steps.
   ///
-  /// Memory: the array once more.
-  /// - Parameter isBefore: an order without equals.
+  /// Memory: one extra copy of the array.
+  /// - Parameter isBefore: a strict total order, with no ties.
   mutating func sort(
     polling budget: StatementBudget, by isBefore: (Element, Element) -> Bool
   ) throws(EngineError) {
@@ -32,7 +33,7 @@ extension Array {
     if let stop { throw .stopped(stop) }
   }
 
-  /// Each two neighbouring stretches of a width made one.
+  /// One merge pass: merges each pair of adjacent sorted runs of length `width`.
   private func merged(
     width: Int, _ budget: StatementBudget, by isBefore: (Element, Element) -> Bool,
     _ stop: inout StatementBudget.Stop?

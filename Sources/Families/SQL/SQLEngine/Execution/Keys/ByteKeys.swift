@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// Different keys of any length with their numbers, in the order in which they came.
+/// A hash table that numbers distinct variable-length keys in insertion order.
 ///
-/// Invariant: half of the slots at least are free.
+/// Invariant: at least half of the slots are free.
 struct ByteKeys {
   private var bytes: [UInt8] = []
-  /// Where each key ends.
+  /// The end offset of each key in `bytes`.
   private var ends: [Int] = []
-  /// Numbers plus one, below the upper half of the key's hash: a search seldom has to look at a key
-  /// that is another. 0 is free.
+  /// Each slot holds the upper half of the key's hash and the key number plus one, so probes rarely
+  /// compare a non-matching key. 0 marks a free slot.
   private var slots = [UInt64](repeating: 0, count: 64)
 
   var count: Int { ends.count }
   var bucketCount: Int { slots.count }
   var sizeBytes: Int { slots.count * 8 + bytes.count + ends.count * 8 }
 
-  /// Bytes that are wanted at once for some keys more: an array that grows is there twice for a
-  /// moment, and then has room to spare.
+  /// The extra memory needed to add `newCount` keys. A growing array briefly exists twice and then
+  /// has spare capacity.
   func growthBytes(for newCount: Int) -> Int {
     var size = 0
     if (count + newCount) * 2 > slots.count { size += slots.count * 16 }
@@ -32,12 +32,13 @@ struct ByteKeys {
     }
   }
 
-  /// The upper half of a key's hash, in its place in a slot. It also says where a search begins.
+  /// The upper half of a key's hash, positioned as in a slot. It also selects the first slot to
+  /// probe.
   private static func mark(_ key: [UInt8]) -> UInt64 {
     StableHash.hash(key) & 0xFFFF_FFFF_0000_0000
   }
 
-  /// The number of a key, or the free slot in which the search for it ends.
+  /// Probes for a key. Returns its number if present, and the slot where the probe ended.
   @inline(__always)
   private func search(_ key: [UInt8], _ mark: UInt64) -> (number: Int?, place: Int) {
     let mask = slots.count - 1
@@ -53,7 +54,7 @@ struct ByteKeys {
     return (nil, place)
   }
 
-  /// The number of a key, given now if it is new.
+  /// Returns the number of `key`, assigning the next one if the key is new.
   mutating func insert(_ key: [UInt8]) -> Int {
     let mark = Self.mark(key)
     let (number, place) = search(key, mark)
@@ -65,7 +66,7 @@ struct ByteKeys {
     return count - 1
   }
 
-  /// - Returns: nil if it is not there.
+  /// - Returns: nil if the key is not in the table.
   func number(of key: [UInt8]) -> Int? { search(key, Self.mark(key)).number }
 
   private mutating func grow() {
@@ -81,8 +82,8 @@ struct ByteKeys {
 }
 
 extension ColumnVector {
-  /// Those of some rows whose values are, as keys, those of another column.
-  /// - Parameter places: for each row of this column, its row in the other.
+  /// Filters `rows` to those whose value equals, as a key, the corresponding value in `other`.
+  /// - Parameter otherRows: for each row of this column, the corresponding row of `other`.
   func agreeing(_ rows: [Int], with other: ColumnVector, at places: [Int], _ type: TypeID) -> [Int]
   {
     var (mine, theirs): ([UInt8], [UInt8]) = ([], [])
@@ -111,7 +112,8 @@ extension ColumnVector {
     }
   }
 
-  /// Adds bytes that are equal for equal values of one type, whichever storage they lie in.
+  /// Appends a row's key encoding. Equal values of one type encode identically, regardless of
+  /// storage format.
   func appendKey(_ row: Int, _ type: TypeID, to key: inout [UInt8]) {
     if isNull(at: row) {
       key.append(0)

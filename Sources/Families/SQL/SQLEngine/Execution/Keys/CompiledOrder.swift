@@ -10,12 +10,12 @@ struct CompiledOrder {
     order = KeyOrder(terms: terms.map(\.keyTerm))
   }
 
-  /// The values that rows are ordered by.
+  /// Evaluates the sort keys for `rows`.
   func columns(of rows: Batch, _ context: ExecutionContext) throws(EngineError) -> [ColumnVector] {
     try rows.computing(keys, context).columns
   }
 
-  /// The places of rows in order; equal rows stay as they were.
+  /// Returns the row indexes in sorted order. The sort is stable.
   func places(of rows: Batch, _ context: ExecutionContext) throws(EngineError) -> [Int] {
     try RowSorter(order: order)
       .places(columns(of: rows, context), count: rows.count, context.budget)

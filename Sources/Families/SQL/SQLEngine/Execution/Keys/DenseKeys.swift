@@ -1,30 +1,30 @@
 import EngineAPI
 
-/// Different integers of a narrow range with their numbers, in the order in which they came. Each
-/// integer of the range has a slot, so there is no search, and neighbours lie side by side.
+/// A direct-address table that numbers distinct integers from a narrow range in insertion order.
+/// Each integer has its own slot, so there is no probing and nearby keys are adjacent in memory.
 struct DenseKeys {
-  /// What the first slot stands for.
+  /// The key that maps to slot 0.
   private var first: Int64 = 0
-  /// Numbers plus one; 0 is free.
+  /// Each slot holds the key number plus one, or 0 if free.
   private var slots: [Int32] = []
-  /// From the least key to the greatest; nil before the first.
+  /// The range from the smallest to the largest key, or nil if the table is empty.
   private var range: ClosedRange<Int64>?
   private var count = 0
 
   var bucketCount: Int { slots.count }
   var sizeBytes: Int { slots.count * 4 }
 
-  /// Bytes that are wanted at once for some keys more.
+  /// The extra memory needed to add `newCount` keys.
   func growthBytes(for newCount: Int) -> Int {
     let spare = slots.count - (range?.count ?? 0)
     return spare > 16 * newCount ? 0 : 2 * sizeBytes
   }
 
-  /// Gives each of some keys its number, and tells which of them are new.
+  /// Assigns a number to each key and reports which keys are new.
   /// - Parameters:
-  ///   - numbers: as many as there are keys.
-  ///   - fresh: gets the places of those that had not been there.
-  /// - Returns: false if all keys would lie too far apart; then nothing has happened.
+  ///   - numbers: receives one number per key.
+  ///   - fresh: receives the indexes of the new keys.
+  /// - Returns: false, leaving the table unchanged, if the keys would be too sparse.
   mutating func insert(_ new: [Int64], _ numbers: inout [Int], _ fresh: inout [Int]) -> Bool {
     precondition(numbers.count == new.count)
     guard makeRoom(for: new) else { return false }
@@ -52,7 +52,7 @@ struct DenseKeys {
     return true
   }
 
-  /// The number of each key; −1 for one that is not there.
+  /// Returns the number of each key, or −1 if it is not in the table.
   func find(_ wanted: [Int64]) -> [Int] {
     slots.withUnsafeBufferPointer { [first] slots in
       wanted.mapped { key in
@@ -62,7 +62,8 @@ struct DenseKeys {
     }
   }
 
-  /// Whether so many keys may lie so far apart: beyond, a hash table is much smaller.
+  /// Whether `count` keys in `low...high` are dense enough. For sparser keys, a hash table is much
+  /// smaller.
   static func fits(_ low: Int64, _ high: Int64, count: Int) -> Bool {
     low > .min / 4 && high < .max / 4 && high - low < 16 * count + min(256 * count, 1 << 18)
   }
@@ -73,7 +74,7 @@ struct DenseKeys {
     for key in new { (low, high) = (min(low, key), max(high, key)) }
     if slots.isEmpty || low < first || high >= first + Int64(slots.count) {
       guard Self.fits(low, high, count: count + new.count) else { return false }
-      // Room to spare on the side where it has grown, so that it is seldom copied.
+      // Leave spare slots on the side that grew, so that reallocation is rare.
       let spare = range == nil ? 0 : high - low
       let isBelow = low < first && range != nil
       let start = isBelow ? low - spare / 2 : range == nil ? low : first

@@ -1,8 +1,8 @@
-/// The distinct rows of up to four columns of one-byte texts, such as `char(1)` status flags.
+/// The distinct rows of up to four columns of one-byte strings, such as `char(1)` status flags.
 ///
 /// A batch has few of them, so only their first rows need to be looked up in a ``KeyTable``.
 struct DistinctFlags {
-  /// A smaller batch is looked up directly. It is also the limit on distinct rows.
+  /// Smaller batches are looked up directly. This is also the limit on the number of distinct rows.
   private static let rowCountMin = 128
   private static let slotBits = 8
 
@@ -11,7 +11,7 @@ struct DistinctFlags {
   /// For each row, the index of its combination in ``firstRows``.
   private(set) var indexes: [UInt8] = []
 
-  /// - Returns: nil if the columns are of another kind, or have too many combinations.
+  /// - Returns: nil if the columns do not hold one-byte strings, or have too many combinations.
   init?(_ columns: [ColumnVector], count: Int) {
     guard count > Self.rowCountMin, let keys = Self.keys(of: columns, count: count) else {
       return nil
@@ -41,7 +41,7 @@ struct DistinctFlags {
     self.firstRows = firstRows
   }
 
-  /// The bytes of each row, side by side.
+  /// Packs each row's bytes, one per column, into a 32-bit key.
   private static func keys(of columns: [ColumnVector], count: Int) -> [UInt32]? {
     guard columns.count <= 4,
       columns.allSatisfy({ $0.textSizeBytes == count && !$0.hasNulls })

@@ -1,22 +1,22 @@
 import EngineAPI
 
-/// A key of a fixed size.
+/// A fixed-size hash table key.
 protocol FixedKey: Equatable, Sendable {
-  /// Where the search for it begins: the lower bits count.
+  /// The key's hash. Its low bits select the first slot to probe.
   var mark: UInt64 { get }
 }
 
 extension Int64: FixedKey {
   @inline(__always)
   var mark: UInt64 {
-    // The multiplication spreads upwards, so the upper half is what is good.
+    // Multiplication mixes best into the high bits, so fold them into the low bits.
     let product = UInt64(bitPattern: self) &* 0x9E37_79B9_7F4A_7C15
     return product ^ (product >> 32)
   }
 }
 
 extension SIMD4<UInt64>: FixedKey {
-  /// **Source:** W. Yi's wyhash: both halves of a product of 128 bits depend on all bits of both
+  /// **Source:** W. Yi's wyhash. Both halves of a 128-bit product depend on all bits of both
   /// factors.
   @inline(__always)
   var mark: UInt64 {
@@ -29,44 +29,44 @@ extension SIMD4<UInt64>: FixedKey {
   }
 }
 
-/// Different keys of a fixed size with their numbers, in the order in which they came.
+/// A hash table that numbers distinct fixed-size keys in insertion order.
 ///
-/// Invariant: half of the slots at least are free.
+/// Invariant: at least half of the slots are free.
 struct FixedKeys<Key: FixedKey> {
-  /// A table with more slots does not stay in the processor's own cache.
+  /// The largest slot count that still fits in the CPU cache.
   private static var cachedSlotCountMax: Int { 1 << 15 }
-  /// So many keys ahead of its turn a key's slot is fetched from memory.
+  /// The number of keys to look ahead when prefetching slots.
   private static var lead: Int { 12 }
 
   private var keys: [Key] = []
-  /// Numbers plus one; 0 is free. Their count is a power of two.
+  /// Each slot holds the key number plus one, or 0 if free. The slot count is a power of two.
   private var slots = [Int32](repeating: 0, count: 64)
-  /// Of NULL, which has a place among the keys and no slot.
+  /// The key number of NULL, which has an entry in `keys` but no slot.
   private(set) var nullNumber: Int?
 
   var count: Int { keys.count }
   var bucketCount: Int { slots.count }
   var sizeBytes: Int { slots.count * 4 + keys.count * MemoryLayout<Key>.stride }
 
-  /// Bytes that are wanted at once for some keys more.
+  /// The extra memory needed to add `newCount` keys.
   func growthBytes(for newCount: Int) -> Int {
     let slotBytes = (count + newCount) * 2 > slots.count ? slots.count * 16 : 0
     let keyBytes = count + newCount > keys.capacity ? 2 * keys.capacity : 0
     return slotBytes + (newCount + keyBytes) * MemoryLayout<Key>.stride
   }
 
-  /// Gives each of some keys its number, and tells which of them are new.
+  /// Assigns a number to each key and reports which keys are new.
   /// - Parameters:
-  ///   - nulls: which of them are NULL; empty if none is.
-  ///   - numbers: as many as there are keys.
-  ///   - fresh: gets the places of those that had not been there.
+  ///   - nulls: marks the NULL keys; empty if there are none.
+  ///   - numbers: receives one number per key.
+  ///   - fresh: receives the indexes of the new keys.
   mutating func insert(
     _ new: [Key], nulls: [Bool] = [], _ numbers: inout [Int], _ fresh: inout [Int]
   ) {
     precondition(numbers.count == new.count && (nulls.isEmpty || nulls.count == new.count))
     reserve(new.count)
     let (first, mask) = (count, slots.count - 1)
-    // Room for all of them; what is not needed is given back.
+    // Make room for every key; the unused entries are removed afterward.
     keys += new
     var (keys, slots, nullNumber) = (self.keys, self.slots, self.nullNumber)
     (self.keys, self.slots) = ([], [])
@@ -113,11 +113,11 @@ struct FixedKeys<Key: FixedKey> {
     (self.keys, self.slots, self.nullNumber) = (keys, slots, nullNumber)
   }
 
-  /// The number of each key; −1 for one that is not there.
+  /// Returns the number of each key, or −1 if it is not in the table.
   ///
-  /// Keys whose first slot is free are sorted out first, without a jump. So the processor fetches
-  /// many slots at once, and guesses wrong for few keys.
-  /// - Parameter candidates: the places of those that may be there, if that is known.
+  /// A branch-free first pass drops the keys whose first slot is free. This lets the CPU load many
+  /// slots in parallel and avoids most branch mispredictions.
+  /// - Parameter candidates: the indexes of the keys that may be present, if known.
   func find(_ wanted: [Key], among candidates: [Int]? = nil) -> [Int] {
     let mask = slots.count - 1
     return wanted.withUnsafeBufferPointer { wanted in
@@ -152,7 +152,7 @@ struct FixedKeys<Key: FixedKey> {
     }
   }
 
-  /// Makes the slots for some keys more.
+  /// Grows the slot array so that `newCount` more keys fit.
   private mutating func reserve(_ newCount: Int) {
     var slotCount = slots.count
     while (count + newCount) * 2 > slotCount { slotCount *= 4 }

@@ -1,20 +1,20 @@
-/// Which integers of a narrow range are there, a bit for each.
+/// A bitmap set of integers from a narrow range.
 ///
-/// Most keys that a join looks for are not there. These bits tell so from far less memory than the
-/// hash table takes, and keys that come in order find them side by side.
+/// Most keys that a join probes for are absent. The bitmap rejects them using far less memory than
+/// the hash table, and with good locality if the keys arrive in order.
 struct IntegerBits {
-  /// With more, the bits would take far more memory than the table.
+  /// Above this many bits per key, the bitmap would be far larger than the hash table.
   private static let bitsPerKeyMax = 256
 
   private let first: Int64
-  /// The last one is empty: it stands for all that lies outside of the range.
+  /// The bitmap. The last word is always zero and is read for any value outside the range.
   private let words: [UInt64]
 
-  /// The share of the range that is there, about.
+  /// The approximate fraction of the range that is in the set.
   let density: Double
 
-  /// - Parameter searchCount: how many will be looked for, about: each pays for some bits more.
-  /// - Returns: nil if they lie too far apart.
+  /// - Parameter searchCount: the expected number of lookups. More lookups justify a larger bitmap.
+  /// - Returns: nil if the values are too sparse.
   init?(_ values: [Int64], searchCount: Int = 0) {
     guard let first = values.min(), let last = values.max() else { return nil }
     let span = UInt64(bitPattern: last &- first)
@@ -28,8 +28,8 @@ struct IntegerBits {
     self.words = words
   }
 
-  /// The places of those among some integers that are there.
-  /// - Parameter rows: which are looked at; nil for all.
+  /// Returns the indexes of the `values` that are in the set.
+  /// - Parameter rows: the candidate rows, or nil for all rows.
   func rows(in values: [Int64], among rows: [Int]? = nil) -> [Int] {
     values.withUnsafeBufferPointer { [first] values in
       words.withUnsafeBufferPointer { words in
@@ -41,8 +41,8 @@ struct IntegerBits {
     }
   }
 
-  /// The same for a packed column.
-  /// - Returns: nil if it does not hold integers.
+  /// Returns the rows of a packed column whose value is in the set.
+  /// - Returns: nil if the column does not hold integers.
   func rows(in column: PackedColumn, among rows: [Int]?) -> [Int]? {
     guard case .offsets(let base, nil) = column.encoding else { return nil }
     let offset = base &- first

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// How the values of some columns are put into four words that are equal if the values are.
+/// Packs the key columns of a row into four 64-bit words, such that equal values give equal words.
 ///
 ///     GROUP BY returnflag, linestatus   │ "A" 0 0 0 0 0 0 0 │ 0 0 0 0 0 0 0, 1 │ "F" 0 … │ …, 1 │
 ///     GROUP BY partkey, nation          │ 4711              │ "PERU" 0 0 0 0   │ …, 4    │      │
 ///
-/// A number is a word, a text of up to 15 bytes two, the last byte its length. Where a word is
-/// left, it says which of the values are NULL.
+/// A number takes one word. A string of up to 15 bytes takes two, with its length in the last byte.
+/// A spare word, if any, holds the NULL bitmap.
 struct KeyLayout {
   typealias Key = SIMD4<UInt64>
 
@@ -23,7 +23,7 @@ struct KeyLayout {
   private let parts: [Part]
   private let hasRoomForNulls: Bool
 
-  /// - Returns: nil if the columns don't fit.
+  /// - Returns: nil if the columns cannot be packed into one key.
   init?(for columns: [ColumnVector], _ types: [TypeID]) {
     var parts: [Part] = []
     for (column, type) in zip(columns, types) {
@@ -40,9 +40,9 @@ struct KeyLayout {
     hasRoomForNulls = wordCount < Key.scalarCount
   }
 
-  /// The keys of rows.
-  /// - Parameter unfit: gets the rows whose values have no such key, in any order: those with long
-  ///   texts, numbers that the scale can't hold, and NULLs where there is no room for them.
+  /// Packs each row into a key.
+  /// - Parameter unfit: receives, in any order, the rows that cannot be packed: long strings,
+  ///   numbers that do not fit the scale, and NULLs when there is no NULL bitmap.
   func keys(of columns: [ColumnVector], count: Int, unfit: inout [Int]) -> [Key] {
     var keys = [Key](repeating: .zero, count: count)
     keys.withUnsafeMutableBytes { target in
@@ -88,7 +88,7 @@ struct KeyLayout {
     case (.texts(let arena), .text(let isPadded)):
       Self.write(arena, isPadded: isPadded, count, to: place, &unfit)
     default:
-      // Values one by one: mixed ones, and numbers of another scale.
+      // Slow path for mixed storage and for numbers with a different scale.
       for row in 0..<count where !column.isNull(at: row) {
         switch (column[row], part) {
         case (.int(let value), .integer): store(UInt64(bitPattern: value), at: row)
@@ -138,8 +138,8 @@ struct KeyLayout {
     }
   }
 
-  /// Texts of one byte each, as flags are kept.
-  /// - Returns: false if they turn out to have other lengths.
+  /// Fast path for a column of one-byte strings, such as status flags.
+  /// - Returns: false if any string has a different length.
   private static func writeLetters(
     _ bytes: UnsafeRawBufferPointer, _ ends: UnsafeBufferPointer<Int32>, isPadded: Bool,
     to place: UnsafeMutableRawPointer
@@ -156,7 +156,7 @@ struct KeyLayout {
     return differences == 0
   }
 
-  /// A short text, and its length in the last byte.
+  /// Packs a short string into two words, with its length in the last byte.
   @inline(__always)
   private static func words(_ bytes: UnsafeRawBufferPointer, _ start: Int, _ end: Int)
     -> (UInt64, UInt64)
@@ -167,7 +167,7 @@ struct KeyLayout {
       first = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: start, as: UInt64.self))
       second = UInt64(
         littleEndian: bytes.loadUnaligned(fromByteOffset: start &+ 8, as: UInt64.self))
-      // What stands behind the text is another one's.
+      // Mask off the bytes past the end, which belong to the next string.
       if length < 8 {
         first &= (1 &<< UInt64(length &* 8)) &- 1
         second = 0
@@ -189,7 +189,7 @@ struct KeyLayout {
 }
 
 extension Numeric {
-  /// The number times `10^scale`; nil if that is no integer of 18 digits.
+  /// The number times `10^scale`, or nil if that is not an integer of at most 18 digits.
   func coefficient(scale wanted: Int) -> Int64? {
     guard let (digits, exponent) = wide else { return nil }
     var result = digits

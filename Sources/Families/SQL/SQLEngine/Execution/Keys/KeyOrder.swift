@@ -1,6 +1,6 @@
-/// The order of rows by some terms.
+/// A row ordering, defined by a list of sort keys.
 struct KeyOrder: Sendable {
-  /// One key: its type and direction.
+  /// A sort key's type and direction.
   struct Term: Sendable {
     var type: TypeID
     var isDescending = false
@@ -9,7 +9,7 @@ struct KeyOrder: Sendable {
 
   var terms: [Term]
 
-  /// Compares as many keys as the shorter of two lists has.
+  /// Compares two keys on the columns that both have.
   func comparePrefix(_ a: [SQLValue], _ b: [SQLValue]) -> Int {
     for index in 0..<min(a.count, b.count, terms.count) {
       let result = Self.compare(a[index], b[index], terms[index])

@@ -1,31 +1,32 @@
 import EngineAPI
 
-/// Numbers for different keys, in the order of their first appearance: for grouping, DISTINCT and
-/// hash joins. Two NULLs count as the same key.
+/// Numbers distinct keys in order of first appearance, for grouping, DISTINCT, and hash joins. Two
+/// NULLs count as the same key.
 ///
-/// The first keys decide on the form that all are kept in. Where a later one does not fit, all take
-/// a more general one, bytes in the end.
+/// The first keys determine the representation. If a later key does not fit, the table converts to
+/// a more general representation, ultimately byte strings.
 struct KeyTable {
   private enum Keys {
     case undecided
-    /// One column of integers.
+    /// A single integer column.
     case integers(FixedKeys<Int64>)
-    /// The same where they are many, lie close together, and none is NULL.
+    /// A single integer column with many closely spaced values and no NULLs.
     case dense(DenseKeys)
-    /// Long keys of which one integer tells all the rest, as a table's key does its other columns.
+    /// Wide keys in which one integer column functionally determines the others, as a primary key
+    /// does.
     case led(FixedKeys<Int64>, column: Int)
-    /// A few columns of numbers and short texts.
+    /// A few numeric or short string columns, packed into four words.
     case words(FixedKeys<KeyLayout.Key>, KeyLayout)
     case bytes(ByteKeys)
   }
 
   let types: [TypeID]
-  /// The keys column by column, in the order of their numbers.
+  /// The distinct keys in columnar form, ordered by key number.
   private(set) var columns: [ColumnVector]
   private(set) var count = 0
   private var keys = Keys.undecided
   private var bits: IntegerBits?
-  /// From so many integers on it is asked again whether they are dense.
+  /// The key count at which to check again whether integer keys are dense.
   private var reviewCount = ColumnVector.batchRowCountMax
 
   init(types: [TypeID]) {
@@ -33,7 +34,7 @@ struct KeyTable {
     columns = types.map { _ in ColumnVector(.values([])) }
   }
 
-  /// How many slots it has.
+  /// The number of hash table slots.
   var bucketCount: Int {
     switch keys {
     case .undecided: 0
@@ -44,7 +45,7 @@ struct KeyTable {
     }
   }
 
-  /// Bytes that slots and keys take in memory.
+  /// The memory used by slots and keys, in bytes.
   var sizeBytes: Int {
     switch keys {
     case .undecided: 0
@@ -55,7 +56,7 @@ struct KeyTable {
     }
   }
 
-  /// Bytes that are wanted at once for some rows more.
+  /// The extra memory needed to insert `rowCount` more rows.
   func growthBytes(rowCount: Int) -> Int {
     let growth =
       switch keys {
@@ -68,16 +69,16 @@ struct KeyTable {
     return StatementBudget.batchSizeBytes + growth
   }
 
-  // Adding keys.
+  // Insertion.
 
-  /// The number of a key, given now if it is new.
+  /// Returns the number of `key`, assigning the next one if the key is new.
   mutating func insert(_ key: [SQLValue]) -> (index: Int, isNew: Bool) {
     let before = count
     let number = insert(key.map { ColumnVector(after: 0, nullsThen: $0) }, count: 1)[0]
     return (number, count > before)
   }
 
-  /// The numbers of the keys of some rows, given now to those that are new.
+  /// Returns each row's key number, assigning numbers to new keys.
   mutating func insert(_ new: [ColumnVector], count rowCount: Int) -> [Int] {
     if !types.isEmpty, let flags = DistinctFlags(new, count: rowCount) {
       let known = insert(new.map { $0.gathering(flags.firstRows) }, count: flags.firstRows.count)
@@ -118,7 +119,7 @@ struct KeyTable {
       ?? .bytes(ByteKeys())
   }
 
-  /// Lets integers become dense if those that are there and those that come are.
+  /// Switches integer keys to the dense representation if the existing and incoming keys allow it.
   private mutating func review(before new: ColumnVector) {
     reviewCount = 2 * (count + new.count)
     guard case .integers = keys, let coming = new.integers,
@@ -131,15 +132,16 @@ struct KeyTable {
     if table.insert(known, &numbers, &fresh) { keys = .dense(table) }
   }
 
-  /// The hash table of dense keys that are so no longer.
+  /// Converts dense keys back to a hash table.
   private func hashed() -> FixedKeys<Int64> {
     var (table, numbers, fresh) = (FixedKeys<Int64>(), [Int](repeating: 0, count: count), [Int]())
     table.insert(count == 0 ? [] : columns[0].integers ?? [], &numbers, &fresh)
     return table
   }
 
-  /// Whether rows have in all columns the keys that their numbers stand for.
-  /// - Parameter firstFresh: the first row with a number from here on gave it its key.
+  /// Whether each row equals, in every column, the stored key with its assigned number.
+  /// - Parameter firstFresh: the first newly assigned key number. Rows that introduced a key are
+  ///   not compared.
   private func has(_ new: [ColumnVector], as numbers: [Int], from firstFresh: Int) -> Bool {
     var next = firstFresh
     let rows = numbers.indices.filter { row in
@@ -152,11 +154,12 @@ struct KeyTable {
     }
   }
 
-  /// - Returns: false if the keys are bytes, or have to become bytes; then nothing has happened.
+  /// - Returns: false, without inserting anything, if the keys need the byte string representation.
   private mutating func insertFixed(
     _ new: [ColumnVector], _ rowCount: Int, _ numbers: inout [Int], _ fresh: inout [Int]
   ) -> Bool {
-    // Each table is taken out and put back, so that its arrays have one owner and are not copied.
+    // Move each table out of the enum and back so that its arrays stay uniquely referenced,
+    // avoiding copy-on-write.
     switch keys {
     case .integers(var table):
       guard case .ints(let values) = new[0].storage else { return false }
@@ -212,14 +215,14 @@ struct KeyTable {
 
   private func encode(_ columns: [ColumnVector], _ row: Int, _ key: inout [UInt8]) {
     key.removeAll(keepingCapacity: true)
-    // A loop over pairs costs as much as all the rest.
+    // Loop by index: iterating over zipped pairs would double the cost.
     for index in 0..<types.count { columns[index].appendKey(row, types[index], to: &key) }
   }
 
-  /// As much as is inserted between two polls.
+  /// The number of rows inserted between two cancellation checks.
   private static let pieceCount = 1 << 16
 
-  /// The same for any number of rows: the statement may be stopped in between.
+  /// Inserts any number of rows in chunks, checking the statement's budget between chunks.
   mutating func insert(_ keys: [ColumnVector], count rowCount: Int, _ budget: StatementBudget)
     throws(EngineError) -> [Int]
   {
@@ -245,7 +248,7 @@ struct KeyTable {
     return fresh
   }
 
-  /// The rows whose keys had not been there, nor in a row before.
+  /// Inserts the keys and returns the rows that introduced a new key.
   mutating func insertNew(_ keys: [ColumnVector], count rowCount: Int) -> [Int] {
     var next = count
     var fresh: [Int] = []
@@ -262,15 +265,15 @@ struct KeyTable {
     return fresh
   }
 
-  // Looking for keys.
+  // Lookup.
 
-  /// Makes searches quicker, until another key is added.
+  /// Builds a bitmap that speeds up lookups until the next insertion.
   mutating func prepareForSearches() {
     guard case .integers = keys, case .ints(let values) = columns[0].storage else { return }
     bits = IntegerBits(values)
   }
 
-  /// The numbers of the keys of some rows; −1 for a key that is not there or has a NULL.
+  /// Returns each row's key number, or −1 if the key is absent or contains NULL.
   func find(_ wanted: [ColumnVector], count rowCount: Int) -> [Int] {
     switch keys {
     case .undecided: return [Int](repeating: -1, count: rowCount)
@@ -292,7 +295,7 @@ struct KeyTable {
       var unfit: [Int] = []
       let words = layout.keys(of: wanted, count: rowCount, unfit: &unfit)
       var numbers = table.find(words)
-      // All keys that are there fit.
+      // Every stored key is packable, so an unpackable row cannot match.
       for row in unfit { numbers[row] = -1 }
       for column in wanted where column.containsNull {
         for row in 0..<rowCount where column.isNull(at: row) { numbers[row] = -1 }
@@ -309,7 +312,7 @@ struct KeyTable {
     }
   }
 
-  /// What a search among integers gives for a column; −1 for NULL.
+  /// Looks up a column of integers with `find`. NULL yields −1.
   private static func numbers(of column: ColumnVector, _ find: ([Int64]) -> [Int]) -> [Int] {
     guard case .ints(let values) = column.storage else {
       return (0..<column.count).map { row in

@@ -1,23 +1,24 @@
 import EngineAPI
 
-/// Puts rows in order: by the bytes of their keys, the first eight of which lie in a word.
+/// Sorts rows by their byte-encoded keys. The first eight bytes of each key are compared as one
+/// word.
 ///
-/// Memory: the rows themselves, 64 bytes for each, and what of their keys is longer than a word.
+/// Memory: the rows themselves, 64 bytes per row, and any key bytes beyond the first eight.
 struct RowSorter {
   let order: KeyOrder
-  /// Rows whose keys are written between two polls.
+  /// The number of keys encoded between two cancellation checks.
   private static let pieceCount = 1 << 16
 
   private struct Item {
     /// The first eight bytes of the key.
     var prefix: UInt64
-    /// Where the others are.
+    /// The offset of the remaining key bytes.
     var start: Int
     var end: Int
     var row: Int
   }
 
-  /// One column of numbers, where the whole key is a word.
+  /// A sort item for a single numeric column, where the whole key fits in one word.
   private struct Number {
     var value: Int64
     var row: Int
@@ -27,7 +28,7 @@ struct RowSorter {
     }
   }
 
-  /// The places of rows in order; equal rows stay as they were.
+  /// Returns the row indexes in sorted order. The sort is stable.
   func places(_ keys: [ColumnVector], count: Int, _ budget: StatementBudget) throws(EngineError)
     -> [Int]
   {
@@ -51,7 +52,7 @@ struct RowSorter {
     }.get()
   }
 
-  /// The same for a few rows.
+  /// Returns the sorted row indexes for a small input, without cancellation checks.
   func places(_ keys: [ColumnVector], count: Int) -> [Int] {
     if let numbers = numbers(keys) { return numbers.sorted(by: Number.isBefore).map(\.row) }
     var items: [Item] = []
@@ -104,7 +105,7 @@ struct RowSorter {
 }
 
 extension ColumnVector {
-  /// Adds the bytes by which a value is sorted.
+  /// Appends the order-preserving byte encoding of a row's value.
   func appendOrdered(_ row: Int, _ term: KeyOrder.Term, to key: inout [UInt8]) {
     if !term.isDescending, !isNull(at: row) {
       switch storage {

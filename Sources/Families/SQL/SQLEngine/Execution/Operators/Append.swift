@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// The rows of one input after the other; each begins when the one before has ended.
+/// Concatenates its inputs, opening each one only when the previous one is exhausted.
 struct Append: PlanOperator {
   let inputs: [PlanNode]
-  /// Where the columns that it puts out are among those of each input.
+  /// For each input, the indexes of the columns to output.
   let places: [[Int]]
 
   func open(_ context: ExecutionContext) -> BatchStream {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A call in FROM or a select list that may give many rows.
+/// A compiled set-returning function call, in FROM or a select list.
 struct CompiledSet {
   private let call: BoundCall?
   private let arguments: [any Evaluator]
@@ -17,7 +17,7 @@ struct CompiledSet {
     }
   }
 
-  /// Begins the call for one row of its input.
+  /// Starts the call for one input row.
   func open(_ batch: Batch, _ row: Int, _ context: ExecutionContext) throws(EngineError) -> SetRun {
     let input = batch.count == 1 ? batch : batch.gathering([row])
     var values: [SQLValue] = []
@@ -36,13 +36,13 @@ struct CompiledSet {
   }
 }
 
-/// One execution of a call: its rows are made as they are asked for.
+/// One execution of a set-returning function, which produces rows on demand.
 final class SetRun {
   private let type: SQLType
-  /// The columns of a row as one value.
+  /// The fields of the record formed when a multicolumn row is used as one value.
   private let fields: [TypeInfo.Field]
   private var producer: (any RowProducer)?
-  /// Rows that were there at once, and how many of them have been given.
+  /// Materialized result rows, and the number already returned.
   private var rows: [[SQLValue]]
   private var givenCount = 0
 
@@ -59,7 +59,7 @@ final class SetRun {
     fields = []
   }
 
-  /// The next rows: fewer than are wanted only at the end.
+  /// Returns up to `wanted` rows. Fewer are returned only at the end of the set.
   func next(_ wanted: Int, _ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
     guard var producer else {
       let end = min(givenCount + wanted, rows.count)
@@ -81,8 +81,8 @@ final class SetRun {
     return found
   }
 
-  /// The next rows as single values: several columns make a record.
-  /// - Parameter takesFirst: only the first column is wanted.
+  /// Returns the next rows as one column. A multicolumn row becomes a record.
+  /// - Parameter firstColumnOnly: whether to return only the first column instead of a record.
   func nextColumn(_ wanted: Int, _ context: ExecutionContext, takesFirst: Bool = false)
     throws(EngineError) -> ColumnVector
   {

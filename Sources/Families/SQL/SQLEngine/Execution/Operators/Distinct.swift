@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// DISTINCT: the first of the rows that agree in some columns.
+/// DISTINCT: keeps the first row of each group of rows with equal key columns.
 struct Distinct: PlanOperator {
   let input: PlanNode
-  /// Where the columns are among those of the input.
+  /// The indexes of the key columns in the input.
   let places: [Int]
   let types: [TypeID]
 
@@ -13,7 +13,7 @@ struct Distinct: PlanOperator {
 }
 
 extension BatchStream {
-  /// The first of the rows that agree in some columns.
+  /// Returns a stream of the first row for each distinct value of the given columns.
   func distinct(in places: [Int], _ types: [TypeID], _ context: ExecutionContext) -> BatchStream {
     var seen = KeyTable(types: types)
     return BatchStream { () throws(EngineError) in

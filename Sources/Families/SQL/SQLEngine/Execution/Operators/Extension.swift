@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Computes columns beside those that the rows have.
+/// Appends computed columns to the input columns.
 struct Extension: PlanOperator {
   let input: PlanNode
   let items: [any Evaluator]

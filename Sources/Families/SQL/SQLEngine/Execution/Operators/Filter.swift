@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// The rows that fulfil a condition.
+/// Passes on the rows that satisfy a condition.
 struct Filter: PlanOperator {
   let input: PlanNode
   let condition: any Evaluator
-  /// How rows are gone through if not all of them may be wanted; nil for whole batches.
+  /// How to step through rows when the parent may not consume them all, or nil to process whole
+  /// batches.
   var pace: RowwiseRun.Pace?
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
@@ -27,7 +28,7 @@ struct Filter: PlanOperator {
     return BatchStream { () throws(EngineError) in try run.next() }
   }
 
-  /// - Returns: nil if no row is left.
+  /// - Returns: nil if no row satisfies the condition.
   private func passing(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> Batch? {
     try context.checkInterrupt()
     let rows = try condition.trueRows(batch, context)

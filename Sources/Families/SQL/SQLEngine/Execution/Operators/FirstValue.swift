@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// An expression over the first row of its input: `min(x)` and `max(x)` by way of an index.
+/// Evaluates an expression on the first input row. Used to compute `min(x)` and `max(x)` from an
+/// index.
 struct FirstValue: PlanOperator {
   let input: PlanNode
   let value: any Evaluator

@@ -1,5 +1,5 @@
-/// Rows that are known when the plan is made: none, or the one without columns that a SELECT
-/// without FROM reads.
+/// Rows known at plan time: either none, or the single zero-column row that a SELECT without FROM
+/// reads.
 struct FixedRows: PlanOperator {
   let rows: Batch
 

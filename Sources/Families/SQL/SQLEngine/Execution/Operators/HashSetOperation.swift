@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// INTERSECT and EXCEPT: rows of the left side that the right side has, or has not.
+/// INTERSECT and EXCEPT: returns the left rows that do, or do not, occur in the right input.
 struct HashSetOperation: PlanOperator {
-  /// One side, and where the columns are that are compared.
+  /// An input and the indexes of the columns to compare.
   typealias Side = (node: PlanNode, places: [Int])
 
   let left: Side
   let right: Side
   let types: [TypeID]
-  /// EXCEPT.
+  /// True for EXCEPT, false for INTERSECT.
   let isExcluding: Bool
-  /// As many rows on the right side stand for as many on the left, and not for all of them.
+  /// True for the ALL variants, in which each right row matches only one equal left row.
   let isAll: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -25,7 +25,7 @@ struct HashSetOperation: PlanOperator {
       .choosing(side.places)
   }
 
-  /// The places of the rows of the left side that are put out.
+  /// Returns the indexes of the left rows to output.
   private func kept(_ lefts: Batch, _ rights: Batch, _ budget: StatementBudget)
     throws(EngineError) -> [Int]
   {

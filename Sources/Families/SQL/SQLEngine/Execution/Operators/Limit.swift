@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// OFFSET and LIMIT: the input is read as far as rows are wanted.
+/// Applies OFFSET and LIMIT, reading no more input than needed.
 struct Limit: PlanOperator {
   let input: PlanNode
   let limit: CompiledLimit
@@ -22,7 +22,7 @@ struct Limit: PlanOperator {
   }
 }
 
-/// OFFSET and LIMIT, compiled.
+/// The compiled OFFSET and LIMIT expressions.
 struct CompiledLimit {
   private let count: (any Evaluator)?
   private let offset: (any Evaluator)?
@@ -33,7 +33,7 @@ struct CompiledLimit {
     offset = try compiler.compile(ifAny: node.offset)
   }
 
-  /// How many rows are left out, and how many are wanted behind them; nil for all.
+  /// Returns the number of rows to skip and the number to return after them (nil for no limit).
   func amounts(_ context: ExecutionContext) throws(EngineError) -> (skipped: Int, wanted: Int?) {
     let skipped = try Self.amount(offset, context) {
       .sql("2201X", "OFFSET must not be negative")

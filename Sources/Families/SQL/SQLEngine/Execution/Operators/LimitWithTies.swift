@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// FETCH FIRST … WITH TIES: rows that are equal to the last one come with it.
+/// FETCH FIRST … WITH TIES: also returns the rows that sort equal to the last row within the limit.
 struct LimitWithTies: PlanOperator {
   let input: PlanNode
   let limit: CompiledLimit
-  /// In which the input comes.
+  /// The sort order of the input.
   let order: CompiledOrder
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -21,7 +21,7 @@ struct LimitWithTies: PlanOperator {
     return .over(rows.slice(start..<end))
   }
 
-  /// The input, up to a row behind so many that is not equal to the last of them.
+  /// Reads the input until a row past the limit no longer ties with the last row within it.
   private func rows(_ wanted: Int?, _ context: ExecutionContext) throws(EngineError) -> Batch {
     let stream = try input.open(context)
     var rows = Batch.empty(columnCount: input.outputs.count)

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Merges inputs that are sorted in the same way, and reads no more of them than it needs.
+/// Merges inputs that share a sort order, reading no more of them than needed.
 ///
 /// **Source:** PostgreSQL 15, `nodeMergeAppend.c`.
 struct MergeAppend: PlanOperator {
   let inputs: [PlanNode]
-  /// Where the columns that it puts out are among those of each input.
+  /// For each input, the indexes of the columns to output.
   let places: [[Int]]
   let keys: [any Evaluator]
   let order: KeyOrder
 
-  /// The next row of one input.
+  /// The read position in one input.
   private final class Cursor {
     let stream: BatchStream
     let places: [Int]
@@ -24,7 +24,8 @@ struct MergeAppend: PlanOperator {
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    // The inputs that need another batch, and the others with the smallest key last.
+    // `drained` holds the cursors that need another batch. The rest are queued with the smallest
+    // key last.
     var drained: [Cursor] = []
     var queue: [Cursor] = []
     for (input, places) in zip(inputs, places) {
@@ -61,7 +62,7 @@ struct MergeAppend: PlanOperator {
     return false
   }
 
-  /// Takes the cursor's next row, and the rows after it that do not sort after a key.
+  /// Consumes the cursor's next row and all following rows that do not sort after `limit`.
   private func takeRun(of cursor: Cursor, upTo limit: [SQLValue]?) -> [Int] {
     let start = cursor.row
     repeat {

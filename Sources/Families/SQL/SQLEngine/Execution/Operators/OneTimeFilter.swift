@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An input that is not even begun unless a condition holds that is the same for all rows.
+/// Opens its input only if a condition that does not depend on the rows is true.
 struct OneTimeFilter: PlanOperator {
   let input: PlanNode
   let condition: any Evaluator

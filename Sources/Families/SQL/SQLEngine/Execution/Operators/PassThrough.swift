@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Hands on what its input gives: the join above does what the node stands for in a plan, as
-/// hashing the rows or keeping them.
+/// Forwards its input unchanged. It represents a plan node, such as Hash or Materialize, whose work
+/// the parent join does.
 struct PassThrough: PlanOperator {
   let input: PlanNode
 

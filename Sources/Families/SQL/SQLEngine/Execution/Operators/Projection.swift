@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Computes columns from each row, and keeps nothing else.
+/// Computes the output columns from each input row and discards the input columns.
 struct Projection: PlanOperator {
   let input: PlanNode
   let items: [any Evaluator]
-  /// How rows are gone through if not all of them may be wanted, or if each is to be done with
-  /// before the next; nil for whole batches.
+  /// How to step through rows when the parent may not consume them all or each must finish before
+  /// the next starts. Nil processes whole batches.
   var pace: RowwiseRun.Pace?
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? { input.source(of: items[place]) }
@@ -26,7 +26,7 @@ struct Projection: PlanOperator {
 }
 
 extension Batch {
-  /// A column for each expression.
+  /// Evaluates `items` on this batch, producing one column per expression.
   func computing(_ items: [any Evaluator], _ context: ExecutionContext) throws(EngineError) -> Batch
   {
     var columns: [ColumnVector] = []

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// One row of single values, each with a plan of its own; NULL where that gives no row.
+/// Builds one row from several single-value subplans. A subplan that returns no row yields NULL.
 struct RowOfValues: PlanOperator {
   let inputs: [PlanNode]
 

@@ -1,29 +1,30 @@
 import EngineAPI
 
-/// Work on batches whose rows may not all be wanted, or must be done one after the other.
+/// Processes batches whose rows may not all be consumed, or must be evaluated strictly in order.
 ///
-///     input ─► batch ─► work ─► batch          as long as nothing speaks against it
-///                 └───► row ─► work ─► row     calls with effects; a row further down that fails
+///     input ─► batch ─► work ─► batch          the default
+///                 └───► row ─► work ─► row     calls with side effects; an error in a later row
 ///
-/// Whoever asks for three rows sees the effects of three, and no error of the fourth.
+/// A consumer that reads three rows sees the side effects of those three only, and no error from
+/// the fourth.
 final class RowwiseRun {
-  /// How a batch is gone through.
+  /// How the rows of a batch are evaluated.
   enum Pace {
-    /// All rows at once; one by one if that fails.
+    /// Evaluates the whole batch at once, and falls back to row by row on an error.
     case batches
-    /// One by one, each when it is asked for.
+    /// Evaluates one row at a time, on demand.
     case rows
-    /// One by one, and handed on together.
+    /// Evaluates one row at a time, but returns the results as one batch.
     case rowsTogether
   }
 
   private let input: BatchStream
   private let pace: Pace
   private let work: (Batch) throws(EngineError) -> Batch?
-  /// The batch of which rows are taken one by one, and the next of them.
+  /// The batch being processed row by row, and the index of its next row.
   private var pending: (batch: Batch, row: Int)?
 
-  /// - Parameter work: nil if nothing is left of the rows.
+  /// - Parameter work: transforms a batch, returning nil if no rows remain.
   init(
     _ input: BatchStream, _ pace: Pace, _ work: @escaping (Batch) throws(EngineError) -> Batch?
   ) {

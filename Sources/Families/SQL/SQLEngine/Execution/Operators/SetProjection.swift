@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Set-returning calls in a select list.
+/// Evaluates set-returning functions in a select list.
 struct SetProjection: PlanOperator {
   let input: PlanNode
   let sets: [CompiledSet]
@@ -10,14 +10,14 @@ struct SetProjection: PlanOperator {
   }
 }
 
-/// One execution of set-returning calls in a select list: each row of the input is repeated as
-/// often as the longest of them has rows.
+/// One execution of set-returning functions in a select list. Each input row is repeated once per
+/// row of the longest result set.
 final class SetProjectionRun {
   private let sets: [CompiledSet]
   private let context: ExecutionContext
   private var batch = Batch.empty(columnCount: 0)
   private var row = 0
-  /// The calls for the row that has its turn; empty before they begin.
+  /// The running calls for the current input row, or empty before they start.
   private var runs: [SetRun] = []
 
   init(_ sets: [CompiledSet], _ context: ExecutionContext) {
@@ -38,7 +38,7 @@ final class SetProjectionRun {
     }
   }
 
-  /// As many rows as a batch has, or what the input's batch has left; nil for none.
+  /// Returns up to one batch of output for the current input batch, or nil when that is exhausted.
   private func next() throws(EngineError) -> Batch? {
     var source: [Int] = []
     var columns: [ColumnVector] = []

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// All rows in order.
+/// Reads its whole input and returns it sorted.
 struct Sort: PlanOperator {
   let input: PlanNode
   let order: CompiledOrder

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// ORDER BY under LIMIT: just the first rows are kept.
+/// Top-N sort for ORDER BY with LIMIT, which keeps only the first rows in memory.
 ///
-/// Memory: twice the rows that are wanted, or a few thousand.
+/// Memory: twice the requested number of rows, or a few thousand rows if that is more.
 struct TopSort: PlanOperator {
-  /// So many rows are collected before it is looked which of them are the first.
+  /// The minimum number of rows to buffer before pruning to the top N.
   private static let collectedCountMin = 4096
 
   let input: PlanNode
@@ -21,7 +21,7 @@ struct TopSort: PlanOperator {
       rows.append(batch)
       guard let wanted, rows.count > max(2 * wanted, Self.collectedCountMin) else { continue }
       let first = try order.places(of: rows, context).prefix(wanted)
-      // In the order in which they came, so that equal rows stay as they were.
+      // Keep the survivors in input order so that the sort stays stable.
       rows = rows.gathering(first.sorted())
     }
     let places = try order.places(of: rows, context)

@@ -1,4 +1,4 @@
-/// UNION: what its inputs have, each row once.
+/// UNION: concatenates its inputs and removes duplicate rows.
 struct Union: PlanOperator {
   let rows: Append
   let types: [TypeID]

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// VALUES: rows of expressions.
+/// Evaluates the rows of a VALUES list.
 struct ValuesScan: PlanOperator {
   let rows: [[any Evaluator]]
-  /// Of the columns.
+  /// The column types.
   let types: [SQLType]
   let columnCount: Int
-  /// How many rows are made at once.
+  /// The maximum number of rows evaluated per batch.
   let batchRowCountMax: Int
 
   func open(_ context: ExecutionContext) -> BatchStream {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// The numbers of the versions that all of its inputs have found, or any of them.
+/// BitmapAnd or BitmapOr: intersects or unions the row version numbers from its inputs.
 struct BitmapCombination: PlanOperator {
   let inputs: [PlanNode]
-  /// BitmapAnd; else BitmapOr.
+  /// True for BitmapAnd, false for BitmapOr.
   let isAnd: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Reads the rows that indexes have found, in the order of the table and each once.
+/// Fetches the rows found by bitmap index scans, in heap order and without duplicates.
 struct BitmapHeapScan: PlanOperator {
-  /// Gives the numbers of versions.
+  /// The bitmap node that supplies the row version numbers.
   let source: PlanNode
   let reading: TableReading
-  /// All conditions: the branches of a disjunction are not told apart.
+  /// Rechecks all conditions, because the bitmap does not record which OR branch matched.
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -29,7 +29,7 @@ struct BitmapHeapScan: PlanOperator {
 }
 
 extension PlanNode {
-  /// The numbers of the versions that the node finds.
+  /// Runs a bitmap node and returns the row version numbers that it finds.
   func versions(_ context: ExecutionContext) throws(EngineError) -> [Int] {
     let batch = try open(context).collect(columnCount: 1, context.budget)
     guard case .ints(let values) = batch.columns.first?.storage else { return [] }

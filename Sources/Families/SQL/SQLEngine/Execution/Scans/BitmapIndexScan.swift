@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The numbers of the versions that an index finds, ascending.
+/// Returns the row version numbers that an index lookup finds, in ascending order.
 struct BitmapIndexScan: PlanOperator {
   let probe: IndexProbe
   let relationID: ObjectID
@@ -14,7 +14,7 @@ struct BitmapIndexScan: PlanOperator {
 }
 
 extension BatchStream {
-  /// Numbers of versions in one column and one batch.
+  /// Returns a stream of row version numbers, as a single one-column batch.
   static func over(versions: [Int]) -> BatchStream {
     var isDone = versions.isEmpty
     return BatchStream { () in

@@ -1,4 +1,4 @@
-/// Turns row versions into columns.
+/// Reads row versions from the heap into column vectors.
 struct HeapReader {
   private let heap: Heap
   private let outputs: [TableScan.Output]
@@ -13,7 +13,7 @@ struct HeapReader {
     self.relation = relation
   }
 
-  /// A page as it is: its columns are shared and not copied.
+  /// Returns a whole page as a batch that shares the page's columns without copying.
   func batch(ofPage number: Int) -> PageBatch {
     let page = heap.pages[number]
     var packed: [PackedColumn?] = []
@@ -28,7 +28,7 @@ struct HeapReader {
     return PageBatch(Batch(columns: columns, count: page.count), packed: packed)
   }
 
-  /// Some rows of a page.
+  /// Returns the rows in the given slots of a page.
   func batch(ofPage number: Int, places: [Int]) -> Batch {
     let page = heap.pages[number]
     return Batch(
@@ -39,14 +39,14 @@ struct HeapReader {
       }, count: places.count)
   }
 
-  /// Versions from anywhere.
+  /// Fetches row versions from any pages.
   func batch(of versions: [Int]) -> Batch {
     Batch(columns: outputs.map { column($0.attribute, versions) }, count: versions.count)
   }
 
-  /// Some of the columns that are read, of versions from anywhere.
+  /// Fetches the given output columns for row versions from any pages.
   func columns(at places: [Int], of versions: [Int]) -> [ColumnVector] {
-    // Of a large table, several versions of each page are read faster page by page.
+    // On a large table with several versions per page, it is faster to read in page order.
     guard heap.pages.count >= 256, versions.count >= heap.pages.count, !places.isEmpty else {
       return places.map { column(outputs[$0].attribute, versions) }
     }
@@ -84,13 +84,13 @@ struct HeapReader {
     return result ?? ColumnVector(nullCount: versions.count)
   }
 
-  /// The column from pages that all keep it in the same way; nil if they do not.
+  /// Gathers a column if all the pages store it in the same format; otherwise returns nil.
   private func typedColumn(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
     guard versions.count > 4 else { return nil }
     var result = ColumnVector(.values([]))
     var places: [Int] = []
     var start = 0
-    // Neighbours are mostly of one page: what is of one page is gathered at once.
+    // Consecutive versions usually share a page, so gather each such run in one call.
     while start < versions.count {
       let number = versions[start] / HeapPage.rowCountMax
       let isFirst = start == 0
@@ -110,7 +110,7 @@ struct HeapReader {
     return result
   }
 
-  /// Numbers from many pages, one by one.
+  /// Gathers a numeric column one value at a time, for versions scattered over many pages.
   private func scattered(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
     var integers: [Int64] = []
     var scale: Int16?

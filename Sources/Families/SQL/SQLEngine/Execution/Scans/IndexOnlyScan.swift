@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Finds all that it puts out in the index, and asks the table only whether a row is seen.
+/// Reads all output columns from the index, and visits the heap only to check visibility.
 struct IndexOnlyScan: PlanOperator {
   private let probe: IndexProbe
   private let relationID: ObjectID
-  /// Conditions that the index does not see to.
+  /// The conditions that the index does not evaluate.
   private let filter: RowFilter
-  /// Where the columns are among the index's keys.
+  /// The index key position of each output column.
   private let places: [Int]
   private let types: [SQLType]
 

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// The part of an index that a scan reads: keys that begin with some values, and perhaps a range of
-/// the following keys. Lower and upper refer to the order of the index.
+/// A range of an index to scan: an equality prefix, optionally followed by bounds on the next key
+/// columns. Lower and upper refer to index order.
 struct IndexStretch {
   var lower: [SQLValue]
   var isLowerInclusive: Bool
   var upper: [SQLValue]
   var isUpperInclusive: Bool
 
-  /// Applies a bound, unless it already has a tighter one.
+  /// Applies a bound unless the range already has a tighter one.
   mutating func narrow(to values: [SQLValue], isStart: Bool, isInclusive: Bool, _ order: KeyOrder) {
     let (old, wasInclusive) = isStart ? (lower, isLowerInclusive) : (upper, isUpperInclusive)
     let gain = order.comparePrefix(values, old) * (isStart ? 1 : -1)
@@ -23,7 +23,7 @@ struct IndexStretch {
   }
 }
 
-/// The values of an index path, compiled: says at each run which stretches of the index are read.
+/// The compiled conditions of an index path. Computes the index ranges to read on each execution.
 struct IndexProbe {
   let storage: ObjectID
   let isBackward: Bool
@@ -48,18 +48,17 @@ struct IndexProbe {
     order = path.index.order
   }
 
-  /// One lookup for each row: every key has one value, and the row says which.
+  /// True if every key column has a single value, so each outer row needs one index lookup.
   var isSingleLookup: Bool { !equal.contains(where: \.isArray) && !excludesNulls }
 
-  /// The columns of keys for the rows of a batch; for ``isSingleLookup``.
+  /// Evaluates the lookup keys for each row of a batch. Requires ``isSingleLookup``.
   func keys(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> [ColumnVector] {
     var columns: [ColumnVector] = []
     for term in equal { columns.append(try term.value.evaluate(batch, context)) }
     return columns
   }
 
-  /// The stretches in the order in which they are to be read. What is compared with NULL finds
-  /// nothing.
+  /// Returns the index ranges in scan order. A comparison with NULL matches nothing.
   func stretches(_ context: ExecutionContext) throws(EngineError) -> [IndexStretch] {
     var prefixes: [[SQLValue]] = [[]]
     for (place, term) in equal.enumerated() {
@@ -70,7 +69,7 @@ struct IndexProbe {
         continue
       }
       let values = distinct(array.elements, place)
-      // Several arrays multiply.
+      // Several arrays produce the cross product of their elements.
       guard prefixes.count == 1 || prefixes.count * values.count < 1_000_000 else {
         throw .sql("53200", "out of memory")
       }
@@ -78,7 +77,7 @@ struct IndexProbe {
     }
     var result = prefixes.map(stretch(under:))
     for bound in bounds {
-      // In a row comparison, the columns before a NULL can still decide.
+      // In a row comparison, the columns before a NULL can still determine the result.
       let values = try bound.values.values([], context).prefix { !$0.isNull }
       if values.isEmpty { return [] }
       for index in result.indices {
@@ -100,7 +99,7 @@ struct IndexProbe {
     return result
   }
 
-  /// In the order of the index, NULLs and repetitions aside.
+  /// Sorts `values` in index order and removes NULLs and duplicates.
   private func distinct(_ values: [SQLValue], _ place: Int) -> [SQLValue] {
     let term = order.terms[place]
     let sorted = values.filter { !$0.isNull }.sorted { KeyOrder.compare($0, $1, term) < 0 }

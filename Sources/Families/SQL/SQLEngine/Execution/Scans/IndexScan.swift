@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Reads the rows that an index finds, in its order.
+/// Fetches the rows that an index lookup finds, in index order.
 struct IndexScan: PlanOperator {
   let probe: IndexProbe
   let reading: TableReading
-  /// Conditions that the index does not see to.
+  /// The conditions that the index does not evaluate.
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// One execution of an index scan: gives the versions that the statement sees, in the order of the
-/// index, a few at first and more each time.
+/// One execution of an index scan. Returns the visible row versions in index order, in batches that
+/// start small and grow.
 final class IndexScanRun {
   private static let firstCount = 32
 
@@ -12,7 +12,7 @@ final class IndexScanRun {
   private let context: ExecutionContext
   private let reads: SerializableReads?
   private var stretches: ArraySlice<IndexStretch>
-  /// Where the stretch that is being read goes on, and where it ends.
+  /// The next key and the end key of the current index range.
   private var from: TreeKey?
   private var end: TreeKey?
   private var wanted = firstCount
@@ -29,7 +29,7 @@ final class IndexScanRun {
     index.usage.scanCount += 1
   }
 
-  /// The next versions; nil at the end.
+  /// Returns the next batch of visible row versions, or nil at the end of the scan.
   func nextVersions() throws(EngineError) -> [Int]? {
     try nextBatch { (from, end, limit) throws(EngineError) in
       var found: [Int] = []
@@ -44,7 +44,7 @@ final class IndexScanRun {
     }
   }
 
-  /// As ``nextVersions()``, with the keys: for scans that need nothing else.
+  /// Like ``nextVersions()``, but also returns the keys, for index-only scans.
   func nextEntries() throws(EngineError) -> [TreeKey]? {
     try nextBatch { (from, end, limit) throws(EngineError) in
       var found: [TreeKey] = []
@@ -59,7 +59,7 @@ final class IndexScanRun {
     }
   }
 
-  /// Reads leaves until the batch is full or its stretch ends.
+  /// Reads leaf pages until the batch is full or the current range ends.
   ///
   /// The order of an outer join's rows depends on where batches end. That must not depend on leaves
   /// or dead entries, which differ after recovery, or a replay would write rows in another order.
@@ -82,7 +82,7 @@ final class IndexScanRun {
     version < heap.versionCount && context.visibility.sees(heap.version(version))
   }
 
-  /// All versions with an entry, whoever sees them: for bitmaps.
+  /// Returns all row versions in the scanned ranges without checking visibility, for bitmap scans.
   func allVersions() throws(EngineError) -> [Int] {
     var found: [Int] = []
     while from != nil || begin() {
@@ -98,7 +98,7 @@ final class IndexScanRun {
     return found
   }
 
-  /// Goes to the next stretch.
+  /// Advances to the next index range. Returns false if none is left.
   private func begin() -> Bool {
     guard let stretch = stretches.popFirst() else { return false }
     let lower = index.lowerKey(stretch.lower, isInclusive: stretch.isLowerInclusive)

@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// The rows of a SELECT, UPDATE or DELETE that names one by a whole unique key: they are found, and
-/// what is asked of them is computed, without batches.
+/// Fast path for a SELECT, UPDATE, or DELETE that identifies its row by a full unique key. It looks
+/// up the row and evaluates expressions without building batches.
 ///
 ///     UPDATE t SET n = n + 1 WHERE id = 7
-///     key 7 ─► index ─► version that is seen ─► (id, n) ─► other conditions ─► n + 1
+///     key 7 ─► index ─► visible version ─► (id, n) ─► other conditions ─► n + 1
 final class KeyedRow {
   private let index: ObjectID
   private let relation: ObjectID
   private let key: [any Evaluator]
-  /// What the index has not seen to.
+  /// The conditions that the index lookup does not evaluate.
   private let condition: (any Evaluator)?
-  /// Which attributes the expressions are about.
+  /// The table attributes that the expressions reference.
   let attributes: [Int]
-  /// What the plan puts out.
+  /// The plan's output expressions.
   private let items: [any Evaluator]
 
-  /// - Parameter outputs: the columns that the plan puts out.
-  /// - Returns: nil if the plan is of another form.
+  /// - Parameter outputs: the plan's output columns.
+  /// - Returns: nil if the plan is not a unique key lookup.
   init?(_ plan: LogicalPlan, _ outputs: [ColumnID], _ planner: Planner) throws(EngineError) {
     var input = plan
     var computed: [LogicalPlan.Computed] = []
@@ -57,9 +57,8 @@ final class KeyedRow {
     relation = table.id
   }
 
-  /// Hands over each row that the plan puts out.
-  /// - Returns: how many there were; nil if more has to be done than look: the plan itself must be
-  ///   run.
+  /// Calls `take` with each output row.
+  /// - Returns: the row count, or nil if the fast path does not apply and the full plan must run.
   func read(_ context: ExecutionContext, _ take: ([SQLValue]) throws(EngineError) -> Void)
     throws(EngineError) -> Int?
   {
@@ -83,8 +82,8 @@ final class KeyedRow {
     plan.indexes.first { $0.storage == index }?.tree
   }
 
-  /// The versions with the key. The statement sees more than one of them only while a constraint
-  /// that is checked later is broken.
+  /// Returns the row versions with this key. More than one is visible only while a deferred
+  /// constraint is violated.
   /// - Parameter wanted: the attributes that will be read.
   func versions(
     _ tree: BTreeIndex, _ heap: Heap, fetching wanted: [Int], _ context: ExecutionContext
@@ -110,7 +109,7 @@ final class KeyedRow {
     return found
   }
 
-  /// Whether the conditions hold that the index has not seen to.
+  /// Whether `row` satisfies the conditions that the index lookup does not evaluate.
   /// - Parameter row: the values of ``attributes``.
   func accepts(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Bool {
     guard let condition else { return true }
@@ -118,7 +117,7 @@ final class KeyedRow {
     return false
   }
 
-  /// One of the columns that the plan puts out.
+  /// Evaluates one output column for `row`.
   func output(_ place: Int, of row: [SQLValue], _ context: ExecutionContext) throws(EngineError)
     -> SQLValue
   {

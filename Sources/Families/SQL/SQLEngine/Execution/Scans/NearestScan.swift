@@ -57,7 +57,7 @@ struct NearestScan: PlanOperator {
     let cache: VectorIndexCache
     let distance: VectorDistance
     let target: [Float]?
-    /// Of the next round; nil after the last.
+    /// The candidate count for the next round, or nil after the last round.
     var candidateCount: Int?
     var pending: ArraySlice<Int> = []
     var returned: Set<Int> = []
@@ -85,7 +85,8 @@ struct NearestScan: PlanOperator {
       try StoredVector.requireSameSize(target.count, cache.vectors[0].count)
     }
 
-    /// The versions of the vectors that may follow those already returned, nearest first.
+    /// Returns the row versions of the candidates that are no nearer than those already returned,
+    /// nearest first.
     private mutating func ranked(_ numbers: [Int], _ context: ExecutionContext)
       throws(EngineError) -> [Int]
     {

@@ -1,11 +1,12 @@
 /// The columns that a scan reads from one page.
 ///
-/// Some filters need their columns whole. Of the other packed columns, only the rows that pass are
-/// unpacked (late materialization).
+/// Some filters need their columns fully unpacked. For the other packed columns, only the rows that
+/// pass are unpacked (late materialization).
 struct PageBatch {
-  /// A column that is still packed is empty here.
+  /// The unpacked columns. A column that is still packed has an empty placeholder.
   private(set) var batch: Batch
-  /// Of each column that is still packed; empty if the page has none.
+  /// The packed form of each column that is not yet unpacked. Empty if the page has no packed
+  /// columns.
   private var packed: [PackedColumn?]
 
   init(_ batch: Batch, packed: [PackedColumn?] = []) { (self.batch, self.packed) = (batch, packed) }
@@ -18,7 +19,7 @@ struct PageBatch {
     batch.columns[place] = column.unpacked
   }
 
-  /// A whole column, which stays unpacked.
+  /// Returns a whole column, unpacking it once if necessary.
   mutating func column(_ place: Int) -> ColumnVector {
     unpack(place)
     return batch.columns[place]
@@ -27,7 +28,7 @@ struct PageBatch {
   /// Nil unless the column is still packed.
   func packedColumn(_ place: Int) -> PackedColumn? { place < packed.count ? packed[place] : nil }
 
-  /// Some rows, or all for nil, of the first columns.
+  /// Returns the first `keptCount` columns of the given rows, or of all rows if `rows` is nil.
   func gathering(_ rows: [Int]?, firstColumns keptCount: Int) -> Batch {
     guard !packed.isEmpty else { return batch.gathering(rows, firstColumns: keptCount) }
     let columns = (0..<keptCount).map { place in
@@ -37,7 +38,7 @@ struct PageBatch {
     return Batch(columns: columns, count: rows?.count ?? count)
   }
 
-  /// Adds some rows, or all for nil, to a batch of the first columns.
+  /// Appends the given rows (all rows if nil) to `target`, which holds the leading columns.
   func append(_ rows: [Int]?, to target: inout Batch) {
     let rows = rows ?? Array(0..<count)
     guard !packed.isEmpty else { return target.append(batch, at: rows) }

@@ -1,31 +1,32 @@
 import EngineAPI
 
-/// The pages of a large scan, read some runs ahead of their use by whichever core is free.
+/// Parallel read-ahead for a large scan: runs of consecutive pages are filtered by whichever core
+/// is free.
 ///
 ///     pages   … 63 │ 64 … 71 │ 72 … 79 │ 80 … 87 │ …
-///                    handed on   offered   offered
+///                     returned   queued    queued
 ///
-/// A run has the columns of its pages as values, and conditions that need nothing else. Runs are
-/// handed on in order and counted then, so neither rows nor counts tell of a second core.
+/// A run needs only its pages' columns, as values, and self-contained conditions. Runs are returned
+/// in order and counted on return, so results and work counters do not depend on parallelism.
 ///
-/// **Source:** Leis et al., "Morsel-Driven Parallelism", 2014. **Differs:** a morsel ends at the
-/// scan; joins and aggregates take its rows on the engine's own core meanwhile.
+/// **Source:** Leis et al., "Morsel-Driven Parallelism", 2014. **Differs:** a morsel covers only
+/// the scan; joins and aggregates consume its rows concurrently on the engine's own core.
 struct PageRuns {
-  /// Before this page a scan has no runs: a LIMIT above pays for an eighth more at most.
+  /// The page at which read-ahead starts. This limits the wasted work under a LIMIT to one eighth.
   static let firstPage = 8 * pagesPerRun
   private static let pagesPerRun = 8
   private static let offerCountMax = 8
 
-  /// What is done with each page.
+  /// The columns to read and the filters to apply on each page.
   struct Task: Sendable {
-    /// Of the columns that are read; the first ``keptCount`` are handed on.
+    /// The attributes to read. The first ``keptCount`` are output.
     let attributes: [Int]
     let keptCount: Int
     let sieves: ScanRuntimeFilters
     let test: RowTest?
   }
 
-  /// What has come of a run.
+  /// The batches and work counters produced by one run of pages.
   private struct Yield: Sendable {
     var batches: [Batch] = []
     var work = WorkCounts()
@@ -34,15 +35,15 @@ struct PageRuns {
   private let task: Task
   private let pages: [HeapPage]
   private var offers: [() -> Yield?] = []
-  /// The first page that has not been handed on.
+  /// The first page that has not been returned yet.
   private(set) var nextPage: Int
 
   init(_ task: Task, of pages: [HeapPage], from first: Int) {
     (self.task, self.pages, nextPage) = (task, pages, first)
   }
 
-  /// The rows of the next run.
-  /// - Returns: nil if the test has no loop for one of its pages; then nothing has happened.
+  /// Returns the matching rows of the next run of pages.
+  /// - Returns: nil, without advancing, if the predicate does not support a page's storage format.
   mutating func next(of heap: Heap, _ context: ExecutionContext) -> [Batch]? {
     while offers.count < Self.offerCountMax, case let run = run(offers.count), !run.isEmpty {
       let contents = run.map { $0.content(for: context.visibility) }
@@ -55,7 +56,7 @@ struct PageRuns {
     return yield.batches
   }
 
-  /// - Parameter number: 0 for the next one.
+  /// - Parameter number: the run's offset from the current position; 0 is the next run.
   private func run(_ number: Int) -> ArraySlice<HeapPage> {
     pages.dropFirst(nextPage + number * Self.pagesPerRun).prefix(Self.pagesPerRun)
   }

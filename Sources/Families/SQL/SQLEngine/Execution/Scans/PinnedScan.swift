@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// A scan that gives way to one row while that row is looked at again, see ``RowRecheck``.
+/// A scan that returns only one pinned row while that row is being rechecked; see ``RowRecheck``.
 struct PinnedScan: PlanOperator {
   let scan: PlanNode
-  /// The column that names versions.
+  /// The column that holds the row version number.
   let column: ColumnID
   let reading: TableReading
-  /// All conditions, those that an index has seen to as well.
+  /// All scan conditions, including those that an index would evaluate.
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Conditions on the rows of a table, and which of its columns are wanted behind them.
+/// A scan's filter conditions, and the number of columns to keep after filtering.
 struct RowFilter {
   let condition: NarrowEvaluator?
   private let keptCount: Int
@@ -18,13 +18,14 @@ struct RowFilter {
     keptCount = reading.keptCount
   }
 
-  /// - Returns: nil if no row is left.
+  /// - Returns: nil if no row passes the filter.
   func apply(_ batch: Batch, _ context: ExecutionContext) throws(EngineError) -> Batch? {
     let rows = try rows(of: batch, among: nil, context)
     return rows?.count ?? batch.count > 0 ? batch.gathering(rows, firstColumns: keptCount) : nil
   }
 
-  /// Those of some rows that fulfil the conditions. Nil stands for all, here and there.
+  /// Returns the given rows that satisfy the conditions. In both the argument and the result, nil
+  /// means all rows.
   func rows(of batch: Batch, among rows: [Int]?, _ context: ExecutionContext) throws(EngineError)
     -> [Int]?
   {

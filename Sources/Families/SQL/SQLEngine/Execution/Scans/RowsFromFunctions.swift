@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions in FROM, side by side.
+/// Scans one or more functions in FROM and joins their results by position, as in ROWS FROM.
 struct RowsFromFunctions: PlanOperator {
   let scan: FunctionScan
   let calls: [CompiledSet]
@@ -11,7 +11,7 @@ struct RowsFromFunctions: PlanOperator {
   }
 }
 
-/// One execution of calls in FROM, side by side: shorter ones are filled up with NULL.
+/// One execution of the functions in a FROM item. Shorter results are padded with NULL.
 final class FunctionScanRun {
   private let scan: FunctionScan
   private let context: ExecutionContext

@@ -1,10 +1,11 @@
-/// The sieves that joins have handed to one scan, the finest first; see ``JoinRuntimeFilter``.
+/// The runtime filters that joins have pushed down to one scan, most selective first; see
+/// ``JoinRuntimeFilter``.
 struct ScanRuntimeFilters: Sendable {
-  /// For so many pages a sieve is not asked that has let nearly all rows pass.
+  /// The number of pages for which a filter is skipped after it passes nearly all rows.
   private static let restPageCount = 16
 
   private struct Sieve {
-    /// Of its column among those that are read.
+    /// The index of the filtered column among the scanned columns.
     let place: Int
     let bits: IntegerBits
     var restsUntil = 0
@@ -29,14 +30,14 @@ struct ScanRuntimeFilters: Sendable {
 
   var isEmpty: Bool { sieves.isEmpty }
 
-  /// The same sieves, all of which are asked of the next page.
+  /// A copy in which every suspended filter is active again for the next page.
   var rested: ScanRuntimeFilters {
     var result = self
     result.pageCount += Self.restPageCount
     return result
   }
 
-  /// The rows whose keys joins may have; nil for all.
+  /// Returns the rows whose keys may match in the joins, or nil for all rows.
   mutating func rows(of page: inout PageBatch, _ work: inout WorkCounts) -> [Int]? {
     pageCount += 1
     var rows: [Int]?

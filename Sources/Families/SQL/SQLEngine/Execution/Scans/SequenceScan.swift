@@ -1,4 +1,4 @@
-/// A sequence as a table of one row: where it stands.
+/// Reads a sequence's current state as a one-row table.
 struct SequenceScan: PlanOperator {
   let sequence: ObjectID
   let outputs: [TableScan.Output]

@@ -4,7 +4,7 @@ import EngineAPI
 struct SequentialScan: PlanOperator {
   let reading: TableReading
   let filter: RowFilter
-  /// The few rows that several pages give may be handed on together.
+  /// Whether the scan may read ahead to combine sparse results from several pages into one batch.
   let mayReadAhead: Bool
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
@@ -29,13 +29,14 @@ private final class SequentialScanRun {
   private let pages: [HeapPage]
   private var sieves: ScanRuntimeFilters
   private var nextPage = 0
-  /// Of a page that was read ahead: it counts only if its rows are asked for.
+  /// An error from a page that was read ahead. It is thrown only if that page's rows are requested.
   private var failure: EngineError?
 
-  /// Nil before ``PageRuns/firstPage``, and if pages have to be read one by one.
+  /// The parallel read-ahead. Nil before ``PageRuns/firstPage``, or if pages must be read one at a
+  /// time.
   private var runs: PageRuns?
   private var hasTriedRuns = false
-  /// What is left of the last run, the next batch last.
+  /// The remaining batches of the last run, in reverse order.
   private var ready: [Batch] = []
 
   private var filter: RowFilter { scan.filter }
@@ -66,15 +67,16 @@ private final class SequentialScanRun {
     return ready.popLast()
   }
 
-  /// Runs pay where rows are left out, and nothing but their columns tells which.
+  /// Starts parallel read-ahead if the scan filters rows and the filter depends only on their
+  /// columns.
   private func beginRuns() {
     hasTriedRuns = true
     let attributes = scan.reading.outputs.map(\.attribute)
     guard scan.mayReadAhead, attributes.allSatisfy({ $0 >= 0 }) else { return }
-    // Of wide rows, the runs that are read ahead would hold much memory.
+    // With wide rows, read-ahead would use too much memory.
     let page = reader.batch(ofPage: nextPage).gathering(nil, firstColumns: attributes.count)
     guard page.sizeBytes <= StatementBudget.batchSizeBytes else { return }
-    // A constant that fails is an error only if a row comes to it.
+    // A failing constant expression must raise its error only when a row reaches it.
     let test = try? filter.condition?.evaluator.test(context)
     guard test != nil || filter.condition == nil && !sieves.isEmpty else { return }
     let task = PageRuns.Task(
@@ -83,10 +85,10 @@ private final class SequentialScanRun {
     runs = PageRuns(task, of: pages, from: nextPage)
   }
 
-  /// A batch, and the rows of the next pages if it has few.
+  /// Tops up a small batch with rows from the following pages.
   private func filled(_ batch: consuming Batch) throws(EngineError) -> Batch {
     var result = batch
-    // A LIMIT above pays for an eighth more at most.
+    // Limit read-ahead to one eighth of the pages read so far, in case a LIMIT stops the scan.
     let isAhead = scan.mayReadAhead && nextPage >= JoinRuntimeFilter.pageCountMin
     let end = isAhead ? min(pages.count, nextPage + nextPage / 8) : nextPage
     do throws(EngineError) {
@@ -95,15 +97,15 @@ private final class SequentialScanRun {
         page.append(rows, to: &result)
       }
     } catch {
-      // A cursor must not keep it for a later statement.
+      // Do not defer an interrupt: a cursor would raise it in a later statement.
       if error.category == .interrupted { throw error }
       failure = error
     }
     return result
   }
 
-  /// The next page, and which of its rows are wanted: nil for all.
-  /// - Returns: nil if none is.
+  /// Reads the next page and returns it with its matching rows (nil for all rows).
+  /// - Returns: nil if no row matches.
   private func readPage() throws(EngineError) -> (PageBatch, [Int]?)? {
     try context.checkInterrupt()
     let number = nextPage

@@ -10,7 +10,7 @@ final class SystemRows {
   private var whole: [[SQLValue]]?
   /// Positions in ``whole``, by attribute and value.
   private var positions: [Int: [SystemKey.Value: [Int]]] = [:]
-  /// Objects visited and rows computed by the lookups so far.
+  /// The number of objects visited and rows computed by lookups so far.
   private var lookupCost = 0
 
   init(_ table: SystemTable) { self.table = table }
@@ -21,7 +21,7 @@ final class SystemRows {
     return rows
   }
 
-  /// In the order of ``all(_:)``.
+  /// Returns the rows whose key is in `values`, in the order of ``all(_:)``.
   func rows(where key: SystemKey, isIn values: Set<SystemKey.Value>, _ session: SQLSession)
     -> [[SQLValue]]
   {

@@ -4,12 +4,12 @@ import EngineAPI
 struct SystemTableScan: PlanOperator {
   let relation: Relation
   let outputs: [TableScan.Output]
-  /// Restricts the scan to the rows whose key has one of some values.
+  /// Restricts the scan to the rows whose key is in a list of values.
   var probe: Probe?
 
   struct Probe {
     let key: SystemKey
-    /// Each computes one value or an array of them.
+    /// Expressions that each evaluate to one key value or an array of key values.
     let values: [any Evaluator]
   }
 

@@ -1,7 +1,7 @@
-/// What a scan of a table reads and tests, whichever way it goes.
+/// The columns and conditions of a table scan, independent of the access method.
 struct TableReading {
   let table: ScannedTable
-  /// What is read: first what is put out, then what only the conditions name.
+  /// The columns to read: the output columns first, then those that only the conditions reference.
   let outputs: [TableScan.Output]
   let keptCount: Int
   let conditions: [BoundExpression]

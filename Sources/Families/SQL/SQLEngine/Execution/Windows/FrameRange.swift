@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Where RANGE's offsets end: whether a key is within an offset of another.
+/// Computes RANGE frame bounds by testing whether a key is within an offset of another key.
 ///
 /// **Source:** PostgreSQL 15, the in_range support functions of its btree operator families.
 struct FrameRange {
-  /// The type of the window's order.
+  /// The type of the window's ORDER BY key.
   let key: TypeID
 
-  /// The types whose ranges have an offset of a type; nil if a key's type has none.
+  /// Returns the RANGE offset type for a key type, or nil if the type does not support offsets.
   static func offsetType(forKey key: TypeID) -> SQLType? {
     switch key {
     case .int2, .int4, .int8: .int8
@@ -19,7 +19,7 @@ struct FrameRange {
   }
 
   /// Whether `value <= base ± offset` (if `isLess`) or `value >= base ± offset`.
-  /// - Throws: 22013 for a negative offset; what adding an interval throws.
+  /// - Throws: 22013 for a negative offset, or any error from interval arithmetic.
   func contains(
     _ value: SQLValue, base: SQLValue, offset: SQLValue, subtracts: Bool, isLess: Bool,
     _ context: inout EvaluationContext
@@ -49,10 +49,10 @@ struct FrameRange {
     _ value: Double, _ base: Double, _ offset: Double, _ subtracts: Bool, _ isLess: Bool
   ) throws(EngineError) -> Bool {
     if offset.isNaN || offset < 0 { throw Self.invalidSize }
-    // NaN is equal to itself and above all others.
+    // NaN equals itself and sorts above all other values.
     if value.isNaN { return base.isNaN || !isLess }
     if base.isNaN { return isLess }
-    // What is infinitely far from infinity takes in everything.
+    // Infinity minus infinity would be NaN; treat that bound as including every value.
     if offset.isInfinite, base.isInfinite, subtracts ? base > 0 : base < 0 { return true }
     let sum = subtracts ? base - offset : base + offset
     return isLess ? value <= sum : value >= sum

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// An aggregate over a frame that rows enter and leave.
+/// An aggregate that is updated incrementally as rows enter and leave the window frame.
 ///
-/// **Source:** PostgreSQL 15, moving-aggregate mode (`xaggr.sgml`), for which aggregates can let go
-/// of a row and still give the same digits. Minima and maxima, which PostgreSQL computes anew, keep
-/// the rows that may yet become the best.
+/// **Source:** PostgreSQL 15, moving-aggregate mode (`xaggr.sgml`), for the aggregates that can
+/// remove a row without changing the result's digits. PostgreSQL recomputes minima and maxima; here
+/// they keep a queue of candidate rows.
 protocol MovingAggregate {
   mutating func add(_ place: Int) throws(EngineError)
   mutating func remove(_ place: Int) throws(EngineError)
@@ -12,8 +12,9 @@ protocol MovingAggregate {
 }
 
 enum MovingAggregates {
-  /// - Parameter leavesAnywhere: rows do not leave in the order in which they came.
-  /// - Returns: nil for an aggregate that can't let go of a row.
+  /// - Parameter removesOutOfOrder: whether rows may leave the frame in a different order than they
+  ///   entered.
+  /// - Returns: nil if the aggregate cannot remove rows.
   static func make(_ call: WindowCall, _ arguments: [ColumnVector], leavesAnywhere: Bool)
     -> (any MovingAggregate)?
   {
@@ -36,7 +37,7 @@ enum MovingAggregates {
         isSample: !call.name.hasSuffix("_pop"), isRoot: call.name.hasPrefix("stddev"))
     case "min", "max", "bool_and", "bool_or", "every":
       guard !leavesAnywhere, let type else { return nil }
-      // False is below true.
+      // False sorts before true, so `bool_or` is a maximum.
       let isGreatest = call.name == "max" || call.name == "bool_or"
       return MovingExtreme(column: arguments[0], type: type, sign: isGreatest ? 1 : -1)
     default: return nil
@@ -55,18 +56,18 @@ private struct MovingCount: MovingAggregate {
   func value() -> SQLValue { .int(count) }
 }
 
-/// Sums and averages of integers and of numeric, exact whatever comes and goes.
+/// Moving sum or average of integers or numerics, which stays exact as rows are added and removed.
 private struct MovingSum: MovingAggregate {
   let column: ColumnVector
   let isAverage: Bool
-  /// The result is a bigint.
+  /// True if the result type is bigint.
   let isInteger: Bool
   private(set) var count: Int64 = 0
-  /// Of integers, and of the coefficients of numerics of one scale.
+  /// The sum of the integers, or of the coefficients of numerics that share one scale.
   private var coefficients: Int128 = 0
-  /// Of all others.
+  /// The sum of the values not covered by `coefficients`.
   private var total = Numeric.zero
-  /// How many values have each scale: the greatest is the sum's.
+  /// The number of values with each scale. The largest scale in use is the scale of the sum.
   private var scales: [Int] = []
   private var nanCount = 0
   private var infinityCount = 0
@@ -129,7 +130,7 @@ private struct MovingSpread: MovingAggregate {
   var values: MovingSum
   let isSample: Bool
   let isRoot: Bool
-  /// Of the finite values.
+  /// The sum of squares of the finite values.
   var squares = Numeric.zero
 
   mutating func add(_ place: Int) throws(EngineError) {
@@ -180,12 +181,12 @@ private struct MovingIntervalSum: MovingAggregate {
   }
 }
 
-/// The least or greatest value: those are kept that nothing better has come after.
+/// Moving minimum or maximum, using a monotonic queue of the rows that no later row beats.
 private struct MovingExtreme: MovingAggregate {
   let column: ColumnVector
   let type: TypeID
   let sign: Int
-  /// Places in their order, each value better than the next or as good.
+  /// The candidate rows in frame order. Each value is at least as extreme as the next.
   private var places: [Int] = []
   private var first = 0
 

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Window functions: a column for each beside those of the input.
+/// Evaluates window functions, appending one column per function to the input columns.
 struct WindowAggregation: PlanOperator {
   let input: PlanNode
   let windows: [CompiledWindow]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     var rows = try input.open(context).collect(columnCount: input.outputs.count, context.budget)
-    // Rows come out in the order of the last window, as PostgreSQL's do.
+    // Rows are output in the order of the last window, as in PostgreSQL.
     var order = Array(0..<rows.count)
     var columns: [ColumnVector] = []
     var runs: [WindowRun] = []

@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// Where the frames of a partition's rows are, asked for in the order of the rows.
+/// Computes the window frame of each row in a partition. Rows must be requested in order.
 ///
-/// A bound moves forward only, and mostly by a row or two: so a bound that has to be searched for
-/// is searched for from where it was.
+/// Frame bounds only move forward, usually by a row or two, so the search for a bound starts at its
+/// previous position.
 struct WindowFrames {
-  /// The rows of a frame: up to three stretches, as rows can be excluded from its middle.
+  /// The rows of a frame, as up to three ranges, because EXCLUDE can remove rows from the middle.
   struct Frame: Equatable {
     var before: Range<Int>
     var middle: Range<Int>
@@ -33,7 +33,7 @@ struct WindowFrames {
   private let run: WindowRun
   private let rows: Range<Int>
   private let definition: WindowCall.Frame
-  /// Rows whose key is not NULL: NULLs, at either end, are no part of any offset's range.
+  /// The rows with a non-NULL key. NULLs sort at one end and are never within a RANGE offset.
   private let known: Range<Int>
   private var lastStart: Int
   private var lastEnd: Int
@@ -54,7 +54,8 @@ struct WindowFrames {
     known = first..<max(first, (rows.last { !keys.isNull(at: $0) } ?? first - 1) + 1)
   }
 
-  /// The frame of a row without what EXCLUDE takes out; empty ones end where they begin.
+  /// Returns a row's frame before EXCLUDE is applied. An empty frame is an empty range at its
+  /// start.
   mutating func bounds(at place: Int) throws(EngineError) -> Range<Int> {
     lastStart = try bound(definition.start, isStart: true, place)
     lastEnd = try bound(definition.end, isStart: false, place)
@@ -74,7 +75,8 @@ struct WindowFrames {
       after: range.clamped(to: hole.upperBound..<rows.upperBound))
   }
 
-  /// The rows that EXCLUDE takes out, for TIES the row itself among them; nil for none.
+  /// The rows that EXCLUDE removes, or nil if there are none. For TIES, the range includes the
+  /// current row.
   func excluded(at place: Int) -> Range<Int>? {
     switch definition.exclusion {
     case .none: nil
@@ -87,7 +89,7 @@ struct WindowFrames {
     run.peerStarts[run.peers[place]]..<run.peerStarts[run.peers[place] + 1]
   }
 
-  /// The place at which the frame begins, or the one after its end.
+  /// Returns the position of the frame's first row, or the position after its last row.
   private func bound(_ bound: WindowCall.Frame.Bound, isStart: Bool, _ place: Int)
     throws(EngineError) -> Int
   {
@@ -108,7 +110,8 @@ struct WindowFrames {
     }
   }
 
-  /// Where a peer group begins; the partition's end for one beyond its last.
+  /// Returns the start of a peer group, or the end of the partition if `number` is past the last
+  /// group.
   private func groupBound(_ number: Int) -> Int {
     if number <= run.peers[rows.lowerBound] { return rows.lowerBound }
     return number > run.peers[rows.upperBound - 1] ? rows.upperBound : run.peerStarts[number]
@@ -137,7 +140,7 @@ struct WindowFrames {
       high = hint - 1
     } else {
       low = hint
-      // Twice as far each time: a bound that moves far is found as fast as by halving.
+      // Galloping search: doubling the step finds a distant bound as fast as a binary search.
       var step = 1
       while low < high, try !isBeyond(min(low + step, high) - 1) {
         low = min(low + step, high)

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// The rows of one partition in order, and the functions over them.
+/// Evaluates a window function over the sorted rows of one partition.
 struct WindowPartition {
   private let run: WindowRun
   private let rows: Range<Int>
@@ -11,7 +11,7 @@ struct WindowPartition {
     self.rows = rows
   }
 
-  /// A value for each row.
+  /// Returns the function's value for each row of the partition.
   func values() throws(EngineError) -> [SQLValue] {
     switch run.window.call.function {
     case .aggregate(let definition): return try aggregates(definition)
@@ -92,7 +92,7 @@ struct WindowPartition {
     return try recomputed(definition)
   }
 
-  /// Frames that only take in rows.
+  /// Evaluates an aggregate over frames that only grow.
   private func growing(_ definition: AggregateDefinition) throws(EngineError) -> [SQLValue] {
     var frames = WindowFrames(run, rows)
     var state = try run.context.lending(to: definition) { (evaluation) throws(EngineError) in
@@ -116,8 +116,7 @@ struct WindowPartition {
     return results
   }
 
-  /// Frames that rows enter at one end and leave at the other: each row is taken in once and out
-  /// once.
+  /// Evaluates an aggregate over sliding frames, adding and removing each row once.
   private func moving(_ made: any MovingAggregate) throws(EngineError) -> [SQLValue] {
     var frames = WindowFrames(run, rows)
     var aggregate = made
@@ -155,8 +154,8 @@ struct WindowPartition {
     return results
   }
 
-  /// Aggregates that can't let go of a row, as sums of doubles, whose last digits depend on what
-  /// was added first: each frame is added up anew.
+  /// Recomputes the aggregate for each frame. Used for aggregates that cannot remove a row, such as
+  /// floating-point sums, whose rounding depends on the order of addition.
   private func recomputed(_ definition: AggregateDefinition) throws(EngineError) -> [SQLValue] {
     var frames = WindowFrames(run, rows)
     var state = try run.context.lending(to: definition) { (evaluation) throws(EngineError) in

@@ -1,32 +1,33 @@
 import EngineAPI
 import SQLSyntax
 
-/// One window function over all rows: partitions one after the other, each in its order.
+/// Evaluates one window function over all rows, one sorted partition at a time.
 ///
-/// Everything here is kept in the order of the window, in which a place numbers a row:
+/// All data is stored in window order, and rows are identified by their position in that order:
 ///
-///     place        0  1  2  3  4  5  6
+///     position     0  1  2  3  4  5  6
 ///     partition    ├──a──┤  ├────b────┤
-///     peers        ├─┤  │   ├──┤  ├───┤       rows that ORDER BY does not tell apart
+///     peers        ├─┤  │   ├──┤  ├───┤       rows that are equal under ORDER BY
 final class WindowRun {
   let window: CompiledWindow
   let context: ExecutionContext
-  /// The row of the input at each place.
+  /// The input row index at each position.
   let order: [Int]
   let arguments: [ColumnVector]
   let orderColumns: [ColumnVector]
-  /// Whether FILTER lets a row pass; nil if there is none.
+  /// The FILTER result for each row, or nil if there is no FILTER clause.
   let filter: ColumnVector?
-  /// Where partitions begin, and the number of rows.
+  /// The start position of each partition, followed by the row count.
   let partitionStarts: [Int]
-  /// Where peers begin, and the number of rows; the number of each row's peers.
+  /// The start position of each peer group, followed by the row count; and each row's peer group
+  /// number.
   let peerStarts: [Int]
   let peers: [Int]
   private let startOffsets: ColumnVector?
   private let endOffsets: ColumnVector?
   let keyOrder: KeyOrder
 
-  /// - Parameter earlier: a function over the same window, whose order is taken over.
+  /// - Parameter earlier: a run over the same window, whose sort order is reused.
   init(
     _ window: CompiledWindow, _ rows: Batch, _ context: ExecutionContext, after earlier: WindowRun?
   ) throws(EngineError) {
@@ -77,7 +78,7 @@ final class WindowRun {
     endOffsets = try window.end?.evaluate(rows, context).gathering(order)
   }
 
-  /// Where rows differ from the one before, within stretches that begin anew in any case.
+  /// Splits `boundaries` further at each row that differs from the previous row in `columns`.
   private static func starts(
     _ columns: ArraySlice<ColumnVector>, _ terms: [KeyOrder.Term], within stretches: [Int]
   ) -> [Int] {
@@ -94,7 +95,7 @@ final class WindowRun {
     return starts + [stretches[stretches.count - 1]]
   }
 
-  /// The function's value for every row, in the order of the input.
+  /// Returns the function's value for every row, in input order.
   func values() throws(EngineError) -> [SQLValue] {
     var results = [SQLValue](repeating: .null, count: order.count)
     for (number, start) in partitionStarts.dropLast().enumerated() {
@@ -111,7 +112,7 @@ final class WindowRun {
     index < arguments.count ? arguments[index][place] : .null
   }
 
-  /// The offset of a frame's bound in a row.
+  /// Returns the start or end offset of a row's frame.
   func offset(isStart: Bool, _ place: Int) throws(EngineError) -> SQLValue {
     let value = (isStart ? startOffsets : endOffsets)?[place] ?? .null
     let word = isStart ? "starting" : "ending"
@@ -137,7 +138,7 @@ final class WindowRun {
 }
 
 extension WindowCall {
-  /// Whether another function sees its rows in the same partitions and order.
+  /// Whether `other` has the same partitioning and sort order.
   func sharesOrder(with other: WindowCall) -> Bool {
     partitionBy.count == other.partitionBy.count && orderBy.count == other.orderBy.count
       && zip(partitionBy, other.partitionBy).allSatisfy { $0.matches($1) }
@@ -149,7 +150,7 @@ extension WindowCall {
 }
 
 extension ColumnVector {
-  /// Whether a key has the same value in two rows.
+  /// Whether rows `a` and `b` have equal values in this sort key column.
   fileprivate func isSame(_ a: Int, _ b: Int, _ term: KeyOrder.Term) -> Bool {
     if case .ints(let values) = storage, nulls.isEmpty { return values[a] == values[b] }
     return KeyOrder.compare(self[a], self[b], term) == 0

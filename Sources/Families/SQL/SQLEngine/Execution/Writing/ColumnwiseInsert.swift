@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// INSERT of what a query gives, column by column.
+/// Inserts a query's result in columnar batches.
 struct ColumnwiseInsert: PlanOperator {
   private let node: ModifyNode
   private let input: PlanNode
-  /// Where the values of attributes are among the columns of the input.
+  /// The input column index that supplies each attribute.
   private let places: [(attribute: Int, place: Int?)]
   /// Whether a batch is written before the next is read. Otherwise all are read first, because the
   /// input may scan the table or have side effects.
   private let isStreamed: Bool
-  /// For tables and transactions for which more has to be done.
+  /// The general row-by-row operator, used when the table or transaction rules out this fast path.
   private let general: RowChanges
 
   init(

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// WITH CHECK OPTION of the views that are written through, compiled over a finished row.
+/// The WITH CHECK OPTION conditions of the target views, compiled against the final row.
 struct CompiledChecks {
   private var checks: [(view: String, condition: any Evaluator)] = []
 
-  /// - Returns: nil if no view checks anything.
+  /// - Returns: nil if no view has a check option.
   init?(_ node: ModifyNode, _ planner: Planner) throws(EngineError) {
     guard !node.viewChecks.isEmpty else { return nil }
     let compiler = ExpressionCompiler(node.rowColumns, planner)

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// ON CONFLICT, compiled over the row that is there and the one that is proposed.
+/// An ON CONFLICT clause, compiled against the existing row and the proposed (`excluded`) row.
 struct CompiledConflict {
   var action: ConflictAction
   var values: [(attribute: Int, value: any Evaluator)] = []
   private(set) var filter: (any Evaluator)?
-  /// Attributes in the order of the columns of existing and proposed rows.
+  /// The attribute number of each column in the existing and proposed rows.
   var attributes: [Int] = []
 
-  /// - Returns: nil without ON CONFLICT.
+  /// - Returns: nil if the statement has no ON CONFLICT clause.
   init?(_ node: ModifyNode, _ planner: Planner) throws(EngineError) {
     guard case .insert(_, let action?) = node.action else { return nil }
     self.action = action

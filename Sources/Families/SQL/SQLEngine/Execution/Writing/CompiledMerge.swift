@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The branches of MERGE, compiled over a joined row.
+/// The WHEN clauses of a MERGE, compiled against the joined row.
 struct CompiledMerge {
   private enum Action {
     case nothing, delete
@@ -17,7 +17,7 @@ struct CompiledMerge {
   private let version: ColumnID
   private var branches: [Branch] = []
 
-  /// - Returns: nil for other statements.
+  /// - Returns: nil if the statement is not a MERGE.
   init?(_ node: ModifyNode, _ outputs: [ColumnID], _ planner: Planner) throws(EngineError) {
     guard case .merge(let version, let branches) = node.action else { return nil }
     self.version = version
@@ -36,13 +36,13 @@ struct CompiledMerge {
     }
   }
 
-  /// Does what the first fitting branch says. A row that others change meanwhile is looked at
-  /// again, from the first branch on; one that they delete, or that does not match any longer,
-  /// goes the way of those that have never matched.
+  /// Executes the first WHEN clause that applies. A concurrently updated row is rechecked from the
+  /// first clause. A row that was concurrently deleted or no longer joins is treated as NOT
+  /// MATCHED.
   ///
   /// **Source:** PostgreSQL 15, `ExecMergeMatched`.
-  /// - Parameter touched: the versions that this MERGE has changed or deleted.
-  /// - Returns: the row that was written or deleted; nil if nothing was done.
+  /// - Parameter touched: the row versions that this MERGE has already updated or deleted.
+  /// - Returns: the row that was written or deleted, or nil if no action was taken.
   func apply(_ source: ModifiedRow, _ writer: TableWriter, touched: inout Set<Int>)
     throws(EngineError) -> [SQLValue]?
   {

@@ -1,33 +1,33 @@
 import EngineAPI
 import SQLSyntax
 
-/// EXCLUDE, compiled: no two rows may answer yes to all its operators.
+/// A compiled EXCLUDE constraint: no two rows may satisfy all of its operators.
 ///
-/// Keys that are compared by `=` come first in the index, so only rows that agree in them are
-/// looked at. If one other key is left and that is a range that must not overlap, few of those are:
-/// rows lie in the order of their lower bounds, and do not overlap each other.
+/// Keys compared with `=` come first in the index, so only rows with equal values in them are
+/// examined. If the only other key is a range that must not overlap, the search stops early,
+/// because stored ranges are disjoint and sorted by lower bound.
 ///
-///     [1,3) [3,5) [7,9) [9,12)      is there room for [4,8)?
-///               ◄─── ▲ ───►         up to the first behind it, down to the first before
+///     [1,3) [3,5) [7,9) [9,12)      does [4,8) conflict?
+///               ◄─── ▲ ───►         scan both ways until a range does not overlap
 ///
-/// **Source:** PostgreSQL 15, execIndexing.c (check_exclusion_or_unique_constraint). Differs: it
-/// looks for rivals in a GiST; other operators than these look at all rows that agree.
+/// **Source:** PostgreSQL 15, execIndexing.c (check_exclusion_or_unique_constraint). Differs:
+/// PostgreSQL searches a GiST index. Here, other operators scan all rows with the same `=` keys.
 struct Exclusion {
-  /// How the rows look among which a rival is sought.
+  /// Callbacks that read the candidate row versions and test whether they are live.
   struct Rows {
     var values: (_ version: Int) -> [SQLValue]
-    /// Throws while somebody has not decided.
+    /// Whether a row version is live. Throws if that depends on a transaction in progress.
     var isThere: (_ version: Int) throws(EngineError) -> Bool
     var isSurelyThere: (_ version: Int) -> Bool
   }
 
-  /// Over the key that is there and the one that is asked for.
+  /// The constraint's operators, applied to an existing key and the new key.
   private let condition: any Evaluator
   private let equalCount: Int
   private let isOfRanges: Bool
 
-  /// - Parameter isHeld: every row is checked when it is written.
-  /// - Returns: nil for an index of another kind.
+  /// - Parameter isImmediate: whether every row is checked as it is written.
+  /// - Returns: nil if the index does not back an exclusion constraint.
   init?(_ index: IndexDefinition, isHeld: Bool, _ session: SQLSession) throws(EngineError) {
     guard !index.exclusion.isEmpty else { return nil }
     let binder = Binder(session: session)
@@ -49,10 +49,10 @@ struct Exclusion {
       isHeld && isRange && equalCount == count - 1 && index.exclusion.last?.symbol == "&&"
   }
 
-  /// A version that must not be beside a key.
+  /// Finds a row version that conflicts with `key`.
   /// - Parameters:
-  ///   - key: with NULL in it nothing conflicts.
-  ///   - old: a version that makes room.
+  ///   - key: the new key. A key that contains NULL never conflicts.
+  ///   - old: the row version being replaced, which is ignored.
   func rival(
     of key: [SQLValue], _ index: WritePlan.Index, except old: Int?, _ rows: Rows,
     _ context: ExecutionContext
@@ -109,7 +109,7 @@ extension RowWriter {
       })
   }
 
-  /// A version that an EXCLUDE constraint does not let be beside a row.
+  /// Finds a row version that conflicts with `row` under the index's exclusion constraint.
   func rival(of row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
     throws(EngineError) -> Int?
   {
@@ -117,7 +117,7 @@ extension RowWriter {
     return try exclusion.rival(of: key, index, except: old, rowsOfNow, context)
   }
 
-  /// - Throws: 23P01.
+  /// - Throws: 23P01 (`exclusion_violation`) if `row` conflicts with an existing row.
   func requireAlone(_ row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
     throws(EngineError)
   {
@@ -139,13 +139,13 @@ extension RowWriter {
 }
 
 extension IndexDefinition {
-  /// The places of its keys as the statement had them: an exclusion puts `=` first.
+  /// The key positions in declaration order. An exclusion index stores its `=` keys first.
   var writtenPlaces: [Int] {
     exclusion.isEmpty
       ? Array(keys.indices) : keys.indices.sorted { exclusion[$0].place < exclusion[$1].place }
   }
 
-  /// `room, int4range(a, b)`.
+  /// The key names in declaration order, such as `room, int4range(a, b)`.
   func writtenNames(of relation: Relation) -> String {
     writtenPlaces.map { place in
       keys[place].attribute.map { relation.columns[$0].name }

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// What an index says of rows: which are in it, and under which keys.
+/// Computes an index's keys for table rows and applies its partial-index predicate.
 struct IndexKeys {
   let definition: IndexDefinition
   private let columnCount: Int
@@ -26,7 +26,7 @@ struct IndexKeys {
     attributes = relation.columns.indices.filter(named.contains)
   }
 
-  /// The key of one row; nil if the index does not hold it.
+  /// Returns the index key of `row`, or nil if the index predicate excludes the row.
   func key(of row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue]? {
     let missing = max(0, columnCount - row.count)
     let batch = Batch(row: row + [SQLValue](repeating: .null, count: missing))
@@ -36,8 +36,8 @@ struct IndexKeys {
     return key
   }
 
-  /// Adds the entries of some versions of a page.
-  /// - Parameter places: within the page, ascending.
+  /// Appends the index entries for the row versions in the given slots of a page.
+  /// - Parameter slots: slot numbers within the page, in ascending order.
   func append(
     _ places: [Int], ofPage number: Int, of heap: Heap, _ context: ExecutionContext,
     to entries: inout [TreeKey]
@@ -73,7 +73,7 @@ struct IndexKeys {
 }
 
 extension IndexDefinition {
-  /// How its entries are ordered.
+  /// The sort order of the index entries.
   var order: KeyOrder {
     KeyOrder(
       terms: keys.map { key in
@@ -85,7 +85,7 @@ extension IndexDefinition {
 }
 
 extension IndexDefinition {
-  /// Its keys, as errors name them.
+  /// The key names as they appear in error messages.
   func columnNames(of relation: Relation, _ session: SQLSession) -> String {
     keys.map { key in
       key.attribute.map { relation.columns[$0].name }

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// UPDATE or DELETE of the row that a unique key finds.
+/// Fast path for an UPDATE or DELETE of one row identified by a unique key.
 final class KeyedChange: PlanOperator {
   private let row: KeyedRow
   private let node: ModifyNode
   private let input: PlanNode
-  /// The attributes that get what ``row`` puts out; nil for DELETE.
+  /// The attributes that are assigned the outputs of ``row``, or nil for DELETE.
   private let changed: [Int]?
-  /// A change reads the whole row.
+  /// All attribute numbers, because a write reads the whole row.
   private let allAttributes: [Int]
-  /// For tables and transactions for which more has to be done.
+  /// The general operator, used when the table or transaction rules out this fast path.
   private let general: RowChanges
   private let noRows = BatchStream.empty
 
-  /// - Returns: nil if no unique key finds the row.
+  /// - Returns: nil if the statement does not identify its row by a unique key.
   init?(_ node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges, _ planner: Planner)
     throws(EngineError)
   {
@@ -47,7 +47,7 @@ final class KeyedChange: PlanOperator {
     return noRows
   }
 
-  /// - Returns: whether something was done.
+  /// - Returns: true if the row was updated or deleted.
   private func change(_ version: Int, _ writer: RowWriter) throws(EngineError) -> Bool {
     let context = writer.context
     guard let changed else {
@@ -69,7 +69,8 @@ final class KeyedChange: PlanOperator {
     } != nil
   }
 
-  /// What is to be done to a version that others have made meanwhile, as the whole plan finds it.
+  /// Rechecks a concurrently updated row with the full plan and returns the assignments for its
+  /// newest version.
   private func changes(movedTo newest: Int, _ context: ExecutionContext) throws(EngineError)
     -> [(Int, SQLValue)]?
   {

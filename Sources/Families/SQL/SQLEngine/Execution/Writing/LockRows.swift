@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// FOR UPDATE and its kin.
+/// Locks rows for FOR UPDATE, FOR SHARE, and the other locking clauses.
 struct LockRows: PlanOperator {
   let input: PlanNode
   let locks: [RowLock]
@@ -11,12 +11,12 @@ struct LockRows: PlanOperator {
   }
 }
 
-/// Locks the rows that come by.
+/// One execution of a locking clause, which locks each input row before returning it.
 final class LockRun {
   private let input: BatchStream
   private let outputs: [ColumnID]
   private let locks: [RowLock]
-  /// How rows of each table are got hold of; nil where that is not known yet.
+  /// The row lock helper for each table, created on first use.
   private var claims: [ObjectID: RowClaims] = [:]
   private let session: SQLSession
   private let recheck: RowRecheck
@@ -45,7 +45,7 @@ final class LockRun {
         row = 0
         continue
       }
-      // Only then is the row done with: who waits for it asks for it again.
+      // Advance only after locking succeeds, so that the same row is retried after a lock wait.
       let locked = try locked()
       row += 1
       guard let locked else { continue }
@@ -54,8 +54,8 @@ final class LockRun {
     }
   }
 
-  /// Locks the present row in all its tables.
-  /// - Returns: the row as it is now; nil if it is passed over.
+  /// Locks the current row in each of its tables.
+  /// - Returns: the latest version of the row, or nil if it is skipped.
   private func locked() throws(EngineError) -> Batch? {
     var changed: [ColumnID: Int] = [:]
     for lock in locks {

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// The keys that many new rows refer to, each looked up once however many rows have it.
+/// Checks a foreign key for many new rows, looking up each distinct key only once.
 ///
-/// If several are missing, the error is that of the first row, as if rows had been checked one by
-/// one.
+/// If several keys are missing, the error is reported for the earliest row, as if rows had been
+/// checked one by one.
 struct ReferenceBatch {
   private let constraint: Constraint
   private let key: ForeignKey
   private var keys: KeyTable
-  /// The row in which each key came first.
+  /// The first row in which each key appeared.
   private var firstRows: [Int] = []
 
   init(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation) {
@@ -19,7 +19,7 @@ struct ReferenceBatch {
 
   /// - Parameters:
   ///   - columns: all attributes of the rows.
-  ///   - first: how many rows came before.
+  ///   - first: the number of rows added before these.
   mutating func add(
     _ columns: [ColumnVector], count: Int, after first: Int, _ budget: StatementBudget
   ) throws(EngineError) {
@@ -28,7 +28,7 @@ struct ReferenceBatch {
     firstRows += fresh.map { first + $0 }
   }
 
-  /// The first row whose key nobody has.
+  /// Returns the first row whose key is missing from the referenced table, with its error.
   private func missing(_ references: References) throws(EngineError) -> (row: Int, EngineError)? {
     let finder = try references.finder(constraint, key)
     for number in firstRows.indices {
@@ -55,17 +55,19 @@ struct ReferenceBatch {
   }
 }
 
-/// Finds keys in the one index that holds them.
+/// Looks up foreign key values in the referenced table's index.
 struct KeyFinder {
   let heap: Heap
   let index: BTreeIndex
   let visibility: Visibility
   let claims: RowClaims
-  /// For each column of the index, which of the values it holds.
+  /// For each index column, the position of its value in the foreign key.
   let places: [Int]
 
-  /// Whether a row has the key; it is locked, so that it stays.
-  /// - Returns: false also if somebody changes such a row: then it takes a closer look.
+  /// Whether a row with this key exists. The row is locked FOR KEY SHARE so that the key cannot
+  /// disappear.
+  /// - Returns: false also if the row was changed concurrently, in which case the caller must run
+  ///   the full check.
   func has(_ values: [SQLValue]) throws(EngineError) -> Bool {
     guard !values.contains(where: \.isNull) else { return false }
     for version in index.versions(equalTo: places.map { values[$0] })

@@ -2,20 +2,22 @@ import Collations
 import EngineAPI
 import SQLSyntax
 
-/// A reference between tables that has to be looked at.
+/// A pending constraint check or constraint trigger.
 enum ReferenceCheck {
-  /// A row refers to a key, which must be there, unless the version has been replaced meanwhile.
+  /// A referenced key must exist, unless the referencing row version has since been updated or
+  /// deleted.
   case present(Constraint, ForeignKey, [SQLValue], version: Int?)
-  /// A key has gone or changed; rows of `child` may refer to it.
+  /// A referenced key was deleted or updated, and rows of `child` may still reference it.
   case released(Constraint, ForeignKey, child: ObjectID, old: [SQLValue], new: [SQLValue]?)
-  /// A row has a key that must be its own when the check is due.
+  /// A key must be unique when the check runs.
   case unique(Constraint, index: ObjectID, key: [SQLValue])
-  /// A version must be alone when the check is due, unless it has been replaced meanwhile.
+  /// A row version must satisfy an exclusion constraint when the check runs, unless it has since
+  /// been updated or deleted.
   case excluded(Constraint, index: ObjectID, version: Int)
   /// A constraint trigger.
   case trigger(Trigger, TriggerEvent)
 
-  /// Whether it waits for the end of the transaction.
+  /// Whether the check is deferred to the end of the transaction.
   func isDeferred(in transaction: Transaction) -> Bool {
     switch self {
     case .present(let constraint, _, _, _), .released(let constraint, _, _, _, _),
@@ -26,24 +28,24 @@ enum ReferenceCheck {
   }
 }
 
-/// A check that waits for the end of its statement, or of its transaction.
+/// A check queued until the end of its statement or transaction.
 struct DeferredCheck {
   var check: ReferenceCheck
-  /// The table that was written.
+  /// The modified table.
   var relation: ObjectID
 }
 
-/// Checks foreign keys, and carries out what they say about keys that go.
+/// Checks foreign keys and performs their ON DELETE and ON UPDATE actions.
 struct References {
   let context: ExecutionContext
-  /// The table that was written.
+  /// The modified table.
   let parent: Relation
   var isAtCommit = false
 
   private var session: SQLSession { context.session }
 
-  /// Sees what the statement itself has written, and of others' what is committed by now; or what
-  /// the transaction's one view shows, if it has one and keeps to it.
+  /// Returns a visibility that includes the statement's own writes and everything committed so far.
+  /// With `keepingView`, it uses the transaction's snapshot instead, if there is one.
   private func visibility(keepingView: Bool) throws(EngineError) -> Visibility {
     let kept = keepingView ? session.transaction?.readView : nil
     let view: ReadView
@@ -53,7 +55,7 @@ struct References {
       command: (session.transaction?.commandID ?? 0) + 1)
   }
 
-  /// Runs checks, and those that follow from what they change.
+  /// Runs the checks, and any further checks that their referential actions queue.
   static func run(_ checks: [DeferredCheck], _ context: ExecutionContext, isAtCommit: Bool)
     throws(EngineError)
   {
@@ -68,8 +70,8 @@ struct References {
     }
   }
 
-  /// - Parameter queue: takes the checks of rows that are changed on the way: they see all that the
-  ///   statement does.
+  /// - Parameter queue: receives the checks for rows changed by referential actions, so that they
+  ///   run after all of the statement's changes.
   private func run(_ check: ReferenceCheck, _ queue: inout [DeferredCheck]) throws(EngineError) {
     switch check {
     case .present(let constraint, let key, let values, let version):
@@ -100,7 +102,7 @@ struct References {
     return true
   }
 
-  /// Whether a version of the written table has been ended by this transaction, or for good.
+  /// Whether a row version has been updated or deleted by this transaction or by a committed one.
   private func isReplaced(_ version: Int) -> Bool {
     guard let heap = session.database.heaps[parent.heap], version < heap.versionCount else {
       return true
@@ -131,7 +133,7 @@ struct References {
           + " is not present in table \"\(target.name)\".", session)
   }
 
-  /// What finds the keys of a plain table by one index; nil if that takes a closer look.
+  /// Returns a fast index lookup for the referenced keys, or nil if the full check is required.
   func finder(_ constraint: Constraint, _ key: ForeignKey) throws(EngineError) -> KeyFinder? {
     guard let target = session.catalog.relation(key.target), !target.isPartitioned,
       let heap = session.database.heaps[target.heap], let claims = RowClaims(target, session),
@@ -154,8 +156,8 @@ struct References {
     return nil
   }
 
-  /// The tables in which rows of a table lie: of a partitioned one, its partitions; with the
-  /// attributes that some columns have there.
+  /// Returns the tables that store a relation's rows (its leaf partitions, if partitioned), each
+  /// with its attribute numbers for `columns`.
   private func members(_ relation: Relation, _ columns: [Int]) -> [(Relation, [Int])] {
     guard relation.isPartitioned else { return [(relation, columns)] }
     return session.catalog.family(of: relation.id).filter { !$0.isPartitioned }.map { member in
@@ -163,11 +165,13 @@ struct References {
     }
   }
 
-  /// Whether a row has the key that is referred to. It is locked, so that it stays.
+  /// Whether a row with the referenced key exists. The row is locked FOR KEY SHARE so that the key
+  /// cannot disappear.
   private func isHeld(_ values: [SQLValue], _ columns: [Int], in relation: Relation)
     throws(EngineError) -> Bool
   {
-    // Of a partitioned table PostgreSQL looks at what is committed by now, whatever the view is.
+    // For a partitioned table, PostgreSQL checks the latest committed rows rather than the
+    // transaction's snapshot.
     let visibility = try visibility(keepingView: !relation.isPartitioned)
     for (member, columns) in members(relation, columns) {
       let found = try rows(values, columns, in: member, visibility)
@@ -176,8 +180,8 @@ struct References {
     return false
   }
 
-  /// Locks rows against changes of their keys.
-  /// - Returns: those that still have the values.
+  /// Locks rows FOR KEY SHARE, which blocks changes to their keys.
+  /// - Returns: the row versions that still have the given values.
   private func held(
     _ versions: [Int], _ values: [SQLValue], _ columns: [Int], in relation: Relation
   ) throws(EngineError) -> [Int] {
@@ -206,7 +210,7 @@ struct References {
     }
   }
 
-  /// The versions of rows with these values.
+  /// Returns the visible row versions that have `values` in `columns`.
   private func rows(
     _ values: [SQLValue], _ columns: [Int], in relation: Relation, _ visibility: Visibility
   ) throws(EngineError) -> [Int] {
@@ -235,7 +239,8 @@ struct References {
     guard var child = session.catalog.relation(childID),
       let target = session.catalog.relation(key.target)
     else { return }
-    // A row refers to every spelling of the key that the referenced column equates with its own.
+    // A referencing value matches any key that is equal under the referenced column's equality,
+    // even if spelled differently.
     for (own, other) in zip(constraint.columns, key.targetColumns) {
       if let collation = target.columns[other].type.collation, !collation.rules.isDeterministic {
         child.columns[own].type.collation = collation
@@ -275,13 +280,14 @@ struct References {
       }
     }
     try writer.finish(into: &queue)
-    // A row whose default is the key that goes still refers to it.
+    // After SET DEFAULT, a row whose default equals the removed key still references it.
     if action == .setDefault {
       try release(constraint, key, childID, old, new, .noAction, &queue)
     }
   }
 
-  /// What becomes of a row that refers to a key that goes; nil if it goes with it.
+  /// Returns the assignments that a referential action makes to a referencing row, or nil if the
+  /// row is deleted.
   private func changes(
     in child: Relation, _ constraint: Constraint, _ key: ForeignKey, _ new: [SQLValue]?,
     _ action: ForeignKey.Action
@@ -306,7 +312,7 @@ struct References {
     return changes
   }
 
-  /// A transaction with one view can't change rows that it does not see.
+  /// A transaction that keeps one snapshot cannot modify rows that are invisible to that snapshot.
   private func requireSeen(_ versions: [Int], in child: Relation) throws(EngineError) {
     guard session.transaction?.isolation.keepsReadView == true,
       let heap = session.database.heaps[child.heap]
@@ -338,8 +344,8 @@ struct References {
 }
 
 extension SQLValue {
-  /// An integer as a number of the type that it is compared with: the two sides of a reference may
-  /// be of different types.
+  /// Converts a number to the type it is compared with, since the two sides of a foreign key may
+  /// have different types.
   fileprivate func aligned(with type: TypeID) -> SQLValue {
     switch (self, type) {
     case (.int(let number), .numeric): .numeric(Numeric(number))

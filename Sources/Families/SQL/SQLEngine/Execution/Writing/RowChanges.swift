@@ -1,11 +1,12 @@
 import EngineAPI
 
-/// INSERT, UPDATE, DELETE or MERGE, row by row: the way that does for all tables and transactions.
+/// Executes INSERT, UPDATE, DELETE, or MERGE row by row. This is the general path that handles
+/// every table and transaction.
 struct RowChanges: PlanOperator {
   private let node: ModifyNode
   private let input: PlanNode
-  /// A row is written before the next is asked for: a function that runs statements sees those that
-  /// were written before it was called.
+  /// Whether each row is written before the next is read, so that a function that runs queries sees
+  /// the rows written before its call.
   let isInterleaved: Bool
   private let returnsEachRow: Bool
   private let operations: [Trigger.Operation]
@@ -35,8 +36,8 @@ struct RowChanges: PlanOperator {
     policies = try CompiledPolicies(node, planner)
   }
 
-  /// Whether rows are just written: nothing is asked about them, and no other table rows decide
-  /// what is done.
+  /// True if the statement has no RETURNING, ON CONFLICT, MERGE actions, view checks, or row
+  /// security policies.
   var isPlain: Bool {
     node.returning == nil && conflict == nil && merge == nil && checks == nil && policies == nil
   }
@@ -85,7 +86,7 @@ struct RowChanges: PlanOperator {
     return .over(try written.rows(under: columns).computing(returning, context))
   }
 
-  /// Hands each row to the INSTEAD OF triggers of a view.
+  /// Passes each row to a view's INSTEAD OF triggers.
   private func openView(_ columns: [ColumnID], _ context: ExecutionContext) throws(EngineError)
     -> BatchStream
   {
@@ -129,8 +130,8 @@ struct RowChanges: PlanOperator {
     return .over(try written.rows(under: node.rowColumns).computing(returning, context))
   }
 
-  /// - Parameter touched: versions that MERGE has changed or deleted.
-  /// - Returns: the row as it is afterwards; nil if nothing was done.
+  /// - Parameter touched: the row versions that MERGE has already updated or deleted.
+  /// - Returns: the resulting row, or nil if no action was taken.
   private func change(_ source: ModifiedRow, _ writer: TableWriter, _ touched: inout Set<Int>)
     throws(EngineError) -> [SQLValue]?
   {
@@ -156,11 +157,11 @@ struct RowChanges: PlanOperator {
     }
   }
 
-  /// What RETURNING is computed from.
+  /// The written rows and their source rows, from which RETURNING is evaluated.
   private struct Written {
-    /// The rows as they are now.
+    /// The rows as written.
     var rows: [[SQLValue]] = []
-    /// The rows of the input that they come from.
+    /// The input row that produced each written row.
     var sources: Batch
 
     mutating func append(_ row: [SQLValue], from source: ModifiedRow) {
@@ -168,8 +169,8 @@ struct RowChanges: PlanOperator {
       sources.append(source.batch)
     }
 
-    /// Each row beside its source.
-    /// - Parameter columns: the numbers of the row's columns, of which a view may have fewer.
+    /// Returns each written row followed by the columns of its source row.
+    /// - Parameter columns: the target's column IDs. A view may have fewer columns than the row.
     func rows(under columns: [ColumnID]) -> Batch {
       let own = columns.indices.map { index in
         ColumnVector(rows.map { index < $0.count ? $0[index] : .null }, type: SQLType.unknown)

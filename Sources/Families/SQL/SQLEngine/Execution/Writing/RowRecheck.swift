@@ -1,20 +1,19 @@
 import EngineAPI
 
-/// Looks at a row again that others have made another version since the statement saw it.
+/// Rechecks a row that another transaction has updated since the statement read it.
 ///
-/// The plan that gave the row is run once more over just that row: the scan of its table gives the
-/// newest version, the scans of the other tables the rows that it was joined with. If the
-/// conditions still hold, the plan gives the row anew, with everything computed from the new
-/// version; if not, nothing. Rows that match only now are not picked up: the statement keeps its
-/// view.
+/// The plan is rerun for just that row: the scan of its table returns the newest version, and the
+/// other scans return the rows it was joined with. If the conditions still hold, the plan returns
+/// the row recomputed from the new version; otherwise it returns nothing. Rows that match only now
+/// are not picked up, because the statement keeps its snapshot.
 ///
 /// **Source:** PostgreSQL 15, `src/backend/executor/README`, "EvalPlanQual (READ COMMITTED Update
-/// Checking)". **Differs from the source:** subqueries and functions in FROM are run again instead
-/// of giving the row that they gave.
+/// Checking)". **Differs from the source:** subqueries and functions in FROM are rerun instead of
+/// returning their original row.
 struct RowRecheck {
   let input: PlanNode
   let context: ExecutionContext
-  /// Where the versions of the tables' rows are.
+  /// The columns that hold each table's row version number.
   let versions: [ColumnID]
 
   init(_ input: PlanNode, _ context: ExecutionContext, _ versions: [ColumnID]) {
@@ -23,7 +22,7 @@ struct RowRecheck {
     self.versions = versions
   }
 
-  /// The row with some of its tables' versions replaced; nil if it does not match any longer.
+  /// Reruns the plan with the `changed` row versions. Returns nil if the row no longer matches.
   func run(_ batch: Batch, _ row: Int, _ changed: [ColumnID: Int]) throws(EngineError) -> Batch? {
     let again = ExecutionContext(
       session: context.session, visibility: context.visibility, parameters: context.parameters,
@@ -47,7 +46,7 @@ struct RowRecheck {
   }
 }
 
-/// A row that a statement acts on: as it was seen, or as it is after it was looked at again.
+/// An input row of a data-modifying statement, replaced by its new form after a recheck.
 final class ModifiedRow {
   private var rows: Batch
   private var row: Int
@@ -63,17 +62,18 @@ final class ModifiedRow {
     recheck.input.outputs.firstIndex(of: id).map { rows.columns[$0][row] } ?? .null
   }
 
-  /// The version that a column names; nil on the empty side of an outer join.
+  /// Returns the row version number in column `id`, or nil on the null-extended side of an outer
+  /// join.
   func version(_ id: ColumnID) -> Int? {
     if case .int(let number) = self[id] { return Int(number) }
     return nil
   }
 
-  /// The row alone.
+  /// The row as a one-row batch.
   var batch: Batch { rows.gathering([row]) }
 
-  /// Goes on with another version of the row.
-  /// - Returns: whether it is still one to act on.
+  /// Switches to a newer version of the row and rechecks it.
+  /// - Returns: true if the row still matches the statement's conditions.
   func moves(to newest: Int, _ id: ColumnID) throws(EngineError) -> Bool {
     guard let again = try recheck.run(rows, row, [id: newest]) else { return false }
     rows = again
@@ -81,9 +81,9 @@ final class ModifiedRow {
     return true
   }
 
-  /// What an UPDATE or DELETE of one table does to the row's newest version.
+  /// Returns the assignments that an UPDATE or DELETE makes to the row's newest version.
   /// - Parameter newest: the version's index.
-  /// - Returns: nil if the row is no longer one to change; no changes for DELETE.
+  /// - Returns: nil if the row no longer matches; an empty list for DELETE.
   func changes(_ node: ModifyNode, movedTo newest: Int) throws(EngineError)
     -> [(Int, SQLValue)]?
   {
@@ -97,7 +97,7 @@ final class ModifiedRow {
     }
   }
 
-  /// A version as a column names them: alone, or with its table.
+  /// Encodes a version number the way column `id` does: by itself, or together with its table.
   private func address(of version: Int, like id: ColumnID) -> Int {
     let table = self.version(id).flatMap { RowAddress.decoded($0).relation }
     return table.map { RowAddress.encoded($0, version) } ?? version

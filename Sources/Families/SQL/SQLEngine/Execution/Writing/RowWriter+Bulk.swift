@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Many rows at once.
+/// Bulk inserts.
 extension RowWriter {
-  /// Whether rows may be written column by column: nothing but the table's own constraints has a
-  /// say in each.
+  /// Whether rows can be inserted in columnar batches, which requires that only the table's
+  /// immediate constraints apply to them.
   static func takesColumns(_ plan: WritePlan, _ session: SQLSession) -> Bool {
     guard let transaction = session.transaction, transaction.serializable == nil else {
       return false
@@ -12,11 +12,11 @@ extension RowWriter {
       && plan.foreignKeys.allSatisfy { !transaction.defers($0.constraint) }
   }
 
-  /// Adds rows that are there column by column.
+  /// Inserts rows given in columnar form.
   ///
-  /// If a row breaks a constraint, or might, the rows are written one by one, so that the first
-  /// such row decides on the error.
-  /// - Parameter columns: all attributes of the table, in their order.
+  /// If any row might violate a constraint, the rows are written one by one, so that the first
+  /// violating row determines the error.
+  /// - Parameter columns: all of the table's attributes, in order.
   func insert(_ columns: [ColumnVector], count: Int) throws(EngineError) {
     if insertedCount == 0 {
       references = plan.foreignKeys.map { ReferenceBatch($0.constraint, $0.key, of: relation) }
@@ -48,11 +48,11 @@ extension RowWriter {
     insertedCount += count
   }
 
-  /// Keys of an index; the version of each is its row's place.
+  /// The new keys for one index. Each key's version field holds its row's index in the batch.
   private typealias Keys = (tree: BTreeIndex, keys: [TreeKey])
 
   /// Computes generated columns and the keys of all indexes.
-  /// - Returns: nil if a constraint may be broken.
+  /// - Returns: nil if a constraint might be violated.
   private func complete(_ given: [ColumnVector], _ count: Int) throws(EngineError)
     -> ([ColumnVector], [Keys])?
   {
@@ -76,7 +76,7 @@ extension RowWriter {
     return (columns, keys)
   }
 
-  /// - Returns: nil if a key of a unique index may be there already.
+  /// - Returns: nil if a key might be a duplicate in a unique index.
   private func keys(in index: WritePlan.Index, _ columns: [ColumnVector], _ count: Int)
     throws(EngineError) -> [TreeKey]?
   {

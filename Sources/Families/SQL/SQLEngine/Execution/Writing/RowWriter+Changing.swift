@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Rows that a statement saw, and that others may have changed since.
+/// Updates and deletes of rows that other transactions may have changed concurrently.
 extension RowWriter {
-  /// Changes a row that the statement saw.
-  /// - Parameter recheck: what the changes are if others have made the row another version; nil if
-  ///   the row is no longer one to change.
-  /// - Returns: the row as it is now; nil if nothing was changed.
+  /// Updates a row that the statement has read.
+  /// - Parameter recheck: given the newest version of a concurrently updated row, returns its
+  ///   assignments, or nil if it no longer matches.
+  /// - Returns: the updated row, or nil if nothing was updated.
   func update(
     _ version: Int, _ changes: [(Int, SQLValue)], moves: Mover? = nil,
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
@@ -18,7 +18,7 @@ extension RowWriter {
     return try update(version, from: before, to: after, moves: moves, recheck: recheck)
   }
 
-  /// As ``update(_:_:moves:recheck:)``, where no trigger sees the row before it is changed.
+  /// Like ``update(_:_:moves:recheck:)``, for tables without BEFORE UPDATE row triggers.
   func update(
     _ version: Int, from before: [SQLValue], to after: [SQLValue], moves: Mover? = nil,
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
@@ -35,8 +35,8 @@ extension RowWriter {
     }
   }
 
-  /// As ``update(_:_:moves:recheck:)``, where triggers see the row before it is changed: so it is
-  /// locked first.
+  /// Like ``update(_:_:moves:recheck:)``, for tables with BEFORE UPDATE row triggers. The row is
+  /// locked before they fire.
   private func updateWithTriggers(
     _ version: Int, _ before: [SQLValue], _ changes: [(Int, SQLValue)], _ moves: Mover?,
     _ recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
@@ -60,20 +60,21 @@ extension RowWriter {
     return try replace(Seen(index: version, row: old), try complete(row), moves: moves)
   }
 
-  /// The new row as BEFORE UPDATE triggers leave it; nil if they say that nothing is to be done.
+  /// Fires BEFORE UPDATE row triggers and returns the resulting row, or nil if a trigger skips the
+  /// update.
   func firedUpdate(
     _ version: Int, _ old: [SQLValue], _ new: [SQLValue], _ changed: Set<Int>
   ) throws(EngineError) -> [SQLValue]? {
     guard let triggers, triggers.has(.before, .update) else { return new }
     var new = new
-    // They are computed from what the triggers leave.
+    // Generated columns are computed after the triggers have run.
     for item in plan.generated { new[item.attribute] = .null }
     let row = try triggers.fireRow(.before, .update, old: old, new: new, changed: changed)
     if row != nil { try requireUntouched(version, "updated") }
     return row
   }
 
-  /// A trigger may have changed the very row that it was asked about.
+  /// Throws if a BEFORE trigger has modified the row that it was fired for.
   private func requireUntouched(_ version: Int, _ word: String) throws(EngineError) {
     guard context.session.run?.journal.isReplaying != true else { return }
     let xmax = heap.version(version).xmax
@@ -91,7 +92,7 @@ extension RowWriter {
     return row
   }
 
-  /// Puts a new version in the place of one that the transaction has got hold of.
+  /// Replaces a row version that the transaction has locked with a new version.
   func replace(_ old: Seen, _ row: [SQLValue], moves: Mover?) throws(EngineError)
     -> [SQLValue]
   {
@@ -110,10 +111,10 @@ extension RowWriter {
     return row
   }
 
-  /// Where a row goes that belongs in another partition after an update.
+  /// Inserts an updated row into its new partition.
   typealias Mover = ([SQLValue]) throws(EngineError) -> Void
 
-  /// Takes a row out that goes on in another partition.
+  /// Deletes a row that an update is moving to another partition.
   private func remove(_ version: Int, _ before: [SQLValue], movedTo row: [SQLValue])
     throws(EngineError)
   {
@@ -125,19 +126,18 @@ extension RowWriter {
     triggers?.note(.delete, old: before, new: nil)
   }
 
-  /// Gets hold of a row that the statement saw, before it is decided what becomes of it: what
-  /// MERGE does.
-  /// - Parameter changes: nil for a deletion.
+  /// Locks a row that the statement has read, before MERGE commits to an action for it.
+  /// - Parameter changes: the assignments, or nil for a delete.
   func claim(_ version: Int, toChange changes: [(Int, SQLValue)]?) throws(EngineError) -> RowClaim {
     let before = stored(version)
     let strength = changes.map { claims.strength(of: before, Self.merged(before, $0)) }
     return try claims.claim(version, strength ?? .update, keeps: false)
   }
 
-  /// Deletes a row that the statement saw.
-  /// - Parameter recheck: whether the row is still one to delete if others have made it another
-  ///   version.
-  /// - Returns: the row as it was; nil if nothing was deleted.
+  /// Deletes a row that the statement has read.
+  /// - Parameter recheck: given the newest version of a concurrently updated row, returns whether
+  ///   it still matches.
+  /// - Returns: the deleted row, or nil if nothing was deleted.
   func delete(_ version: Int, recheck: (Int) throws(EngineError) -> Bool) throws(EngineError)
     -> [SQLValue]?
   {

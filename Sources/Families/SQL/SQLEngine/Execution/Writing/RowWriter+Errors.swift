@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How rows and keys are shown in errors.
+/// Formats rows and keys for error messages.
 extension RowWriter {
   func describe(_ row: [SQLValue]) throws(EngineError) -> String {
     try Self.describe(row, relation, context)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// New rows, and ON CONFLICT.
+/// Row insertion and ON CONFLICT handling.
 extension RowWriter {
   func insert(
     _ values: [SQLValue], conflict: CompiledConflict?, as event: PolicyCheck.Event = .inserted
@@ -15,12 +15,12 @@ extension RowWriter {
       values = changed
     }
     let row = try complete(values, as: event)
-    // A trigger may have made it a row of another partition.
+    // A BEFORE INSERT trigger may have changed the row so that it belongs in another partition.
     let isKnown = isRouted && triggers?.has(.before, .insert) != true
     if !isKnown, let partition, try !partition.accepts(row) {
       throw .partitionViolation(relation, row: try describe(row), context.session)
     }
-    // A row in the way may go or change while its lock is waited for: then all begins anew.
+    // The conflicting row may be deleted or updated while we wait for its lock; if so, start over.
     while let conflict, let existing = try findConflict(row, conflict.action.indexes) {
       try context.checkInterrupt()
       guard conflict.action.update != nil else {
@@ -40,14 +40,14 @@ extension RowWriter {
     return row
   }
 
-  /// Whether this very statement has made a version.
+  /// Whether the current statement created this row version.
   private func isOwn(_ index: Int) -> Bool {
     let version = heap.version(index)
     return database.transactions.top(of: version.xmin) == transaction.id
       && version.cmin >= context.visibility.command
   }
 
-  /// A row that stands in the way of a new one.
+  /// Finds an existing row version that conflicts with `row` in an arbiter index.
   private func findConflict(_ row: [SQLValue], _ arbiters: [ObjectID]) throws(EngineError)
     -> Int?
   {
@@ -71,7 +71,8 @@ extension RowWriter {
     return nil
   }
 
-  /// A transaction with one view must not act on a row that it does not see.
+  /// A transaction that keeps one snapshot must not act on a row that is invisible to that
+  /// snapshot.
   private func requireVisible(_ version: Int) throws(EngineError) {
     guard transaction.isolation.keepsReadView else { return }
     let isOwn = database.transactions.top(of: heap.version(version).xmin) == transaction.id

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// What other tables have to say about rows that are written.
+/// Foreign key checks for written rows.
 extension RowWriter {
-  /// Whether a reference has to be checked: not if it is as it was in a row of a transaction that
-  /// has ended, which has seen to it.
+  /// Whether a foreign key must be checked. It can be skipped if it is unchanged and the old row
+  /// version was written, and thus checked, by an earlier transaction.
   func refersAnew(_ constraint: Constraint, _ old: Seen?, _ row: [SQLValue]) -> Bool {
     guard let old, database.transactions.top(of: heap.version(old.index).xmin) != transaction.id
     else { return true }
@@ -15,12 +15,14 @@ extension RowWriter {
     }
   }
 
-  /// Notes who may refer to a key that goes: by this table, or by a partitioned table above it.
+  /// Queues a check for each foreign key that references a deleted or updated key, in this table or
+  /// a partitioned ancestor.
   func noteReferences(before: [SQLValue], after: [SQLValue]?) throws(EngineError) {
     for reference in plan.references {
       let old = reference.columns.map { before[$0] }
       let new = after.map { row in reference.columns.map { row[$0] } }
-      // A new spelling is a change, even if the collation equates it with the old one.
+      // A change of representation counts as an update, even if the collation treats both values as
+      // equal.
       let types = reference.columns.map { relation.columns[$0].type.id }
       let order = KeyOrder(terms: types.map { KeyOrder.Term(type: $0) })
       if let new, order.comparePrefix(old, new) == 0 { continue }
@@ -31,7 +33,7 @@ extension RowWriter {
     }
   }
 
-  /// Checks the references, now that all rows are written.
+  /// Runs the queued checks after all rows have been written.
   func finish() throws(EngineError) {
     database.noteEnds(in: heap, of: plan.relationID)
     if references.isEmpty, pending.isEmpty, plan.isPlain { return }
@@ -53,7 +55,8 @@ extension RowWriter {
     try triggers?.fireEvents(changed: changedColumns)
   }
 
-  /// As ``finish()``, for a change within the checks of another: leaves its own checks to them.
+  /// Like ``finish()``, for writes made by a referential action. Adds its checks to the caller's
+  /// queue instead of running them.
   func finish(into queue: inout [DeferredCheck]) throws(EngineError) {
     let relation = plan.relation.id
     if trustsReferences {
@@ -72,7 +75,7 @@ extension RowWriter {
 }
 
 extension ReferenceCheck {
-  /// Whether it is about rows that refer to others.
+  /// Whether this is a foreign key check.
   fileprivate var isOfReference: Bool {
     switch self {
     case .present, .released: true

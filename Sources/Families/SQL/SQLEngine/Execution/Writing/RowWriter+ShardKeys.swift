@@ -2,15 +2,15 @@ import EngineAPI
 
 /// A session on one shard of a sharded cluster.
 package protocol ShardSession: AnyObject {
-  /// The column by which the router has placed the rows of each table, by schema and table name.
+  /// The shard key column of each table, by schema and table name.
   var shardKeys: [[String]: String] { get set }
 }
 
 extension SQLSession: ShardSession {}
 
 extension RowWriter {
-  /// The router sees only statements. It cannot know that a trigger, a rule or a referential action
-  /// gives a row another key, which would leave the row on the wrong shard.
+  /// Rejects a shard key change made by a trigger, rule, or referential action. The router sees
+  /// only statements, so the row would stay on the wrong shard.
   func requireSameShardKey(_ before: [SQLValue], _ after: [SQLValue]) throws(EngineError) {
     let session = context.session
     guard !session.shardKeys.isEmpty,

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Keys that one row at most may have.
+/// Unique constraint checks.
 extension RowWriter {
-  /// Whether a change enters a row into the indexes of its table: all or none, as in PostgreSQL,
-  /// where a change beside the keys stays on its page.
+  /// Whether a write needs new index entries. As with PostgreSQL's HOT updates, either all indexes
+  /// get an entry or, if no key changed, none does.
   func changesKeys(_ old: Seen?, _ row: [SQLValue]) throws(EngineError) -> Bool {
     guard let before = old?.row else { return true }
     for index in plan.indexes {
@@ -17,7 +17,7 @@ extension RowWriter {
     return false
   }
 
-  /// Whether a row has had a key before it was changed: then no other row has it, or is about to.
+  /// Whether an update leaves this index key unchanged, in which case it cannot create a duplicate.
   func keeps(_ key: WritePlan.Key, of old: Seen?, in index: WritePlan.Index) throws(EngineError)
     -> Bool
   {
@@ -25,9 +25,10 @@ extension RowWriter {
     return try index.treeKey(old.row, context)?.bytes.hasKey(of: key.bytes) == true
   }
 
-  /// A version with the same key that is not gone; NULLs differ from each other.
-  /// - Parameter old: a version that makes room.
-  /// - Throws: `mustWait` while another transaction has not decided about one.
+  /// Finds a live row version with the same key. NULLs are distinct unless the index is NULLS NOT
+  /// DISTINCT.
+  /// - Parameter old: the row version being replaced, which is ignored.
+  /// - Throws: `mustWait` if the result depends on a transaction in progress.
   func duplicate(of key: WritePlan.Key, _ definition: WritePlan.Index, except old: Int?)
     throws(EngineError) -> Int?
   {
@@ -39,8 +40,8 @@ extension RowWriter {
     return nil
   }
 
-  /// Whether a version is not gone.
-  /// - Throws: `mustWait` while another transaction has not decided about it.
+  /// Whether a row version is live: its insert has committed and no delete of it has.
+  /// - Throws: `mustWait` if the result depends on a transaction in progress.
   func isThere(_ index: Int) throws(EngineError) -> Bool {
     let version = heap.version(index)
     switch fate(of: version.xmin) {
@@ -56,8 +57,9 @@ extension RowWriter {
     }
   }
 
-  /// Sees that one row at most has a key of an index whose constraint is checked late.
-  /// - Throws: 23505; `mustWait` while another transaction has not decided about such a row.
+  /// Checks a deferrable unique constraint: at most one live row may have `key`.
+  /// - Throws: 23505 for a duplicate; `mustWait` if the result depends on a transaction in
+  ///   progress.
   func requireUnique(_ id: ObjectID, _ key: [SQLValue]) throws(EngineError) {
     guard let index = plan.indexes.first(where: { $0.definition.id == id }) else { return }
     let encoded = WritePlan.Key(
@@ -68,14 +70,14 @@ extension RowWriter {
     throw try taken(key, index.definition)
   }
 
-  /// Sees that no row is beside another that an EXCLUDE constraint keeps apart, when that is
-  /// checked late.
+  /// Checks a deferrable exclusion constraint for one row version.
   func requireAlone(_ id: ObjectID, _ version: Int) throws(EngineError) {
     guard let index = plan.indexes.first(where: { $0.definition.id == id }) else { return }
     try requireAlone(stored(version), index, except: version)
   }
 
-  /// What became of a transaction, as this one has to see it: what it did itself is done.
+  /// Returns a transaction's status, treating the current transaction and its subtransactions as
+  /// committed.
   func fate(of id: TransactionID) -> TransactionManager.Status {
     let status = database.transactions.status(of: id)
     let isOwn = status == .running && database.transactions.top(of: id) == transaction.id

@@ -1,31 +1,31 @@
 import EngineAPI
 
-/// Writes rows of one table for one statement, and holds its constraints.
+/// Writes rows to one table for one statement and enforces the table's constraints.
 ///
-/// Rows go to the heap and the indexes at once; references between tables are checked when the
-/// statement has done all its work.
+/// Rows go to the heap and the indexes immediately. Foreign keys are checked at the end of the
+/// statement.
 final class RowWriter {
   let plan: WritePlan
   let context: ExecutionContext
   let heap: Heap
   let transaction: Transaction
   var pending: [ReferenceCheck] = []
-  /// What rows refer to that were written column by column, and how many those are.
+  /// The foreign key values of the rows inserted in bulk, and the number of those rows.
   var references: [ReferenceBatch] = []
   var insertedCount = 0
-  /// The columns that the statement sets, for triggers that wait for some of them.
+  /// The columns that the statement assigns, for `UPDATE OF` triggers.
   var changedColumns: Set<Int> = []
   let database: Database
   let tracker: SerializableWrites?
   let triggers: TriggerSet?
   let partition: PartitionGuard?
-  /// What row security asks of the rows that the statement writes.
+  /// The row security policies that written rows must satisfy.
   var policies: CompiledPolicies?
-  /// What was written last, or deleted, for RETURNING.
+  /// The row version most recently written or deleted, for RETURNING.
   var lastVersion: Int?
-  /// It was there already, and ON CONFLICT has changed it.
+  /// True if the last row already existed and ON CONFLICT updated it.
   var lastHadConflict = false
-  /// Rows are sent here because they belong here.
+  /// True if rows arrive by partition routing, so they are known to belong to this partition.
   var isRouted = false
 
   convenience init(_ relationID: ObjectID, _ context: ExecutionContext) throws(EngineError) {
@@ -55,7 +55,7 @@ final class RowWriter {
 
   var claims: RowClaims { RowClaims(plan.claimed, heap, transaction, context.session) }
 
-  /// Computes generated columns and checks the row by itself.
+  /// Computes generated columns and checks the constraints that involve only this row.
   func complete(_ values: [SQLValue], as event: PolicyCheck.Event = .updated)
     throws(EngineError) -> [SQLValue]
   {
@@ -90,14 +90,14 @@ final class RowWriter {
     transaction.hasWritten = true
   }
 
-  /// What a version says, with NULL in columns that were added after it.
+  /// Returns a row version's values, with NULL for columns added after it was written.
   func stored(_ version: Int) -> [SQLValue] {
     var row = heap.row(version)
     while row.count < plan.columnCount { row.append(.null) }
     return row
   }
 
-  /// A version and what it says.
+  /// A row version's number and values.
   struct Seen {
     var index: Int
     var row: [SQLValue]
@@ -105,7 +105,7 @@ final class RowWriter {
 
   func write(_ row: [SQLValue], replacing old: Seen?) throws(EngineError) {
     let entry = try context.session.once { () throws(EngineError) in
-      // Most tables have one index, which needs no array.
+      // Most tables have only one index, so avoid allocating an array for the first.
       var first: (tree: BTreeIndex, key: TreeKey)?
       var entries: [(tree: BTreeIndex, key: TreeKey)] = []
       if let old { try tracker?.change(old.index) } else { try tracker?.insert() }
@@ -119,7 +119,7 @@ final class RowWriter {
         }
         if isTaken || entersIndexes {
           let values = try index.key(row, context) ?? []
-          // That the order can't be serial goes before that the key is taken.
+          // A serialization failure takes precedence over a unique violation.
           if entersIndexes { try tracker?.insert(values, into: index.storage) }
           if isTaken { throw try taken(values, index.definition) }
         }
@@ -154,7 +154,7 @@ final class RowWriter {
     if plan.hasLateChecks { try noteChecks(of: row, written, old) }
   }
 
-  /// Notes what is checked when all rows are written.
+  /// Queues the checks that run after all rows have been written.
   private func noteChecks(of row: [SQLValue], _ version: Int, _ old: Seen?) throws(EngineError) {
     for index in plan.indexes {
       guard let constraint = index.deferrable, let key = try index.key(row, context) else {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A plan that gives one row, whatever the data is: VALUES, and what is computed from it.
+/// A plan that always produces exactly one row: a one-row VALUES list with an optional projection.
 struct SingleRow {
   let outputs: [ColumnID]
   private let cells: [any Evaluator]

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// `INSERT … VALUES (…)` of one row: no batch is made for it.
+/// Fast path for a one-row `INSERT … VALUES (…)`, which avoids building a batch.
 final class SingleRowInsert: PlanOperator {
   private let node: ModifyNode
   private let row: SingleRow
-  /// Where the values of attributes are in the row.
+  /// The index in the VALUES row that supplies each attribute.
   private let places: [(attribute: Int, place: Int?)]
   /// Whether the row has exactly the table's first attributes, in their order.
   private let isInTableOrder: Bool
 
-  /// For tables for which more has to be done.
+  /// The general operator, used when the table rules out this fast path.
   private let general: RowChanges
   private let noRows = BatchStream.empty
 

@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// Writes rows for one statement to the table that it names, and to those that inherit from it.
+/// Writes one statement's rows to its target table and to that table's partitions or inheritance
+/// children.
 ///
-/// What it takes and gives are rows as the named table has them; each member of the family has its
-/// columns in an order of its own, so rows are turned on the way:
+/// Rows are passed and returned in the target table's column order. Each child table may order its
+/// columns differently, so rows are converted as needed:
 ///
 ///     INSERT ─► partitioned table ─► its partition ─► … ─► RowWriter of the leaf
-///     UPDATE ─► version's table ─► RowWriter ─► still in its partition? else out, and in again
+///     UPDATE ─► version's table ─► RowWriter ─► left its partition? delete and reinsert
 final class TableWriter {
   let relation: Relation
   let context: ExecutionContext
@@ -14,21 +15,21 @@ final class TableWriter {
   private let changed: Set<Int>
   private let policies: CompiledPolicies?
   private var members: [ObjectID: Member] = [:]
-  /// In the order in which they were first written.
+  /// The member tables, in the order of their first write.
   private var order: [ObjectID] = []
   private var routers: [ObjectID: PartitionRouter] = [:]
-  /// Of the named table, for the statement as a whole.
+  /// The target table's triggers, used to fire statement-level triggers.
   private let triggers: TriggerSet?
   private let rootGuard: PartitionGuard?
-  /// Where the last row was written or deleted.
+  /// The writer that most recently wrote or deleted a row.
   private var last: RowWriter?
 
-  /// A table of the family.
+  /// The target table or one of its descendants.
   private struct Member {
     var writer: RowWriter
-    /// Where the named table's columns are in this one.
+    /// This table's attribute number for each column of the target table.
     var attributes: [Int?]
-    /// The rows look the same in both.
+    /// True if this table has the target's row layout, so no conversion is needed.
     var isSame: Bool
 
     func turned(_ row: [SQLValue]) -> [SQLValue] {
@@ -50,7 +51,7 @@ final class TableWriter {
     }
   }
 
-  /// - Parameter changed: the columns that the statement sets.
+  /// - Parameter changed: the columns that the statement assigns.
   init(
     _ relationID: ObjectID, _ operations: [Trigger.Operation], changed: Set<Int>,
     _ policies: CompiledPolicies?, _ context: ExecutionContext
@@ -90,7 +91,7 @@ final class TableWriter {
     return member
   }
 
-  /// The table in whose partition a row belongs, all the way down.
+  /// Routes a row through all partitioning levels to its leaf partition.
   private func leaf(for row: [SQLValue]) throws(EngineError) -> ObjectID {
     var current = relation
     var values = row
@@ -119,7 +120,8 @@ final class TableWriter {
     return current.id
   }
 
-  /// - Parameter event: a row that goes from one partition to another was changed.
+  /// - Parameter event: the policy check to apply. A row moved between partitions counts as
+  ///   updated.
   func insert(
     _ values: [SQLValue], conflict: CompiledConflict?, as event: PolicyCheck.Event = .inserted
   ) throws(EngineError) -> [SQLValue]? {
@@ -140,7 +142,7 @@ final class TableWriter {
       .map(member.turnedBack)
   }
 
-  /// ON CONFLICT as a partition has it.
+  /// Translates an ON CONFLICT clause to a partition's indexes and columns.
   private func turned(_ conflict: CompiledConflict, _ member: Member)
     throws(EngineError) -> CompiledConflict
   {
@@ -191,7 +193,7 @@ final class TableWriter {
     return isMoved ? moved : result.map(member.turnedBack)
   }
 
-  /// Refuses to change or delete a row that policies keep from that.
+  /// Throws if a row security policy forbids updating or deleting the row.
   func checkPolicies(of address: Int, _ event: PolicyCheck.Event) throws(EngineError) {
     guard policies != nil else { return }
     let (table, version) = RowAddress.decoded(address)
@@ -219,7 +221,7 @@ final class TableWriter {
     }.map(member.turnedBack)
   }
 
-  /// Checks what is checked when all rows are there, and fires the triggers that come after.
+  /// Runs the end-of-statement constraint checks and fires the AFTER triggers.
   func finish() throws(EngineError) {
     for id in order { try members[id]?.writer.finish() }
     for operation in operations.reversed() {
@@ -228,13 +230,14 @@ final class TableWriter {
     }
   }
 
-  /// The system columns of the row that was last written or deleted.
+  /// The system column values of the row most recently written or deleted.
   var systemValues: [SQLValue] {
     guard let last, let index = last.lastVersion else {
       return Binder.systemColumns.map { _ in .null }
     }
     return Binder.systemColumns.map {
-      // The lock that came before the change shows: `xmax = 0` tells new rows from changed ones.
+      // Expose the lock that ON CONFLICT took in `xmax`, since clients test `xmax = 0` to
+      // distinguish inserts from updates.
       if $0.1 == TableScan.System.xmax, last.lastHadConflict {
         return .int(Int64(last.transaction.writerID))
       }
@@ -250,7 +253,7 @@ final class TableWriter {
 }
 
 extension ModifyNode {
-  /// The events that the statement stands for, whether it finds rows or not.
+  /// The trigger events of the statement, whether or not it affects any rows.
   var operations: [Trigger.Operation] {
     switch action {
     case .insert(_, let conflict): conflict?.update == nil ? [.insert] : [.insert, .update]
@@ -263,7 +266,7 @@ extension ModifyNode {
     }
   }
 
-  /// The columns that it sets.
+  /// The columns that the statement assigns.
   var changedColumns: Set<Int> {
     switch action {
     case .insert(_, let conflict): Set(conflict?.update?.assignments.map(\.attribute) ?? [])

@@ -1,30 +1,30 @@
 import EngineAPI
 
-/// What writing to a table takes, compiled once for all statements of a session that do, until the
-/// catalog changes.
+/// The compiled indexes, constraints, and generated columns needed to write to a table. A session
+/// reuses it until the catalog changes.
 final class WritePlan {
-  /// A row's key in an index, without its version.
+  /// A row's encoded index key, without the row version number.
   struct Key {
     var bytes: TreeKey
     var hasNull: Bool
   }
 
-  /// An index and how a row's key in it is found.
+  /// An index, with the evaluators that compute a row's key.
   final class Index {
     let definition: IndexDefinition
     let tree: BTreeIndex
     let storage: ObjectID
     let isUnique: Bool
-    /// The constraint that it carries, if that is checked when a statement or transaction ends.
+    /// The deferrable constraint that this index backs, if any.
     let deferrable: Constraint?
-    /// It is unique, and that is checked with each row.
+    /// True if uniqueness is checked immediately for each row.
     let isUniqueAtOnce: Bool
-    /// Its constraint excludes, and that is checked with each row.
+    /// True if the index's exclusion constraint is checked immediately for each row.
     let excludesAtOnce: Bool
     let isNullsDistinct: Bool
-    /// Of an EXCLUDE constraint.
+    /// The compiled EXCLUDE constraint, if the index backs one.
     let exclusion: Exclusion?
-    /// The attributes that are the key; nil if there are expressions.
+    /// The key attributes, or nil for an expression index.
     let attributes: [Int]?
     private let singleAttribute: Int?
     private let keys: [any Evaluator]
@@ -49,10 +49,10 @@ final class WritePlan {
       self.predicate = predicate
     }
 
-    /// It has an entry for each row, and nothing is computed for that.
+    /// True if the index is neither partial nor an expression index.
     var hasEveryRow: Bool { predicate == nil && attributes != nil }
 
-    /// The row's key; nil if a partial index does not hold it.
+    /// Returns the row's key, or nil if a partial index excludes the row.
     func key(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> [SQLValue]? {
       if let predicate {
         guard case .bool(true) = try predicate.value(row, context) else { return nil }
@@ -63,8 +63,8 @@ final class WritePlan {
       return key
     }
 
-    /// The key of one of many rows that are there column by column.
-    /// - Parameter bytes: what keys are written in, the same for all rows.
+    /// Returns the encoded key of one row in a columnar batch.
+    /// - Parameter bytes: a scratch buffer, reused across rows.
     func treeKey(
       _ columns: [ColumnVector], _ row: Int, _ bytes: inout [UInt8], _ context: ExecutionContext
     ) throws(EngineError) -> Key? {
@@ -80,7 +80,7 @@ final class WritePlan {
       return try treeKey(columns.map { $0[row] }, context)
     }
 
-    /// As ``key(_:_:)``, encoded.
+    /// Like ``key(_:_:)``, but returns the key encoded for the B-tree.
     func treeKey(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> Key? {
       if predicate == nil, let attribute = singleAttribute {
         return Key(bytes: tree.key(row[attribute]), hasNull: row[attribute].isNull)
@@ -90,17 +90,17 @@ final class WritePlan {
     }
   }
 
-  /// A foreign key of some table that refers to this one.
+  /// A foreign key that references this table.
   struct Reference {
     var constraint: Constraint
     var key: ForeignKey
     var child: ObjectID
-    /// The columns that it refers to, as this table has them.
+    /// The referenced columns, as attribute numbers of this table.
     var columns: [Int]
   }
 
   let relation: Relation
-  /// To ask ``relation`` for it would copy all of that.
+  /// Stored separately because reading it from ``relation`` would copy the whole struct.
   let relationID: ObjectID
   let columnCount: Int
   let heap: Heap
@@ -108,15 +108,15 @@ final class WritePlan {
   let indexes: [Index]
   let checks: [(name: String, condition: any Evaluator)]
   let generated: [(attribute: Int, value: any Evaluator)]
-  /// Columns that are NOT NULL.
+  /// The NOT NULL columns.
   let required: [(attribute: Int, name: String)]
-  /// Foreign keys of the table itself.
+  /// The foreign keys declared on this table.
   let foreignKeys: [(constraint: Constraint, key: ForeignKey)]
   let references: [Reference]
   let claimed: RowClaims.Table
-  /// No triggers, no partitions: a row is written where it is sent.
+  /// True if the table has no triggers and no partitioning, so rows are written directly.
   let isPlain: Bool
-  /// Some constraints are checked when all rows are written.
+  /// True if some constraints are checked only after all rows have been written.
   let hasLateChecks: Bool
 
   init(_ relation: Relation, _ session: SQLSession) throws(EngineError) {
@@ -170,7 +170,7 @@ final class WritePlan {
     isPlain = relation.triggers.isEmpty && !relation.isPartitioned && !relation.isPartition
   }
 
-  /// The foreign keys of other tables that refer to a table, or to one that it is a partition of.
+  /// Returns the foreign keys that reference a table or one of its partitioned ancestors.
   private static func references(to relation: Relation, _ catalog: Catalog) -> [Reference] {
     let targets = [relation] + (relation.isPartition ? catalog.ancestors(of: relation) : [])
     var references: [Reference] = []

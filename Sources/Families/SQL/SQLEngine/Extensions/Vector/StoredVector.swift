@@ -28,7 +28,7 @@ struct StoredVector {
     self.components = components
   }
 
-  /// Reads `[1,2,3]`.
+  /// Parses a literal such as `[1,2,3]`.
   init(parsing text: [UInt8]) throws(EngineError) {
     func invalid(_ detail: String? = nil) -> EngineError {
       let shown = String(decoding: text, as: UTF8.self)
@@ -110,7 +110,7 @@ struct StoredVector {
     for component in components { bytes.append(bigEndian: component.bitPattern) }
   }
 
-  /// Bytes that compare as vectors do: component by component, and then by length.
+  /// A byte string that sorts in vector order: component by component, then by length.
   var sortKey: [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(components.count * 4)

@@ -93,7 +93,7 @@ enum VectorExtension {
     },
   ]
 
-  /// The result of arithmetic.
+  /// Checks the components of an arithmetic result and converts it to a vector value.
   private static func checked(_ result: [Float]) throws(EngineError) -> SQLValue {
     guard result.allSatisfy(\.isFinite) else { throw .sql("22003", "value out of range: overflow") }
     return try StoredVector(checking: result).value

@@ -6,13 +6,13 @@ import Vectors
 /// The index's B+tree records which row versions it has, as for any index, so writing, VACUUM and
 /// recovery need nothing else. A search first brings this cache up to date with the tree.
 ///
-/// Removed versions stay in the cache, because the graph's links lead through them. It is built
-/// again when they are the majority.
+/// Removed versions stay in the cache, because the graph's links lead through them. The cache is
+/// rebuilt when they are the majority.
 final class VectorIndexCache {
   private(set) var vectors: VectorSet
   /// The row version of each vector.
   private(set) var versions: [Int] = []
-  /// Versions whose vector is NULL.
+  /// The row versions whose vector is NULL.
   private(set) var nullVersions: [Int] = []
   private var graph: HNSWIndex
   private var known: Set<Int> = []
@@ -51,7 +51,8 @@ final class VectorIndexCache {
     return cache
   }
 
-  /// The numbers of about the `count` nearest vectors. Adds new vectors to the graph first.
+  /// Returns the indexes of the approximate `count` nearest vectors, after adding any new vectors
+  /// to the graph.
   func candidates(near target: [Float], count: Int, _ context: ExecutionContext)
     throws(EngineError) -> [Int]
   {

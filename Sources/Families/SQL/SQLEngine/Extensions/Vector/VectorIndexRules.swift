@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What CREATE INDEX requires of an `hnsw` or `ivfflat` index.
+/// Validates the definition of an `hnsw` or `ivfflat` index.
 enum VectorIndexRules {
   private static let dimensionCountMax = 2000
 
@@ -10,7 +10,7 @@ enum VectorIndexRules {
       index.options.first { $0.hasPrefix(name + "=") }
         .flatMap { Double($0.dropFirst(name.count + 1)) }.flatMap { Int(exactly: $0.rounded()) }
     }
-    // Earlier releases stored any value.
+    // Clamp the values, because earlier releases stored them without validation.
     return (max(2, option("m") ?? 16), max(4, option("ef_construction") ?? 64))
   }
 

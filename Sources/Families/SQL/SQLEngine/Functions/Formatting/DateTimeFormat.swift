@@ -1,21 +1,21 @@
 import DateTime
 import EngineAPI
 
-/// to_char of timestamps, times and intervals.
+/// Implements `to_char` for timestamps, times, and intervals.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: DCH_to_char.
 struct DateTimeFormat {
-  /// What is written: a moment's fields, or an interval's, of which any may be negative.
+  /// The fields of the timestamp or interval to format. Any field of an interval may be negative.
   struct Fields {
     var year = 0
-    /// 0 for an interval without months.
+    /// The month, starting at 1. It is 0 for an interval without months.
     var month = 0
     var day = 0
     var hour = 0
     var minute = 0
     var second = 0
     var microsecond = 0
-    /// 0 is Sunday.
+    /// The day of the week, where 0 is Sunday.
     var weekday = 0
     var dayOfYear = 0
     var secondsEast = 0
@@ -55,7 +55,7 @@ struct DateTimeFormat {
       + FormatText.ordinalEnding(text, isUpper: modifiers.contains(.upperOrdinal))
   }
 
-  /// What is written in words; such patterns take no ordinal ending.
+  /// Formats a textual pattern, such as a month name. These patterns take no ordinal suffix.
   private func word(_ pattern: DateTimePattern, _ fills: Bool) -> [UInt8]? {
     switch pattern {
     case .meridiem(let dotted, let isUpper):
@@ -100,7 +100,7 @@ struct DateTimeFormat {
     return text
   }
 
-  /// Months of intervals count back from the year's end if they are negative.
+  /// The index of the Roman month numeral. Negative interval months count back from December.
   private var romanMonthIndex: Int? {
     let month = fields.month
     if month == 0 {
@@ -123,7 +123,7 @@ struct DateTimeFormat {
   }
 
   private func number(_ pattern: DateTimePattern, _ fills: Bool) -> [UInt8] {
-    /// A negative number gets a place more for its sign.
+    /// A negative number gets one extra character for its sign.
     func padded(_ value: Int, _ width: Int, signed by: Int? = nil) -> [UInt8] {
       FormatText.zeroPadded(value, width: fills ? 0 : (by ?? value) < 0 ? width + 1 : width)
     }
@@ -174,7 +174,7 @@ struct DateTimeFormat {
     }
   }
 
-  /// 1 BC is year 0 in fields and 1 in text.
+  /// Converts a year for display: 1 BC is stored as year 0 but printed as 1.
   private func shown(_ year: Int) -> Int {
     fields.isInterval || year > 0 ? year : 1 - year
   }
@@ -193,7 +193,7 @@ struct DateTimeFormat {
 }
 
 extension DateTimePattern {
-  /// Whether it makes no sense for an interval.
+  /// Whether the pattern is invalid for intervals.
   var isCalendarOnly: Bool {
     switch self {
     case .era, .monthName, .dayName, .dayOfWeek, .isoDayOfWeek, .zoneName, .zoneHour,
@@ -205,7 +205,7 @@ extension DateTimePattern {
 }
 
 extension DateTimeFormat.Fields {
-  /// A local timestamp that is finite.
+  /// Splits a finite local timestamp into fields.
   init(local: Int64) {
     let parts = DateTimeFields(timestamp: local)
     (year, month, day) = (parts.year, parts.month, parts.day)
@@ -223,12 +223,12 @@ extension DateTimeFormat.Fields {
     let seconds = Int(interval.microseconds / 1_000_000)
     microsecond = Int(interval.microseconds % 1_000_000)
     (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60)
-    // An interval has no place in a year: its whole span in days stands in.
+    // An interval has no day of the year, so use its total length in days.
     dayOfYear = (year * 12 + month) * 30 + day
   }
 }
 
-/// Roman numerals, of months and of to_char's RN.
+/// Roman numerals, for months and for the RN pattern of `to_char`.
 enum RomanNumerals {
   static let lowerMonths = [
     "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii",
@@ -239,7 +239,7 @@ enum RomanNumerals {
     (40, "XL"), (10, "X"), (9, "IX"), (5, "V"), (4, "IV"), (1, "I"),
   ]
 
-  /// Fifteen number signs for what Roman numerals can't say.
+  /// Formats a Roman numeral, or returns 15 `#` characters for a number outside 1...3999.
   static func written(_ number: Int) -> [UInt8] {
     guard (1...3999).contains(number) else { return [UInt8](repeating: 35, count: 15) }
     var rest = number

@@ -1,7 +1,6 @@
 /// The patterns of to_char, to_date and to_timestamp for dates and times.
 ///
-/// **Source:** PostgreSQL 15, manual table 9.26; the order in which they are tried from
-/// formatting.c.
+/// **Source:** PostgreSQL 15, manual table 9.26; the matching order follows formatting.c.
 enum DateTimePattern: FormatPattern, Equatable {
   case meridiem(dotted: Bool, isUpper: Bool)
   case era(dotted: Bool, isUpper: Bool)
@@ -9,9 +8,9 @@ enum DateTimePattern: FormatPattern, Equatable {
   case dayName(LetterCase, isShort: Bool)
   case dayOfYear, dayOfMonth, dayOfWeek
   case isoDayOfYear, isoDayOfWeek, isoWeek
-  /// The last so many digits of the ISO year.
+  /// The last `digits` digits of the ISO year.
   case isoYear(digits: Int)
-  /// FF1…FF6.
+  /// Fractional seconds, FF1 through FF6.
   case fraction(digits: Int)
   case milliseconds, microseconds
   case fixed
@@ -29,7 +28,7 @@ enum DateTimePattern: FormatPattern, Equatable {
 
   enum LetterCase { case upper, capital, lower }
 
-  /// Which calendar a pattern speaks of; the two must not be mixed.
+  /// The date convention of a pattern. Gregorian and ISO week patterns must not be mixed.
   enum Convention { case gregorian, isoWeek }
 
   static var takesModifiers: Bool { true }
@@ -47,7 +46,7 @@ enum DateTimePattern: FormatPattern, Equatable {
       }
   }()
 
-  /// Patterns whose case decides the case of what is written.
+  /// Patterns whose letter case determines the case of the output.
   private static let cased: [(name: String, pattern: DateTimePattern)] = {
     var table: [(name: String, pattern: DateTimePattern)] = []
     for isUpper in [true, false] {
@@ -78,7 +77,7 @@ enum DateTimePattern: FormatPattern, Equatable {
     return table
   }()
 
-  /// Patterns that mean the same in both cases.
+  /// Patterns that mean the same in uppercase and lowercase.
   private static let both: [(name: String, pattern: DateTimePattern)] = [
     ("CC", .century), ("DDD", .dayOfYear), ("DD", .dayOfMonth), ("D", .dayOfWeek),
     ("FF1", .fraction(digits: 1)), ("FF2", .fraction(digits: 2)), ("FF3", .fraction(digits: 3)),
@@ -94,7 +93,7 @@ enum DateTimePattern: FormatPattern, Equatable {
     ("Y", .year(digits: 1)),
   ]
 
-  /// Whether what it reads begins with a digit, so that a number before it must have its full
+  /// Whether the pattern's input starts with a digit, so that a preceding number must have its full
   /// width.
   var isDigits: Bool {
     switch self {

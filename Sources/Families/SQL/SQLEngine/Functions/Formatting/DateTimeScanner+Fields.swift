@@ -1,9 +1,9 @@
 import DateTime
 import EngineAPI
 
-/// The single fields of a text.
+/// Parses individual fields of the input.
 extension DateTimeScanner {
-  /// The field being read: its pattern as written, and whether it may have any number of digits.
+  /// The field being parsed: its pattern name, and whether it accepts any number of digits.
   struct Field {
     var name: String
     var takesAllDigits: Bool
@@ -47,7 +47,8 @@ extension DateTimeScanner {
     case .weekOfMonth: try read(\.weekOfMonth, field)
     case .century: try read(\.century, field)
     case .julianDay: try read(\.julianDay, field)
-    // A quarter says too little to be used, and may contradict a month.
+    // The quarter is parsed but ignored, because it does not determine a date and may contradict
+    // the month.
     case .quarter: _ = try number(field, digits: 1)
     case .yearWithComma: try readYearWithComma(field)
     case .year(let digits), .isoYear(let digits):
@@ -60,14 +61,14 @@ extension DateTimeScanner {
     }
   }
 
-  /// 25 is .25 in a fraction: what digits that were not written are worth.
+  /// The multiplier for omitted trailing digits of a fraction, so that `25` is read as .25.
   private static func scale(_ length: Int, of digits: Int) -> Int {
     var scale = 1
     for _ in 0..<max(0, digits - length) { scale *= 10 }
     return scale
   }
 
-  /// The year closest to 2020 that ends in the digits given.
+  /// Expands a short year to the year closest to 2020 that ends in the same digits.
   private static func near2020(_ year: Int) -> Int {
     switch year {
     case ..<70: year + 2000
@@ -97,7 +98,7 @@ extension DateTimeScanner {
       try set(\.weekday, to: word(among: names, field), field)
       found.weekday += 1
     case .romanMonth:
-      // From the longest on, so that XII is not read as X.
+      // Try the numerals from XII down, so that XII is not read as X.
       try set(
         \.month, to: 12 - word(among: RomanNumerals.lowerMonths.reversed(), field), field)
     default: return false
@@ -105,7 +106,7 @@ extension DateTimeScanner {
     return true
   }
 
-  /// Which of the words stands here, in any case.
+  /// Consumes the first of `words` that matches the input, ignoring case, and returns its index.
   private mutating func word(among words: [String], _ field: Field) throws(EngineError) -> Int {
     for (index, word) in words.enumerated() {
       let length = word.utf8.count
@@ -134,7 +135,7 @@ extension DateTimeScanner {
     found[keyPath: path] = value
   }
 
-  /// - Returns: how many bytes were read.
+  /// - Returns: the number of bytes consumed.
   @discardableResult
   private mutating func read(
     _ path: WritableKeyPath<Found, Int>, _ field: Field, digits: Int? = nil
@@ -144,7 +145,8 @@ extension DateTimeScanner {
     return length
   }
 
-  /// A whole number with an optional sign, of `digits` characters if the field has a fixed width.
+  /// Parses an optionally signed integer, of exactly `digits` characters if the field has a fixed
+  /// width.
   private mutating func number(_ field: Field, digits: Int) throws(EngineError)
     -> (value: Int, length: Int)
   {
@@ -176,7 +178,7 @@ extension DateTimeScanner {
     return (value, offset - start)
   }
 
-  /// A number as C's strtol reads it; a nil value is out of range.
+  /// Parses an integer as C's `strtol` does. The value is nil if it is out of range.
   private static func integer(in text: ArraySlice<UInt8>) -> (value: Int?, length: Int) {
     var index = text.startIndex
     while index < text.endIndex, Blanks.contains(text[index]) { index += 1 }
@@ -211,7 +213,7 @@ extension DateTimeScanner {
   }
 }
 
-/// ASCII letters in lower case.
+/// Converts ASCII letters to lowercase.
 enum ASCIICase {
   static func lower(_ byte: UInt8) -> UInt8 { (65...90).contains(byte) ? byte + 32 : byte }
 }

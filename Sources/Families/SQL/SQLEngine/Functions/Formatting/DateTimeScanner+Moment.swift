@@ -1,25 +1,27 @@
 import DateTime
 import EngineAPI
 
-/// What the fields that were read make together: the second half of to_date and to_timestamp.
+/// A date and time assembled from parsed fields. This is the second phase of `to_date` and
+/// `to_timestamp`.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: do_to_timestamp.
 struct ScannedDateTime {
   var fields = DateTimeFields()
-  /// Seconds east of Greenwich, if the text had a zone.
+  /// The UTC offset in seconds east of Greenwich, if the input included one.
   var secondsEast: Int?
-  /// The digits of FF1…FF6, 0 if there was none.
+  /// The precision of an FF1…FF6 pattern, or 0 if there was none.
   var fractionDigits = 0
-  /// Which parts the template named, for jsonpath's `datetime()`.
+  /// Whether the template has date, time, and zone patterns, for jsonpath's `datetime()`.
   var hasDate = false
   var hasTime = false
   var hasZone = false
 
   private enum Part { case year, month, day }
-  /// The parts of the date that were given, and so are checked.
+  /// The date parts present in the input. Only these are validated.
   private var given: Set<Part> = []
 
-  /// - Throws: 22007, 22008, 22009.
+  /// - Throws: 22007 for invalid input, 22008 for a field out of range, or 22009 for a UTC offset
+  ///   out of range.
   init(_ text: [UInt8], _ template: [UInt8], isStandard: Bool = false) throws(EngineError) {
     var scanner = DateTimeScanner(text, template, isStandard: isStandard)
     var found = try scanner.scan()
@@ -70,7 +72,7 @@ struct ScannedDateTime {
     if found.century != 0, isBeforeChrist { found.century = -found.century }
     let century = found.century
     if found.year != 0, century != 0, found.yearDigits <= 2 {
-      // The last digits of a year in a century: the 21st is 2001 to 2100.
+      // Combine a century with a two-digit year. The 21st century runs from 2001 to 2100.
       let rest = found.year % 100
       if rest == 0 {
         fields.year = century * 100 + (century >= 0 ? 0 : 1)

@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// Reads a text by a template of dates and times: the first half of to_date and to_timestamp.
+/// Parses input against a date/time template. This is the first phase of `to_date` and
+/// `to_timestamp`.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: DCH_from_char.
 struct DateTimeScanner {
-  /// What a template's patterns found. Zero is "not seen", as a field that says 0 says nothing.
+  /// The field values parsed from the input. Zero means that the field was not set.
   struct Found {
     var convention: DateTimePattern.Convention?
     var hour = 0
@@ -20,18 +21,18 @@ struct DateTimeScanner {
     var dayOfYear = 0
     var month = 0
     var year = 0
-    /// How many digits of the year the pattern asked for.
+    /// The number of year digits in the pattern.
     var yearDigits = 0
     var isBeforeChrist = 0
     var week = 0
     var weekOfMonth = 0
     var century = 0
     var julianDay = 0
-    /// -1 or 1 if a zone was read.
+    /// The sign of the UTC offset (-1 or 1), or 0 if none was read.
     var zoneSign = 0
     var zoneHour = 0
     var zoneMinute = 0
-    /// The digits of FF1…FF6, 0 if there was none.
+    /// The precision of an FF1…FF6 pattern, or 0 if there was none.
     var fractionDigits = 0
   }
 
@@ -43,9 +44,10 @@ struct DateTimeScanner {
   var found = Found()
   /// Whether the text must follow the template character by character.
   private var isFixed = false
-  /// Blanks passed over in the text beyond those that the template has.
+  /// The number of input spaces skipped beyond those in the template.
   private var surplus = 0
-  /// jsonpath's `datetime()`: separators must be the same and nothing may be left over.
+  /// Strict mode for jsonpath's `datetime()`: separators must match exactly and no input may
+  /// remain.
   private let isStandard: Bool
 
   init(_ text: [UInt8], _ template: [UInt8], isStandard: Bool = false) {
@@ -117,7 +119,7 @@ struct DateTimeScanner {
     }
   }
 
-  /// Passes over what the template has between its patterns.
+  /// Skips the input that corresponds to a space, separator, or literal in the template.
   private mutating func pass(_ node: Template.Node) throws(EngineError) {
     switch node {
     case .pattern: break
@@ -128,7 +130,7 @@ struct DateTimeScanner {
         let shown = String(decoding: letter, as: UTF8.self)
         throw .sql("22007", "unmatched format character \"\(shown)\"")
       }
-      // Blanks passed over before may have been the character's place.
+      // An extra space that was already skipped counts as this literal character.
       if !isFixed, surplus > 0 { surplus -= 1 } else { skipCharacters(1) }
     }
   }
@@ -151,7 +153,8 @@ struct DateTimeScanner {
     }
   }
 
-  /// Whether what follows a pattern can't go on with a digit: then it may have any length.
+  /// Whether the next template node cannot start with a digit, so that this field may have any
+  /// width.
   private func isFollowedByNoDigit(_ index: Int) -> Bool {
     guard index + 1 < nodes.count else { return true }
     switch nodes[index + 1] {
@@ -161,7 +164,7 @@ struct DateTimeScanner {
     }
   }
 
-  /// A minus sign may have been taken for a separator before the zone.
+  /// Reads the sign of a UTC offset. A minus sign may already have been consumed as a separator.
   mutating func readZoneSign() {
     switch byte {
     case UInt8(ascii: "+"), UInt8(ascii: " "):
@@ -178,7 +181,7 @@ struct DateTimeScanner {
 }
 
 extension DateTimePattern {
-  /// Whether `TH` after it is passed over when a text is read.
+  /// Whether a `TH` suffix after this pattern is skipped when parsing.
   fileprivate var mayHaveOrdinal: Bool {
     switch self {
     case .meridiem, .era, .dayName, .monthName, .romanMonth, .zoneHour, .zoneMinute: false

@@ -1,18 +1,18 @@
 import Core
 
-/// A template of to_char, to_date, to_timestamp or to_number, cut into patterns and what stands
-/// between them.
+/// A template for `to_char`, `to_date`, `to_timestamp`, or `to_number`, split into patterns and
+/// literal text.
 ///
 /// **Source:** PostgreSQL 15, manual 9.8 and formatting.c: parse_format.
 struct FormatTemplate<Pattern: FormatPattern> {
-  /// What may be written around a pattern of dates.
+  /// The prefix and suffix modifiers of a date/time pattern.
   struct Modifiers: OptionSet {
     var rawValue: Int
-    /// `FM`: no padding.
+    /// `FM` (fill mode): suppresses padding.
     static var fill: Modifiers { Modifiers(rawValue: 1) }
-    /// `TM`: the locale's words, which are English here.
+    /// `TM` (translation mode): uses localized names, which are always English here.
     static var translated: Modifiers { Modifiers(rawValue: 2) }
-    /// `TH` and `th`: an ordinal's ending.
+    /// `TH` and `th`: append an ordinal suffix.
     static var upperOrdinal: Modifiers { Modifiers(rawValue: 4) }
     static var lowerOrdinal: Modifiers { Modifiers(rawValue: 8) }
 
@@ -21,7 +21,7 @@ struct FormatTemplate<Pattern: FormatPattern> {
 
   enum Node {
     case pattern(Pattern, name: String, Modifiers)
-    /// One character that stands for itself.
+    /// A single literal character.
     case literal([UInt8])
     case space([UInt8])
     case separator(UInt8)
@@ -64,7 +64,7 @@ struct FormatTemplate<Pattern: FormatPattern> {
     }
   }
 
-  /// - Returns: how many bytes the ending takes.
+  /// - Returns: the length of the suffix in bytes, or 0 if there is none.
   private static func readEnding(_ text: [UInt8], _ offset: Int, _ modifiers: inout Modifiers)
     -> Int
   {
@@ -72,19 +72,19 @@ struct FormatTemplate<Pattern: FormatPattern> {
     switch (text[offset], text[offset + 1]) {
     case (84, 72): modifiers.insert(.upperOrdinal)
     case (116, 104): modifiers.insert(.lowerOrdinal)
-    // `SP` is taken and means nothing.
+    // `SP` is accepted but has no effect.
     case (83, 80): break
     default: return 0
     }
     return 2
   }
 
-  /// Takes one character, or a text in double quotes.
+  /// Consumes one literal character or a double-quoted string.
   private mutating func readLiteral(_ text: [UInt8], from start: Int) -> Int {
     let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
     var offset = start
     guard text[offset] == quote else {
-      // A backslash means something only before a double quote.
+      // Outside quotes, a backslash escapes only a double quote.
       if text[offset] == backslash, offset + 1 < text.count, text[offset + 1] == quote {
         offset += 1
       }
@@ -111,22 +111,22 @@ struct FormatTemplate<Pattern: FormatPattern> {
   }
 }
 
-/// The patterns that a kind of template knows.
+/// The set of patterns for one kind of template: date/time or numeric.
 protocol FormatPattern {
-  /// Whether `FM`, `TM` and `TH` belong to single patterns, as in templates of dates.
+  /// Whether `FM`, `TM`, and `TH` modify individual patterns, as in date/time templates.
   static var takesModifiers: Bool { get }
-  /// All patterns by their first byte; of two that fit, the first counts.
+  /// All patterns, keyed by their first byte. If several match, the first one wins.
   static var byFirstByte: [UInt8: [(name: String, pattern: Self)]] { get }
 }
 
-/// Small things that all templates share.
+/// Text helpers shared by the date/time and numeric formatters.
 enum FormatText {
-  /// Printable ASCII that is neither letter nor digit.
+  /// Whether `byte` is printable ASCII other than a letter or digit.
   static func isSeparator(_ byte: UInt8) -> Bool {
     byte > 0x20 && byte < 0x7F && !ASCII.isDigit(byte) && !ASCII.isLetter(byte)
   }
 
-  /// `st`, `nd`, `rd` or `th` for a number's text; the teens all take `th`.
+  /// The ordinal suffix `st`, `nd`, `rd`, or `th` for a number's digits. The teens all take `th`.
   static func ordinalEnding(_ number: [UInt8], isUpper: Bool) -> [UInt8] {
     let isTeen = number.count > 1 && number[number.count - 2] == UInt8(ascii: "1")
     let ending =
@@ -139,7 +139,7 @@ enum FormatText {
     return Array((isUpper ? ending.uppercased() : ending).utf8)
   }
 
-  /// printf's `%0*d`: zeros up to a width that counts the sign.
+  /// Like printf's `%0*d`: pads with zeros to a width that includes the sign.
   static func zeroPadded(_ value: Int, width: Int) -> [UInt8] {
     var digits = Array(String(value.magnitude).utf8)
     let room = width - (value < 0 ? 1 : 0)
@@ -151,7 +151,7 @@ enum FormatText {
 }
 
 extension UTF8Text {
-  /// Where the character that begins at an offset ends.
+  /// Returns the end offset of the UTF-8 character that starts at `offset`.
   static func end(ofCharacterAt offset: Int, in text: [UInt8]) -> Int {
     var end = offset + 1
     while end < text.count, text[end] & 0xC0 == 0x80 { end += 1 }

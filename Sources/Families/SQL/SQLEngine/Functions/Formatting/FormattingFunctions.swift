@@ -1,11 +1,11 @@
 import DateTime
 import EngineAPI
 
-/// to_char, to_date, to_timestamp and to_number.
+/// The formatting functions `to_char`, `to_date`, `to_timestamp`, and `to_number`.
 enum FormattingFunctions {
   static var functions: [FunctionDefinition] { moments + numbers + readers }
 
-  /// An empty template and an infinite moment have no text.
+  /// Formats a timestamp. Returns NULL for an empty template or an infinite timestamp.
   private static func moment(
     _ value: SQLValue, _ template: SQLValue,
     _ fields: (Int64) -> DateTimeFormat.Fields

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// to_char of each type of number: the digits that go into the template.
+/// Implements `to_char` for each numeric type by converting the value to digits for the template.
 extension NumberFormat {
   static func text(of value: Numeric, _ template: [UInt8]) throws(EngineError) -> [UInt8] {
     var layout = try NumberLayout(template)
@@ -46,14 +46,14 @@ extension NumberFormat {
     return write(fitted(text, layout), layout)
   }
 
-  /// - Parameter isReal: whether it has 6 significant digits instead of 15.
+  /// - Parameter isReal: true for `real`, which has 6 significant digits instead of 15.
   static func text(of value: Double, isReal: Bool, _ template: [UInt8]) throws(EngineError)
     -> [UInt8]
   {
     var layout = try NumberLayout(template)
     let digitsMax = isReal ? 6 : 15
     if layout.isRoman {
-      // What is out of range is written as what Roman numerals can't say.
+      // An out-of-range value becomes 0, which prints as `#` characters.
       let number = Int32(exactly: value.rounded(.toNearestOrEven)) ?? 0
       return write(Digits(text: RomanNumerals.written(Int(number))), layout)
     }
@@ -94,7 +94,7 @@ extension NumberFormat {
     return Int(number)
   }
 
-  /// Cuts the sign off, and puts number signs for what has more digits than the template.
+  /// Strips the sign, and replaces the digits with `#` characters if they overflow the template.
   private static func fitted(_ text: [UInt8], _ layout: NumberLayout) -> Digits {
     let isNegative = text.first == 45
     var digits = Digits(text: isNegative ? Array(text.dropFirst()) : text, isNegative: isNegative)
@@ -115,14 +115,14 @@ extension NumberFormat {
     return text
   }
 
-  /// `1.23e+04` for a decimal, rounded half away from zero.
+  /// Formats a numeric in scientific notation, such as `1.23e+04`, rounding half away from zero.
   private static func scientific(_ value: Numeric, _ layout: NumberLayout) -> [UInt8] {
     guard let decimal = value.decimal else { return notExponential(layout) }
     if decimal.isZero {
       let zeros = [UInt8](repeating: 48, count: layout.decimals)
       return Array(" 0".utf8) + (zeros.isEmpty ? [] : [46] + zeros) + Array("e+00".utf8)
     }
-    // The power of ten of the first digit.
+    // The decimal exponent of the leading digit.
     var exponent = decimal.leadingDecimalPosition - 1
     var rounded = decimal.rounded(toScale: layout.decimals - exponent)
     if rounded.leadingDecimalPosition - 1 > exponent {
@@ -137,7 +137,7 @@ extension NumberFormat {
       + FormatText.zeroPadded(abs(exponent), width: 2)
   }
 
-  /// Brings C's `%g` into the form of `%e`.
+  /// Converts the output of C's `%g` format to `%e` format.
   private static func exponential(_ text: String, decimals: Int) -> [UInt8] {
     let parts = text.split(separator: "e")
     var mantissa = Array((parts.first ?? "0").utf8)

@@ -1,29 +1,29 @@
-/// Writes a number's digits into a template.
+/// Formats a number's digits according to a template.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: NUM_processor and NUM_numpart_to_char.
 struct NumberFormat {
-  /// A number as its template needs it: rounded, without its sign.
+  /// A number prepared for its template: rounded digits, with the sign stored separately.
   struct Digits {
     var text: [UInt8]
     var isNegative = false
-    /// How many places of the template stay empty before the number.
+    /// The number of unused digit positions before the first digit.
     var leadingBlanks = 0
   }
 
   private var layout: NumberLayout
   private let digits: Digits
   private var result: [UInt8] = []
-  /// The next digit.
+  /// The index of the next digit to write.
   private var place = 0
-  /// The last digit that `FM` keeps; nil if all are kept.
+  /// The index of the last digit that `FM` keeps, or nil to keep all digits.
   private var lastRelevant: Int?
   private var wroteSign = false
-  /// Whether a digit was written last, so that a comma may follow.
+  /// Whether the last output was a digit, so that a group separator may follow.
   private var isInNumber = false
-  /// How many digit patterns were met.
+  /// The number of digit patterns processed so far.
   private var patternCount = 0
   private var lastPattern = 0
-  /// Where the result ends, if before all that was written.
+  /// The offset at which to truncate the result, if any.
   private var end: Int?
 
   static func write(_ digits: Digits, _ layout: NumberLayout) -> [UInt8] {
@@ -111,7 +111,7 @@ struct NumberFormat {
 
   private var signByte: UInt8 { digits.isNegative ? 45 : 43 }
 
-  /// Whether a zero before the point gives way to a blank, as `9.9` writes ` .1`.
+  /// Whether a zero before the decimal point is replaced by a space, as when `9.9` prints ` .1`.
   private var isZeroBeforePoint: Bool {
     !layout.hasZero && place == 0 && digits.text.first == 48 && layout.decimals != 0
   }
@@ -162,7 +162,8 @@ struct NumberFormat {
 
   private mutating func writeNextDigit(isZero: Bool) {
     guard place < digits.text.count else {
-      // Behind the last digit PostgreSQL writes the end of a C string: nothing after it is seen.
+      // After the last digit, PostgreSQL copies the C string's terminating NUL, which truncates the
+      // output.
       if end == nil, lastRelevant == nil || isZero { end = result.count }
       return
     }
@@ -193,7 +194,7 @@ struct NumberFormat {
 }
 
 extension NumberLayout {
-  /// Roman numerals know none of the other patterns.
+  /// Clears the other pattern flags, which do not apply to Roman numerals.
   fileprivate mutating func resetForRoman() {
     (signPlace, digitsBeforeSign, decimals, wholeDigits) = (.none, 0, 0, 0)
     (hasDecimalPoint, hasZero, hasSign, hasPlus) = (false, false, false, false)

@@ -8,7 +8,7 @@ enum NumberPattern: FormatPattern, Equatable {
   case minus, plus, angleBrackets, sign, plusMinus, spelled, fold
   case roman(isUpper: Bool)
   case ordinal(isUpper: Bool)
-  /// `C`, which PostgreSQL never gave a meaning.
+  /// The `C` pattern, which PostgreSQL accepts but ignores.
   case isoCurrency
 
   static var takesModifiers: Bool { false }
@@ -34,30 +34,31 @@ enum NumberPattern: FormatPattern, Equatable {
   }()
 }
 
-/// What a number's template says as a whole.
+/// The overall properties of a numeric template, derived from its patterns.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: NUMDesc_prepare.
 struct NumberLayout {
-  /// Where the sign of `S` stands.
+  /// The position of the `S` sign relative to the digits.
   enum SignPlace { case none, before, after }
 
   typealias Template = FormatTemplate<NumberPattern>
 
   let nodes: [Template.Node]
-  /// Digits before the point.
+  /// The number of digit positions before the decimal point.
   var wholeDigits = 0
-  /// Digits after the point.
+  /// The number of digit positions after the decimal point.
   var decimals = 0
-  /// Digits after `V`, by which the number is moved to the left.
+  /// The number of digit positions after `V`. The value is shifted left by this many decimal
+  /// digits.
   var foldedDigits = 0
   var fills = false
   var hasDecimalPoint = false
   var hasZero = false
-  /// The place of the first `0`, from 1; 0 if there is none.
+  /// The 1-based position of the first `0` pattern, or 0 if there is none.
   var zeroStart = 0
   var zeroEnd = 0
   var signPlace = SignPlace.none
-  /// How many digits stand before `S`.
+  /// The number of digit positions before `S`.
   var digitsBeforeSign = 0
   var hasSign = false
   var hasPlus = false
@@ -68,7 +69,7 @@ struct NumberLayout {
   var isRoman = false
   var isExponential = false
 
-  /// - Throws: 42601 for patterns that don't go together.
+  /// - Throws: 42601 if the template combines incompatible patterns.
   init(_ text: [UInt8]) throws(EngineError) {
     nodes = Template(text).nodes
     for node in nodes {

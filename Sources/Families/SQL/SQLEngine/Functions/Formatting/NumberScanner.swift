@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Reads a number by a template: to_number.
+/// Implements `to_number`, which parses a number according to a template.
 ///
 /// **Source:** PostgreSQL 15, formatting.c: NUM_processor and NUM_numpart_from_char.
 struct NumberScanner {
   private var layout: NumberLayout
   private let text: [UInt8]
   private var offset = 0
-  /// What was read: a sign or a blank, then digits.
+  /// The number parsed so far: a sign or a space, followed by digits.
   private var number: [UInt8] = [0x20]
   private var wholeDigits = 0
   private var decimals = 0
@@ -53,7 +53,7 @@ struct NumberScanner {
     }
   }
 
-  /// Passes over what can't be part of a number.
+  /// Skips up to `count` characters that cannot be part of a number.
   private mutating func skipNonData(_ count: Int) {
     for _ in 0..<count {
       guard let byte, !"0123456789.,+-".utf8.contains(byte) else { return }

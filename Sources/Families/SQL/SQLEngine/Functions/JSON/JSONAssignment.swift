@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// `j['a'][0] = …`: a member replaced, with all that is missing on the way to it.
+/// Subscripted jsonb assignment, `j['a'][0] = …`, which creates any missing containers along the
+/// path.
 ///
 ///     {}        ['a'][2]['b'] = 5   {"a": [null, null, {"b": 5}]}
 ///     [1]       [3] = 7             [1, null, null, 7]
@@ -8,24 +9,27 @@ import EngineAPI
 ///
 /// **Source:** PostgreSQL 15, jsonbsubs.c, and setPath in jsonfuncs.c with JB_PATH_FILL_GAPS.
 enum JSONAssignment {
-  /// How a subscript was written: that decides on what is made where nothing is.
+  /// A subscript. Its type determines whether a missing container is created as an object or an
+  /// array.
   enum Step {
     case key([UInt8])
     case index(Int)
   }
 
-  /// More elements than a value may have.
+  /// The maximum number of elements in a jsonb array.
   private static let elementCountMax = 33_554_431
 
-  /// - Parameter node: nil for NULL.
-  /// - Throws: 22023, 22P02, 54000.
+  /// - Parameter node: the value to modify, or nil for SQL NULL.
+  /// - Throws: 22023 or 22P02 if the path does not fit the value, or 54000 if a size limit is
+  ///   exceeded.
   static func assign(_ value: JSONNode, at steps: [Step], in node: JSONNode?)
     throws(EngineError) -> JSONNode
   {
     try place(value, steps[...], node)
   }
 
-  /// - Parameter values: the value to change, a subscript each, integers or texts, the new member.
+  /// - Parameter values: the value to modify, one integer or text per subscript, and the new
+  ///   member.
   static func apply(_ values: [SQLValue]) throws(EngineError) -> SQLValue {
     var steps: [Step] = []
     for value in values.dropFirst().dropLast() {

@@ -1,10 +1,12 @@
 import EngineAPI
 
-/// json_object, json_strip_nulls, jsonb_set_lax, and the functions behind jsonb's operators.
+/// `json_object`, `json_strip_nulls`, `jsonb_set_lax`, and the function forms of the jsonb
+/// operators.
 enum JSONBuilding {
   static var functions: [FunctionDefinition] { objects + others + named }
 
-  /// Keys and values from one array of both, or from an array each.
+  /// Extracts key/value pairs from one array that holds both, or from separate key and value
+  /// arrays.
   private static func pairs(_ a: [SQLValue]) throws(EngineError)
     -> [(key: [UInt8], value: [UInt8]?)]
   {
@@ -66,7 +68,7 @@ enum JSONBuilding {
     ]
   }
 
-  /// Without blanks, and without members that are null.
+  /// Appends JSON text without whitespace and without object members whose value is null.
   private static func appendStripped(_ source: JSONSource, to result: inout [UInt8])
     throws(EngineError)
   {
@@ -144,7 +146,7 @@ enum JSONBuilding {
     },
   ]
 
-  /// Functions that do what an operator does, under their own names.
+  /// The functions that are aliases of jsonb operators.
   private static var named: [FunctionDefinition] {
     let table: [(name: String, signature: String, symbol: String, operands: String)] = [
       ("jsonb_contains", "jsonb, jsonb", "@>", "bool"),

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// jsonb_set, jsonb_insert and `#-`.
+/// Implements `jsonb_set`, `jsonb_insert`, and the `#-` operator.
 enum JSONChange {
   enum Operation {
     case delete
@@ -16,7 +16,8 @@ enum JSONChange {
     }
   }
 
-  /// - Throws: 22023, 22P02, 22004.
+  /// - Throws: 22023 if the target cannot be modified, 22P02 for a non-integer array index, or
+  ///   22004 for a NULL path element.
   static func change(_ node: JSONNode, _ path: SQLArray, _ operation: Operation)
     throws(EngineError) -> JSONNode
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// to_json and to_jsonb: how values of all types become JSON.
+/// Converts values of any type to JSON, for `to_json` and `to_jsonb`.
 enum JSONConversion {
   static func node(_ value: SQLValue, _ type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> JSONNode
@@ -9,7 +9,7 @@ enum JSONConversion {
     case .null: return .null
     case .bool(let flag): return .bool(flag)
     case .jsonb(let node):
-      // Aggregates nest their input, too.
+      // Check the size here too, because JSON aggregates also nest their input.
       try ExpandedSize(checking: value, context.budget)
       return node
     case .text(let text) where type.id == .json: return try JSONText.parse(text)
@@ -20,8 +20,8 @@ enum JSONConversion {
     return try JSONText.parse(printed)
   }
 
-  /// json's text of a value.
-  /// - Parameter hasLineFeeds: whether the outermost elements stand on lines of their own.
+  /// Returns a value's text as type `json`.
+  /// - Parameter hasLineFeeds: whether to put each top-level element on its own line.
   static func text(
     _ value: SQLValue, _ type: SQLType, hasLineFeeds: Bool = false,
     _ context: inout EvaluationContext

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions of json and jsonb.
+/// Functions for the json and jsonb types.
 enum JSONFunctions {
   static var functions: [FunctionDefinition] {
     makers + facts + changes + sets + JSONBuilding.functions + JSONRecordFunctions.functions

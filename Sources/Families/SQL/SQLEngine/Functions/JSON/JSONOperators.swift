@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `->`, `->>`, `#>`, `@>`, `?` and the rest of json and jsonb.
+/// The json and jsonb operators, such as `->`, `->>`, `#>`, `@>`, and `?`.
 enum JSONOperators {
   static var operators: [OperatorDefinition] { raw + binary + tests + changes }
 

@@ -1,14 +1,15 @@
 import EngineAPI
 
-/// Makes SQL values of JSON: what json_populate_record and json_to_record do for each column.
+/// Converts JSON to SQL column values, for `json_populate_record` and `json_to_record`.
 ///
 /// **Source:** PostgreSQL 15, jsonfuncs.c: populate_record_field.
 struct JSONPopulation {
-  /// The function's name, for messages.
+  /// The calling function's name, for error messages.
   let function: String
 
-  /// A row of an object.
-  /// - Parameter base: what the columns are that the object doesn't have; nil for nulls.
+  /// Builds a record from a JSON object.
+  /// - Parameter base: supplies the columns that are missing from the object. If nil, they are
+  ///   NULL.
   func record(
     _ source: JSONSource, type: TypeID, fields: [TypeInfo.Field], base: SQLRecord?,
     _ context: inout EvaluationContext
@@ -66,7 +67,7 @@ struct JSONPopulation {
     _ source: JSONSource, _ element: SQLType, name: String, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue {
     guard source.kind == .array else { throw expectedArray(name, []) }
-    // As many dimensions as the first elements are nested.
+    // The nesting depth of the first elements determines the number of dimensions.
     var counts: [Int] = []
     var level = source
     let isNested = element.id != .json && element.id != .jsonb

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The parts of a json text, each as it was written. The text is known to be well formed.
+/// Splits well-formed json text into its parts, preserving their original formatting.
 enum JSONRaw {
-  /// One element, or one member with its decoded key.
+  /// An array element, or an object member with its decoded key.
   typealias Part = (key: [UInt8]?, text: [UInt8])
 
   enum Kind { case object, array, scalar }
@@ -26,7 +26,7 @@ enum JSONRaw {
     }
   }
 
-  /// The elements of an array or the members of an object; none of a scalar.
+  /// Returns an array's elements or an object's members. A scalar has no parts.
   static func parts(_ text: [UInt8]) throws(EngineError) -> [Part] {
     let kind = kind(text)
     guard kind != .scalar else { return [] }
@@ -44,7 +44,7 @@ enum JSONRaw {
     return result
   }
 
-  /// Cuts at a byte outside of strings and nested containers.
+  /// Splits `text` at each `separator` that is outside strings and nested containers.
   private static func split(_ text: [UInt8], at separator: UInt8, once: Bool = false)
     -> [[UInt8]]
   {
@@ -74,7 +74,7 @@ enum JSONRaw {
     return result + [Array(text[start...])]
   }
 
-  /// A scalar's text without quotes and escapes; containers as they are; nil for null.
+  /// Returns a string unquoted and unescaped, nil for JSON null, and any other value unchanged.
   static func plainText(_ text: [UInt8]) throws(EngineError) -> [UInt8]? {
     let body = Array(Blanks.trimmed(text))
     if body == Array("null".utf8) { return nil }
@@ -86,13 +86,13 @@ enum JSONRaw {
     return value
   }
 
-  /// The member of a key; the last one of several.
+  /// Returns the value for `key`. If the key is duplicated, the last value wins.
   static func member(_ text: [UInt8], _ key: [UInt8]) throws(EngineError) -> [UInt8]? {
     guard kind(text) == .object else { return nil }
     return try parts(text).last { $0.key == key }?.text
   }
 
-  /// Negative positions count from the end.
+  /// Returns an array element. A negative index counts from the end.
   static func element(_ text: [UInt8], _ index: Int) throws(EngineError) -> [UInt8]? {
     guard kind(text) == .array else { return nil }
     let parts = try parts(text)
@@ -119,14 +119,14 @@ enum JSONRaw {
 }
 
 extension JSONNode {
-  /// Negative positions count from the end.
+  /// Returns an array element. A negative index counts from the end.
   subscript(index: Int) -> JSONNode? {
     guard case .array(let elements) = self else { return nil }
     let place = index < 0 ? elements.count + index : index
     return elements.indices.contains(place) ? elements[place] : nil
   }
 
-  /// As PostgreSQL's `->`, for which a scalar is an array of itself.
+  /// Like PostgreSQL's `->`, which treats a top-level scalar as a one-element array.
   func rootElement(_ index: Int) -> JSONNode? {
     if !isContainer { return index == 0 || index == -1 ? self : nil }
     return self[index]
@@ -148,7 +148,7 @@ extension JSONNode {
     return current
   }
 
-  /// Strings without quotes; nil for null.
+  /// The value as text, with strings unquoted. Nil for JSON null.
   var plainText: [UInt8]? {
     switch self {
     case .null: nil
@@ -168,7 +168,7 @@ extension JSONNode {
     }
   }
 
-  /// `@>`: whether the other's structure and values are in it.
+  /// The `@>` operator: whether this value contains the structure and values of `other`.
   func contains(_ other: JSONNode, _ budget: StatementBudget, isTop: Bool = true)
     throws(EngineError) -> Bool
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// json_populate_record(set), json_to_record(set) and those of jsonb.
+/// `json_populate_record(set)`, `json_to_record(set)`, and their jsonb equivalents.
 enum JSONRecordFunctions {
   static var functions: [FunctionDefinition] {
     ["json", "jsonb"].flatMap { type in
@@ -60,7 +60,8 @@ enum JSONRecordFunctions {
     ]
   }
 
-  /// The row that is wanted: from the first argument, or from the columns that FROM lists.
+  /// Determines the result row type from the first argument or from the column definition list in
+  /// FROM.
   private static func target(
     _ base: SQLValue, _ types: CallTypes, _ function: String,
     _ context: inout EvaluationContext
@@ -118,7 +119,7 @@ enum JSONRecordFunctions {
   {
     guard source.kind != .object else { return }
     let what = source.kind == .array ? "an array" : "a scalar"
-    // Without a row to start from PostgreSQL names the step that fails.
+    // For the `_to_record` functions, PostgreSQL's message names its internal routine instead.
     let name = function.hasSuffix("_to_record") ? "populate_composite" : function
     throw .invalidParameter("cannot call \(name) on \(what)")
   }

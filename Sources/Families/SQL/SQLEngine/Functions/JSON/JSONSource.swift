@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A part of a json text or of a jsonb value, read in the same way.
+/// A uniform read interface over a fragment of json text or a jsonb value.
 enum JSONSource {
-  /// json: as it was written.
+  /// A json fragment in its original formatting.
   case raw([UInt8])
   case node(JSONNode)
 
@@ -35,7 +35,7 @@ enum JSONSource {
     }
   }
 
-  /// Strings without quotes; nil for null.
+  /// The value as text, with strings unquoted. Nil for JSON null.
   func plainText() throws(EngineError) -> [UInt8]? {
     switch self {
     case .raw(let text): try JSONRaw.plainText(text)
@@ -43,7 +43,7 @@ enum JSONSource {
     }
   }
 
-  /// With quotes, as json writes it.
+  /// The value as JSON text, with strings quoted.
   var text: [UInt8] {
     switch self {
     case .raw(let text): Array(Blanks.trimmed(text))
@@ -59,7 +59,7 @@ enum JSONSource {
     }
   }
 
-  /// The members by key; of equal keys the last one.
+  /// Returns an object's members by key. If a key is duplicated, the last value wins.
   func members() throws(EngineError) -> [[UInt8]: JSONSource] {
     var result: [[UInt8]: JSONSource] = [:]
     switch self {

@@ -1,12 +1,13 @@
-/// A path of SQL/JSON: `strict $.items[*] ? (@.price > 10).name`.
+/// A parsed SQL/JSON path expression, such as `strict $.items[*] ? (@.price > 10).name`.
 ///
 /// **Source:** ISO/IEC TR 19075-6; PostgreSQL 15, manual 9.16.2.
 struct JSONPath: Sendable {
-  /// In lax mode arrays are unwrapped, scalars wrapped, and what is missing passed over.
+  /// In lax mode, arrays are unwrapped and scalars wrapped as needed, and missing members are
+  /// ignored.
   var isLax: Bool
   var expression: Chain
 
-  /// A value and what is done with it, step by step.
+  /// A starting value followed by the accessors and methods applied to it.
   typealias Chain = [Step]
 
   indirect enum Step: Sendable {
@@ -18,7 +19,7 @@ struct JSONPath: Sendable {
     case anyKey
     case anyElement
     case subscripts([Subscript])
-    /// `**{first to last}`; ``deepest`` is `last`.
+    /// The recursive wildcard `**{first to last}`. ``deepest`` represents the keyword `last`.
     case anyLevel(first: Int, last: Int)
     case filter(Chain)
     case method(Method)
@@ -39,7 +40,7 @@ struct JSONPath: Sendable {
 
   struct Subscript: Sendable {
     var from: Chain
-    /// Nil for a single position.
+    /// The end of the subscript range, or nil for a single index.
     var to: Chain?
   }
 
@@ -80,7 +81,7 @@ struct JSONPath: Sendable {
 }
 
 extension JSONPath.Step {
-  /// Whether it says true, false or unknown.
+  /// Whether the step is a predicate, which evaluates to true, false, or unknown.
   var isPredicate: Bool {
     switch self {
     case .and, .or, .not, .isUnknown, .exists, .comparison, .startsWith, .likeRegex: true
@@ -88,7 +89,7 @@ extension JSONPath.Step {
     }
   }
 
-  /// How tightly it binds what it is made of.
+  /// The operator precedence. Higher values bind more tightly.
   var priority: Int {
     switch self {
     case .or: 0

@@ -1,9 +1,9 @@
 import DateTime
 import EngineAPI
 
-/// `datetime()`, and the order of what it gives.
+/// The `datetime()` method, and comparison of its results.
 extension JSONPathEvaluator {
-  /// What a text without a template may look like.
+  /// The ISO formats tried when `datetime()` has no template.
   private static let templates = [
     "yyyy-mm-dd", "HH24:MI:SSTZH:TZM", "HH24:MI:SSTZH", "HH24:MI:SS",
     "yyyy-mm-dd HH24:MI:SSTZH:TZM", "yyyy-mm-dd HH24:MI:SSTZH", "yyyy-mm-dd HH24:MI:SS",
@@ -72,7 +72,7 @@ extension JSONPathEvaluator {
     }
   }
 
-  /// Nil if the two can't be compared.
+  /// Compares two datetime values, or returns nil if their types are not comparable.
   func compare(_ a: JSONPathDateTime, _ b: JSONPathDateTime) throws(JSONPathFault) -> Int? {
     if a.type == .time || a.type == .timetz {
       guard b.type == .time || b.type == .timetz else { return nil }
@@ -103,7 +103,7 @@ extension JSONPathEvaluator {
     return .timetz(TimeTZ(microseconds: time, zoneSecondsWest: Int32(-east)))
   }
 
-  /// On the scale of timestamps.
+  /// Converts a date or timestamp to a common timestamp scale for comparison.
   private func moment(of value: JSONPathDateTime, _ hasZone: Bool) throws(JSONPathFault) -> Int64 {
     guard case .int(let number) = value.value else { return 0 }
     var local = number

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Arithmetic, and the methods but `datetime()`.
+/// Arithmetic, and the item methods other than `datetime()`.
 extension JSONPathEvaluator {
   mutating func calculated(
     _ sign: JSONPath.Operator, _ left: Chain, _ right: Chain, _ item: Item
@@ -90,7 +90,7 @@ extension JSONPathEvaluator {
     return Numeric(value, significantDigits: 15)
   }
 
-  /// `{"key": …, "value": …, "id": …}` for each member.
+  /// Implements `keyvalue()`, producing `{"key": …, "value": …, "id": …}` for each member.
   private mutating func takePairs(
     _ name: String, _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
   ) throws(JSONPathFault) {
@@ -125,7 +125,8 @@ extension JSONPath.Method {
   }
 }
 
-/// Where a container lies in jsonb's binary form: what `keyvalue()` calls its id.
+/// Computes a container's offset in PostgreSQL's binary jsonb format, which `keyvalue()` reports as
+/// its `id`.
 ///
 ///     container   header (4 bytes), an entry (4 bytes) for each key, value or element, their bytes
 ///     numbers and containers are aligned to 4 bytes
@@ -141,7 +142,7 @@ enum JSONLayout {
 
   private static func aligned(_ position: Int) -> Int { (position + 3) & ~3 }
 
-  /// Walks over a value and moves the position behind it.
+  /// Searches `node` for `wanted`, advancing `position` past each value visited.
   private static func search(_ node: JSONNode, _ wanted: JSONNode, _ position: inout Int) -> Int? {
     switch node {
     case .null, .bool: return nil
@@ -173,7 +174,8 @@ enum JSONLayout {
     return nil
   }
 
-  /// A length word, a short header (a long one for extreme numbers), two bytes a digit.
+  /// A numeric's stored size: a length word, a short header (long for extreme values), and two
+  /// bytes per digit.
   private static func size(of number: Numeric) -> Int {
     guard let decimal = number.decimal else { return 6 }
     let isShort = decimal.displayScale <= 63 && (-64...63).contains(decimal.weight)

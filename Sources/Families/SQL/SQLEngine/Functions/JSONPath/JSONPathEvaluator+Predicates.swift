@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// Conditions: three-valued, and an error in them is "unknown".
+/// Predicate evaluation, with three-valued logic. An error inside a predicate yields unknown.
 extension JSONPathEvaluator {
   mutating func truth(ofFilter predicate: Chain, _ item: Item) throws(JSONPathFault) -> Truth {
     guard let step = predicate.first, predicate.count == 1 else { return nil }
@@ -62,13 +62,13 @@ extension JSONPathEvaluator {
     var found: [Item] = []
     do throws(JSONPathFault) { try run(operand, item, &found) } catch {
       guard case .soft = error else { throw error }
-      // In lax mode the first thing found decides, before the error.
+      // In lax mode, an item found before the error is enough to return true.
       return isLax && !found.isEmpty ? true : nil
     }
     return !found.isEmpty
   }
 
-  /// The values of an operand; nil if there was an error.
+  /// Returns an operand's values, or nil if evaluation raised a suppressible error.
   private mutating func operands(_ chain: Chain, _ item: Item, unwraps: Bool)
     throws(JSONPathFault) -> [Item]?
   {
@@ -78,7 +78,8 @@ extension JSONPathEvaluator {
     }
   }
 
-  /// Tests all pairs: one that fits is enough, but in strict mode all must be known.
+  /// Tests every pair of left and right values. One match is enough, but in strict mode any unknown
+  /// makes the result unknown.
   private mutating func test(
     _ left: Chain, _ right: Chain?, _ item: Item, unwrapsRight: Bool,
     _ predicate: (inout JSONPathEvaluator, Item, [Item]) throws(JSONPathFault) -> Truth

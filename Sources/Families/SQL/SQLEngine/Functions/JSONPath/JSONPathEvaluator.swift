@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Follows a path through a jsonb value.
+/// Evaluates a jsonpath against a jsonb value.
 ///
 /// **Source:** PostgreSQL 15, jsonpath_exec.c.
 struct JSONPathEvaluator {
@@ -8,23 +8,24 @@ struct JSONPathEvaluator {
   typealias Step = JSONPath.Step
   typealias Item = JSONPathItem
 
-  /// True, false or (nil) unknown.
+  /// A three-valued truth value, where nil means unknown.
   typealias Truth = Bool?
 
-  /// How deep evaluation may go.
+  /// The maximum recursion depth of evaluation.
   static let depthMax = 1_200
 
   let isLax: Bool
   let root: JSONNode
   let variables: [JSONNode.Member]
-  /// Whether values with and without a zone may be compared, by the session's zone.
+  /// Whether values with and without a time zone may be compared, using the session's time zone.
   let usesZone: Bool
   var context: EvaluationContext
-  /// What `@` is.
+  /// The current item, `@`.
   var current: Item
-  /// Whether what is missing is passed over: always in lax mode, and below `**`.
+  /// Whether structural errors such as missing keys are ignored: always in lax mode, and after
+  /// `**`.
   var ignoresStructure: Bool
-  /// How many elements the innermost array with a subscript has.
+  /// The size of the innermost array being subscripted, used to evaluate `last`.
   var arraySize: Int?
   private var depth = 0
   private var stepCount = 0
@@ -46,12 +47,12 @@ struct JSONPathEvaluator {
     .soft(.sql(code, message, hint: hint))
   }
 
-  /// Adds to `found` what a chain gives.
+  /// Evaluates a chain and appends its results to `found`.
   mutating func run(_ chain: Chain, _ item: Item, _ found: inout [Item]) throws(JSONPathFault) {
     try follow(chain[...], item, unwraps: isLax, &found)
   }
 
-  /// What a chain gives, with arrays replaced by their elements in lax mode.
+  /// Returns a chain's results. With `unwraps`, arrays are replaced by their elements in lax mode.
   mutating func values(_ chain: Chain, _ item: Item, unwraps: Bool) throws(JSONPathFault)
     -> [Item]
   {
@@ -61,7 +62,7 @@ struct JSONPathEvaluator {
     return found.flatMap { value in value.elements?.map { .node($0) } ?? [value] }
   }
 
-  /// Does the first step of a chain, and the others with what it gives.
+  /// Evaluates the first step of a chain, then the remaining steps on each of its results.
   mutating func follow(
     _ chain: ArraySlice<Step>, _ item: Item, unwraps: Bool, _ found: inout [Item]
   ) throws(JSONPathFault) {
@@ -80,7 +81,7 @@ struct JSONPathEvaluator {
       try next(rest, .node(truth.map { .bool($0) } ?? .null), &found)
       return
     }
-    // In lax mode an array stands for its elements where it can't be what is meant.
+    // In lax mode, a step that does not accept an array is applied to each of its elements.
     if unwraps, step.unwrapsArrays, let elements = item.elements {
       for element in elements { try follow(chain, .node(element), unwraps: false, &found) }
       return
@@ -243,7 +244,7 @@ struct JSONPathEvaluator {
 }
 
 extension JSONPath.Step {
-  /// Whether an array is replaced by its elements before the step, in lax mode.
+  /// Whether lax mode unwraps an array before applying this step.
   var unwrapsArrays: Bool {
     switch self {
     case .key, .anyKey, .filter, .datetime: true

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// jsonb_path_exists and its kin, `@?` and `@@`.
+/// The `jsonb_path_*` functions and the `@?` and `@@` operators.
 enum JSONPathFunctions {
   static var functions: [FunctionDefinition] {
     table(suffix: "", usesZone: false, .immutable) + table(suffix: "_tz", usesZone: true, .stable)
@@ -23,7 +23,7 @@ enum JSONPathFunctions {
     },
   ]
 
-  /// What the operators pass: no variables, and no errors.
+  /// The arguments that the operators imply: no variables, and `silent` set to true.
   private static let noVariables: [SQLValue] = [.jsonb(.object([])), .bool(true)]
   private static let defaults: [SQLValue] = [.jsonb(.object([])), .bool(false)]
   private static let arguments = "(target:jsonb, path:jsonpath, vars:jsonb, silent:bool)"
@@ -56,7 +56,7 @@ enum JSONPathFunctions {
     ]
   }
 
-  /// What a path finds, and the error that ended it if there was one.
+  /// Evaluates a path and returns the items found, along with the error that stopped it, if any.
   private static func run(
     _ a: [SQLValue], usesZone: Bool, _ context: inout EvaluationContext
   ) throws(EngineError) -> (path: JSONPath, found: [JSONPathItem], error: EngineError?) {
@@ -82,7 +82,7 @@ enum JSONPathFunctions {
     _ a: [SQLValue], usesZone: Bool, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue {
     let result = try run(a, usesZone: usesZone, &context)
-    // In lax mode the first thing found decides, before any error.
+    // In lax mode, an item found before an error is enough to return true.
     if result.path.isLax, !result.found.isEmpty { return .bool(true) }
     if let error = result.error {
       if a[3].boolean { return .null }
@@ -113,14 +113,14 @@ enum JSONPathFunctions {
   }
 }
 
-/// The paths that a session used last, parsed.
+/// A per-session cache of recently parsed paths.
 struct JSONPathCache {
   private static let countMax = 32
   private var paths: [[UInt8]: JSONPath] = [:]
-  /// The texts, the oldest first.
+  /// The cached path texts, oldest first.
   private var order: [[UInt8]] = []
 
-  /// - Throws: 22P02, 42601.
+  /// - Throws: 22P02 or 42601 if `text` is not a valid jsonpath.
   mutating func path(_ text: [UInt8]) throws(EngineError) -> JSONPath {
     if let found = paths[text] { return found }
     var parser = JSONPathParser(text)

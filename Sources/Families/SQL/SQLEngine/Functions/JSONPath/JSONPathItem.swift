@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// What a path works on: JSON, or a moment that `datetime()` made, which JSON can't hold.
+/// An SQL/JSON item: a JSON value, or a result of `datetime()`, which JSON cannot represent.
 enum JSONPathItem: Sendable {
   case node(JSONNode)
   case moment(JSONPathDateTime)
 
-  /// What a query gives out.
+  /// The item as a JSON query result. A datetime becomes a string.
   var node: JSONNode {
     switch self {
     case .node(let node): node
@@ -28,17 +28,17 @@ enum JSONPathItem: Sendable {
   var string: [UInt8]? { if case .node(.string(let text)) = self { text } else { nil } }
 }
 
-/// A date or time within a path, with the zone it was written in.
+/// A date or time value in a path evaluation, with its original UTC offset.
 struct JSONPathDateTime: Sendable {
-  /// date, time, timetz, timestamp or timestamptz.
+  /// The SQL type: date, time, timetz, timestamp, or timestamptz.
   var type: TypeID
   var value: SQLValue
-  /// For timestamptz: what its text is written in.
+  /// For a timestamptz, the UTC offset in which to print it.
   var secondsEast = 0
 
   var typeName: String { BuiltinTypes.byID[type]?.displayName ?? "" }
 
-  /// ISO 8601 with a `T`.
+  /// The value in ISO 8601 format, with `T` between the date and the time.
   var text: [UInt8] {
     switch value {
     case .timetz(let time):
@@ -60,7 +60,7 @@ struct JSONPathDateTime: Sendable {
 }
 
 extension DateTimeText {
-  /// A time with its zone, of which the minutes are always written.
+  /// Formats a timetz, optionally forcing the minutes of its UTC offset to be printed.
   static func printed(_ time: TimeTZ, hasZoneMinutes: Bool) -> [UInt8] {
     let text = printed(time)
     guard hasZoneMinutes, text.count > 3, [43, 45].contains(text[text.count - 3]) else {
@@ -70,11 +70,11 @@ extension DateTimeText {
   }
 }
 
-/// Why a path has no answer.
+/// An error raised while evaluating a path.
 enum JSONPathFault: Error {
-  /// A predicate makes it unknown, and `silent` makes it nothing.
+  /// A suppressible error. It becomes unknown inside a predicate, and `silent` discards it.
   case soft(EngineError)
-  /// Always told.
+  /// An error that is always reported.
   case hard(EngineError)
 
   var error: EngineError {

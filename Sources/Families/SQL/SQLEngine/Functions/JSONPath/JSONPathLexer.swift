@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// Cuts a jsonpath's text into tokens.
+/// Splits jsonpath text into tokens.
 ///
 /// **Source:** PostgreSQL 15, jsonpath_scan.l.
 struct JSONPathLexer {
   enum Token: Equatable {
-    /// A name, with its escapes decoded; keywords are names.
+    /// An identifier or keyword, with its escapes decoded.
     case name([UInt8])
     case string([UInt8])
     case variable([UInt8])
-    /// A number as it was written.
+    /// A numeric literal's source text.
     case integer([UInt8])
     case decimal([UInt8])
-    /// One of the signs, of one or two characters.
+    /// An operator or punctuation token of one or two characters.
     case sign(String)
     case end
   }
 
   let text: [UInt8]
   private(set) var offset = 0
-  /// Where the last token began.
+  /// The offset at which the last token started.
   private(set) var start = 0
 
   init(_ text: [UInt8]) { self.text = text }
@@ -27,7 +27,7 @@ struct JSONPathLexer {
   private func at(_ place: Int) -> UInt8 { place < text.count ? text[place] : 0 }
 
   func failure(_ reason: String = "syntax error") -> EngineError {
-    // A name that the text ends with is only known to be one at its end.
+    // A trailing identifier is recognized only at the end of input, so the error is reported there.
     let isLastName = offset >= text.count && start < text.count && ASCII.isLetter(text[start])
     if start >= text.count || isLastName {
       return .sql("42601", "\(reason) at end of jsonpath input")
@@ -120,7 +120,7 @@ struct JSONPathLexer {
     throw failure("unexpected end of quoted string")
   }
 
-  /// What follows a backslash.
+  /// Decodes the escape sequence after a backslash.
   private mutating func escape(into result: inout [UInt8]) throws(EngineError) {
     guard offset < text.count else {
       start = offset
@@ -156,7 +156,7 @@ struct JSONPathLexer {
     return length >= count.lowerBound ? value : nil
   }
 
-  /// `uXXXX` or `u{X…}`, and the second half of a surrogate pair.
+  /// Decodes `uXXXX` or `u{X…}`, including the second half of a surrogate pair.
   private mutating func unicode() throws(EngineError) -> UInt32 {
     let first = try unicodeUnit()
     let orphan = EngineError.sql(

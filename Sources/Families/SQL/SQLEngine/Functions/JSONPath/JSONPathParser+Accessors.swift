@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// What follows a value: keys, subscripts, filters, methods; and `like_regex`.
+/// Parses accessors (keys, subscripts, filters, and methods) and `like_regex`.
 extension JSONPathParser {
   mutating func parseAccessors(after start: Chain) throws(EngineError) -> Chain {
     var chain = start
@@ -120,7 +120,7 @@ extension JSONPathParser {
       }
       try advance()
     }
-    // A pattern that is none is refused here and not where it is used.
+    // Reject an invalid pattern at parse time rather than during evaluation.
     let options = try flags.options()
     _ = try searching { () throws(RegularExpressionFault) in try RegularExpression(pattern, options)
     }
@@ -129,7 +129,8 @@ extension JSONPathParser {
 }
 
 extension JSONPath.RegexFlags {
-  /// XQuery's flags as options of PostgreSQL's expressions. - Throws: 0A000.
+  /// Converts XQuery flags to PostgreSQL regular expression options.
+  /// - Throws: 0A000 for the unsupported `x` flag.
   func options() throws(EngineError) -> RegularExpression.Options {
     var options = RegularExpression.Options()
     options.ignoresCase = contains(.ignoresCase)

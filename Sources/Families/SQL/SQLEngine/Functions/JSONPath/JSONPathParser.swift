@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Reads a jsonpath by precedence: `||`, `&&`, `!`, comparisons, `+ -`, `* / %`, signs, accessors.
+/// Parses a jsonpath. From lowest to highest precedence: `||`, `&&`, `!`, comparisons, `+ -`, `* /
+/// %`, unary signs, accessors.
 ///
 /// **Source:** PostgreSQL 15, jsonpath_gram.y.
 struct JSONPathParser {
@@ -8,20 +9,20 @@ struct JSONPathParser {
   typealias Step = JSONPath.Step
   typealias Token = JSONPathLexer.Token
 
-  /// How deep parts may be nested, and how many steps may follow each other.
+  /// The maximum nesting depth, and the maximum number of consecutive steps.
   static let depthMax = 200
 
   var lexer: JSONPathLexer
   var token = Token.end
   private var depth = 0
-  /// In a filter, where `@` means something.
+  /// The number of enclosing filters. `@` is valid only inside one.
   private var filterDepth = 0
-  /// In an array's subscripts, where `last` means something.
+  /// The number of enclosing array subscripts. `last` is valid only inside one.
   private var subscriptDepth = 0
 
   init(_ text: [UInt8]) { lexer = JSONPathLexer(text) }
 
-  /// - Throws: 22P02, 42601.
+  /// - Throws: 22P02 or 42601 if the text is not a valid jsonpath.
   mutating func parse() throws(EngineError) -> JSONPath {
     try advance()
     var isLax = true
@@ -41,7 +42,7 @@ struct JSONPathParser {
 
   func isSign(_ sign: String) -> Bool { token == .sign(sign) }
 
-  /// `true`, `false` and `null` are written in lower case, other words in any.
+  /// `true`, `false`, and `null` must be lowercase; other keywords are case-insensitive.
   func isKeyword(_ word: String) -> Bool {
     guard case .name(let name) = token else { return false }
     if ["true", "false", "null"].contains(word) { return name == Array(word.utf8) }
@@ -143,7 +144,7 @@ struct JSONPathParser {
     return left
   }
 
-  /// What a predicate can't be.
+  /// Parses an operand, which must not be a predicate.
   private mutating func operand() throws(EngineError) -> Chain {
     let chain = try parseSum()
     if chain.count == 1, chain[0].isPredicate { throw lexer.failure() }
@@ -194,7 +195,7 @@ struct JSONPathParser {
     return try nested { parser throws(EngineError) in
       let operand = try parser.parseSigned()
       try parser.requireValue(operand)
-      // A number takes its sign into itself.
+      // Fold the sign into a numeric literal.
       if operand.count == 1, case .literal(.number(let number)) = operand[0] {
         let signed = isMinus ? try Numeric.subtract(.zero, number) : number
         return [.literal(.number(signed))]

@@ -1,4 +1,4 @@
-/// A jsonpath's canonical text.
+/// Prints a jsonpath in canonical form.
 ///
 /// **Source:** PostgreSQL 15, jsonpath.c: printJsonPathItem.
 struct JSONPathPrinter {
@@ -20,7 +20,7 @@ struct JSONPathPrinter {
     }
   }
 
-  /// An operand gets parentheses if it doesn't bind tighter than what it stands in.
+  /// Parenthesizes an operand unless it binds more tightly than the enclosing operator.
   private mutating func writeOperand(_ chain: JSONPath.Chain, of step: JSONPath.Step) {
     write(chain, inParentheses: (chain.first?.priority ?? 6) <= step.priority)
   }

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// LIKE: `%` stands for any text, `_` for one character.
+/// LIKE matching, where `%` matches any string and `_` matches one character.
 enum LikePattern {
   /// - Parameter escape: the escape character; nil if there is none.
-  /// - Throws: 22025.
+  /// - Throws: 22025 if the pattern ends with the escape character.
   static func matches(
     _ text: [UInt8], _ pattern: [UInt8], escape: UInt8? = UInt8(ascii: "\\"),
     ignoresCase: Bool = false, budget: StatementBudget? = nil
@@ -13,7 +13,8 @@ enum LikePattern {
     }
     var t = 0
     var p = 0
-    // Where the last `%` was, and how much of the text it has swallowed.
+    // The backtracking point: the position of the last `%` in the pattern, and how much text it has
+    // consumed.
     var starPattern: Int?
     var starText = 0
     while t < text.count || p < pattern.count {
@@ -56,8 +57,8 @@ enum LikePattern {
     return true
   }
 
-  /// Rewrites a pattern with another escape character to one with the backslash.
-  /// - Throws: 22019.
+  /// Rewrites a pattern with a custom escape character to use backslash instead.
+  /// - Throws: 22025 if `escape` is longer than one character.
   static func withBackslash(_ pattern: [UInt8], escape: [UInt8]) throws(EngineError) -> [UInt8] {
     if escape.isEmpty {
       return pattern.flatMap { $0 == UInt8(ascii: "\\") ? [$0, $0] : [$0] }

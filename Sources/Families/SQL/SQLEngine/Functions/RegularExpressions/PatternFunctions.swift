@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// What the grammar makes of LIKE … ESCAPE and SIMILAR TO, and the functions behind the operators.
+/// The helper functions that LIKE … ESCAPE and SIMILAR TO are rewritten to call, and the function
+/// forms of the LIKE operators.
 enum PatternFunctions {
   static var functions: [FunctionDefinition] { escapes + likes }
 

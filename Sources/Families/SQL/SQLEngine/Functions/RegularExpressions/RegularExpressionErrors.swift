@@ -1,8 +1,9 @@
 import EngineAPI
 import RegularExpressions
 
-/// Reads a pattern or searches a text, with PostgreSQL's errors.
-/// - Throws: 2201B, 0A000, 57014, 53200.
+/// Runs a regular expression operation and translates its errors to PostgreSQL's.
+/// - Throws: 2201B for an invalid or overly complex pattern, 0A000 for an unsupported feature,
+///   57014 on cancellation, or 53200 if memory is exhausted.
 func searching<Result>(
   _ work: () throws(RegularExpressionFault) -> Result
 ) throws(EngineError) -> Result {

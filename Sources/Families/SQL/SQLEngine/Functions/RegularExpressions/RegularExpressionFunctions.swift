@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// `~` and its kin, and the regexp_ functions.
+/// The regular expression operators such as `~`, and the `regexp_*` functions.
 enum RegularExpressionFunctions {
   static var functions: [FunctionDefinition] {
     searches + sets + RegularExpressionReplacement.functions + counts + parts
@@ -27,14 +27,14 @@ enum RegularExpressionFunctions {
     }
   }
 
-  /// A call's text, its expression, and where it looks.
+  /// The input text, compiled pattern, and options of one call.
   struct Search {
     var text: [Unicode.Scalar]
     var expression: RegularExpression
     var options: RegularExpression.Options
     var budget: StatementBudget
 
-    /// - Parameter globalRefusedBy: the function that takes no `g`.
+    /// - Parameter function: the calling function's name if it rejects the `g` flag, otherwise nil.
     init(
       _ text: SQLValue, _ pattern: SQLValue, _ flags: SQLValue?, globalRefusedBy function: String?,
       hint: String? = nil, _ context: inout EvaluationContext
@@ -74,7 +74,7 @@ enum RegularExpressionFunctions {
       range.map { .text(UTF8Text.bytes(text[$0])) } ?? .null
     }
 
-    /// The groups, or the whole if there are none.
+    /// Returns the capture groups as an array, or the whole match if the pattern has no groups.
     func groups(_ match: RegularExpression.Match) -> SQLValue {
       let parts = match.count > 1 ? match[1...] : match[...]
       return .array(SQLArray(parts.map(part), of: .text))
@@ -94,7 +94,7 @@ enum RegularExpressionFunctions {
     return options
   }
 
-  /// An argument that must be positive, or at least `minimum`.
+  /// Validates that an integer argument is at least `minimum`.
   static func checked(_ value: SQLValue, _ name: String, minimum: Int64 = 1)
     throws(EngineError) -> Int
   {
@@ -163,14 +163,14 @@ enum RegularExpressionFunctions {
     _ a: [SQLValue], _ function: String, _ context: inout EvaluationContext
   ) throws(EngineError) -> [SQLValue] {
     let search = try Search(a[0], a[1], optional(a, 2), globalRefusedBy: function, &context)
-    // At worst, every character is a part.
+    // In the worst case, every character becomes a separate element.
     try LargeValues.check(elementCount: search.text.count, context.budget)
     var parts: [SQLValue] = []
     var start = 0
     var lastEnd = 0
     for match in try search.all() {
       guard let whole = match[0] else { continue }
-      // An empty match at the end, or right after the last match, cuts nothing off.
+      // An empty match at the end of the text, or right after the previous match, does not split.
       if whole.lowerBound < search.text.count, whole.upperBound > lastEnd {
         parts.append(search.part(start..<whole.lowerBound))
         start = whole.upperBound
@@ -192,7 +192,8 @@ enum RegularExpressionFunctions {
     }
   }
 
-  /// The n-th match's group; nil if there is no such match or group.
+  /// Returns the range of a capture group in the nth match, or nil if there is no such match or
+  /// group.
   private static func part(
     _ search: Search, _ start: Int, _ occurrence: Int, _ group: Int
   ) throws(EngineError) -> Range<Int>? {

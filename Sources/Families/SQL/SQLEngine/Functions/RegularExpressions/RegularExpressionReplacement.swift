@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// regexp_replace.
+/// Implements `regexp_replace`.
 enum RegularExpressionReplacement {
   typealias Search = RegularExpressionFunctions.Search
 
@@ -37,7 +37,7 @@ enum RegularExpressionReplacement {
     }
   }
 
-  /// - Parameter occurrence: which match is replaced, from 1; 0 for all.
+  /// - Parameter occurrence: the 1-based number of the match to replace, or 0 to replace all.
   private static func replaced(
     _ search: Search, _ template: [UInt8], from start: Int, occurrence: Int
   ) throws(EngineError) -> [UInt8] {
@@ -58,7 +58,8 @@ enum RegularExpressionReplacement {
     return UTF8Text.bytes(result + search.text[end...])
   }
 
-  /// `\1` to `\9` are groups, `\&` the whole match, `\\` a backslash; others stand for themselves.
+  /// Expands a replacement string: `\1` to `\9` are groups, `\&` is the whole match, and `\\` is a
+  /// backslash. Everything else is literal.
   private static func append(
     _ template: [Unicode.Scalar], _ match: RegularExpression.Match, _ text: [Unicode.Scalar],
     to result: inout [Unicode.Scalar]

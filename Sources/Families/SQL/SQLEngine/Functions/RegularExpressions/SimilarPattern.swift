@@ -5,16 +5,16 @@ import EngineAPI
 /// **Source:** PostgreSQL 15, regexp.c: similar_escape_internal.
 struct SimilarPattern {
   private var result: [UInt8] = Array("^(?:".utf8)
-  /// How deep in brackets; 0 outside.
+  /// The bracket nesting depth, or 0 outside brackets.
   private var bracketDepth = 0
-  /// 1 right after an opening bracket, 2 after a caret that follows it: there a closing bracket
-  /// stands for itself.
+  /// 1 right after an opening bracket, and 2 after a caret that follows it. In both states, a
+  /// closing bracket is literal.
   private var bracketStart = 0
-  /// How many separators (the escape character and a double quote) were seen.
+  /// The number of separators (the escape character followed by a double quote) seen so far.
   private var separatorCount = 0
 
   /// - Parameter escape: the escape character; empty for none.
-  /// - Throws: 22025, 2200C.
+  /// - Throws: 22025 for an invalid escape string, or 2200C for more than two separators.
   static func regularExpression(_ pattern: [UInt8], escape: [UInt8] = [UInt8(ascii: "\\")])
     throws(EngineError) -> [UInt8]
   {
@@ -41,12 +41,12 @@ struct SimilarPattern {
 
   private mutating func addEscaped(_ byte: UInt8) throws(EngineError) {
     guard byte == UInt8(ascii: "\""), bracketDepth == 0 else {
-      // Any character may be escaped; that also gives the classes such as \d.
+      // Any character may be escaped, which also gives access to classes such as \d.
       result += [UInt8(ascii: "\\"), byte]
       bracketStart = 3
       return
     }
-    // The first part takes as little as it can, the second one as much.
+    // The part before the first separator is non-greedy, and the middle part is greedy.
     switch separatorCount {
     case 0: result += Array("){1,1}?(".utf8)
     case 1: result += Array("){1,1}(?:".utf8)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions of bytea beside those in ``MiscellaneousFunctions``.
+/// The bytea functions that are not in ``MiscellaneousFunctions``.
 enum BinaryFunctions {
   static var functions: [FunctionDefinition] { parts + trims + EncodingFunctions.functions }
 
@@ -57,7 +57,7 @@ enum BinaryFunctions {
 }
 
 extension UTF8Text {
-  /// The first bytes that are no UTF-8; nil if all are.
+  /// Returns the first invalid UTF-8 sequence, or nil if all the bytes are valid.
   static func firstInvalid(_ bytes: [UInt8]) -> [UInt8]? {
     var index = 0
     while index < bytes.count {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Operators and functions of bit strings, and of bits in bytes.
+/// Operators and functions for bit strings, and for individual bits of bytea.
 enum BitFunctions {
   static var functions: [FunctionDefinition] { parts + bytes + aggregates }
 
@@ -14,7 +14,7 @@ enum BitFunctions {
     return .bits(BitString(bytes: zip(x.bytes, y.bytes).map(combine), count: x.count))
   }
 
-  /// Moves bits to the left (to the right by negative counts) and fills up with zeros.
+  /// Shifts left, or right for a negative count, filling with zeros.
   private static func shifted(_ value: SQLValue, by count: Int64) -> SQLValue {
     let bits = value.bitString
     var result = BitString(bytes: [], count: 0)
@@ -124,7 +124,7 @@ enum BitFunctions {
     return value.position
   }
 
-  /// In bytes bits count from the right.
+  /// In bytea, bits are numbered from the least significant bit of each byte.
   private static let bytes: [FunctionDefinition] = [
     function("get_bit(bytea, int8) int4") { a, _ throws(EngineError) in
       let bytes = a[0].bytes
@@ -152,7 +152,7 @@ enum BitFunctions {
     }
   }
 
-  /// bit_and and its kin over bit strings of one length.
+  /// The state of `bit_and` and the other bitwise aggregates over bit strings of equal length.
   private struct BitFoldState: AggregateState {
     let verb: String
     let combine: @Sendable (UInt8, UInt8) -> UInt8

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Functions that convert between encodings, or name them.
+/// Functions that convert between character encodings or look up their names.
 enum EncodingFunctions {
   static let functions: [FunctionDefinition] = [
     function("convert_from(bytea, name) text") { a, _ throws(EngineError) in

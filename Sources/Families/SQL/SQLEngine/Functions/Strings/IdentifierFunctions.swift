@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Functions of names and sizes: parse_ident, unistr, string_to_table, pg_size_pretty, to_regtype….
+/// Functions for identifiers and sizes, such as `parse_ident`, `unistr`, `string_to_table`,
+/// `pg_size_pretty`, and `to_regtype`.
 enum IdentifierFunctions {
   static var functions: [FunctionDefinition] { names + sizes + registry }
 
@@ -60,7 +61,7 @@ enum IdentifierFunctions {
   }
   private static func isInner(_ byte: UInt8) -> Bool { byte == 36 || ASCII.isDigit(byte) }
 
-  /// `\0061`, `\+000061`, `\u0061`, `\U00000061`, `\\`.
+  /// Decodes the `unistr` escapes `\0061`, `\+000061`, `\u0061`, `\U00000061`, and `\\`.
   private static func unescaped(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
     var result: [UInt8] = []
     var index = 0
@@ -141,7 +142,7 @@ enum IdentifierFunctions {
 
   private struct SizeUnit {
     var name: String
-    /// Sizes below are shown in it.
+    /// Sizes below this limit are shown in this unit.
     var limit: Int64
     var isRounded: Bool
     var bits: Int
@@ -227,7 +228,7 @@ enum IdentifierFunctions {
     },
   ]
 
-  /// The to_reg functions: null where the cast would be an error.
+  /// The `to_reg*` functions, which return NULL where the equivalent cast would fail.
   private static var registry: [FunctionDefinition] {
     let types: [(String, TypeID)] = [
       ("regclass", .regclass), ("regtype", .regtype), ("regproc", .regproc),

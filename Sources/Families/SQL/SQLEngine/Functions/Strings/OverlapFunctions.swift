@@ -1,9 +1,10 @@
 import DateTime
 import EngineAPI
 
-/// OVERLAPS: whether two spans of time have a moment in common.
+/// The OVERLAPS operator, which tests whether two time periods share any instant.
 enum OverlapFunctions {
-  /// For each type every pairing of two ends, or of a start and an interval.
+  /// The overloads for each type. Each period is given as two endpoints, or as a start and an
+  /// interval.
   static var functions: [FunctionDefinition] {
     ["time", "timetz", "timestamp", "timestamptz"].flatMap { type in
       [(false, false), (true, false), (false, true), (true, true)].compactMap { first, second in
@@ -24,7 +25,7 @@ enum OverlapFunctions {
     }
   }
 
-  /// A span's other end, which may be given by its length.
+  /// Returns a period's second endpoint, adding the interval to `start` if a length was given.
   private static func end(
     _ start: SQLValue, _ end: SQLValue, _ type: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue {
@@ -40,7 +41,7 @@ enum OverlapFunctions {
     }
   }
 
-  /// Nil for unknown: a null end may lie anywhere after the start.
+  /// Returns nil if the result is unknown, because a NULL end could be anywhere after the start.
   ///
   /// **Source:** PostgreSQL 15, timestamp.c: overlaps_timestamp.
   private static func overlaps(
@@ -59,7 +60,7 @@ enum OverlapFunctions {
     return late.end == nil ? nil : false
   }
 
-  /// A span with its earlier end first; nil if both ends are null.
+  /// Orders a period's endpoints with the earlier one first. Returns nil if both are NULL.
   private static func ordered(_ span: (SQLValue, SQLValue), _ type: TypeID)
     -> (start: SQLValue, end: SQLValue?)?
   {

@@ -1,16 +1,16 @@
 import EngineAPI
 import SQLSyntax
 
-/// A table as the steps of an experiment reach it, from a session that is new.
+/// Describes whether and how an experiment's steps can access a table from a new session.
 struct ProofTable: Equatable, Sendable {
-  /// With its schema: `public.stock`.
+  /// The schema-qualified name, such as `public.stock`.
   var name: String
   var shortName: String
-  /// The session that alone sees it, if it is temporary.
+  /// The owning session, if the table is temporary.
   var owner: String?
-  /// Sessions that have locked it, or wait to, so that a reader has to wait.
+  /// The sessions whose held or requested locks would block a reader.
   var lockedBy: [String]
-  /// The same for VACUUM.
+  /// The sessions whose held or requested locks would block VACUUM.
   var vacuumWaitsFor: [String]
 
   /// The name as a user would type it.
@@ -38,7 +38,7 @@ struct ProofTable: Equatable, Sendable {
     return engine.holders.filter { owners.contains($0.number) }.map(\.name)
   }
 
-  /// Why nobody else can look into it now; nil if everybody can.
+  /// Explains why other sessions cannot read the table now, or nil if they can.
   var claim: Claim? {
     if let owner {
       return Claim(

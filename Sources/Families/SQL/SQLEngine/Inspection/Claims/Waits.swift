@@ -1,28 +1,29 @@
 import EngineAPI
 
-/// Who waits for whom at one moment, and what follows from it.
+/// The wait-for graph of the sessions at one point in time.
 struct Waits: Equatable, Sendable {
-  /// A session whose statement waits.
+  /// A blocked session.
   struct Wait: Equatable, Sendable {
     var session: String
-    /// Sessions that hold what it wants, or stand ahead of it in line.
+    /// The sessions that hold a conflicting lock or are ahead in the wait queue.
     var blockers: [String]
-    /// Its blockers let go by unlocking, not by ending a transaction.
+    /// True if the wait is for an advisory lock, which is released by unlocking rather than by
+    /// ending a transaction.
     var isForAdvisoryLock: Bool
-    /// Until a time-out ends the wait; nil for never.
+    /// The time until the wait times out, or nil if there is no timeout.
     var millisecondsLeft: Int64?
   }
 
-  /// Links of a chain that are put into words.
+  /// The maximum number of waits described from one chain.
   private static let linksToldMax = 3
 
-  /// In the order in which they began.
+  /// All waits, in the order they began.
   var all: [Wait]
-  /// All sessions that are open.
+  /// The names of all open sessions.
   var sessions: [String]
 
-  /// What holds a session up; without a name, the one at the end of the longest chain.
-  /// - Returns: nil if nobody waits.
+  /// Explains what blocks `session`, or by default the session with the longest wait chain.
+  /// - Returns: nil if there is no such wait.
   func claim(of session: String? = nil) -> Claim? {
     let waits = all.filter { !$0.blockers.isEmpty && (session == nil || $0.session == session) }
     guard let chain = waits.map({ self.chain(from: $0) }).max(by: { $0.count < $1.count }) else {
@@ -40,7 +41,7 @@ struct Waits: Equatable, Sendable {
     return Claim(words.joined(), shownBy: steps(chain))
   }
 
-  /// A wait, those of its blockers, those of theirs, and so on.
+  /// Returns `start` and the waits of its blockers, transitively.
   private func chain(from start: Wait) -> [Wait] {
     var found = [start]
     var next = 0
@@ -69,7 +70,8 @@ struct Waits: Equatable, Sendable {
     return "\(wait.session) is blocked until \(blockers) \(end)"
   }
 
-  /// Without all others the chain still waits; without its blockers the first goes on.
+  /// Builds steps that verify the chain: the waits persist after unrelated sessions close, and end
+  /// after the blockers do.
   private func steps(_ chain: [Wait]) -> [Experiment.Step] {
     var blockers: [String] = []
     for name in chain.reversed().flatMap(\.blockers) + chain.dropFirst().reversed().map(\.session)
@@ -114,12 +116,12 @@ extension Wait {
 }
 
 extension Experiment.Step {
-  /// Ends what holds others up: a session, or a prepared transaction.
+  /// Ends a blocker by closing its session or rolling back its prepared transaction.
   static func ending(_ holder: String) -> Experiment.Step {
     holder.hasPrefix("PREPARED ") ? .run("ROLLBACK " + holder) : close(holder)
   }
 
-  /// Ends a session, with its transaction and all that it has locked.
+  /// Closes a session, ending its transaction and releasing its locks.
   static func close(_ session: String) -> Experiment.Step {
     Experiment.Step(.close(session: session))
   }

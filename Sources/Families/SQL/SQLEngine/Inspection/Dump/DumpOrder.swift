@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// Types, functions and relations so that each comes behind what its definition names.
+/// Sorts types, functions, and relations so that each follows the objects it depends on.
 struct DumpOrder {
   private(set) var objects: [CatalogObject] = []
   private let catalog: Catalog
@@ -22,7 +22,7 @@ struct DumpOrder {
     objects.append(object)
   }
 
-  /// Row types and types of arrays come with their tables and elements.
+  /// Whether an object needs its own definition. Row types and array types are created implicitly.
   private func isDefined(_ object: CatalogObject) -> Bool {
     switch object {
     case .type(let type):
@@ -89,7 +89,7 @@ struct DumpOrder {
       }
     default: break
     }
-    // A constructor or a multirange type comes with its range type.
+    // A range constructor or multirange type is created implicitly with its range type.
     for id in needs {
       if let routine = catalog.routine(id), routine.isNative { note(routine.result.id) }
       note(TypeID(id))

@@ -1,11 +1,11 @@
 import SQLSyntax
 
-/// Whose things are, who may do what with them, and which rows.
+/// Dumps ownership, privileges, and row security policies.
 extension DumpScript {
   mutating func access(to object: CatalogObject) {
     guard let rules = session.privileges.accessRules(of: object.id) else { return }
     let place: String
-    /// Everybody may use it unless something else is said.
+    /// Whether PUBLIC has access to the object by default.
     var isOpen = false
     switch object {
     case .relation(let relation):

@@ -2,7 +2,7 @@ import SQLSyntax
 
 /// Comments, and the settings that CREATE statements cannot express.
 extension DumpScript {
-  /// Whether CREATE TABLE lists a column, which it does unless the column is only inherited.
+  /// Whether a column appears in its CREATE TABLE statement. Purely inherited columns do not.
   func isWritten(_ column: RelationColumn, of table: Relation) -> Bool {
     table.isPartition || column.isAlsoLocal
       || session.catalog.parentCount(ofColumn: column.name, in: table) == 0
@@ -46,7 +46,7 @@ extension DumpScript {
     }
   }
 
-  /// The replica identity, and the triggers and rules that are not simply enabled.
+  /// Emits the replica identity, and the state of triggers and rules that are not enabled normally.
   mutating func addSettings(of table: Relation) {
     let index = table.replicaIndex.flatMap(session.catalog.index)
     let identity: String? =
@@ -77,7 +77,7 @@ extension DumpScript {
 
   private func word(for trigger: Trigger) -> String { trigger.rule == nil ? "TRIGGER" : "RULE" }
 
-  /// The kind and name of an entry, as COMMENT and ALTER take them.
+  /// The kind and name of a catalog entry, as written in COMMENT and ALTER.
   func title(of entry: CatalogEntry) -> String {
     if entry.kind == .cast, let cast = UserCast(entry) {
       return "CAST (\(typeName(SQLType(cast.source))) AS \(typeName(SQLType(cast.target))))"

@@ -1,9 +1,9 @@
 import SQLSyntax
 
-/// Statements that make what the catalog keeps as entries: what text search knows, casts, and what
-/// is granted on things to come.
+/// Dump statements for objects stored as generic catalog entries, such as text search objects,
+/// casts, and default privileges.
 extension DumpScript {
-  /// Creates the collations and text search objects of a schema.
+  /// Returns the statements that create a schema's collations and text search objects.
   func searchObjects(in schema: ObjectID) -> [String] {
     session.catalog.sorted.flatMap { object -> [String] in
       guard case .entry(let entry) = object, entry.isInSchema, entry.home == schema else {
@@ -87,7 +87,7 @@ extension DumpScript {
     return "CREATE CAST (\(types[0]) AS \(types[1])) \(method)\(context)"
   }
 
-  /// ALTER DEFAULT PRIVILEGES.
+  /// The ALTER DEFAULT PRIVILEGES statements.
   var defaultPrivileges: [String] {
     session.names.entries(of: .defaultPrivileges).flatMap { entry -> [String] in
       let rules = DefaultPrivileges(entry)

@@ -1,8 +1,8 @@
 import SQLSyntax
 
 extension DumpScript {
-  /// The stored settings of this database and of roles, and the privileges on settings. They come
-  /// last, so that a setting such as `default_transaction_read_only` cannot disturb the restore.
+  /// Emits the stored database and role settings, and the privileges on settings. They come last,
+  /// so that a setting such as `default_transaction_read_only` cannot disrupt the restore.
   mutating func addStoredSettings() {
     for stored in session.catalog.storedSettings {
       let scope = stored.scope
@@ -16,7 +16,7 @@ extension DumpScript {
           add(target + clause)
           continue
         }
-        // The dump may be restored into a database of another name.
+        // The dump may be restored into a database with a different name.
         let head = scope.role == nil ? "ALTER DATABASE " : target + " IN DATABASE "
         let text = [
           Deparser.literal(head), "pg_catalog.quote_ident(pg_catalog.current_database())",

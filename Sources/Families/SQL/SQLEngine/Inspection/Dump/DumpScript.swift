@@ -1,17 +1,17 @@
 import EngineAPI
 import SQLSyntax
 
-/// The parts of a dump, in an order in which each finds what it needs.
+/// Builds the statements of a dump in dependency order.
 ///
-/// All names have their schemas. Only function bodies in quotes keep their text, so each schema's
-/// objects are created with that schema first in the search path.
+/// All names are schema-qualified. Only quoted function bodies keep their original text, so each
+/// schema's objects are created with that schema first in the search path.
 struct DumpScript {
   let session: SQLSession
   private let catalog: Catalog
   private(set) var parts: [DumpSource.Part] = []
   private var schemas: [SchemaDefinition] = []
   private var lastSchema: ObjectID?
-  /// The keys that were added before the rows, by their indexes.
+  /// The index IDs of the key constraints that were added before the table data.
   private var addedKeys: Set<ObjectID> = []
 
   init(_ session: SQLSession) throws(EngineError) {
@@ -38,7 +38,8 @@ struct DumpScript {
     for object in objects {
       define(object)
       defined.insert(object.id)
-      // As soon as its types and its function are there: what comes next may need it.
+      // Emit each cast as soon as its types and function are defined, because later objects may
+      // depend on it.
       casts.removeAll { cast in
         guard cast.entry(in: 0).needs.isSubset(of: defined) else { return false }
         add(text(of: cast))
@@ -62,7 +63,7 @@ struct DumpScript {
     finish(objects)
   }
 
-  /// Everything that follows the rows and indexes.
+  /// Emits everything that follows the table data and indexes.
   private mutating func finish(_ objects: [CatalogObject]) {
     for case .type(let type) in objects { addUnvalidatedChecks(of: type) }
     for statement in statisticsObjects + session.publications.all.flatMap(statements) {
@@ -86,12 +87,12 @@ struct DumpScript {
 
   mutating func add(_ statement: String) { parts.append(.text(statement + ";\n")) }
 
-  /// With its schema and its modifier.
+  /// The schema-qualified type name, with its modifier.
   func typeName(_ type: SQLType) -> String { TypeNames.exact(type, session.access) }
 
   func name(_ relation: Relation) -> String { session.printer.qualifiedName(.relation(relation)) }
 
-  // Before all.
+  // Emits the statements at the start of the dump.
 
   private mutating func preamble() {
     parts.append(
@@ -113,7 +114,7 @@ struct DumpScript {
     addSchemasAndExtensions()
   }
 
-  /// Passwords are left out.
+  /// Emits the role definitions, without passwords.
   private mutating func addRoles() {
     let made = session.roles.all.filter { $0.id >= Catalog.firstUserID }
     for role in made {
@@ -151,7 +152,8 @@ struct DumpScript {
     }
   }
 
-  /// What people wrote in a schema finds its own things first.
+  /// Puts `schema` first in the search path, so that unqualified names in function bodies resolve
+  /// to it.
   private mutating func enter(_ schema: ObjectID) {
     guard schema != lastSchema else { return }
     lastSchema = schema
@@ -300,7 +302,7 @@ struct DumpScript {
     return column.isNotNull ? text + " NOT NULL" : text
   }
 
-  // Behind the rows.
+  // Statements that follow the table data.
 
   private mutating func position(of relation: Relation) {
     if let owner = relation.owner, let table = catalog.relation(owner.relation),
@@ -315,7 +317,7 @@ struct DumpScript {
         + "\(state.isCalled))")
   }
 
-  /// Keys, indexes, triggers and rules.
+  /// Emits a relation's keys, indexes, triggers, and rules.
   private mutating func finish(_ relation: Relation) {
     enter(relation.schema)
     for index in relation.constraints.compactMap({ $0.index.flatMap(catalog.index) }) {

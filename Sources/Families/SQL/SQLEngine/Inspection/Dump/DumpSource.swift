@@ -1,20 +1,20 @@
 import EngineAPI
 import SQLSyntax
 
-/// `\dump`: a database as the statements that make it again, here or in PostgreSQL.
+/// `\dump`: exports a database as SQL statements that recreate it in Loupe or PostgreSQL.
 ///
 ///     settings · roles · schemas · extensions · types, functions, tables, views · rows · keys,
-///     indexes, triggers · where sequences stand · who may do what
+///     indexes, triggers · sequence values · privileges
 ///
-/// The rows of a table are read when they are asked for, so a large database does not lie in memory
-/// twice; all of them as they were when the dump began.
+/// Table rows are read on demand, so a large database is not held in memory twice. All rows reflect
+/// the state at the start of the dump.
 final class DumpSource: RowSource {
-  /// A piece of the script.
+  /// A section of the dump script.
   enum Part {
     case text(String)
     /// The rows of a table.
     case rows(ObjectID)
-    /// The lines that a query returns.
+    /// A query whose result rows become lines of the script.
     case query(String)
   }
 
@@ -24,11 +24,11 @@ final class DumpSource: RowSource {
 
   private let session: SQLSession
   private var parts: ArraySlice<Part>
-  /// The rows of the table that is being written.
+  /// The row source of the table currently being dumped.
   private var rows: (any RowSource)?
-  /// The text after those rows.
+  /// The text to emit after the current table's rows.
   private var trailer = ""
-  /// The transaction is the dump's own, and ends with it.
+  /// True if the dump started its own transaction and must end it.
   private let endsTransaction: Bool
 
   init(_ session: SQLSession) throws(EngineError) {

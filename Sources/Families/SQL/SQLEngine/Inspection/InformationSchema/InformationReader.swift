@@ -7,7 +7,8 @@ final class InformationReader {
   let catalog: Catalog
   let databaseName: SQLValue
   private let role: ObjectID
-  /// The roles whose privileges the current role has; nil for a superuser, who has all.
+  /// The roles whose privileges the current role has, or nil for a superuser, which has all
+  /// privileges.
   private let enabledRoles: Set<ObjectID>?
 
   init(_ objects: CatalogReader) {
@@ -27,7 +28,7 @@ final class InformationReader {
     enabledRoles?.contains(session.privileges.owner(of: object)) ?? true
   }
 
-  /// Whether the role owns an object or has one of some privileges on it.
+  /// Whether the current role owns an object or has any of `privileges` on it.
   func sees(_ object: ObjectID, column: Int? = nil, by privileges: [Privilege]) -> Bool {
     owns(object)
       || privileges.contains { session.privileges.mayUse($0, object, as: role, column: column) }
@@ -39,14 +40,15 @@ final class InformationReader {
     sees(relation.id, column: column, by: Self.columnPrivileges)
   }
 
-  /// - Parameter countsSelect: false for constraints and triggers, which SELECT does not reveal.
+  /// - Parameter countsSelect: false for constraints and triggers, which the SELECT privilege does
+  ///   not make visible.
   func sees(_ relation: Relation, countsSelect: Bool = true) -> Bool {
     let ofColumns = Self.columnPrivileges.filter { countsSelect || $0 != .select }
     return sees(relation.id, by: ofColumns + [.delete, .truncate, .trigger])
       || relation.liveColumns.contains { sees(relation.id, column: $0.index, by: ofColumns) }
   }
 
-  /// Without the temporary relations of other sessions.
+  /// All relations except other sessions' temporary ones.
   var relations: [Relation] {
     objects.relations.filter {
       !Catalog.isTemporary($0.schema) || $0.schema == session.temporarySchema
@@ -64,7 +66,7 @@ final class InformationReader {
 
   // Names.
 
-  /// The values of a group of columns such as `table_*`.
+  /// Returns the catalog, schema, and name values for a column group such as `table_*`.
   func name(_ name: String, in schema: ObjectID) -> [SQLValue] {
     [databaseName, objects.schemaName(schema), .text(name)]
   }
@@ -81,7 +83,7 @@ final class InformationReader {
 
   func name(of routine: Routine) -> [SQLValue] { name(routine.name, in: routine.schema) }
 
-  /// Unlike a routine's name, this one differs among overloads.
+  /// Returns the routine's `specific_*` name, which is unique among overloads.
   func specificName(of routine: Routine) -> [SQLValue] {
     name(specificName(routine.name, routine.id), in: routine.schema)
   }
@@ -101,7 +103,7 @@ final class InformationReader {
 
   // Types.
 
-  /// The column `data_type`.
+  /// Returns the value of the `data_type` column for a type.
   func dataType(_ type: TypeID) -> SQLValue {
     guard let info = session.access.typeInfo(type) else { return .null }
     if info.isArray { return .text("ARRAY") }
@@ -122,7 +124,7 @@ final class InformationReader {
     return name(found.name, in: found.schema)
   }
 
-  /// The rows of a table in pg_catalog, with some of its columns.
+  /// Returns the given columns of all rows of a pg_catalog table.
   func rows(of table: String, _ columns: String...) -> [[SQLValue]] {
     objects.rows(of: table, columns)
   }

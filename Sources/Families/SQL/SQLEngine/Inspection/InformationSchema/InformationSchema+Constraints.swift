@@ -1,6 +1,7 @@
 import SQLSyntax
 
-/// Constraints. The standard counts NOT NULL as a check and has no exclusion constraints.
+/// The information_schema constraint views. The standard treats NOT NULL as a check constraint and
+/// has no exclusion constraints.
 extension InformationSchema {
   static let constraintViews: [SystemTable] = [
     view(
@@ -95,7 +96,7 @@ extension InformationReader {
       }
   }
 
-  /// Those that the role owns. An inherited check is listed once.
+  /// The check constraints that the current role owns. An inherited check is listed once.
   fileprivate var checks: [Check] {
     var seen: Set<String> = []
     return allChecks.filter { check in
@@ -170,8 +171,8 @@ extension InformationReader {
       [.text(key.isFull ? "FULL" : "NONE"), .text(key.onUpdate.words), .text(key.onDelete.words)])
   }
 
-  /// The columns that a constraint uses, if the role owns their table. Those of a foreign key are
-  /// the referenced ones.
+  /// The columns that a constraint uses, if the role owns their table. For a foreign key, these are
+  /// the referenced columns.
   fileprivate func use(by constraint: Constraint, of table: Relation)
     -> (table: Relation, columns: [Int])?
   {
@@ -185,7 +186,7 @@ extension InformationReader {
 }
 
 extension Constraint {
-  /// Its kind in SQL.
+  /// The constraint type as written in SQL.
   var words: String {
     switch kind {
     case .check: "CHECK"

@@ -1,4 +1,4 @@
-/// Roles and privileges.
+/// The information_schema views of roles and privileges.
 extension InformationSchema {
   static let privilegeViews: [SystemTable] = roleViews + grantViews.flatMap { $0 }
 
@@ -45,7 +45,8 @@ extension InformationSchema {
     grants(12_139, "usage", "object_*, object_type varchar") { $0.usageGrants },
   ]
 
-  /// `…_privileges`, and `role_…_grants`, which omits what is known to the role only as PUBLIC.
+  /// Defines a `…_privileges` view and its `role_…_grants` variant, which omits privileges that the
+  /// role has only through PUBLIC.
   private static func grants(
     _ id: ObjectID, _ kind: String, _ objectColumns: String, then lastColumns: String = "",
     list: @escaping @Sendable (InformationReader) -> [InformationReader.ListedGrant]
@@ -122,7 +123,7 @@ extension InformationReader {
     }
   }
 
-  /// A privilege on a table counts for each of its columns.
+  /// A table-level privilege applies to each of the table's columns.
   fileprivate func columnGrants(_ table: Relation) -> [ListedGrant] {
     let all = grants(on: .relation(table)).filter {
       Self.columnPrivileges.contains($0.grant.privilege)

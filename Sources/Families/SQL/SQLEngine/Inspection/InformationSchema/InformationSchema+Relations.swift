@@ -1,4 +1,4 @@
-/// Schemas, tables, columns, views, sequences and triggers.
+/// The information_schema views of schemas, tables, columns, views, sequences, and triggers.
 extension InformationSchema {
   static let relationViews: [SystemTable] = [
     view(
@@ -152,7 +152,7 @@ extension InformationReader {
       numbers.map { .text(String($0)) }, [CatalogReader.yesNo(sequence.cycles)])
   }
 
-  /// One row for each trigger and event. Triggers of one kind fire in the order of their names.
+  /// Returns one row per trigger and event. Triggers of the same kind fire in name order.
   fileprivate func triggerRows(_ table: Relation) -> [[SQLValue]] {
     let triggers = table.triggers.filter { $0.rule == nil }
     return triggers.flatMap { trigger -> [[SQLValue]] in

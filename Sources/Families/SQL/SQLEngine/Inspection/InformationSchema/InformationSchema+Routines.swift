@@ -1,6 +1,7 @@
 import SQLSyntax
 
-/// Functions and procedures. They are read from pg_proc, which also lists the built-in ones.
+/// The information_schema views of functions and procedures. They read pg_proc, which also lists
+/// the built-in routines.
 extension InformationSchema {
   static let routineViews: [SystemTable] = [
     view(
@@ -46,7 +47,7 @@ extension InformationReader {
     var kind: String
     var language: String
     var source: SQLValue
-    /// Nil for a procedure.
+    /// The return type, or nil for a procedure.
     var result: TypeID?
     var parameters: [(name: String, mode: String, type: TypeID)]
     var isImmutable: Bool
@@ -81,7 +82,8 @@ extension InformationReader {
     }
   }
 
-  /// Everyone may execute a built-in function.
+  /// The routines visible to the current role, including built-in functions, which every role may
+  /// execute.
   var visibleRoutines: [ListedRoutine] {
     routines.filter { catalog.routine($0.id) == nil || sees($0.id, by: [.execute]) }
   }

@@ -1,4 +1,5 @@
-/// Character sets, collations, limits, and the kinds of objects that Loupe does not have.
+/// The information_schema views of character sets, collations, limits, and object kinds that Loupe
+/// does not support.
 extension InformationSchema {
   static let serverViews: [SystemTable] = textViews + implementationTables + emptyViews
 
@@ -57,7 +58,7 @@ extension InformationSchema {
       is_verified_by varchar=null, comments varchar=null
       """
     ) { _ in parts.map { [.text(String($0.key)), .text($0.value)] } },
-    // Loupe claims conformance to no feature of the standard, so it lists none.
+    // Loupe does not claim conformance to any feature of the standard, so this view is empty.
     view(
       12_177, "sql_features", isView: false,
       """
@@ -67,7 +68,8 @@ extension InformationSchema {
     ) { _ in [] },
   ]
 
-  /// 0 means that there is no fixed limit, and nil that the feature is absent.
+  /// The implementation limits. A value of 0 means no fixed limit, and nil means the feature is not
+  /// supported.
   private static var limits: [(id: Int, name: String, value: Int?)] {
     let name = Catalog.nameByteCountMax
     return [
@@ -99,7 +101,7 @@ extension InformationSchema {
     ]
   }
 
-  /// Foreign data and transforms cannot be created.
+  /// Views that are always empty, because foreign data objects and transforms cannot be created.
   private static var emptyViews: [SystemTable] {
     let option = "option_name, option_value varchar"
     let wrapper = "foreign_data_wrapper_catalog, foreign_data_wrapper_name"

@@ -1,4 +1,4 @@
-/// Domains, composite types, and the places where a type is declared.
+/// The information_schema views of domains, composite types, and data type descriptors.
 extension InformationSchema {
   static let typeViews: [SystemTable] = [
     view(
@@ -88,12 +88,12 @@ extension InformationSchema {
 }
 
 extension InformationReader {
-  /// A place where a type is declared, which the standard calls a data type descriptor.
+  /// A use of a type in an object's definition, which the standard calls a data type descriptor.
   fileprivate struct Declaration {
     /// The values of `object_*` and `object_type`.
     var object: [SQLValue]
     var number: Int
-    /// Nil for the result of a procedure.
+    /// The declared type, or nil for a procedure's result.
     var type: TypeID?
 
     var identifier: SQLValue { type == nil ? .null : .text(String(number)) }

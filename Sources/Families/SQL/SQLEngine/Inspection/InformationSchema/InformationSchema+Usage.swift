@@ -1,4 +1,5 @@
-/// Dependencies between objects. A row is shown to the owner of the object that is used.
+/// The information_schema views of dependencies between objects. A row is visible to the owner of
+/// the referenced object.
 extension InformationSchema {
   static let usageViews: [SystemTable] = [
     view(12_150, "column_column_usage", "table_*, column_name, dependent_column") { reader in

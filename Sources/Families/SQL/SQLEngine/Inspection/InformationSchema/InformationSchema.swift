@@ -38,7 +38,7 @@ enum InformationSchema {
     }.joined(separator: ",")
   }
 
-  /// The columns that describe a type's size where that is not recorded, as for a parameter.
+  /// The size columns for a type whose modifier is not recorded, such as a parameter's type.
   static let unknownSizeColumns = """
     character_maximum_length int4=null, character_octet_length int4=null, character_set_*=null, \
     collation_*=null, numeric_precision int4=null, numeric_precision_radix int4=null, \
@@ -47,5 +47,5 @@ enum InformationSchema {
     """
 }
 
-/// Joins the parts of a row.
+/// Concatenates groups of values into one row.
 func joinedRow(_ parts: [SQLValue]...) -> [SQLValue] { parts.flatMap { $0 } }

@@ -70,7 +70,7 @@ struct TypeMeasures {
     modifier.flatMap { $0 & 0xffff == 0xffff ? nil : $0 & 0xffff }
   }
 
-  /// `DAY TO SECOND(2)`; nil for an interval with all fields.
+  /// The interval's field restriction, such as `DAY TO SECOND(2)`, or nil if it has all fields.
   var intervalType: String? {
     guard type.id == .interval, modifier != nil,
       let fields = IntervalFields.name(ofMask: type.modifier >> 16 & IntervalFields.all)

@@ -44,7 +44,7 @@ struct ExplainCommand {
         settings: options.showsSettings ? changedPlannerSettings : nil))
   }
 
-  /// The plan that stands behind a statement, with the values of its parameters.
+  /// Plans the statement being explained and returns the plan with its parameter values.
   private func explained(_ statement: Statement, _ values: [SQLValue], isRun: Bool)
     throws(EngineError) -> (StatementPlan, [SQLValue])
   {
@@ -64,7 +64,7 @@ struct ExplainCommand {
     }
   }
 
-  /// Settings of the planner that are not as they were made, sorted by name.
+  /// The planner settings that differ from their defaults, sorted by name.
   private var changedPlannerSettings: [(name: String, value: String)] {
     session.settings.values.sorted { $0.key < $1.key }.compactMap { name, value in
       SettingNames.isOfPlanner(name) && SettingNames.defaults[name] != value ? (name, value) : nil
@@ -106,7 +106,7 @@ struct ExplainCommand {
 }
 
 extension ExplainOptions {
-  /// The column of the answer.
+  /// The `QUERY PLAN` result column.
   var column: Column {
     let type: TypeID =
       switch format {
@@ -121,12 +121,12 @@ extension ExplainOptions {
   }
 }
 
-/// What EXPLAIN says below the plan.
+/// The summary that EXPLAIN prints below the plan.
 struct ExplainSummary {
   var planningNanoseconds: UInt64
-  /// Nil if the statement was not run.
+  /// The execution time, or nil if the statement was not executed.
   var executionNanoseconds: UInt64?
-  /// Nil if they were not asked for.
+  /// The changed settings, or nil without the SETTINGS option.
   var settings: [(name: String, value: String)]?
 
   func lines(_ options: ExplainOptions) -> [String] {
@@ -158,7 +158,7 @@ struct ExplainSummary {
   }
 }
 
-/// How far the log has come.
+/// The current WAL position, as a record count and a byte offset.
 struct LogPosition {
   var recordCount: Int
   var offset: UInt64

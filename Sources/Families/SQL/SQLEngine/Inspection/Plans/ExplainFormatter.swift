@@ -1,4 +1,5 @@
-/// Puts what a node tests, sorts and groups by into words, in PostgreSQL's order of lines.
+/// Formats a plan node's conditions, sort keys, and group keys for EXPLAIN, in PostgreSQL's line
+/// order.
 struct ExplainFormatter {
   private let node: PlanNode
   private let detail: NodeDetail
@@ -17,7 +18,7 @@ struct ExplainFormatter {
     self.actual = actual
   }
 
-  /// UNION and grouping sets are told by their keys.
+  /// The node's display name. UNION and grouping sets are recognized by their group keys.
   var name: String {
     switch detail.name {
     case "Append" where !detail.groupKeys.isEmpty: "HashAggregate"
@@ -39,7 +40,7 @@ struct ExplainFormatter {
     }
   }
 
-  /// All that rows or pairs have to fulfil.
+  /// All of the node's index, join, and filter conditions.
   private var conditions: [BoundExpression] {
     detail.indexConditions + detail.hashConditions + detail.mergeConditions + detail.joinFilter
       + filter
@@ -85,7 +86,7 @@ struct ExplainFormatter {
     return details
   }
 
-  /// An equality of a join with the outer side in front.
+  /// Reorders a join equality so that the outer side's operand comes first.
   private func oriented(_ condition: BoundExpression) -> BoundExpression {
     guard case .call(var call) = condition, call.arguments.count == 2, node.inputs.count == 2 else {
       return condition

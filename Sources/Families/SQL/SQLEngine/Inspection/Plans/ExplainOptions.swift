@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// What EXPLAIN was asked for.
+/// The options of an EXPLAIN statement.
 struct ExplainOptions {
   enum Format: String { case text, json, xml, yaml }
 
@@ -17,7 +17,7 @@ struct ExplainOptions {
 
   init() {}
 
-  /// - Throws: 42601 for an option that does not exist, 22023 for a value that it does not take.
+  /// - Throws: 42601 for an unknown option, or 22023 for an invalid value.
   init(_ settings: [OptionSetting]) throws(EngineError) {
     var summary: Bool?
     var timing: Bool?
@@ -64,8 +64,8 @@ extension OptionSetting {
     }
   }
 
-  /// Whether it is on, as it also is when it stands alone.
-  /// - Throws: 42601.
+  /// The option's Boolean value. An option without a value is true.
+  /// - Throws: 42601 if the value is not a Boolean.
   func flag() throws(EngineError) -> Bool {
     switch word {
     case nil, "on", "true", "1": return true

@@ -1,23 +1,23 @@
 import SQLSyntax
 
-/// Bound expressions as EXPLAIN writes them: every operator in parentheses, columns by name.
+/// Prints bound expressions as EXPLAIN does, with every operator parenthesized and columns named.
 ///
 ///     ((o.total > '100'::numeric) AND (o.state = 'open'::text))
 ///
-/// **Source:** PostgreSQL 15, `ruleutils.c`: where parentheses and casts stand.
+/// **Source:** PostgreSQL 15, `ruleutils.c`, for the placement of parentheses and casts.
 struct ExpressionText {
-  /// A query in an expression, under the name that its plan has: `SubPlan 1`, `$0`.
+  /// Returns the name of a subquery's plan, such as `SubPlan 1` or `$0`.
   typealias SubplanName = (PlanBox) -> String
 
   let session: SQLSession
   let origins: [ColumnID: ColumnOrigin]
   let names: PlanNames
-  /// The table whose columns are written without it in front.
+  /// The alias of the table whose columns are printed unqualified.
   var ownAlias: String?
-  /// What a node's own aggregates are called is not put in parentheses.
+  /// True in an aggregate node, whose own aggregate calls are printed without parentheses.
   var isOfGroup = false
   var nameOfSubplan: SubplanName = { _ in "(SubPlan)" }
-  /// Expressions that stand for each other could go round in circles only in a broken plan.
+  /// The recursion depth, which guards against cyclic column definitions in a malformed plan.
   private var depth = 0
   private static let depthMax = 200
 
@@ -42,7 +42,7 @@ struct ExpressionText {
     conditions.count == 1 ? text(conditions[0]) : text(.and(conditions))
   }
 
-  /// One key of an order, as a line of `Sort Key` has it.
+  /// Formats one sort key as it appears in a `Sort Key` line.
   func text(_ term: SortTerm) -> String {
     var text = text(term.expression)
     if case .column = term.expression {} else if !text.hasPrefix("(") { text = "(\(text))" }
@@ -142,7 +142,7 @@ struct ExpressionText {
     }
   }
 
-  /// What a column is computed from, as it is.
+  /// Prints the expression that defines a column.
   func definition(of id: ColumnID) -> String {
     switch origins[id] {
     case .expression(let expression)?: text(expression)
@@ -171,7 +171,7 @@ struct ExpressionText {
   }
 
   private func cast(_ operand: BoundExpression, _ type: SQLType) -> String {
-    // What is known by now is shown as it will be.
+    // Fold a cast of a constant and print the resulting value.
     if operand.isFixed, constants([operand]) != nil,
       let value = try? session.evaluate(.cast(operand, to: type, isExplicit: true))
     {
@@ -182,7 +182,7 @@ struct ExpressionText {
 
   private func name(of type: SQLType) -> String { session.access.displayName(of: type) }
 
-  /// The values of expressions that are constants, as texts; nil if one is none.
+  /// Returns the text of each constant expression, or nil if any is not a constant.
   private func constants(_ parts: [BoundExpression]) -> [String?]? {
     var texts: [String?] = []
     for part in parts {
