@@ -21,7 +21,7 @@ extension DumpScript {
     return parts
   }
 
-  /// Owners, privileges and comments.
+  /// Dumps the owners, privileges and comments of large objects.
   mutating func largeObjectAccess() {
     for (id, owner) in session.largeObjects.all {
       let entry = session.largeObjects.existingEntry(of: id)

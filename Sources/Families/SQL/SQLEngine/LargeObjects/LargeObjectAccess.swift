@@ -11,7 +11,7 @@ struct LargeObjectAccess {
 
   private var session: SQLSession { store.session }
 
-  /// The objects of the session's database.
+  /// The large objects in the session's database.
   var all: [(id: Int64, owner: ObjectID)] {
     store.objects(in: store.table(LargeObjectStore.ownersName))
   }

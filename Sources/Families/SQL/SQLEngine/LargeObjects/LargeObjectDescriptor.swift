@@ -4,7 +4,7 @@ struct LargeObjectDescriptor {
   static let readMode: Int64 = 0x40000
 
   let object: Int64
-  /// The subtransaction that opened it.
+  /// The subtransaction that opened the descriptor.
   let part: TransactionID
   /// A read-only descriptor sees the object as it was when it was opened. A writable one has no
   /// snapshot and sees the latest data.

@@ -6,13 +6,13 @@ import EngineAPI
 /// refused, because an engine opens no files.
 struct LargeObjectFunctions {
   let store: LargeObjectStore
-  /// What the calling statement sees.
+  /// The snapshot of the calling statement.
   var statementSnapshot: Visibility?
 
   private var session: SQLSession { store.session }
   private var access: LargeObjectAccess { LargeObjectAccess(store: store) }
 
-  /// With PostgreSQL's object IDs, by which the protocol's FunctionCall message names them.
+  /// The functions, with PostgreSQL's OIDs, which the protocol's FunctionCall message uses.
   static let routines: [CatalogObject] = [
     routine(715, "lo_create", [.oid], .oid), routine(764, "lo_import", [.text], .oid),
     routine(765, "lo_export", [.oid, .text], .int4),
@@ -95,7 +95,7 @@ struct LargeObjectFunctions {
     return offset
   }
 
-  // Descriptors.
+  // MARK: - Descriptors
 
   private func isOpen(_ descriptor: LargeObjectDescriptor?) -> Bool {
     descriptor.map { session.database.transactions.status(of: $0.part) != .aborted } ?? false

@@ -23,7 +23,7 @@ struct LargeObjectStore {
   static let pageSizeBytes: Int64 = 2048
   static let sizeMaxBytes = Int64(Int32.max) * pageSizeBytes
 
-  /// The plans of the store's statements, by their text.
+  /// Cached plans for the store's internal statements, keyed by statement text.
   final class Plans {
     fileprivate var byText: [String: PreparedPlan] = [:]
     fileprivate var catalogVersion = -1
@@ -40,9 +40,9 @@ struct LargeObjectStore {
     return table
   }
 
-  // Objects.
+  // MARK: - Objects
 
-  /// - Parameter wanted: 0 for any unused number.
+  /// - Parameter wanted: the OID to assign, or 0 to choose an unused one.
   func create(_ wanted: Int64) throws(EngineError) -> Int64 {
     if table(Self.ownersName) == nil { try createTables() }
     while true {
@@ -96,7 +96,7 @@ struct LargeObjectStore {
     }
   }
 
-  /// The objects that the statement sees in a table of owners, in the order of their numbers.
+  /// The large objects visible to the statement in an owners table, ordered by OID.
   func objects(in owners: Relation?) -> [(id: Int64, owner: ObjectID)] {
     guard let owners, let heap = session.database.heaps[owners.heap] else { return [] }
     let visibility = session.visibility()
@@ -109,7 +109,7 @@ struct LargeObjectStore {
     return found.sorted { $0.id < $1.id }
   }
 
-  // Contents.
+  // MARK: - Contents
 
   func size(of id: Int64, in snapshot: Visibility? = nil) throws(EngineError) -> Int64 {
     let last = try run(
@@ -197,9 +197,9 @@ struct LargeObjectStore {
       [.int(id), .int(number), .text(data)])
   }
 
-  // Statements.
+  // MARK: - Statements
 
-  /// - Parameter snapshot: nil for a command of its own that sees the latest data.
+  /// - Parameter snapshot: nil to run as a separate command that sees the latest data.
   @discardableResult
   private func run(
     _ text: String, _ types: [SQLType], _ values: [SQLValue], in snapshot: Visibility? = nil
@@ -227,7 +227,7 @@ struct LargeObjectStore {
     let before = (session.settings, session.security)
     defer { (session.settings, session.security) = before }
     session.security = SecurityContext(definers: [Role.superuserID], seesHiddenSchema: true)
-    // The plan is kept while the tables grow, so it must not depend on their being small.
+    // The plan stays cached as the tables grow, so force index scans even while they are small.
     for name in ["enable_seqscan", "enable_bitmapscan", "enable_sort"] {
       session.settings.put(name, "off", isLocal: false)
     }
@@ -273,6 +273,6 @@ struct LargeObjectStore {
 }
 
 extension SchemaDefinition {
-  /// Whether it holds the tables of ``LargeObjectStore``, which catalogs and dumps leave out.
+  /// Whether this is the schema of ``LargeObjectStore``, which catalogs and dumps omit.
   var isHidden: Bool { name == LargeObjectStore.schemaName }
 }

@@ -1,6 +1,6 @@
 /// The catalogs of large objects.
 extension SystemTables {
-  /// The binder replaces this table by the database's own once that exists.
+  /// The OID of pg_largeobject. The binder substitutes the database's storage table once it exists.
   static let largeObjectPagesID: ObjectID = 2613
 
   static let largeObjectTables: [SystemTable] = [

@@ -5,7 +5,7 @@ import SQLSyntax
 struct AnalyzeCommand {
   let session: SQLSession
 
-  /// Draws samples of the tables named, or of all.
+  /// Samples the named tables, or all tables if none is named.
   func analyze(_ statement: AnalyzeStatement) throws(EngineError) {
     guard !statement.tables.isEmpty else {
       for relation in session.names.relations
@@ -28,7 +28,7 @@ struct AnalyzeCommand {
     }
   }
 
-  /// - Parameter attributes: the columns whose figures are replaced; nil for all.
+  /// - Parameter attributes: the columns whose statistics are replaced; nil for all.
   func sample(_ relation: Relation, of attributes: Set<Int>?) {
     guard let heap = session.database.heaps[relation.heap] else { return }
     heap.usage.analyzeCount += 1

@@ -53,7 +53,7 @@ struct ClusterCommand {
     return index
   }
 
-  /// An index by which a table can be ordered.
+  /// Looks up the named index and checks that the table can be clustered on it.
   func clusterIndex(named name: Identifier, of relation: Relation) throws(EngineError)
     -> IndexDefinition
   {
@@ -102,15 +102,16 @@ struct ClusterCommand {
         + "\(kept.count) nonremovable row versions in \(old.pages.count) pages")
   }
 
-  /// Versions as an index has them. Those that it has not come last: their keys can't be computed
-  /// any more.
+  /// Sorts row versions in index order. Versions missing from the index come last, because their
+  /// keys can no longer be computed.
   private static func ordered(_ versions: [Int], by tree: BTreeIndex) -> [Int] {
     var left = Set(versions)
     let found = tree.entries.map(\.version).filter { left.remove($0) != nil }
     return found + left.sorted()
   }
 
-  /// What ANALYZE has found is true in any order.
+  /// Carries ANALYZE statistics over to the new heap, since reordering rows does not invalidate
+  /// them.
   private func keepStatistics(of old: Heap, for new: Heap, isTemporary: Bool) {
     guard let known = session.database.statistics.requested(old.id)?.moved(to: new) else { return }
     session.database.statistics.put(known)

@@ -45,7 +45,7 @@ struct ReindexCommand {
       if isSystem, options.isConcurrent {
         throw .sql("0A000", "cannot reindex system catalogs concurrently")
       }
-      // The system's tables are computed, and have no indexes to build.
+      // System tables are computed on demand and have no indexes to rebuild.
       if !isSystem { try reindexTables(options) { session.names.isHere($0.id) } }
     }
     return session.tag("REINDEX")
@@ -96,7 +96,7 @@ struct ReindexCommand {
     }
   }
 
-  /// A table or materialized view that REINDEX or CLUSTER names.
+  /// Resolves the table or materialized view named by REINDEX or CLUSTER.
   func maintained(_ name: QualifiedName) throws(EngineError) -> Relation {
     guard case .relation(let relation)? = try session.names.target(name, ifExists: false),
       relation.kind == .table || relation.kind == .materializedView
@@ -108,7 +108,7 @@ struct ReindexCommand {
   }
 }
 
-/// What stands in the parentheses of REINDEX.
+/// The parenthesized options of REINDEX.
 private struct ReindexOptions {
   var isConcurrent: Bool
   var isVerbose = false
@@ -132,7 +132,7 @@ private struct ReindexOptions {
 }
 
 extension Catalog {
-  /// An index with its parts in partitions.
+  /// An index and, recursively, its child indexes on partitions.
   func branch(of id: ObjectID) -> [IndexDefinition] {
     guard let index = index(id) else { return [] }
     return [index]

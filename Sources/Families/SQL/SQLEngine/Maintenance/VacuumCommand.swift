@@ -41,7 +41,7 @@ struct VacuumCommand {
     return session.tag("VACUUM")
   }
 
-  /// Whether VACUUM or ANALYZE is for the session's role to ask of a table; a remark if it is not.
+  /// Whether the current role may VACUUM or ANALYZE a table. Emits a warning if not.
   func mayMaintain(_ relation: Relation, _ word: String) -> Bool {
     let isOwner =
       session.privileges.owns(.relation(relation))
@@ -96,8 +96,8 @@ extension Vacuum.Report {
 }
 
 extension SQLEngine {
-  /// `\compact`: VACUUM over all tables, or over a page more. It passes over tables whose locks it
-  /// would have to wait for.
+  /// `\compact`: vacuums all tables, or one more page if `oneStep` is set. Skips tables that it
+  /// cannot lock immediately.
   func compact(oneStep: Bool) -> Outcome {
     guard oneStep else {
       database.vacuum = nil

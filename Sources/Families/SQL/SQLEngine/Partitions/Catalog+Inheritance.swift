@@ -1,4 +1,4 @@
-/// Finds the parts of a table that it has from its parents. They are matched by name.
+/// Finds the columns and constraints that a table inherits. They are matched by name.
 extension Catalog {
   /// The number of direct parents that have a column.
   func parentCount(ofColumn name: String, in table: Relation) -> Int {
@@ -22,7 +22,8 @@ extension Catalog {
     }
   }
 
-  /// Keeps the columns and checks that a table does not inherit now local from here on.
+  /// Marks the table's non-inherited columns and checks as local, so they stay so if later
+  /// inherited.
   func markLocalParts(of table: inout Relation) {
     for (index, column) in table.liveColumns
     where parentCount(ofColumn: column.name, in: table) == 0 {
@@ -39,7 +40,7 @@ extension Catalog {
     objects(with: .reference(parent.id)).compactMap(index).filter { $0.parent == parent.id }
   }
 
-  /// Whether every partition of the index's table has its part of the index.
+  /// Whether every partition of the index's table has an attached child index.
   func isComplete(_ index: IndexDefinition) -> Bool {
     guard relation(index.relation)?.isPartitioned == true else { return true }
     return partitions(of: index).count(where: isComplete) == children(of: index.relation).count

@@ -7,7 +7,7 @@ import SQLSyntax
 struct InheritanceAlteration {
   let session: SQLSession
 
-  /// What is inherited can't be taken away from the heir alone.
+  /// Rejects changes to inherited columns and constraints that apply to only the child table.
   func refuseInherited(_ statement: AlterTableStatement, _ relation: Relation)
     throws(EngineError)
   {
@@ -54,7 +54,7 @@ struct InheritanceAlteration {
     try refusePartitionColumns(statement, relation)
   }
 
-  /// The columns by which rows are given to partitions stay as they are.
+  /// Rejects dropping a partition key column or changing its type.
   private func refusePartitionColumns(_ statement: AlterTableStatement, _ relation: Relation)
     throws(EngineError)
   {
@@ -77,7 +77,7 @@ struct InheritanceAlteration {
     }
   }
 
-  /// A column has one name in the whole family.
+  /// Rejects a rename that would give a column different names within an inheritance hierarchy.
   func refuseInheritedRename(_ column: Identifier, _ relation: Relation, isOnly: Bool)
     throws(EngineError)
   {
@@ -136,7 +136,7 @@ extension [Relation] {
 }
 
 extension AlterTableAction {
-  /// The action as the heirs carry it out; nil if it does not concern them.
+  /// The action to apply to child tables; nil if it does not propagate.
   fileprivate func forChildren(of parent: Relation) -> AlterTableAction? {
     switch self {
     case .addColumn(let column, _): .addColumn(column.forChildren(of: parent), ifNotExists: true)
@@ -152,7 +152,7 @@ extension AlterTableAction {
     }
   }
 
-  /// Whether there is something to do: what a table has already stays.
+  /// Whether the action has an effect on this child. The child's existing definitions are kept.
   fileprivate func concerns(_ child: Relation, _ catalog: Catalog) -> Bool {
     switch self {
     case .addColumn(let column, _): child.attribute(named: column.name.text) == nil
@@ -170,7 +170,8 @@ extension AlterTableAction {
 }
 
 extension Constraint {
-  /// Adds a check under the same name. Keys and references go to partitions only, by another path.
+  /// The action that adds this CHECK constraint to a child table under the same name. Keys and
+  /// foreign keys propagate only to partitions, through separate code.
   fileprivate var additionForChildren: AlterTableAction? {
     guard case .check(let syntax, _) = kind, !isNoInherit else { return nil }
     return .addConstraint(
@@ -179,8 +180,8 @@ extension Constraint {
 }
 
 extension ColumnDefinition {
-  /// A new column without its checks, keys and references. A serial column shares the sequence of
-  /// the parent's.
+  /// The column to add to a child table, without checks, keys or foreign keys. A serial column
+  /// shares the parent's sequence.
   fileprivate func forChildren(of parent: Relation) -> ColumnDefinition {
     guard let added = parent.attribute(named: name.text).map({ parent.columns[$0] }) else {
       return self

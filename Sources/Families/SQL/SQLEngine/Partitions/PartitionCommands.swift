@@ -6,7 +6,7 @@ import SQLSyntax
 struct PartitionCommands {
   let session: SQLSession
 
-  /// The tables that a new one inherits from.
+  /// The parent tables of a new table.
   func parents(of statement: CreateTableStatement) throws(EngineError) -> [Relation] {
     if let name = statement.partitionOf {
       let parent = try session.names.relation(named: name)
@@ -44,7 +44,7 @@ struct PartitionCommands {
     return result
   }
 
-  /// The bound of a new partition.
+  /// Evaluates and validates the bound of a new partition.
   func partitionBound(
     _ syntax: PartitionBound, of name: String, in parent: Relation
   ) throws(EngineError) -> Partitioning.Bound {
@@ -162,9 +162,9 @@ struct PartitionCommands {
     return "(\(parts.joined(separator: ", ")))"
   }
 
-  /// Gives a partition the indexes, keys, references and triggers of its table.
-  /// - Parameter indexes: the indexes to create; nil for all. An index that was created ON ONLY the
-  ///   table stays incomplete until its parts are attached.
+  /// Clones the parent's indexes, keys, foreign keys and triggers to a partition.
+  /// - Parameter indexes: the indexes to create; nil for all. An index created ON ONLY the parent
+  ///   stays incomplete until its child indexes are attached.
   func equipPartition(_ id: ObjectID, from parentID: ObjectID, indexes: [ObjectID]? = nil)
     throws(EngineError)
   {
@@ -209,7 +209,7 @@ struct PartitionCommands {
     return copy
   }
 
-  /// Gives a partition an index like one of its table, or finds that it has one.
+  /// Attaches a partition's matching index to the parent's index, or creates one if there is none.
   func equip(_ id: ObjectID, withIndex indexID: ObjectID, of parent: Relation)
     throws(EngineError)
   {
@@ -270,8 +270,8 @@ struct PartitionCommands {
     }
   }
 
-  /// Whether every row of a table, and of those below it, may lie where the table is now.
-  /// - Parameter message: what is wrong if not.
+  /// Checks that all rows of a table and its descendants satisfy their partition constraints.
+  /// - Parameter message: builds the error message for a violation.
   func checkRows(of id: ObjectID, _ message: (Relation) -> String) throws(EngineError) {
     let context = session.plainContext()
     for member in session.catalog.family(of: id) where !member.isPartitioned {
@@ -289,7 +289,7 @@ struct PartitionCommands {
     }
   }
 
-  /// A new partition must not claim rows that the default one holds.
+  /// Checks that the default partition has no rows that belong in the new partition.
   func checkDefault(of parent: Relation, except id: ObjectID) throws(EngineError) {
     for child in session.catalog.objects(with: .defaultPartition(parent.id)) where child != id {
       try checkRows(of: child) { member in

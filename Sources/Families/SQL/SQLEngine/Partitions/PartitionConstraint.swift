@@ -8,7 +8,7 @@ struct PartitionConstraint {
   private let parent: Relation
   private let partitioning: Partitioning
 
-  /// Includes the conditions of its ancestors. Nil if any row qualifies.
+  /// The partition constraint, including the conditions of all ancestors; nil if any row qualifies.
   static func text(of relation: Relation, _ session: SQLSession) -> String? {
     var conditions: [String] = []
     var child = relation
@@ -43,7 +43,7 @@ struct PartitionConstraint {
     }
   }
 
-  /// What holds for the rows of all partitions but the default one.
+  /// The conditions that cover the rows of all partitions except the default one.
   private var siblingConditions: [String] {
     var values: [SQLValue] = []
     var ranges: [(from: [Partitioning.Limit], to: [Partitioning.Limit])] = []
@@ -91,7 +91,7 @@ struct PartitionConstraint {
     return equal + sides.filter { !$0.isEmpty }.map { Self.joined($0, "OR") }
   }
 
-  /// The ways for a key to be inside one end of a range, in lexicographic order.
+  /// The OR arms that compare a multicolumn key with one range bound, in lexicographic order.
   private func arms(_ limits: [Partitioning.Limit], start: Int, isLower: Bool) -> [String] {
     var equal: [String] = []
     var arms: [String] = []

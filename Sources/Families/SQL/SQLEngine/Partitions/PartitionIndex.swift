@@ -1,19 +1,19 @@
 import Core
 
-/// The partitions of a table, ordered so that the one of a key is found without asking each.
+/// A table's partitions, sorted by bound so that a key's partition can be found by binary search.
 ///
 /// **Source:** PostgreSQL 15, partitioning/partbounds.c (PartitionBoundInfo).
 final class PartitionIndex {
-  /// How many partitions it has, and the catalog version of the one that changed last.
+  /// The number of partitions indexed so far, and the catalog version of the last one changed.
   private var known: (count: Int, version: Int?) = (0, nil)
   private let partitioning: Partitioning
-  /// Ascending; no two overlap.
+  /// The range partitions, in ascending order. No two overlap.
   private var ranges: [(from: [Partitioning.Limit], to: [Partitioning.Limit], id: ObjectID)] = []
-  /// Ascending.
+  /// The values of the list partitions, in ascending order.
   private var values: [(value: SQLValue, id: ObjectID)] = []
   private var nullID: ObjectID?
   private var remainders: [(modulus: Int, remainder: Int, id: ObjectID)] = []
-  /// Holds what no other does.
+  /// The default partition, which holds the rows that fit no other.
   private(set) var defaultID: ObjectID?
 
   init(_ partitioning: Partitioning) { self.partitioning = partitioning }
@@ -68,8 +68,8 @@ final class PartitionIndex {
     }
   }
 
-  /// The partition of a key; nil if only the default one may have it.
-  /// - Complexity: O(log partitions), but for HASH.
+  /// The partition for a key; nil if only the default partition can hold it.
+  /// - Complexity: O(log partitions), except for HASH.
   func partition(of key: [SQLValue]) -> ObjectID? {
     switch partitioning.strategy {
     case .range:

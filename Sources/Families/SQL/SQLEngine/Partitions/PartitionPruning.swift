@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Leaves out partitions that can hold no row that the conditions let pass.
+/// Partition pruning: skips partitions that cannot contain rows matching the scan's conditions.
 ///
-/// Looked at are comparisons of a column of the key with a constant; a condition that says
-/// nothing about the key leaves every partition in.
+/// Only comparisons of a partition key column with a constant are used. Other conditions prune
+/// nothing.
 ///
-/// **Source:** PostgreSQL 15, partitioning/partprune.c. **Differs from the source:** nothing is
-/// left out while the plan runs, only when it is made.
+/// **Source:** PostgreSQL 15, partitioning/partprune.c. **Differs from the source:** partitions are
+/// pruned only at plan time, never during execution.
 struct PartitionPruning {
   private let scan: TableScan
   private let conditions: [BoundExpression]
@@ -18,7 +18,7 @@ struct PartitionPruning {
     self.session = session
   }
 
-  /// The tables that have to be read.
+  /// The tables that remain to be scanned after pruning.
   func members(of relation: Relation) -> [Relation] {
     let limits = self.limits(relation)
     guard !limits.isEmpty, relation.isPartitioned else {
@@ -33,7 +33,7 @@ struct PartitionPruning {
     return members
   }
 
-  /// The direct partitions that may hold a wanted row, oldest first.
+  /// The direct partitions that may contain matching rows, oldest first.
   private func partitions(of table: Relation, _ limits: [Comparison]) -> [Relation] {
     guard let partitioning = table.partitioning else { return [] }
     var own: [Comparison] = []
@@ -55,7 +55,7 @@ struct PartitionPruning {
       .filter { !misses($0.partitionBound, own, partitioning.types[0]) }
   }
 
-  /// What the conditions say of a column, by its name.
+  /// A comparison of a named column with constants, extracted from a condition.
   private struct Comparison {
     var column: String
     var symbol: String
@@ -76,7 +76,7 @@ struct PartitionPruning {
     return result
   }
 
-  /// Whether a partition can't hold any of the rows.
+  /// Whether a partition's bound rules out all matching rows.
   private func misses(_ bound: Partitioning.Bound?, _ limits: [Comparison], _ type: TypeID) -> Bool
   {
     for limit in limits {
@@ -112,7 +112,7 @@ struct PartitionPruning {
     }
   }
 
-  /// Whether a range has values on the right side of a constant.
+  /// Whether a range contains any value that satisfies the comparison with a constant.
   private static func meets(
     _ from: Partitioning.Limit, _ to: Partitioning.Limit, isOne: Bool, _ symbol: String,
     _ constant: SQLValue, _ type: TypeID
@@ -125,7 +125,7 @@ struct PartitionPruning {
       case .value(let value): ValueOrder.compare(value, constant, as: type)
       }
     }
-    // With more columns in the key, the upper end's first one may itself be in the range.
+    // With a multicolumn key, the upper bound is inclusive for the first column.
     let isBelowEnd = isOne ? order(to) > 0 : order(to) >= 0
     return switch symbol {
     case "=": order(from) <= 0 && isBelowEnd
@@ -137,7 +137,7 @@ struct PartitionPruning {
 }
 
 extension BoundExpression {
-  /// `column op constant`, either way around, and `column = ANY (constants)`.
+  /// Matches `column op constant`, in either operand order, and `column = ANY (constants)`.
   fileprivate var columnComparison: (ColumnID, String, [SQLValue])? {
     switch self {
     case .call(let call) where call.isOperator && call.arguments.count == 2:

@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// Finds the partition of a row, and says whether a row may lie where it is.
+/// Routes a row to its partition, and checks rows against partition bounds.
 final class PartitionRouter {
   let relation: Relation
   let partitioning: Partitioning
   private let keys: [any Evaluator]
-  /// Where the key's parts are in a row, if all are columns.
+  /// The attribute indices of the partition key; nil if the key includes an expression.
   private let places: [Int]?
   private let partitions: PartitionIndex
   private let context: ExecutionContext
@@ -33,7 +33,7 @@ final class PartitionRouter {
     return key
   }
 
-  /// The partition of a row.
+  /// The partition for a row. Throws 23514 if there is none.
   func partition(of row: [SQLValue]) throws(EngineError) -> ObjectID {
     let key = try key(of: row)
     if let found = partitions.partition(of: key) ?? partitions.defaultID { return found }
@@ -44,7 +44,7 @@ final class PartitionRouter {
     ).about(relation, in: context.session)
   }
 
-  /// Whether a row belongs to one partition.
+  /// Whether a row belongs in the partition with the given bound.
   func accepts(_ row: [SQLValue], in bound: Partitioning.Bound) throws(EngineError) -> Bool {
     let key = try key(of: row)
     guard bound.isDefault else { return partitioning.holds(key, bound) }
@@ -71,7 +71,7 @@ final class PartitionRouter {
   }
 }
 
-/// Whether rows may lie in a partition, as it and the partitioned tables above it say.
+/// Checks rows against a partition's constraint, including the bounds of its ancestors.
 final class PartitionGuard {
   private typealias Step = (
     router: PartitionRouter, bound: Partitioning.Bound, attributes: [Int?]
@@ -79,10 +79,10 @@ final class PartitionGuard {
 
   private let relation: Relation
   private let context: ExecutionContext
-  /// Made for the first row: most rows have come by way of the table above.
+  /// The bound checks, built lazily: most rows are routed through the parent and need no check.
   private var steps: [Step]?
 
-  /// - Returns: nil for what is no partition.
+  /// - Returns: nil if the relation is not a partition.
   init?(_ relation: Relation, _ context: ExecutionContext) {
     guard relation.isPartition else { return nil }
     self.relation = relation

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// How a partitioned table gives its rows to its partitions.
+/// A partitioned table's strategy and key, which determine the partition of each row.
 ///
 ///     RANGE (a)   p1 [−∞, 10)   p2 [10, 20)   p3 default
 ///
@@ -11,29 +11,29 @@ import SQLSyntax
 struct Partitioning {
   enum Strategy: String { case range, list, hash }
 
-  /// One part of the key: a column or an expression.
+  /// One element of the partition key: a column or an expression.
   struct Key {
     var attribute: Int?
     var syntax: Expression
-    /// Names columns by attribute index.
+    /// The bound expression, which refers to columns by attribute index.
     var bound: BoundExpression
     /// The name of its operator class; nil for the type's default class.
     var operatorClass: String?
   }
 
-  /// One end of a range, in one part of the key.
+  /// One key element's value in a range bound: MINVALUE, a constant or MAXVALUE.
   enum Limit {
     case minimum
     case value(SQLValue)
     case maximum
   }
 
-  /// Which rows a partition holds.
+  /// A partition bound, which defines the rows that a partition holds.
   enum Bound {
-    /// Those that no other partition holds.
+    /// The default partition, for rows that fit no other partition.
     case isDefault
     case list([SQLValue])
-    /// From the first to before the second.
+    /// The lower bound is inclusive and the upper bound exclusive.
     case range(from: [Limit], to: [Limit])
     case hash(modulus: Int, remainder: Int)
 
@@ -42,7 +42,8 @@ struct Partitioning {
 
   var strategy: Strategy
   var keys: [Key]
-  /// An earlier release created the table, and its rows are distributed by that release's hash.
+  /// Whether an earlier release created the table and distributed its rows with the old hash
+  /// function.
   var hasLegacyHash = false
 
   /// The access method whose operator classes the keys use.
@@ -50,7 +51,8 @@ struct Partitioning {
 
   var types: [TypeID] { keys.map(\.bound.type.comparedAs) }
 
-  /// Whether rows with a key belong to a partition; a default one is asked last.
+  /// Whether a key is within a bound. Always false for the default partition, which callers try
+  /// last.
   func holds(_ key: [SQLValue], _ bound: Bound) -> Bool {
     switch bound {
     case .isDefault: return false
@@ -68,7 +70,7 @@ struct Partitioning {
     }
   }
 
-  /// The order of a key and one end of a range.
+  /// Three-way comparison of a key with a range bound.
   func compare(_ key: [SQLValue], _ limits: [Limit]) -> Int {
     for (index, limit) in limits.enumerated() where index < key.count {
       switch limit {
@@ -82,7 +84,7 @@ struct Partitioning {
     return 0
   }
 
-  /// The order of two ends.
+  /// Three-way comparison of two range bounds.
   func compare(_ a: [Limit], _ b: [Limit]) -> Int {
     for (index, (x, y)) in zip(a, b).enumerated() {
       switch (x, y) {
@@ -98,19 +100,19 @@ struct Partitioning {
   }
 }
 
-/// A row of a tree of tables, in one number: the table's and that of the row's version.
+/// Identifies a row in an inheritance tree by packing its table's ID and version index into an Int.
 enum RowAddress {
   static func encoded(_ relation: ObjectID, _ version: Int) -> Int {
     Int(relation) << 32 | version
   }
 
-  /// - Returns: no relation for what is a version only.
+  /// - Returns: a nil relation if the address is a plain version index.
   static func decoded(_ address: Int) -> (relation: ObjectID?, version: Int) {
     let relation = ObjectID(truncatingIfNeeded: address >> 32)
     return (relation == 0 ? nil : relation, address & 0xFFFF_FFFF)
   }
 
-  /// The version that an address names in a table; nil if it is one of another table.
+  /// The version index that an address refers to in a table; nil if it refers to another table.
   static func version(_ address: Int, in relation: ObjectID) -> Int? {
     let (table, version) = decoded(address)
     return table == nil || table == relation ? version : nil
@@ -118,7 +120,7 @@ enum RowAddress {
 }
 
 extension Catalog {
-  /// A table and all that inherit from it: parents first, siblings by age.
+  /// A table and all its descendants, breadth-first, with siblings in creation order.
   func family(of id: ObjectID) -> [Relation] {
     var result: [Relation] = []
     var seen: Set<ObjectID> = []
@@ -152,7 +154,8 @@ extension Relation {
 
   var isPartition: Bool { partitionBound != nil }
 
-  /// Where each column of another table is here, by name; nil where it is not.
+  /// Maps each column of another table to this table's attribute of the same name; nil if there is
+  /// none.
   func attributes(matching other: Relation) -> [Int?] {
     other.columns.map { $0.isDropped ? nil : attribute(named: $0.name) }
   }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reading a table with all that inherit from it.
+/// Plans the scan of a table together with its descendants.
 extension Planner {
   func planFamily(
     _ relation: Relation, _ scan: TableScan, _ conditions: [BoundExpression],
@@ -52,7 +52,7 @@ extension Planner {
     nodes.map { node in columns.map { node.outputs.firstIndex(of: $0) ?? 0 } }
   }
 
-  /// A scan of each table that may have wanted rows, all with the same columns.
+  /// A scan for each table that may contain matching rows. All scans output the same columns.
   private func memberScans(
     _ relation: Relation, _ scan: TableScan, _ conditions: [BoundExpression]
   ) throws(EngineError) -> [TableScan] {

@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// What a table takes over from those that it inherits from.
+/// Copies the definitions that a new table inherits from its parents.
 ///
-/// **Source:** PostgreSQL 15, tablecmds.c: MergeAttributes, StorePartitionKey, and what
-/// DefineRelation does for partitions.
+/// **Source:** PostgreSQL 15, tablecmds.c: MergeAttributes, StorePartitionKey, and the partition
+/// handling in DefineRelation.
 extension RelationBuilder {
-  /// Takes over columns and checks.
+  /// Inherits the parents' columns and CHECK constraints.
   func inherit(from parents: [Relation]) throws(EngineError) {
     for parent in parents {
       relation.parents.append(parent.id)
@@ -72,7 +72,7 @@ extension RelationBuilder {
       !relation.constraints[place].isAlsoLocal,
       !session.catalog.parents(of: relation.constraints[place], in: relation).isEmpty
     else { return false }
-    // The printer reads the columns from the catalog.
+    // Store the relation first, because the deparser reads its columns from the catalog.
     session.catalogEditor.put(.relation(relation))
     guard text(relation.constraints[place]).hasPrefix(text(new)) else { return false }
     relation.constraints[place].isAlsoLocal = !relation.isPartition
@@ -80,8 +80,8 @@ extension RelationBuilder {
     return true
   }
 
-  /// A column that is written in the statement and inherited, too.
-  /// - Returns: whether there is one.
+  /// Merges a column declared in the statement with the inherited column of the same name.
+  /// - Returns: the column's attribute index; nil if no such column is inherited.
   func merge(_ definition: ColumnDefinition) throws(EngineError) -> Int? {
     let name = definition.name.text
     guard inheritedNames.contains(name), let index = relation.attribute(named: name) else {
@@ -114,7 +114,7 @@ extension RelationBuilder {
       detail: ids.map { "\"\(session.collations.plainName($0))\"" }.joined(separator: " versus "))
   }
 
-  /// PARTITION BY.
+  /// Applies the PARTITION BY clause.
   func partition(by key: PartitionKey) throws(EngineError) {
     guard let strategy = Partitioning.Strategy(rawValue: key.strategy.text.lowercased()) else {
       throw .sql(
@@ -182,7 +182,8 @@ extension RelationBuilder {
     return found.name
   }
 
-  /// A key of a partitioned table must tell the partitions apart.
+  /// A primary key or unique constraint on a partitioned table must include the whole partition
+  /// key.
   func checkPartitionKey(_ columns: [Int], isPrimary: Bool) throws(EngineError) {
     guard let partitioning = relation.partitioning else { return }
     let word = isPrimary ? "PRIMARY KEY" : "UNIQUE"

@@ -1,36 +1,36 @@
 import Storage
 
-/// A checkpoint: everything at one LSN of the log, in a file of ``CheckpointFormat``.
+/// A checkpoint: the full database state at one LSN, stored in a ``CheckpointFormat`` file.
 ///
-/// A body is a kind and a list of things of that kind; numbers are varints:
+/// Each chunk body is a kind followed by a list of entries of that kind. Numbers are varints.
 ///
-/// | kind | things |
+/// | kind | entries |
 /// | --- | --- |
-/// | 1 counters | one: next object, next transaction |
-/// | 2 object | number, bytes as ``ObjectCodec`` writes them |
-/// | 3 sequence | place of its state, last value, whether it was given out |
-/// | 4 running transaction | number, its parts, its changes of the catalog (part, object, what was there before) |
-/// | 5 version | heap, index, writer, who ended it (0: nobody), by how much the next version's index is above, values |
-/// | 6 heap | number, versions ever written and ever ended, what VACUUM noted (see ``VacuumMark``) |
-/// | 7 statistics | heap, size, bytes as ``StatisticsCodec`` writes them |
-/// | 8 prepared transaction | number, when it was prepared, its ``PreparedTransaction/State``; its changes are under 4 |
-/// | 9 slot | as a ``DecodingNote`` |
+/// | 1 counters | a single entry: next object ID, next transaction ID |
+/// | 2 object | ID, bytes encoded by ``ObjectCodec`` |
+/// | 3 sequence | state ID, last value, whether that value has been returned |
+/// | 4 running transaction | ID, subtransactions, catalog changes (subtransaction, object, previous definition) |
+/// | 5 version | heap, index, xmin, xmax (0 for none), offset to the next version's index, values |
+/// | 6 heap | ID, total versions written and ended, VACUUM's ``VacuumMark`` |
+/// | 7 statistics | heap, size, bytes encoded by ``StatisticsCodec`` |
+/// | 8 prepared transaction | ID, prepare time, ``PreparedTransaction/State``; its changes are in kind 4 |
+/// | 9 slot | a ``DecodingNote`` |
 ///
-/// The first checkpoints had no kinds 6 and 7.
+/// Older checkpoints lack kinds 6 and 7.
 ///
-/// Versions that no transaction can see after a crash are left out, and those that stay keep their
-/// indices: the log names them so.
+/// Row versions that no transaction can see after a crash are omitted. The others keep their
+/// indices, because the WAL refers to them by index.
 enum CheckpointFile {
   static let format = CheckpointFormat(name: "checkpoint", magic: "LOUPESQ1")
 
-  /// What a chunk's things are.
+  /// The kind of the entries in a chunk.
   enum Kind: UInt8 {
     case counters = 1, object, sequence, running, version, heap, statistics, prepared, slot
   }
 }
 
 extension CheckpointRecordWriter {
-  /// Adds a thing.
+  /// Appends an entry of the given kind.
   mutating func add(_ kind: CheckpointFile.Kind, _ write: (inout [UInt8]) -> Void)
     throws(StorageError)
   { try add(kind.rawValue, write) }

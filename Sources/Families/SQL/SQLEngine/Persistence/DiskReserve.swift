@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// A file of zeros that holds disk space back for the statements that free space.
+/// A zero-filled file that reserves disk space for the statements that free space.
 ///
-/// Only a checkpoint shortens the log, and it has to be written first. Without a reserve, a disk
-/// that is full to the last byte could not be emptied. The file is created once the log is as large
-/// as the reserve, so a small database does not have it. Recovery ignores it.
+/// Only a checkpoint truncates the WAL, and the checkpoint itself needs space, so without a reserve
+/// a completely full disk could never be emptied. The file is created once the WAL is as large as
+/// the reserve, so a small database has none. Recovery ignores it.
 struct DiskReserve {
   static let sizeBytes = 1 << 20
   private static let fileName = "reserve"
 
-  /// Whether creating the file was tried since the engine opened or the last checkpoint ended.
+  /// Whether creating the file has been attempted since the engine opened or the last checkpoint
+  /// ended.
   private var wasTried = false
   /// Whether the last commit failed for lack of space.
   var isDiskFull = false
@@ -22,12 +23,12 @@ struct DiskReserve {
       let zeros = [UInt8](repeating: 0, count: Self.sizeBytes)
       try disk.open(Self.fileName, create: true).write(zeros, at: 0)
     } catch {
-      // The log has a better use for the last free space.
+      // The disk is nearly full, so leave the remaining space for the WAL.
       _ = release(on: disk)
     }
   }
 
-  /// - Returns: whether there was a reserve, and its space is free now.
+  /// - Returns: whether a reserve existed and its space has been freed.
   mutating func release(on disk: any Disk) -> Bool {
     wasTried = true
     return (try? disk.remove(Self.fileName)) != nil

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// How a bound expression looks in the log: a tag, its types, its parts.
+/// Encodes a bound expression for the WAL as a tag, its types and its operands.
 ///
-/// Columns are named by number and functions by name and the types of their arguments, so what is
-/// read means the same after columns, tables and schemas have got other names, and whatever the
-/// search path is.
+/// Columns are identified by number, and functions by name and argument types. A decoded expression
+/// therefore keeps its meaning after columns, tables or schemas are renamed, and under any search
+/// path.
 ///
-/// Subqueries have no form of their own: an expression with one can't be read again, and whoever
-/// reads it is told so. None of the places in which objects keep expressions allows them.
+/// Subqueries have no encoding, so decoding an expression that contains one fails. No expression
+/// stored in a catalog object may contain a subquery.
 enum ExpressionCodec {
   static func append(_ expression: BoundExpression, to bytes: inout [UInt8]) {
     switch expression {
@@ -125,7 +125,8 @@ enum ExpressionCodec {
     }
   }
 
-  /// What the call is of, and with what; the body is found again by name and types.
+  /// Encodes a call's function and arguments. The decoder looks up the body by name and argument
+  /// types.
   private static func append(_ call: BoundCall, to bytes: inout [UInt8]) {
     bytes.append(text: call.name)
     switch call.body {

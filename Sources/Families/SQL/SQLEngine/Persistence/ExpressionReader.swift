@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads what ``ExpressionCodec`` wrote, finding functions and operators again.
+/// Decodes the output of ``ExpressionCodec``, resolving functions and operators again.
 struct ExpressionReader {
   let session: SQLSession
   var reader: RecordReader
@@ -144,7 +144,7 @@ struct ExpressionReader {
     }
   }
 
-  /// The function that takes just these types.
+  /// Finds the overload with exactly these argument types.
   private func definition(of name: String, _ types: CallTypes) throws(RecordFault)
     -> FunctionDefinition
   {
@@ -152,7 +152,7 @@ struct ExpressionReader {
       FunctionRegistry.overloads(of: name)
       + ExtensionLibrary.functions(named: name).map(\.definition)
     let isVariadic = candidates.contains(where: \.isVariadic)
-    // Arguments beyond the last parameter have been put into one array.
+    // Variadic arguments may already have been packed into one array.
     for isArray in types.isVariadicArray || isVariadic ? [true, false] : [false] {
       let found = try? OverloadResolution.function(
         name, among: candidates, arguments: types.arguments.map(\.id), isVariadicArray: isArray,

@@ -1,4 +1,4 @@
-/// What a heap tells the log of its versions.
+/// Writes the WAL records for changes to a heap's row versions.
 struct HeapLog {
   let log: TransactionLog
   let transactions: TransactionManager
@@ -30,7 +30,7 @@ struct HeapLog {
       heap: heap.id, old: old, new: new, before: before, after: after, by: writer(part))
   }
 
-  /// A version is deleted.
+  /// Logs the deletion of a row version.
   func end(_ index: Int, of heap: Heap, by part: TransactionID) {
     log.lastChange = (heap.id, index)
     log.delete(heap: heap.id, index: index, row: heap.row(index), by: writer(part))

@@ -13,14 +13,14 @@ import EngineAPI
 /// | 2 | numerics | scale, base, codes |
 /// | 3 | texts | dictionary (count; each text's size and bytes), codes |
 ///
-/// The codes have their total size in front, which is 1, 2 or 4 times the row count.
+/// The codes are preceded by their total size, which is 1, 2 or 4 times the row count.
 struct InsertedRows: Equatable {
   let count: Int
   let columnCount: Int
   let isPacked: Bool
   let bytes: [UInt8]
 
-  /// Appends rows as in version 2.
+  /// Appends rows in the packed format of record version 2.
   static func appendPacked(_ rows: Range<Int>, of columns: [ColumnVector], to bytes: inout [UInt8])
   {
     var others: [ColumnVector] = []

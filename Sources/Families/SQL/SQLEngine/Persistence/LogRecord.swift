@@ -1,31 +1,32 @@
 import EngineAPI
 
-/// One record of the log, decoded. Numbers are varints, zigzag where they have a sign; values as
-/// ``ValueCodec`` writes them.
+/// A decoded WAL record. Numbers are varints, zigzag-encoded if signed. Values are encoded by
+/// ``ValueCodec``.
 ///
 /// | record | first byte | then |
 /// | --- | --- | --- |
 /// | insert | 0x11 | writer, heap, index of the first version, row count, column count, values row by row |
 /// | insert | 0x21 | the same, with packed columns: see ``InsertedRows`` |
-/// | update | 0x12 | writer, heap, index of the old version, index of the new one, column count, changed columns (count; each its number, value before, value after) |
+/// | update | 0x12 | writer, heap, old version's index, new version's index, column count, changed columns (count, then number, old value and new value of each) |
 /// | delete | 0x13 | writer, heap, index, values (with their count) |
-/// | object | 0x14 | writer, number, before, after (each: there or not, size, bytes as ``ObjectCodec`` writes them) |
-/// | sequence | 0x15 | place of its state, last value, whether it was given out |
+/// | object | 0x14 | writer, ID, before image, after image (each: presence flag, size, bytes encoded by ``ObjectCodec``) |
+/// | sequence | 0x15 | state ID, last value, whether that value has been returned |
 /// | commit | 0x16 | end |
 /// | abort | 0x17 | end |
 /// | counters | 0x18 | next object, next transaction |
 /// | rewrite | 0x19 | heap, index, values before, values after |
 /// | fill | 0x1A | heap, column, value |
 /// | empty | 0x1B | heap |
-/// | vacuum | 0x1C | heap, removed versions as stretches, mark (there or not; versions ended, all, removed) |
-/// | statistics | 0x1D | heap, what ``StatisticsCodec`` writes |
+/// | vacuum | 0x1C | heap, ranges of removed versions, optional mark (counts of ended, total and removed versions) |
+/// | statistics | 0x1D | heap, bytes encoded by ``StatisticsCodec`` |
 /// | prepare | 0x1E | end, ``PreparedTransaction/State`` |
 /// | note | 0x1F | ``DecodingNote`` |
 ///
-/// A writer is the transaction and by how much the number of its part (a statement's or a
-/// savepoint's) is above that. An end is the transaction, the time in microseconds since 2000, the
-/// numbers that end as stretches (their count; each by how much it begins above the last one's end,
-/// and its length), and the counters. The high half of the first byte is the version.
+/// A writer is a transaction ID and the offset from it to the ID of the subtransaction (of a
+/// statement or savepoint). An end is the transaction ID, the time in microseconds since 2000, the
+/// IDs that end, and the counters. The IDs are stored as ranges: a count, then each range's gap
+/// from the previous one and its length. The high four bits of the first byte are the record
+/// version.
 enum LogRecord: Equatable {
   case change(RowChange, Writer)
   case object(ObjectImages, Writer)
@@ -36,11 +37,11 @@ enum LogRecord: Equatable {
   case rewrite(heap: ObjectID, index: Int, before: [UInt8], after: [UInt8])
   case fill(heap: ObjectID, attribute: Int, value: [UInt8])
   case empty(heap: ObjectID)
-  /// Versions are gone for good; with a mark, VACUUM has gone over the whole table.
+  /// Row versions were removed permanently. A mark means that VACUUM finished the whole table.
   case vacuum(heap: ObjectID, removed: [Range<Int>], mark: VacuumMark?)
-  /// What ANALYZE found.
+  /// A table's statistics, as collected by ANALYZE.
   case statistics(heap: ObjectID, [UInt8])
-  /// The transaction waits for COMMIT PREPARED; the numbers of its end are those that may commit.
+  /// PREPARE TRANSACTION. The `TransactionEnd` lists the IDs that COMMIT PREPARED will commit.
   case prepare(TransactionEnd, PreparedTransaction.State)
   case note(DecodingNote)
 
@@ -48,7 +49,7 @@ enum LogRecord: Equatable {
   /// The first byte of an insert record of version 2.
   static let packedInsertHead: UInt8 = 0x21
 
-  /// The kinds, as their first byte says without the version.
+  /// The record type: the low four bits of the first byte.
   enum Kind: UInt8 {
     case insert = 1, update, delete, object, sequence, commit, abort, counters, rewrite, fill, empty
     case vacuum, statistics, prepare, note
@@ -56,13 +57,13 @@ enum LogRecord: Equatable {
     var head: UInt8 { LogRecord.version | rawValue }
   }
 
-  /// Who wrote: a transaction, and which part of it.
+  /// The transaction and subtransaction that wrote a record.
   struct Writer: Equatable, Sendable {
     var transaction: TransactionID
     var part: TransactionID
   }
 
-  /// A change of rows. Values stay encoded until somebody needs them.
+  /// An insert, update or delete. Values stay encoded until they are needed.
   enum RowChange: Equatable {
     case insert(heap: ObjectID, first: Int, InsertedRows)
     case update(heap: ObjectID, old: Int, new: Int, columnCount: Int, changes: [ColumnChange])
@@ -77,14 +78,14 @@ enum LogRecord: Equatable {
     }
   }
 
-  /// What UPDATE did to one column.
+  /// The old and new value of one column in an UPDATE.
   struct ColumnChange: Equatable {
     var attribute: Int
     var before: ComparableValue
     var after: ComparableValue
   }
 
-  /// A value that compares by its bytes.
+  /// Wraps a value so that equality compares its encoded bytes.
   struct ComparableValue: Equatable {
     var value: SQLValue
 
@@ -98,23 +99,23 @@ enum LogRecord: Equatable {
     }
   }
 
-  /// An object of the catalog before and after a change, encoded; nil where it was not there.
+  /// The encoded before and after images of a catalog object; nil where the object does not exist.
   struct ObjectImages: Equatable {
     var id: ObjectID
     var before: [UInt8]?
     var after: [UInt8]?
   }
 
-  /// The end of a transaction, or of a part of one.
+  /// The commit, abort or prepare of a transaction, or the abort of a subtransaction.
   struct TransactionEnd: Equatable {
     var transaction: TransactionID
     var time: Int64
-    /// The numbers that end, ascending.
+    /// The transaction and subtransaction IDs that end, in ascending order.
     var parts: [Range<TransactionID>]
     var counters: Counters
   }
 
-  /// The numbers that are given out next.
+  /// The next object ID and transaction ID to assign.
   struct Counters: Equatable {
     var nextObject: ObjectID
     var nextTransaction: TransactionID
@@ -179,7 +180,7 @@ extension LogRecord {
 }
 
 extension RecordReader {
-  /// A number of a version or a column.
+  /// Reads a row version index or a column index.
   mutating func index() throws(RecordFault) -> Int {
     let value = try varint()
     guard value <= UInt64(Int32.max) else { throw fault("an index is out of range") }
@@ -232,7 +233,7 @@ extension RecordReader {
     LogRecord.Counters(nextObject: try number(), nextTransaction: try number())
   }
 
-  /// Ascending numbers.
+  /// Reads ascending ranges, each encoded as a gap and a length.
   fileprivate mutating func stretches<Number: FixedWidthInteger>() throws(RecordFault)
     -> [Range<Number>]
   {
@@ -253,7 +254,7 @@ extension RecordReader {
       endedCount: try index(), versionCount: try index(), removedCount: try index())
   }
 
-  /// Values to the end of the bytes.
+  /// Reads `count` values.
   mutating func values(_ count: Int) throws(RecordFault) -> [SQLValue] {
     guard count <= bytes.count - offset else { throw fault("a count is too large") }
     var values: [SQLValue] = []

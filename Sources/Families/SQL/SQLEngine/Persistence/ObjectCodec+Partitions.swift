@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// How a table is partitioned, and what a partition holds.
+/// Encoding of partition keys and partition bounds.
 extension ObjectCodec {
-  /// The strategy of tables that use PostgreSQL's hash. Plain `hash` is that of earlier releases.
+  /// The strategy name for tables that use PostgreSQL's hash. Plain `hash` means the legacy hash.
   fileprivate static let portableHash = "lookup3"
 
   static func append(_ partitioning: Partitioning, to bytes: inout [UInt8]) {

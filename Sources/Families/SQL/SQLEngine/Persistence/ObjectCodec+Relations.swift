@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Tables, views, sequences and indexes.
+/// Encoding of tables, views, sequences and indexes.
 extension ObjectCodec {
   static func append(_ relation: Relation, to bytes: inout [UInt8]) {
     bytes.append(number: relation.id)
@@ -177,7 +177,7 @@ extension ObjectCodec {
       bytes.append(count: target.key)
       bytes.append(number: target.value)
     }
-    // What a later version has added stands at the end, and only where it is used.
+    // Fields added in later releases go at the end and are written only if they are set.
     bytes.append((index.isConstraint ? 1 : 0) | (index.exclusion.isEmpty ? 0 : 2))
     bytes.append(optional: index.comment) { $0.append(text: $1) }
     bytes.append(optional: index.parent) { $0.append(number: $1) }

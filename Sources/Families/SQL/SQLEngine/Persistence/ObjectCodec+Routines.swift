@@ -1,7 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// Functions and procedures. A body that stood in quotes is that text, any other its statements.
+/// Encoding of functions and procedures. A quoted body is stored as text, any other as its
+/// statements.
 extension ObjectCodec {
   static func append(_ routine: Routine, to bytes: inout [UInt8]) {
     bytes.append(number: routine.id)
@@ -17,7 +18,7 @@ extension ObjectCodec {
     case .statements(let statements):
       let texts = routine.source.isEmpty ? statements.compactMap { Deparser.text($0) } : []
       bytes.append(list: texts) { $0.append(text: $1) }
-    // It is read again from its text.
+    // These bodies store no statements; the decoder rebuilds them from the source text.
     case .plpgsql, .builtin, .aggregate, .wrong:
       bytes.append(list: [String]()) { $0.append(text: $1) }
     }
@@ -36,8 +37,8 @@ extension ObjectCodec {
     appendOptionalParts(of: routine, to: &bytes)
   }
 
-  /// Each part starts with its own tag and is written only if it is set, so a record of an earlier
-  /// release is one without any.
+  /// Each optional field has its own tag and is written only if set, so older records decode
+  /// unchanged.
   private static func appendOptionalParts(of routine: Routine, to bytes: inout [UInt8]) {
     let texts: [(tag: UInt8, text: String?)] = [
       (1, routine.cost.map { "\($0)" }), (2, routine.rows.map { "\($0)" }),
@@ -94,7 +95,7 @@ extension ObjectCodec {
     bytes.append(optional: parameter.defaultValue) { $0.append(text: Deparser.text($1)) }
   }
 
-  /// SET in a routine names a setting; the other forms are those of sessions.
+  /// Encodes a routine's SET clause. Only the form that names a setting can occur in a routine.
   private static func append(_ statement: SetStatement, to bytes: inout [UInt8]) {
     switch statement.target {
     case .variable(let name, let values):

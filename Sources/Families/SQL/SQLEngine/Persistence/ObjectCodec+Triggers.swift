@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Triggers, which are a part of their table.
+/// Encoding of triggers, which are stored with their table.
 extension ObjectCodec {
   static func append(_ trigger: Trigger, to bytes: inout [UInt8]) {
     bytes.append(number: trigger.id)
@@ -35,7 +35,7 @@ extension ObjectCodec {
     }
   }
 
-  /// Beside the state: the text of a rule stands at the end.
+  /// A flag bit in the trigger's state byte, set if the text of a rule follows at the end.
   fileprivate static let ruleMark: UInt8 = 0x80
 }
 

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Types that users made.
+/// Encoding of user-defined types.
 extension ObjectCodec {
   static func append(_ type: UserType, to bytes: inout [UInt8]) {
     bytes.append(number: type.schema)

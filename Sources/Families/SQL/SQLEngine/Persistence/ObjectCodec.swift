@@ -1,8 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// How an object of the catalog looks in the log: its kind, then its parts in the order of their
-/// declaration.
+/// Encodes a catalog object for the WAL: its kind, then its fields in declaration order.
 ///
 /// | first byte | object |
 /// | --- | --- |
@@ -13,14 +12,14 @@ import SQLSyntax
 /// | 5 | routine: function, procedure |
 /// | 6 | extension |
 /// | 7 | entry: names and texts (``CatalogEntry``) |
-/// | 8 | schema of another database than the first |
-/// | 9 | extension of another database than the first |
+/// | 8 | schema in a database other than the first |
+/// | 9 | extension in a database other than the first |
 /// | 10 | aggregate |
 ///
-/// Expressions are there twice: as text, which is parsed again, for all that shows them; and bound
-/// (``ExpressionCodec``), which is what runs. Queries of views are text, and bound by whoever reads
-/// the view. To let an object have another part, append it where its object is written, and read it
-/// in the same place of ``ObjectReader``.
+/// Expressions are stored twice: as text, which is reparsed for display, and in bound form
+/// (``ExpressionCodec``) for execution. View queries are stored as text and bound when the view is
+/// used. To add a field to an object, append it where the object is encoded and read it at the same
+/// position in ``ObjectReader``.
 enum ObjectCodec {
   static func encoded(_ object: CatalogObject) -> [UInt8] {
     var bytes: [UInt8] = []
@@ -58,7 +57,7 @@ enum ObjectCodec {
     return bytes
   }
 
-  /// Whether objects of a kind are read before others that may need them: lower first.
+  /// The load order of an encoded object. Kinds that others depend on have lower values.
   static func readingOrder(of bytes: [UInt8]) -> UInt8 {
     switch bytes.first {
     case 1, 8: 0
@@ -69,7 +68,7 @@ enum ObjectCodec {
     }
   }
 
-  /// What an encoded object is, and its name; nil if the bytes are none.
+  /// The kind and name of an encoded object; nil if the bytes are not a valid object.
   static func title(of bytes: [UInt8]) -> (kind: String, name: String)? {
     bytes.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
@@ -106,7 +105,7 @@ enum ObjectCodec {
     append(bound, to: &bytes)
   }
 
-  /// A bound expression, with its size, so that one that can't be read can be passed over.
+  /// Encodes a bound expression with a length prefix, so that a decoder can skip it.
   static func append(_ bound: BoundExpression, to bytes: inout [UInt8]) {
     var inner: [UInt8] = []
     ExpressionCodec.append(bound, to: &inner)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Tables, views, sequences and indexes.
+/// Decoding of tables, views, sequences and indexes.
 extension ObjectReader {
   mutating func relation() throws(RecordFault) -> Relation {
     var relation = Relation(

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Functions and procedures.
+/// Decoding of functions and procedures.
 extension ObjectReader {
   mutating func routine() throws(RecordFault) -> Routine {
     var routine = try declaration()
@@ -85,7 +85,7 @@ extension ObjectReader {
     throws(RecordFault) -> Routine.Body
   {
     let texts = try bytes.list { (reader) throws(RecordFault) in try reader.text() }
-    // Read by whoever knows what follows.
+    // A placeholder: the caller decodes the rest of an internal routine.
     if language == .internal { return .statements([]) }
     if !source.isEmpty || language == .plpgsql {
       do throws(EngineError) { return try RoutineBuilder.body(language, source) } catch {

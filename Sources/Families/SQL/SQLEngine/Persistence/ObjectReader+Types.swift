@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Types that users made.
+/// Decoding of user-defined types.
 extension ObjectReader {
   mutating func userType() throws(RecordFault) -> UserType {
     var type = UserType(schema: try bytes.number(), info: try typeInfo())

@@ -1,15 +1,15 @@
 import EngineAPI
 import SQLSyntax
 
-/// Reads what ``ObjectCodec`` wrote.
+/// Decodes the output of ``ObjectCodec``.
 ///
-/// Types that an object names must be in the session's catalog. Expressions call functions, which
-/// may be there later only: `skipsExpressions` leaves out those of domains.
+/// The types that an object refers to must already be in the session's catalog. Expressions may
+/// call functions that are loaded later, so `skipsExpressions` omits the expressions of domains.
 struct ObjectReader {
   let session: SQLSession
   var bytes: RecordReader
   var skipsExpressions = false
-  /// Expressions are passed over: what they call may be gone.
+  /// Whether to skip all expressions, because the functions that they call may have been dropped.
   private var isOutline = false
 
   init(_ bytes: UnsafeRawBufferPointer, _ session: SQLSession) {
@@ -17,7 +17,7 @@ struct ObjectReader {
     self.session = session
   }
 
-  /// - Parameter skipsExpressions: the checks of domains are left out.
+  /// - Parameter skipsExpressions: whether to omit the CHECK constraints of domains.
   static func object(
     _ bytes: [UInt8], _ session: SQLSession, skipsExpressions: Bool = false
   ) throws(RecordFault) -> CatalogObject {
@@ -31,7 +31,7 @@ struct ObjectReader {
     return try result.get()
   }
 
-  /// A table without its expressions; nil for any other object.
+  /// Decodes a table without its expressions; nil for any other kind of object.
   static func tableOutline(_ bytes: [UInt8], _ session: SQLSession) throws(RecordFault)
     -> Relation?
   {
@@ -106,7 +106,7 @@ struct ObjectReader {
     return entry
   }
 
-  // MARK: - Parts
+  // MARK: - Fields
 
   mutating func optionalText() throws(RecordFault) -> String? {
     try bytes.flag() ? try bytes.text() : nil
@@ -120,7 +120,7 @@ struct ObjectReader {
     try bytes.list { (reader) throws(RecordFault) in try reader.number() }
   }
 
-  /// Numbers of columns.
+  /// Reads a list of column numbers.
   mutating func attributes() throws(RecordFault) -> [Int] {
     try bytes.list { (reader) throws(RecordFault) in Int(try reader.number(UInt16.self)) }
   }
@@ -139,7 +139,7 @@ struct ObjectReader {
     try bytes.flag() ? try item(&self) : nil
   }
 
-  /// The one of several that a byte stands for.
+  /// Reads a byte and returns the item at that index.
   mutating func choice<Item>(_ items: [Item]) throws(RecordFault) -> Item {
     let code = Int(try bytes.byte())
     guard code < items.count else { throw bytes.fault("no such choice") }

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// What the log and checkpoints have of a prepared transaction.
+/// The encoding of a prepared transaction in the WAL and in checkpoints.
 ///
-/// | part | |
+/// | field | content |
 /// | --- | --- |
-/// | name | the client's identifier |
-/// | owner, database | numbers |
-/// | serializable | whether it is |
-/// | locks | a list: kind of the target (0 relation, 1 advisory, 2 advisory of two keys), its numbers, mode |
-/// | locks on rows | a list: heap, version, strength |
+/// | name | the client's global transaction identifier |
+/// | owner, database | object IDs |
+/// | serializable | a flag |
+/// | locks | a list: target kind (0 relation, 1 advisory, 2 two-key advisory), target IDs, mode |
+/// | row locks | a list: heap, version, strength |
 extension PreparedTransaction.State {
   func append(to bytes: inout [UInt8]) {
     bytes.append(text: name)

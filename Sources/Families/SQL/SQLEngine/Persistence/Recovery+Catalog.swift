@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// The catalog, now that it is known what has committed, and the indexes that follow from it.
+/// The last phase of recovery: decodes the committed catalog and rebuilds the indexes.
 extension Recovery {
   func readCatalog() throws(StorageError) {
     let session = SQLSession(name: "recovery", number: 0, engine: engine)
@@ -23,8 +23,8 @@ extension Recovery {
     try rebuild(session)
   }
 
-  /// Reads objects in an order in which each finds what it needs.
-  /// - Parameter session: sees those that have been put.
+  /// Decodes catalog objects in dependency order.
+  /// - Parameter session: must see the objects already passed to `put`.
   func read(
     _ objects: [ObjectID: [UInt8]], _ session: SQLSession, _ put: (CatalogObject) -> Void
   ) throws(StorageError) {
@@ -32,7 +32,7 @@ extension Recovery {
       let orders = [$0, $1].map { objects[$0].map(ObjectCodec.readingOrder) ?? 0 }
       return orders[0] != orders[1] ? orders[0] < orders[1] : $0 < $1
     }
-    // Types first without the checks of domains, which may call what comes later.
+    // The first pass omits domain checks, which may call functions that are not loaded yet.
     for isSecondPass in [false, true] {
       for id in ids {
         guard let bytes = objects[id] else { continue }
@@ -52,11 +52,11 @@ extension Recovery {
     }
   }
 
-  /// Drops heaps that belong to no table any more, and fills the indexes.
+  /// Drops orphaned heaps and rebuilds the indexes.
   private func rebuild(_ session: SQLSession) throws(StorageError) {
     let relations = database.catalog.userRelations
     let used = Set(relations.map(\.heap)).union(preparedHeaps)
-    // On a standby, a running transaction may yet commit the table of a heap.
+    // On a standby, an open transaction may still commit the table that owns an orphaned heap.
     let keepsAll = engine.isStandby && unfinished.contains { !$0.open.changes.isEmpty }
     for id in database.heaps.keys.sorted() where !used.contains(id) && !keepsAll {
       database.heaps[id] = nil

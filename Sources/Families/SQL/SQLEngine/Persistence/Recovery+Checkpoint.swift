@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the newest checkpoint holds.
+/// Loads the newest checkpoint.
 extension Recovery {
   func loadNewestCheckpoint() throws(StorageError) -> Checkpoint? {
     let checkpoint = try CheckpointFile.format.loadNewest(on: database.environment.disk) { _ in
@@ -14,7 +14,7 @@ extension Recovery {
       size.heap.skip(to: size.versionCount)
       size.heap.restore(endedCount: size.endedCount, size.mark)
     }
-    // Checkpoints without sizes: what is missing counts as removed.
+    // Older checkpoints have no heap counters, so treat missing row versions as vacuumed.
     if sizes.isEmpty { for heap in database.heaps.values { heap.noteVacuumed() } }
     return checkpoint
   }
@@ -64,7 +64,7 @@ extension Recovery {
     transaction.changes = try reader.list { (reader) throws(RecordFault) in
       let part: TransactionID = try reader.number()
       let id: ObjectID = try reader.number()
-      // The objects are there as if all that run had committed.
+      // The checkpoint stores catalog objects as if all running transactions had committed.
       return OpenTransaction.Change(
         part: part, id: id,
         before: try reader.optional { (reader) throws(RecordFault) in try reader.array() },

@@ -1,8 +1,9 @@
 import Storage
 
-/// Transactions that were prepared: they are there again, with what they have defined and locked.
+/// Restores prepared transactions with their catalog changes and locks.
 extension Recovery {
-  /// Puts them into the hands of holders. Their definitions are read over the committed ones.
+  /// Gives each prepared transaction a holder session, and applies its catalog changes on top of
+  /// the committed catalog.
   func takeUpPrepared() throws(StorageError) {
     for (id, open) in prepared.sorted(by: { $0.id < $1.id }) {
       guard let found = open.prepared else { continue }
@@ -48,7 +49,7 @@ extension Recovery {
     }
   }
 
-  /// Heaps that belong to tables as prepared transactions have left them.
+  /// The heaps of tables that prepared transactions have created or altered.
   var preparedHeaps: Set<ObjectID> {
     engine.prepared.reduce(into: []) { heaps, part in
       for change in part.holder.transaction?.catalogChanges ?? [] {
@@ -57,7 +58,7 @@ extension Recovery {
     }
   }
 
-  /// Fills the indexes that prepared transactions have made.
+  /// Builds the indexes that prepared transactions have created.
   func fillPreparedIndexes() throws(StorageError) {
     for holder in engine.prepared.map(\.holder) {
       for change in holder.transaction?.catalogChanges ?? [] {

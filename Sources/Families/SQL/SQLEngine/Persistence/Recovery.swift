@@ -1,24 +1,23 @@
 import EngineAPI
 import Storage
 
-/// Brings a database to what the disk holds: the newest checkpoint, then the log behind it.
+/// Crash recovery: loads the newest checkpoint, then replays the WAL that follows it.
 ///
-///     checkpoint ─► redo every record in order ─► undo what did not commit ─► catalog, indexes
+///     checkpoint ─► redo every record in order ─► undo uncommitted changes ─► catalog, indexes
 ///                        │
-///                        └─ analysis: who commits, who is rolled back, who is left over
+///                        └─ analysis: which transactions committed, aborted or did not finish
 ///
-/// History is repeated, that of transactions which were rolled back too, so that versions get the
-/// indices by which later records name them. A transaction that is left over has lost: its versions
-/// get the status of a rolled back one, its changes of the catalog are taken back, newest first.
-/// One that is prepared goes on running, and its definitions are read for itself alone.
-/// That writes nothing: were recovery interrupted, the next one does the same. So the log goes on
-/// behind it, and what has committed since is not taken back with it.
+/// Redo repeats history, including aborted transactions, so that row versions get the indices that
+/// later records refer to. An unfinished transaction is a loser: its row versions are marked as
+/// aborted, and its catalog changes are undone, newest first. A prepared transaction stays open,
+/// and its catalog changes are visible only to itself. Undo writes nothing, so an interrupted
+/// recovery is simply repeated. The WAL therefore continues after a loser's records, and undoing
+/// them again must preserve later commits.
 ///
-/// Objects of the catalog stay encoded until all is undone; then they are read in an order in which
-/// each finds what it needs.
+/// Catalog objects stay encoded until undo is complete, and are then decoded in dependency order.
 ///
-/// **Source:** ARIES (Mohan et al., 1992). **Differs:** there is no page that could be newer than
-/// the log, so analysis and redo are one pass, and undo needs no compensation records.
+/// **Source:** ARIES (Mohan et al., 1992). **Differs:** no page can be newer than the WAL, so
+/// analysis and redo share one pass, and undo needs no compensation log records.
 final class Recovery {
   let engine: SQLEngine
   let database: Database
@@ -27,25 +26,25 @@ final class Recovery {
   var open: [TransactionID: OpenTransaction] = [:]
   private var aborted: [TransactionID] = []
   var counters: LogRecord.Counters
-  /// Changes of the catalog are numbered as the log has them.
+  /// A counter that numbers catalog changes in WAL order.
   private var changeNumber = 0
-  /// The newest change of each object that has committed.
+  /// The number of each object's newest committed change.
   private var committedChanges: [ObjectID: Int] = [:]
-  /// Of the heaps of the checkpoint, what the versions in it do not tell.
+  /// The counters of the checkpoint's heaps, which cannot be derived from the stored row versions.
   var sizes: [(heap: Heap, versionCount: Int, endedCount: Int, mark: VacuumMark)] = []
-  /// The highest number under which something was written.
+  /// The highest transaction or subtransaction ID that wrote a record.
   private var lastWriter = TransactionManager.none
 
-  /// Those that wait for COMMIT PREPARED, until they are taken up.
+  /// Prepared transactions awaiting COMMIT PREPARED, held here until `restorePrepared` runs.
   var prepared: [(id: TransactionID, open: OpenTransaction)] = []
 
-  /// The other transactions without an end record. On a standby they are still running, and
-  /// include the prepared ones.
+  /// The other transactions without a commit or abort record. On a standby they are still running,
+  /// and include the prepared ones.
   private(set) var unfinished: [(id: TransactionID, open: OpenTransaction)] = []
 
-  /// A transaction that has written and not ended yet.
+  /// A transaction that has written records but has no commit or abort record yet.
   struct OpenTransaction {
-    /// A change of the catalog: what it replaced, and by what.
+    /// A catalog change, with the object's before and after images.
     struct Change {
       var part: TransactionID
       var id: ObjectID
@@ -54,15 +53,16 @@ final class Recovery {
       var number: Int
     }
 
-    /// Parts that have written, ascending.
+    /// The IDs under which the transaction and its subtransactions have written, in ascending
+    /// order.
     var parts: [TransactionID] = []
-    /// Of the catalog, oldest first.
+    /// The transaction's catalog changes, oldest first.
     var changes: [Change] = []
-    /// What PREPARE TRANSACTION has noted, and when; nil without it.
+    /// The state and time recorded by PREPARE TRANSACTION; nil if the transaction is not prepared.
     var prepared: (state: PreparedTransaction.State, time: Int64)?
-    /// How many records of it there are.
+    /// The number of WAL records that the transaction has written.
     var recordCount = 0
-    /// The newest of them.
+    /// The transaction's most recent WAL records.
     var newest: [(lsn: UInt64, record: LogRecord)] = []
 
     mutating func note(_ part: TransactionID) {
@@ -190,7 +190,7 @@ final class Recovery {
     heap.replace(index, RowVersion(xmin: writer, cmin: 0, next: index))
   }
 
-  /// Adds a row behind all others; numbers in between belonged to versions that are gone.
+  /// Appends a row version at `index`. Skipped indices belonged to versions that have been removed.
   func put(
     _ row: [SQLValue], at index: Int, of heap: Heap, _ reader: RecordReader
   ) throws(RecordFault) {
@@ -201,7 +201,7 @@ final class Recovery {
     heap.insert(row, by: TransactionManager.frozen, command: 0)
   }
 
-  /// More versions than a table has seen come and go between two checkpoints.
+  /// The limit on a gap in version indices, above what a table can produce between two checkpoints.
   private static let gapMax = 1 << 30
 
   static func values(_ bytes: [UInt8], _ count: Int) throws(RecordFault) -> [SQLValue] {
@@ -235,7 +235,8 @@ final class Recovery {
     return heap
   }
 
-  /// Numbers of transactions may become smaller again: those that only read give theirs back.
+  /// Applies logged counters. The next transaction ID can decrease, because the IDs of read-only
+  /// transactions are reused.
   private func advance(to end: LogRecord.Counters) {
     counters.nextObject = max(counters.nextObject, end.nextObject)
     counters.nextTransaction = max(end.nextTransaction, lastWriter + 1)
@@ -251,7 +252,7 @@ final class Recovery {
     for change in transaction.changes { committedChanges[change.id] = change.number }
   }
 
-  /// Takes back the catalog changes of parts that were rolled back, the newest first.
+  /// Undoes the catalog changes of the aborted transaction or subtransactions, newest first.
   private func abort(_ end: LogRecord.TransactionEnd) {
     advance(to: end.counters)
     guard var transaction = open.removeValue(forKey: end.transaction) else { return }
@@ -269,7 +270,7 @@ final class Recovery {
     open[end.transaction] = transaction
   }
 
-  /// What it did stays open, with the numbers under which it may still be committed.
+  /// Keeps a prepared transaction open, along with the IDs that can still commit.
   private func prepare(_ end: LogRecord.TransactionEnd, _ state: PreparedTransaction.State) {
     advance(to: end.counters)
     var transaction = open.removeValue(forKey: end.transaction) ?? OpenTransaction()
@@ -283,8 +284,8 @@ final class Recovery {
   private func undo() {
     for id in open.keys.sorted(by: >) {
       guard let transaction = open[id] else { continue }
-      // Nobody commits a change of what another that runs has changed: who did came later, when
-      // this one had been taken back before.
+      // Skip changes that a later committed change superseded. That commit was possible only
+      // because an earlier recovery had already rolled this transaction back.
       for change in transaction.changes.reversed()
       where committedChanges[change.id, default: 0] <= change.number {
         objects[change.id] = change.before

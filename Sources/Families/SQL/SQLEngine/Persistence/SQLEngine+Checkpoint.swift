@@ -1,15 +1,15 @@
 import EngineAPI
 import Storage
 
-/// Checkpoints: what shortens the log.
+/// Checkpoints, which allow the WAL to be truncated.
 extension SQLEngine {
-  /// Writes a checkpoint and drops the log before it.
+  /// Writes a checkpoint and removes the WAL that precedes it.
   ///
-  /// The order makes every point in between recoverable: the log is durable, then the checkpoint is
-  /// there under its name, then the new segment, and only then is anything removed. Once the
-  /// checkpoint may be there, the segment before it must not grow any more: if a later step fails,
-  /// the engine reads itself anew from the disk, as after a crash.
-  /// - Parameter usesReserve: whether it may take the ``DiskReserve`` if the disk is full.
+  /// The order of the steps makes a crash at any point recoverable: sync the WAL, give the
+  /// checkpoint its final name, create the new segment, and only then remove old files. Once the
+  /// checkpoint may exist, the previous segment must not grow. If a later step fails, the engine
+  /// therefore reloads from disk, as after a crash.
+  /// - Parameter usesReserve: whether to release the ``DiskReserve`` if the disk is full.
   func checkpoint(usesReserve: Bool = true) throws(EngineError) {
     let log = database.log
     if let failure = log.failure { throw failure }
@@ -44,8 +44,8 @@ extension SQLEngine {
     }
   }
 
-  /// A checkpoint that nobody asked for: if it fails, the log stays as long as it is, and the next
-  /// one is tried when it has doubled.
+  /// Runs an automatic checkpoint if one is due. After a failure, the next attempt is postponed
+  /// until the WAL has doubled in size.
   func checkpointIfDue(_ session: SQLSession) {
     if database.log.log?.segmentSizeBytes ?? 0 >= DiskReserve.sizeBytes {
       database.log.reserve.keep(on: environment.disk)
@@ -57,7 +57,7 @@ extension SQLEngine {
     }
   }
 
-  /// - Returns: its size.
+  /// - Returns: the checkpoint's size in bytes.
   private func writeCheckpoint(at lsn: UInt64, _ counters: LogRecord.Counters)
     throws(StorageError) -> Int
   {
@@ -134,7 +134,7 @@ extension SQLEngine {
     }
   }
 
-  /// Where the tables and sequences lie that there are, and those that a rollback brings back.
+  /// The storage IDs of existing tables and sequences, and of those that a rollback would restore.
   private func storagesInUse(_ running: [Transaction]) -> [ObjectID] {
     var objects = loggedCatalog.sorted
     for transaction in running { objects += transaction.catalogChanges.compactMap(\.before) }
@@ -172,7 +172,7 @@ extension SQLEngine {
 }
 
 extension CatalogObject {
-  /// Whether it outlives its session, and is no part of every database.
+  /// Whether the object is written to the WAL. Temporary and fixed built-in objects are not.
   var isLogged: Bool {
     if id < Catalog.firstUserID {
       return id == Catalog.publicSchema || id == Catalog.proceduralLanguage

@@ -1,14 +1,14 @@
 import EngineAPI
 import Storage
 
-/// What sessions tell the log.
+/// WAL logging of commits, prepares, aborts and catalog changes.
 extension SQLEngine {
   var microseconds: Int64 {
     environment.time.nowMicroseconds - SQLSession.epochMicroseconds
   }
 
-  /// Logs a commit, and does what the session's durability promises, before anyone sees it.
-  /// - Throws: if the disk refuses. The transaction has then been taken back.
+  /// Logs a commit at the session's durability level, before the commit becomes visible.
+  /// - Throws: if the disk write fails. The transaction has then been rolled back.
   func makeDurable(_ transaction: Transaction, of session: SQLSession) throws(EngineError) {
     let log = database.log
     guard log.isWriting(transaction.id) || log.hasMovedSequences || log.hasStatistics else {
@@ -18,24 +18,25 @@ extension SQLEngine {
     log.forget(transaction.id)
   }
 
-  /// Logs that a transaction is prepared. Whoever hears of that relies on it, so it is durable.
+  /// Logs PREPARE TRANSACTION. The record is always fsynced, because the coordinator relies on it.
   /// - Throws: as ``makeDurable(_:of:)``.
   func makePrepared(
     _ transaction: Transaction, of session: SQLSession, _ state: PreparedTransaction.State
   ) throws(EngineError) {
-    // It has to end by a record even if it has written nothing.
+    // A prepared transaction needs a commit or abort record even if it has written nothing.
     database.log.writing.insert(transaction.id)
     try append(.prepare, transaction, of: session, .fsync, state)
   }
 
-  /// Logs that a prepared transaction is rolled back, or it would be there after a power cut.
-  /// - Throws: if the disk refuses. It is still prepared then.
+  /// Logs and fsyncs ROLLBACK PREPARED, so that the transaction does not reappear after a power
+  /// loss.
+  /// - Throws: if the disk write fails. The transaction then remains prepared.
   func makeRolledBack(_ transaction: Transaction, of holder: SQLSession) throws(EngineError) {
     try append(.abort, transaction, of: holder, .fsync)
     database.log.forget(transaction.id)
   }
 
-  /// - Parameter kind: of the record by which the transaction ends or is prepared.
+  /// - Parameter kind: the type of record to write: commit, abort or prepare.
   private func append(
     _ kind: LogRecord.Kind, _ transaction: Transaction, of session: SQLSession,
     _ durability: Durability, _ state: PreparedTransaction.State? = nil
@@ -70,7 +71,7 @@ extension SQLEngine {
     }
   }
 
-  /// Logs that a transaction, or its newest parts, are rolled back.
+  /// Logs the rollback of a transaction or of its most recent subtransactions.
   func log(end ids: [TransactionID], of transaction: Transaction) {
     let log = database.log
     guard !ids.isEmpty, log.isWriting(transaction.id) else { return }
@@ -78,7 +79,7 @@ extension SQLEngine {
     if ids.first == transaction.id { log.forget(transaction.id) }
   }
 
-  /// Logs a change of the catalog that has been made.
+  /// Logs a catalog change that has already been applied.
   func log(_ change: CatalogChange, of transaction: Transaction) {
     guard change.before?.isLogged ?? change.after?.isLogged ?? false else { return }
     database.log.append(
@@ -91,15 +92,15 @@ extension SQLEngine {
 extension EngineError {
   static let diskFullCode = "53100"
 
-  /// A commit for which the disk has no room; nothing else is lost.
+  /// The error for a commit that failed because the disk is full. No other data is lost.
   static func diskFull(_ error: StorageError) -> EngineError {
     EngineError(
       diskFullCode, .device, "could not write to the log: \(error.description)",
       hint: "To free space, DROP or TRUNCATE tables that you do not need, and then run CHECKPOINT.")
   }
 
-  /// A commit that the disk refused.
-  /// - Parameter isPrepared: it was to end a transaction that is prepared.
+  /// The error for a commit whose disk write failed.
+  /// - Parameter isPrepared: whether the write would have ended a prepared transaction.
   static func notDurable(_ error: StorageError, isPrepared: Bool = false) -> EngineError {
     EngineError(
       "58030", .device,
@@ -109,7 +110,8 @@ extension EngineError {
         + "disk.")
   }
 
-  /// What is on disk is not known any more.
+  /// The error for a failed WAL write that could not be undone, which leaves the disk state
+  /// unknown.
   static func logBroken(_ error: StorageError) -> EngineError {
     EngineError(
       "58030", .device,

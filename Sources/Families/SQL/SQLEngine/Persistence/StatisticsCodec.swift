@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// How what ANALYZE found looks in the log and in checkpoints.
+/// Encodes ANALYZE statistics for the WAL and for checkpoints.
 ///
-/// Rows (8 bytes, a double), versions, time of the sample, rows of the sample, then the columns
-/// (their count): attribute, share of NULLs, average width, different values, whether these grow
-/// with the table, type, common values with their shares, bounds of the histogram, correlation
-/// (there or not). Shares and counts of values are doubles.
+/// The layout is: row count (an 8-byte double), version count, sample time, sample size and column
+/// count. Each column then has its attribute, null fraction, average width, distinct count, whether
+/// that count grows with the table, type, most common values and their frequencies, histogram
+/// bounds, and optional correlation. Fractions and value counts are doubles.
 enum StatisticsCodec {
   static func append(_ table: TableStatistics, to bytes: inout [UInt8]) {
     bytes.append(littleEndian: table.rowCount.bitPattern)

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Records of rows: on the path of every INSERT, so nothing here allocates but the buffer.
+/// WAL records for row changes. This is the hot path of INSERT, so only the buffer allocates.
 extension TransactionLog {
-  /// Packing fewer rows saves too little.
+  /// The minimum row count for a packed insert record; packing fewer rows saves too little.
   private static let packedRowCountMin = 64
 
   func insert(heap: ObjectID, index: Int, row: [SQLValue], by writer: LogRecord.Writer) {
@@ -14,12 +14,12 @@ extension TransactionLog {
     end()
   }
 
-  /// Rows that were written together.
+  /// Logs a batch of inserted rows.
   func insert(
     heap: ObjectID, first: Int, columns: [ColumnVector], rows: Range<Int>,
     by writer: LogRecord.Writer
   ) {
-    // A record has a bound, and so has what a view reads of it.
+    // Split the batch to limit the record size, and with it the amount that a view must decode.
     var start = rows.lowerBound
     while start < rows.upperBound {
       let end = min(start + 512, rows.upperBound)
@@ -50,7 +50,7 @@ extension TransactionLog {
       head.put(varint: UInt64(old))
       head.put(varint: UInt64(new))
       head.put(varint: UInt64(after.count))
-      // The count is known when the columns are written; it needs two bytes at most.
+      // Reserve two bytes for the count, which is known only after the columns are written.
       head.put(littleEndian: UInt16(0))
     }
     let place = scratch.count - 2
@@ -68,7 +68,7 @@ extension TransactionLog {
     end()
   }
 
-  /// Whether two values are equal, as far as that is quickly told.
+  /// A fast, conservative equality test. It may return false for equal values.
   @inline(__always)
   private static func areSame(_ before: SQLValue, _ after: SQLValue) -> Bool {
     if case .int(let old) = before, case .int(let new) = after { return old == new }
@@ -76,7 +76,8 @@ extension TransactionLog {
     return false
   }
 
-  /// - Returns: false if nothing was written, as the two are equal and nobody follows the log.
+  /// - Returns: false if the column was skipped: it is unchanged, and there are no logical
+  ///   consumers.
   private func appendChange(_ attribute: Int, _ before: SQLValue, _ after: SQLValue) -> Bool {
     let start = scratch.count
     scratch.append(count: attribute)
@@ -103,7 +104,7 @@ extension TransactionLog {
     end()
   }
 
-  /// A version gets other values, in place.
+  /// Logs an in-place rewrite of a row version.
   func rewrite(heap: ObjectID, index: Int, before: [SQLValue], after: [SQLValue]) {
     begin(.rewrite)
     appendPlace(heap, index)
@@ -115,7 +116,7 @@ extension TransactionLog {
     end()
   }
 
-  /// All versions get a value in a column.
+  /// Logs that a column is set to one value in all row versions.
   func fill(heap: ObjectID, attribute: Int, value: SQLValue) {
     begin(.fill)
     appendPlace(heap, attribute)
@@ -123,8 +124,8 @@ extension TransactionLog {
     end()
   }
 
-  /// Versions are gone for good.
-  /// - Parameter mark: if VACUUM has gone over all of the heap.
+  /// Logs the permanent removal of row versions.
+  /// - Parameter mark: non-nil if VACUUM has finished the whole heap.
   func vacuum(heap: ObjectID, removed: [Range<Int>], mark: VacuumMark?) {
     begin(.vacuum)
     scratch.append(number: heap)
@@ -133,7 +134,7 @@ extension TransactionLog {
     end(isChange: false)
   }
 
-  /// What ANALYZE found.
+  /// Logs the statistics collected by ANALYZE.
   func statistics(_ found: TableStatistics) {
     begin(.statistics)
     scratch.append(number: found.heap)

@@ -1,70 +1,72 @@
 import EngineAPI
 import Storage
 
-/// The log of the sql engine: what a transaction did, before anyone is told that it did.
+/// The SQL engine's write-ahead log, which records a transaction's changes before its commit is
+/// acknowledged.
 ///
 ///     Heap, SQLSession.put, sequences ─► records ─► WriteAheadLog ─► disk
 ///                                                       ▲
-///     COMMIT ─► sequences that moved, commit record ────┘ synced before it is answered
+///     COMMIT ─► advanced sequences, commit record ──────┘ synced before the acknowledgment
 ///
-/// Rows are logged where they are put: which version of which heap, with its values before and
-/// after. Catalog objects are logged whole, before and after. A transaction is there after a crash
-/// if its commit record is; what the others did is redone with the rest, and then undone
-/// (``Recovery``).
+/// A row change is logged with its heap, its version index, and its old and new values. Catalog
+/// objects are logged as full before and after images. A transaction survives a crash if its commit
+/// record does. The changes of other transactions are redone too, and then undone (``Recovery``).
 ///
-/// Not logged: temporary tables, indexes (they are built from the rows), and which transactions
-/// only read.
+/// Temporary tables, indexes (which are rebuilt from the rows) and read-only transactions are not
+/// logged.
 ///
-/// **Source:** ARIES (Mohan et al., 1992): repeat history, then undo the losers; PostgreSQL for
-/// undo by the transaction's status alone, as versions are never overwritten.
+/// **Source:** ARIES (Mohan et al., 1992): repeat history, then undo the losers. As in PostgreSQL,
+/// undo only sets the transaction's status, because row versions are never overwritten.
 final class TransactionLog {
   static let prefix = "wal"
-  /// The buffer is handed to the disk when it is larger.
+  /// The WAL buffer is written to disk once it exceeds this size.
   static let bufferSizeBytesMax = 256 << 10
 
-  /// Nil until recovery has read the log, and for a database that is being recovered.
+  /// The underlying WAL; nil until recovery has finished reading it.
   var log: WriteAheadLog?
-  /// Why nothing can be written any more; nil while all is well.
+  /// The error that prevents further writes; nil while the WAL is healthy.
   var failure: EngineError?
-  /// On a standby the log holds only the primary's records.
+  /// Whether local writes are disabled, as on a standby, whose WAL holds only the primary's
+  /// records.
   var isReadOnly = false
-  /// Transactions that have records in the log and have not ended.
+  /// Open transactions that have written WAL records.
   var writing: Set<TransactionID> = []
   /// The row version that was written or deleted last. Views without arguments follow it.
   var lastChange: (heap: ObjectID, version: Int) = (0, 0)
   private var lastWriting = TransactionManager.none
-  /// Where the records begin behind which there are none but ``lastWriting``'s.
+  /// The start of the run of consecutive records, all from ``lastWriter``, that ends the WAL.
   private var stretchStart: WriteAheadLog.LSN = 0
-  /// Sequences that have moved since their last record.
+  /// Sequences that have advanced since they were last logged.
   private(set) var movedSequences: Set<ObjectID> = []
-  /// ANALYZE has written something since the last commit, which is to make it durable.
+  /// Whether ANALYZE has logged statistics that the next commit must make durable.
   var hasStatistics = false
-  /// Commits that were answered and are not durable.
+  /// The number of commits that have been acknowledged but not yet synced.
   private(set) var undurableCommitCount = 0
-  /// COMMIT records since the last checkpoint, and those of them that a power cut would lose.
+  /// The number of commit records since the last checkpoint. `lostCommitCount` counts those that a
+  /// power loss would lose.
   private(set) var commitCount = 0
   private(set) var lostCommitCount = 0
-  /// What the newest commits promised, by the places of their records.
+  /// The LSN and durability level of the most recent commits.
   private(set) var promises: [(lsn: WriteAheadLog.LSN, durability: Durability)] = []
   static let promisesKeptMax = 16
   /// The end of the last commit that was acknowledged without a sync.
   private var asynchronousCommitEnd: WriteAheadLog.LSN = 0
-  /// Among them are some that promised to be durable soon.
+  /// Whether an unsynced commit has `group` durability, so that a timed sync is pending.
   private var hasGroup = false
-  /// Of the records since then that hold many new rows, by their heaps.
+  /// For each heap, the bytes of bulk insert records since the last checkpoint.
   var loadedSizeBytes: [ObjectID: Int] = [:]
-  /// Somebody follows the log: an UPDATE is there with all columns of its row, and what else only
-  /// followers read.
+  /// Whether the WAL has logical decoding consumers. If so, UPDATE records include all columns, and
+  /// additional records are written for decoding.
   var hasFollowers = false
-  /// Grows with every record that changes what somebody put into the database.
+  /// Counts the records that change user data or definitions.
   private(set) var recordCount = 0
   private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
   var scratch: [UInt8] = []
   var reserve = DiskReserve()
-  /// The buffer is handed to the disk when it is so large; more after the disk has refused it.
+  /// The buffer size that triggers a write before commit. It is raised after a failed write.
   private var earlyWriteSizeBytes = bufferSizeBytesMax
 
-  /// Takes over a log that recovery has read.
+  /// Starts appending to the WAL that recovery has read.
   func adopt(_ log: WriteAheadLog, _ counters: LogRecord.Counters, commitCount: Int) {
     self.commitCount = commitCount
     self.log = log
@@ -72,12 +74,12 @@ final class TransactionLog {
     movedSequences = []
   }
 
-  /// Whether a transaction is among ``writing``.
+  /// Whether a transaction is open and has written WAL records.
   func isWriting(_ id: TransactionID) -> Bool { id == lastWriting || writing.contains(id) }
 
   // MARK: - Appending
 
-  /// Begins a record of a transaction.
+  /// Begins a record that belongs to a transaction.
   @inline(__always)
   func begin(_ kind: LogRecord.Kind, _ writer: LogRecord.Writer) {
     if writer.transaction != lastWriting {
@@ -93,14 +95,14 @@ final class TransactionLog {
     }
   }
 
-  /// Begins a record that is no transaction's.
+  /// Begins a record that belongs to no transaction.
   func begin(_ kind: LogRecord.Kind) {
     lastWriting = TransactionManager.none
     scratch.removeAll(keepingCapacity: true)
     scratch.append(kind.head)
   }
 
-  /// Puts the record that was begun into the log.
+  /// Appends the current record to the WAL.
   @inline(__always)
   func end(isChange: Bool = true) {
     guard let log, failure == nil, !isReadOnly else { return }
@@ -109,8 +111,8 @@ final class TransactionLog {
     if log.bufferedSizeBytes >= earlyWriteSizeBytes { writeEarly(log) }
   }
 
-  /// Hands a full buffer to the disk. If the disk refuses, the buffer stays as it is; the commit
-  /// writes it again, and tells why that fails.
+  /// Writes a full buffer to disk. On failure the buffer is kept; the commit retries the write and
+  /// reports the error.
   private func writeEarly(_ log: WriteAheadLog) {
     do throws(StorageError) {
       try log.write()
@@ -128,7 +130,7 @@ final class TransactionLog {
     end()
   }
 
-  /// Tells followers what no other record does.
+  /// Appends a record that only logical decoding reads.
   func append(_ note: DecodingNote) {
     begin(.note)
     note.append(to: &scratch)
@@ -137,7 +139,7 @@ final class TransactionLog {
 
   func noteMoved(_ sequence: ObjectID) { movedSequences.insert(sequence) }
 
-  /// Logs where sequences stand that have moved.
+  /// Logs the current state of the sequences that have advanced.
   func appendSequences(_ states: [ObjectID: SequenceState]) {
     guard !movedSequences.isEmpty else { return }
     for id in movedSequences.sorted() {
@@ -170,7 +172,7 @@ final class TransactionLog {
     end(isChange: false)
   }
 
-  /// The newest checkpoint has these.
+  /// Resets the per-checkpoint state after a checkpoint that stored `counters`.
   func noteCheckpoint(_ counters: LogRecord.Counters) {
     self.counters = counters
     commitCount = 0
@@ -183,7 +185,7 @@ final class TransactionLog {
     scratch.append(number: new.nextTransaction)
   }
 
-  /// Logs the end of a transaction, or of parts of it, or that it is prepared.
+  /// Logs a commit, prepare or abort record for a transaction or its subtransactions.
   func append(
     _ kind: LogRecord.Kind, _ transaction: TransactionID, _ ids: [TransactionID], time: Int64,
     _ counters: LogRecord.Counters, _ state: PreparedTransaction.State? = nil
@@ -203,7 +205,7 @@ final class TransactionLog {
     end()
   }
 
-  /// A transaction has ended; the next record may be another's with the same number no more.
+  /// Stops tracking a finished transaction, so that its ID no longer counts as writing.
   func forget(_ transaction: TransactionID) {
     writing.remove(transaction)
     if lastWriting == transaction { lastWriting = TransactionManager.none }
@@ -212,45 +214,45 @@ final class TransactionLog {
 
 // MARK: - Durability
 
-/// What COMMIT promises.
+/// The durability guarantee of COMMIT.
 enum Durability: String, CaseIterable, Sendable {
-  /// The commit is on stable storage before it is answered.
+  /// The commit is on stable storage before it is acknowledged.
   case fsync
-  /// Commits go to stable storage together, ``syncIntervalMilliseconds`` later at most.
+  /// Group commit: commits are synced together within ``syncIntervalMilliseconds``.
   case group
-  /// Commits are handed to the disk, which does with them what it likes.
+  /// Commits are written to disk but not synced.
   case none
 
-  /// As PostgreSQL's `wal_writer_delay`.
+  /// The default of PostgreSQL's `wal_writer_delay`.
   static let syncIntervalMilliseconds: Int64 = 200
 }
 
 extension TransactionLog {
-  /// More than this is not kept in memory until the disk has room again.
+  /// The maximum size of the records buffered in memory while the disk is full.
   static let pendingSizeBytesMax = 16 << 20
 
-  /// After a write for which the disk had no room: lets its records wait for the next write.
-  /// - Returns: false if there are too many.
+  /// After a write fails because the disk is full, keeps its records buffered for the next write.
+  /// - Returns: false if the buffer is too large or the failed write cannot be undone.
   func deferWrite() -> Bool {
     guard let log, log.bufferedSizeBytes <= Self.pendingSizeBytesMax else { return false }
     do throws(StorageError) { try log.clearFailedWrite() } catch { return false }
     return true
   }
 
-  /// Where the records begin that a transaction has appended without a break, as far as they are in
-  /// memory only.
+  /// The start of the unwritten records at the end of the WAL that all belong to a transaction; nil
+  /// if the last record is not that transaction's.
   func ownRecords(of transaction: TransactionID) -> WriteAheadLog.LSN? {
     guard let log, lastWriting == transaction else { return nil }
     return max(stretchStart, log.writtenLSN)
   }
 
-  /// After a write for which the disk had no room: takes the records of a commit back, so that its
-  /// transaction can be rolled back alone. All others wait for the next write.
+  /// After a write fails because the disk is full, removes a commit's records from the buffer so
+  /// that only its transaction has to roll back. Other records stay buffered for the next write.
   /// - Parameters:
-  ///   - start: of what nobody needs but the transaction.
-  ///   - sequences: that have records behind it.
-  ///   - kind: of its last record.
-  /// - Returns: false if that can't be done.
+  ///   - start: the first LSN of the records that only this transaction needs.
+  ///   - sequences: the sequences logged after `start`, which must be logged again.
+  ///   - kind: the type of the transaction's last record.
+  /// - Returns: false if the records cannot be withdrawn.
   func withdraw(
     from start: WriteAheadLog.LSN, movedSequences sequences: Set<ObjectID>, _ kind: LogRecord.Kind
   ) -> Bool {
@@ -264,9 +266,10 @@ extension TransactionLog {
     return deferWrite()
   }
 
-  /// Does for a commit record what was promised.
-  /// - Parameter lsn: where it is; nil if only sequences or statistics are committed.
-  /// - Parameter isSettledLater: whether `settle()` writes the buffer before the client's response.
+  /// Writes or syncs a commit record as its durability level requires.
+  /// - Parameter lsn: the record's LSN; nil if only sequences or statistics are committed.
+  /// - Parameter isFlushedLater: whether `flushBuffers()` writes the buffer before the response is
+  ///   sent.
   func commit(_ durability: Durability, at lsn: WriteAheadLog.LSN?, isSettledLater: Bool)
     throws(StorageError)
   {
@@ -294,7 +297,7 @@ extension TransactionLog {
     hasGroup = false
   }
 
-  /// Makes everything durable.
+  /// Syncs the whole WAL to stable storage.
   func sync(now: Int64) throws(StorageError) {
     guard let log else { return }
     log.lastSyncMilliseconds = now
@@ -307,8 +310,8 @@ extension TransactionLog {
     return log.lastSyncMilliseconds + Durability.syncIntervalMilliseconds
   }
 
-  /// Whether the log has become long enough for a checkpoint. Rows that were loaded together and
-  /// are still there do not count: a checkpoint would only write them once more.
+  /// Whether the WAL is large enough for a checkpoint. Bulk-loaded rows that are still live do not
+  /// count, because a checkpoint would only write them again.
   func wantsCheckpoint(_ heaps: [ObjectID: Heap]) -> Bool {
     guard let log, failure == nil else { return false }
     let excess = log.checkpointExcessBytes
@@ -328,7 +331,7 @@ extension TransactionLog {
 }
 
 extension LogRecord.TransactionEnd {
-  /// Whether a number is among those that end.
+  /// Whether this record ends the given transaction or subtransaction ID.
   func includes(_ part: TransactionID) -> Bool {
     var low = 0
     var high = parts.count
@@ -340,7 +343,7 @@ extension LogRecord.TransactionEnd {
     return false
   }
 
-  /// Ascending numbers as stretches.
+  /// Groups ascending IDs into contiguous ranges.
   static func stretches(_ ids: [TransactionID]) -> [Range<TransactionID>] {
     var parts: [Range<TransactionID>] = []
     for id in ids {

@@ -1,9 +1,9 @@
 import EngineAPI
 
 extension ValueCodec {
-  /// Rows that lie in columns, as if they came cell by cell.
+  /// Encodes columnar rows, producing the same bytes as encoding them value by value.
   ///
-  /// Each row has a writer of its own. So a column is looked at once, and no value is made of it.
+  /// Each row has its own writer, so each column is visited once and no `SQLValue` is created.
   static func append(rows: Range<Int>, of columns: [ColumnVector], to bytes: inout [UInt8]) {
     var sizes = [Int](repeating: columns.count * numberSizeMax, count: rows.count)
     let cells = columns.map { Cells($0.slice(rows)) }
@@ -21,12 +21,12 @@ extension ValueCodec {
     for writer in writers { bytes.append(contentsOf: writer.written) }
   }
 
-  /// A column on its way into rows.
+  /// A column prepared for row-wise encoding.
   private enum Cells {
     case integers([Int64])
     case decimals([Int64], scale: Int16)
     case texts(ColumnVector.TextArena)
-    /// All else, NULL too, is encoded value by value: the bytes, and where each value ends.
+    /// Any other column, or one with NULLs, pre-encoded: the bytes and each value's end offset.
     case encoded([UInt8], ends: [Int])
 
     init(_ column: ColumnVector) {
@@ -45,7 +45,7 @@ extension ValueCodec {
       }
     }
 
-    /// Adds what each cell may take beyond a number's room.
+    /// Adds to each row's size the bytes that its cell may need beyond `numberSizeMax`.
     func addSizes(to sizes: inout [Int]) {
       switch self {
       case .integers, .decimals: break
@@ -79,7 +79,7 @@ extension ValueCodec {
   }
 }
 
-/// Numbers as ``ValueCodec`` has them.
+/// Writes numbers in the format of ``ValueCodec``.
 extension ByteWriter {
   @inline(__always)
   mutating func put(integer: Int64) {

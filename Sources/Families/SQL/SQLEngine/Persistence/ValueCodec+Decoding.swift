@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension RecordReader {
-  /// What ``ValueCodec`` wrote.
-  /// - Parameter depth: how many values this one lies in.
+  /// Decodes a value written by ``ValueCodec``.
+  /// - Parameter depth: the value's nesting depth.
   mutating func value(depth: Int = 0) throws(RecordFault) -> SQLValue {
     guard depth < ValueCodec.depthMax else { throw fault("values are nested too deeply") }
     let tag = try byte()

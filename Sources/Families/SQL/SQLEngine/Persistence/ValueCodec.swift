@@ -1,15 +1,15 @@
 import Collations
 import EngineAPI
 
-/// How a value looks in the log and in checkpoints: a tag and what belongs to it.
+/// Encodes a value for the WAL and for checkpoints as a tag followed by a payload.
 ///
-/// | tag | value | behind the tag |
+/// | tag | value | payload |
 /// | --- | --- | --- |
 /// | 0 | NULL | |
 /// | 1, 2 | false, true | |
 /// | 3 | int | zigzag varint |
 /// | 4 | double | 8 bytes, little-endian |
-/// | 5 | numeric of 18 digits | coefficient and scale, zigzag varints |
+/// | 5 | numeric, up to 18 digits | coefficient and scale, zigzag varints |
 /// | 6 | numeric, larger | sign, weight, scale, digits (count, then varints) |
 /// | 7, 8, 9 | NaN, Infinity, -Infinity | |
 /// | 10 | text | size, bytes |
@@ -23,11 +23,11 @@ import EngineAPI
 /// | 18 | range | flags (1 empty, 2 has lower, 4 has upper, 8 and 16 inclusive), bounds |
 /// | 19 | multirange | count, ranges |
 ///
-/// Numbers without a sign are varints. The tags are for ever: a new kind of value gets a new one.
+/// Unsigned numbers are varints. Tags never change; a new kind of value gets a new tag.
 enum ValueCodec {
-  /// Values in values beyond this are taken for damage. JSON may be nested a thousand deep.
+  /// Deeper nesting is treated as corruption. The limit allows for JSON nested 1,000 levels deep.
   static let depthMax = 1_200
-  /// What an int or a numeric of 18 digits takes at most, and a text beside its bytes.
+  /// The maximum encoded size of an int, a numeric of up to 18 digits, or the header of a text.
   static let numberSizeMax = 14
 
   static func append(_ value: SQLValue, to bytes: inout [UInt8]) {
@@ -142,9 +142,9 @@ enum ValueCodec {
   }
 }
 
-/// How types look in the log: their number, and the modifier as a zigzag varint.
+/// Encodes a type for the WAL as its ID, followed by its modifier as a zigzag varint.
 enum TypeCodec {
-  /// Written in place of a type's ID to announce a collation, which the type follows.
+  /// A sentinel type ID, which means that a collation and then the actual type follow.
   static let collationMark = UInt32.max
 
   static func append(_ type: SQLType, to bytes: inout [UInt8]) {

@@ -1,13 +1,13 @@
-/// An order that the node above would like its rows in, and how many of them it will ask for.
+/// The sort order that the parent node prefers, and the number of rows that it will fetch.
 struct RequiredOrdering {
   var terms: [SortTerm]
-  /// nil for all.
+  /// The number of rows that will be fetched; nil for all rows.
   var rowLimit: Double?
-  /// There is a LIMIT, even if its value is not known yet.
+  /// Whether there is a LIMIT, even if its value is not known yet.
   var isLimited = false
 }
 
-/// A way to read a table: priced, and not yet made.
+/// A costed candidate for scanning a table, from which no plan node has been built yet.
 struct AccessPath {
   enum Way {
     case sequential
@@ -20,18 +20,17 @@ struct AccessPath {
   var way: Way
   var start: Double
   var total: Double
-  /// The order in which rows come.
+  /// The sort order of the output.
   var order: [SortTerm] = []
-  /// What is the same in all rows.
+  /// Expressions that are constant across the output rows.
   var fixed: [BoundExpression] = []
 }
 
-/// What finds the rows of a bitmap heap scan.
+/// The tree of bitmap index scans that feeds a bitmap heap scan.
 indirect enum BitmapPath {
   case index(IndexPath, rows: Double, cost: Double)
   case and([BitmapPath], rows: Double, cost: Double)
-  /// The branches of a disjunction, each with what it demands; `place` is that of the disjunction
-  /// among the conditions.
+  /// A BitmapOr over the branches of an OR. `position` is the OR's index in the scan's conditions.
   case or([Branch], place: Int, rows: Double, cost: Double)
 
   struct Branch {
@@ -51,7 +50,7 @@ indirect enum BitmapPath {
     }
   }
 
-  /// The conditions that it sees to, and their places.
+  /// The conditions that this path enforces, and their indices.
   func used(of conditions: [BoundExpression]) -> (
     conditions: [BoundExpression], places: Set<Int>
   ) {
@@ -65,21 +64,21 @@ indirect enum BitmapPath {
   }
 }
 
-/// Finds the ways to read one table under some conditions, and picks the cheapest.
+/// Enumerates the access paths for one table and its conditions, and picks the cheapest.
 ///
-/// **Source:** PostgreSQL 15, `indxpath.c`, for which ways are looked at: each index alone, bitmaps
-/// of one index, of several (AND), and of the branches of a disjunction (OR).
+/// **Source:** PostgreSQL 15, `indxpath.c`, for the paths considered: a scan of each index, and
+/// bitmap scans of one index, several indexes (AND), or the branches of an OR.
 struct AccessPathSearch {
   let planner: Planner
   let table: ScannedTable
   let size: TableSize
   let conditions: [BoundExpression]
-  /// Columns that are read, for conditions or to be put out.
+  /// The columns needed for conditions or output.
   let read: Set<Int>
   let wanted: RequiredOrdering?
-  /// How often the scan will be run.
+  /// The expected number of times that the scan runs.
   let loops: Double
-  /// Rows that all conditions leave.
+  /// The estimated number of rows that satisfy all conditions.
   let rows: Double
 
   private var settings: PlannerSettings { planner.settings }
@@ -105,8 +104,8 @@ struct AccessPathSearch {
     return best
   }
 
-  /// What a path costs those above: a sort where the order is not right, and no more than the part
-  /// that they ask for.
+  /// A path's effective cost: includes a sort if the order is wrong, and otherwise counts only the
+  /// fraction of rows that will be fetched.
   private func cost(of path: AccessPath) -> Double {
     guard let wanted else { return path.total }
     let limit = wanted.rowLimit.map { min($0, rows) }
@@ -124,7 +123,7 @@ struct AccessPathSearch {
       total: settings.sequentialScan(size, conditionCount: conditions.count))
   }
 
-  /// Paths that are of use for their order: without conditions, and backwards.
+  /// Index paths that are useful only for their order: unconditional scans and backward scans.
   private func ordered(_ found: [IndexPath]) -> [IndexPath] {
     guard let wanted else { return [] }
     var result: [IndexPath] = []
@@ -144,7 +143,7 @@ struct AccessPathSearch {
     return result
   }
 
-  /// The share of the table that an index path finds.
+  /// The fraction of the table's rows that an index path selects.
   private func share(of path: IndexPath) -> Double {
     if path.isUnique { return 1 / max(size.rows, 1) }
     return planner.selectivity(path.covered.sorted().map { conditions[$0] })
@@ -184,7 +183,7 @@ struct AccessPathSearch {
     return path.index.keys.count > 1 ? known * 0.75 : known
   }
 
-  // Bitmaps.
+  // MARK: - Bitmap scans
 
   private func bitmap(_ found: [IndexPath]) -> AccessPath? {
     var singles: [(path: BitmapPath, covered: Set<Int>)] = []
@@ -221,7 +220,7 @@ struct AccessPathSearch {
     return .index(path, rows: max(1, size.rows * share), cost: price.entries)
   }
 
-  /// A disjunction of which an index serves every branch.
+  /// A BitmapOr path for an OR condition; nil unless every branch can use an index.
   private func disjunction(_ condition: BoundExpression, at place: Int) -> BitmapPath? {
     guard case .or(let branches) = condition, !condition.hasSubquery else { return nil }
     var parts: [BitmapPath.Branch] = []
@@ -245,8 +244,8 @@ struct AccessPathSearch {
 }
 
 extension [SortTerm] {
-  /// Whether rows in an order are in this one, too.
-  /// - Parameter fixed: expressions that are the same in all rows.
+  /// Whether rows sorted by `order` also satisfy these sort terms.
+  /// - Parameter fixed: expressions that are constant across all rows.
   func isSatisfied(by order: [SortTerm], fixed: [BoundExpression]) -> Bool {
     var rest = order[...]
     for term in self {
@@ -263,7 +262,8 @@ extension [SortTerm] {
 }
 
 extension [SortTerm] {
-  /// The order under the names that computed columns give to its expressions, as far as they do.
+  /// Rewrites the sort terms to use a projection's output columns, up to the first term that it
+  /// lacks.
   func renamed(_ items: [LogicalPlan.Computed]) -> [SortTerm] {
     var result: [SortTerm] = []
     for term in self {
@@ -279,7 +279,8 @@ extension [SortTerm] {
 }
 
 extension RequiredOrdering {
-  /// The same order below computed columns; nil if it can't be said there.
+  /// Translates the ordering to a projection's input; nil if a term becomes volatile or has a
+  /// subquery.
   func substituting(_ items: [LogicalPlan.Computed]) -> RequiredOrdering? {
     var result = self
     for index in result.terms.indices {

@@ -1,6 +1,6 @@
 extension BoundExpression {
-  /// How many rows are expected of a call in FROM: those of a series or an array that stand in the
-  /// statement are counted.
+  /// The estimated row count of a function call in FROM. It is exact for `generate_series` and
+  /// `unnest` with constant arguments.
   ///
   /// **Source:** PostgreSQL 15, generate_series_int4_support, array_unnest_support.
   var setRowCount: Double {

@@ -1,17 +1,18 @@
-/// How an index narrows a scan: equalities on its first keys, then a range on the next.
+/// The conditions that an index can apply: equalities on its leading keys, then a range on the
+/// next.
 struct IndexPath {
   /// A limit on the keys after the equalities. A row comparison has several values.
   struct Bound {
     var values: [BoundExpression]
-    /// Whether the range starts here in the order of the index, which may be descending.
+    /// Whether this is the start bound in index order, which may be descending.
     var isStart: Bool
     var isInclusive: Bool
   }
 
-  /// What a key has to equal.
+  /// An equality condition on an index key.
   enum Equality {
     case value(BoundExpression)
-    /// One of an array's elements.
+    /// The key must equal one of an array's elements.
     case anyOf(BoundExpression)
 
     var expression: BoundExpression {
@@ -24,23 +25,23 @@ struct IndexPath {
   var index: IndexDefinition
   var equal: [Equality] = []
   var bounds: [Bound] = []
-  /// Places of the conditions that the index serves.
+  /// The positions of the conditions that the index covers.
   var covered: Set<Int> = []
-  /// Those of them that only narrow the range, so each row must still be tested.
+  /// The covered conditions that only narrow the range and must be rechecked for each row.
   var rechecked: Set<Int> = []
-  /// Those of them that a partial index demands and its keys do not see to.
+  /// The covered conditions that a partial index's predicate implies and its keys do not test.
   var implied: Set<Int> = []
-  /// The key behind the equalities is not NULL.
+  /// Whether the key after the equalities must be non-NULL.
   var excludesNulls = false
-  /// Read from its end.
+  /// Whether the index is scanned backward.
   var isBackward = false
 
-  /// The conditions that stand under `Index Cond`.
+  /// The conditions that EXPLAIN shows as `Index Cond`.
   func used(of conditions: [BoundExpression]) -> [BoundExpression] {
     covered.subtracting(implied).sorted().map { conditions[$0] }
   }
 
-  /// Whether it finds one row at most.
+  /// Whether the scan returns at most one row.
   var isUnique: Bool {
     index.isUnique && equal.count == index.keys.count
       && equal.allSatisfy { if case .value = $0 { true } else { false } }
@@ -48,12 +49,12 @@ struct IndexPath {
 
   var hasConditions: Bool { !equal.isEmpty || !bounds.isEmpty || excludesNulls }
 
-  /// Only stretches that follow each other keep the order of the index.
+  /// Whether rows come in index order, which requires a single contiguous range (no `= ANY`).
   var isOrdered: Bool {
     equal.allSatisfy { if case .value = $0 { true } else { false } }
   }
 
-  /// The paths of all indexes that serve some condition.
+  /// A path for each index that can apply at least one condition.
   static func all(_ table: ScannedTable, _ conditions: [BoundExpression]) -> [IndexPath] {
     table.indexes.compactMap { index in
       guard let path = path(index, table, conditions), path.hasConditions else { return nil }
@@ -61,8 +62,8 @@ struct IndexPath {
     }
   }
 
-  /// What an index makes of conditions, which may be nothing; nil for a partial index that may not
-  /// hold all rows.
+  /// Matches conditions to an index, possibly none of them. Returns nil for a partial index whose
+  /// predicate is not implied.
   static func path(
     _ index: IndexDefinition, _ table: ScannedTable, _ conditions: [BoundExpression]
   ) -> IndexPath? {
@@ -88,7 +89,7 @@ struct IndexPath {
     return path
   }
 
-  /// `key = value`, or `key = ANY (array)`.
+  /// Finds a `key = value` or `key = ANY (array)` condition and marks it as covered.
   private mutating func takeEquality(
     _ key: IndexDefinition.Key, _ table: ScannedTable, _ conditions: [BoundExpression]
   ) -> Equality? {
@@ -126,7 +127,7 @@ struct IndexPath {
     }
   }
 
-  /// The order in which it gives rows, as far as the scan's columns can say it.
+  /// The sort order of the scan's output, up to the first key that its columns cannot express.
   func order(_ table: ScannedTable) -> [SortTerm] {
     guard isOrdered else { return [] }
     var terms: [SortTerm] = []
@@ -140,7 +141,7 @@ struct IndexPath {
     return terms
   }
 
-  /// Columns of which it knows that they are the same in all rows.
+  /// The key columns that equality conditions hold constant.
   func fixed(_ table: ScannedTable) -> [BoundExpression] {
     guard isOrdered else { return [] }
     return index.keys.prefix(equal.count).compactMap { table.byColumn($0.bound) }

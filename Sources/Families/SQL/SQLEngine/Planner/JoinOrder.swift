@@ -1,40 +1,38 @@
-/// In which order tables are joined: the cheapest of all by dynamic programming for a few tables,
-/// step by step the cheapest for many.
+/// Chooses the join order, by dynamic programming for a few tables and greedily for many.
 ///
-/// What counts is reading the tables, the rows that are made on the way, and those that go into
-/// hash tables; and where an index finds the partners of a row, that the table need not be read at
-/// all. A set of tables is a word with a bit for each.
+/// The cost includes table scans, intermediate rows and rows inserted into hash tables. A table
+/// that is probed through an index is not charged for a scan. A set of tables is a bit mask.
 ///
-/// **Source:** Selinger and others, "Access Path Selection in a Relational Database Management
-/// System" (1979); trees of any shape, as Moerkotte and Neumann enumerate them.
+/// **Source:** Selinger et al., "Access Path Selection in a Relational Database Management System"
+/// (1979); bushy trees are enumerated as by Moerkotte and Neumann.
 struct JoinOrder {
-  /// With more tables than these the greedy way is taken.
+  /// With more tables than this, the greedy search is used.
   static let exhaustiveCountMax = 10
 
-  /// What joins the tables: the tables that it names, and the share of pairs that it leaves.
+  /// A join predicate: the tables that it refers to and its selectivity.
   struct Link {
     var tables: UInt64
     var selectivity: Double
     var isEquality: Bool
   }
 
-  /// A table: its rows under its own conditions, and what reading it costs.
+  /// A table's row count after its own filters, and the cost of scanning it.
   struct Table {
     var rows: Double
     var cost: Double = 0
-    /// Indexes by which rows of other tables find theirs here.
+    /// The indexes that a nested loop can probe with rows from other tables.
     var lookups: [Lookup] = []
   }
 
-  /// An index on what a link compares.
+  /// An index on the column that a join predicate compares.
   struct Lookup {
-    /// The tables whose rows say what is looked up.
+    /// The tables that supply the lookup key.
     var tables: UInt64
-    /// What one lookup costs if there are so many.
+    /// The cost of one lookup, given the total number of lookups.
     var price: (Double) -> Double
   }
 
-  /// How tables are joined.
+  /// A join tree.
   indirect enum Tree: Equatable {
     case table(Int)
     case join(Tree, Tree)
@@ -49,7 +47,7 @@ struct JoinOrder {
     var cost: Double
   }
 
-  /// The rows of the join of some tables, whichever way it is made.
+  /// The estimated row count of joining a set of tables, which is independent of the join order.
   private func rowCount(_ tables: UInt64) -> Double {
     var count = 1.0
     for table in self.tables.indices where tables >> UInt64(table) & 1 == 1 {
@@ -66,17 +64,17 @@ struct JoinOrder {
     }
   }
 
-  /// A part of the tables, and how it is joined.
+  /// A subset of the tables and its best join tree.
   private struct Part {
     var set: UInt64
     var best: Best
     var rows: Double
   }
 
-  /// Joins two parts: the one with fewer rows goes into the hash table, or the one with an index is
-  /// looked up.
+  /// Costs the join of two subsets: a hash join that builds on the smaller one, or an index nested
+  /// loop.
   private func joined(_ a: Part, _ b: Part, _ rows: Double) -> Best {
-    // Of equals the one that was named first comes first.
+    // Break ties by the order of the tables in the query.
     let isLess = a.rows == b.rows ? a.set > b.set : a.rows < b.rows
     let (less, more) = isLess ? (a, b) : (b, a)
     let hash =
@@ -104,12 +102,12 @@ struct JoinOrder {
     }
     for set in 1...all { counts[Int(set)] = rowCount(set) }
     for set in 1...all where set & (set - 1) != 0 {
-      // Products only where nothing else is left.
+      // Consider cross products only if no join predicate connects the subsets.
       for needsLink in [true, false] where best[Int(set)] == nil {
         var part = (set - 1) & set
         while part > 0 {
           let rest = set & ~part
-          // Each pair comes twice, and is looked at once.
+          // Each split is enumerated twice; evaluate it only once.
           if part > rest, let a = best[Int(part)], let b = best[Int(rest)],
             !needsLink || areLinked(part, rest)
           {

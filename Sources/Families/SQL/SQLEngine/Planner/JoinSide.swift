@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// One side of a join: planned, and perhaps to be planned anew for an order or for lookups.
+/// One input of a join. It is already planned, but may be replanned for a sort order or index
+/// lookups.
 struct JoinSide {
   var node: PlanNode
   var columns: Set<ColumnID>
-  /// What is planned anew, under which conditions, and what is wanted of it; nil for a join.
+  /// The logical plan, conditions and required columns for replanning; nil if the input is a join.
   var source: Source?
 
   struct Source {
@@ -14,13 +15,13 @@ struct JoinSide {
   }
 }
 
-/// Where the conditions of a join and those above it are tested: as far down as the kind allows.
+/// Pushes a join's conditions, and those from above it, as far down as the join type allows.
 struct JoinConditions {
   var left: [BoundExpression] = []
   var right: [BoundExpression] = []
-  /// On pairs.
+  /// The conditions evaluated on each pair of rows.
   var on: [BoundExpression]
-  /// On what comes out.
+  /// The conditions evaluated on the join's output.
   var above: [BoundExpression] = []
 
   init(_ join: JoinNode, _ conditions: [BoundExpression]) {
@@ -48,7 +49,7 @@ struct JoinConditions {
 }
 
 extension Planner {
-  /// A side's rows in an order: as they come, by another way of reading them, or sorted.
+  /// Returns a join input in the given order: unchanged, with another access path, or with a sort.
   func ordered(_ side: JoinSide, by terms: [SortTerm]) throws(EngineError) -> PlanNode {
     if isSorted(side.node, by: terms) { return side.node }
     let sorted = try planSort(side.node, terms)
@@ -60,9 +61,10 @@ extension Planner {
     return other.facts.cost < sorted.facts.cost && isSorted(other, by: terms) ? other : sorted
   }
 
-  /// A side planned to be run once for each row of the other, with the join's conditions as its
-  /// own; nil if no index serves them.
-  /// - Parameter isHalf: the side's columns are not put out, so computed ones are not needed.
+  /// Plans a parameterized inner side, which runs once per outer row with the join conditions
+  /// pushed into it. Returns nil if no index can apply them.
+  /// - Parameter isSemiOrAnti: whether the side's columns are not output, so projections can be
+  ///   skipped.
   func lookups(
     _ side: JoinSide, _ on: [BoundExpression], _ outer: Set<ColumnID>, loops: Double,
     isHalf: Bool
@@ -106,7 +108,7 @@ extension Planner {
 }
 
 extension PlanNode {
-  /// Whether the index conditions of the node, or of what it reads from, name columns of others.
+  /// Whether the index conditions of this node or its descendants refer to outer columns.
   fileprivate func namesOuter(_ outer: Set<ColumnID>) -> Bool {
     detail.indexConditions.contains { !$0.columns.isDisjoint(with: outer) }
       || inputs.contains { $0.namesOuter(outer) }
@@ -114,7 +116,8 @@ extension PlanNode {
 }
 
 extension LogicalPlan {
-  /// A table, perhaps with conditions and computed columns: what can be read in several ways.
+  /// Whether the plan is a table scan with optional filters and projections, so it has a choice of
+  /// access paths.
   var isTable: Bool {
     switch self {
     case .scan: true

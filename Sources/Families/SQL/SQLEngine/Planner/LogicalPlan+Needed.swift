@@ -1,10 +1,10 @@
-/// Columns that have to be read and handed on, as something names them.
+/// Determines the columns that a plan references, which must be read and passed up.
 extension LogicalPlan {
-  /// Adds every column that something in the plan names.
+  /// Adds every column that the plan references.
   func collectNeeded(into columns: inout Set<ColumnID>) {
     switch self {
     case .project(_, let items):
-      // What is only passed on is needed if somebody above names it.
+      // A pass-through column is needed only if a node above references it.
       for item in items where !item.expression.isColumn(item.id) {
         item.expression.collectDeep(into: &columns)
       }
@@ -34,7 +34,7 @@ extension LogicalPlan {
 }
 
 extension BoundExpression {
-  /// Adds the columns that it names, and all that its queries need.
+  /// Adds the columns that the expression references, including those its subqueries need.
   func collectDeep(into columns: inout Set<ColumnID>) {
     if case .column(let id, _) = self { columns.insert(id) }
     if case .subquery(let subquery) = self {

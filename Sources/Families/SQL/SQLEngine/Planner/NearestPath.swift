@@ -4,11 +4,11 @@ import EngineAPI
 struct NearestPath {
   let index: IndexDefinition
   let distance: VectorDistance
-  /// Known before the scan.
+  /// The query vector, which is known before the scan starts.
   let target: BoundExpression
   let term: SortTerm
 
-  /// The paths of all indexes that produce the wanted order.
+  /// A path for each vector index that produces the requested order.
   static func all(
     _ table: ScannedTable, _ conditions: [BoundExpression], _ wanted: RequiredOrdering?,
     _ session: SQLSession

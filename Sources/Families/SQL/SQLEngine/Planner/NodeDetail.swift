@@ -1,69 +1,70 @@
-/// What EXPLAIN says of a node beside its figures: everything that its conditions, keys and names
-/// are drawn from.
+/// A plan node's description for EXPLAIN: its names, conditions and keys, but not its costs or
+/// measurements.
 ///
-/// Expressions name columns by number; ``ColumnOrigin`` says what a number is called. A condition
-/// stands in one of the roles only: what an index has seen to is not in ``filter`` any more.
+/// Expressions refer to columns by ID, and ``ColumnOrigin`` gives each ID a name. Each condition
+/// has only one role: an index condition is not repeated in ``filter``.
 ///
-/// Nodes that PostgreSQL does not show stand for themselves here, and whoever draws folds them:
-/// `Project` computes columns (the output list of the node below), `Filter` tests conditions that
-/// could not be given to the node below (its ``filter`` belongs to that node).
+/// Two nodes that PostgreSQL lacks are folded into their input for display. `Project` computes
+/// columns, and becomes the input's output list. `Filter` evaluates conditions that could not be
+/// pushed down, and its ``filter`` is shown on the input.
 struct NodeDetail: Sendable {
-  /// PostgreSQL's name of the node: `Index Scan`, `Hash Join`, `HashAggregate`.
+  /// PostgreSQL's name for the node type, such as `Index Scan`, `Hash Join` or `HashAggregate`.
   var name: String
-  /// The table, function or common table that it reads.
+  /// The table, function or CTE that the node scans.
   var target: Target?
-  /// The index that it goes along.
+  /// The index that the node scans.
   var index: IndexName?
-  /// Of a join.
+  /// The join type; nil if the node is not a join.
   var join: JoinNode.Kind?
 
-  /// `Filter`: tested on each row of a scan, group or result.
+  /// EXPLAIN's `Filter`: conditions evaluated on each row of a scan, group or result.
   var filter: [BoundExpression] = []
-  /// `Index Cond`.
+  /// The conditions shown as `Index Cond`.
   var indexConditions: [BoundExpression] = []
   /// `Order By` of a vector index scan.
   var indexOrder: [BoundExpression] = []
-  /// `Recheck Cond` of a bitmap heap scan.
+  /// The `Recheck Cond` of a bitmap heap scan.
   var recheckConditions: [BoundExpression] = []
-  /// `Hash Cond`.
+  /// The `Hash Cond` of a hash join.
   var hashConditions: [BoundExpression] = []
-  /// `Merge Cond`.
+  /// The `Merge Cond` of a merge join.
   var mergeConditions: [BoundExpression] = []
-  /// `Join Filter`: what pairs are tested by besides.
+  /// EXPLAIN's `Join Filter`: the remaining conditions, evaluated on each pair of rows.
   var joinFilter: [BoundExpression] = []
-  /// `One-Time Filter`.
+  /// The conditions shown as `One-Time Filter`.
   var oneTimeFilter: [BoundExpression] = []
-  /// `Sort Key`, of a sort or merge.
+  /// The `Sort Key` of a sort or merge.
   var sortKeys: [SortTerm] = []
-  /// `Presorted Key` of an incremental sort: how many of ``sortKeys`` come sorted.
+  /// For an incremental sort's `Presorted Key`, the number of ``sortKeys`` that the input is sorted
+  /// by.
   var presortedCount = 0
-  /// `Group Key`, a list for each grouping set.
+  /// EXPLAIN's `Group Key`: one list for each grouping set.
   var groupKeys: [[BoundExpression]] = []
-  /// Of WITH: the tables that its inputs define, in order.
+  /// For a WITH node, the CTEs that its inputs define, in order.
   var commonTables: [CommonTableName] = []
-  /// The nodes below run once each, as `InitPlan`s.
+  /// Whether each input runs once, as an `InitPlan`.
   var hasInitialInputs = false
-  /// Rows that a sort keeps, if it is under a LIMIT: `top-N heapsort`.
+  /// Whether a sort under a LIMIT keeps only the top rows (`top-N heapsort`).
   var isTopN = false
 
-  /// What is read, and under which name.
+  /// The scanned relation and its alias.
   struct Target: Sendable {
     var relation: ObjectID?
-    /// Its own name.
+    /// The relation's actual name.
     var name: String
-    /// The name that the statement gives it; the same as ``name`` without an alias.
+    /// The alias in the statement; equal to ``name`` if there is none.
     var alias: String
     /// The table's columns in this statement; nil unless the node scans a table.
     var scan: TableScan?
   }
 
-  /// A table of WITH; a recursive one has a second input.
+  /// A CTE. A recursive CTE has a second input for its recursive term.
   struct CommonTableName: Sendable {
     var name: String
     var isRecursive: Bool
   }
 
-  /// An index, and in which direction it is read.
+  /// An index and its scan direction.
   struct IndexName: Sendable {
     var id: ObjectID
     var name: String
@@ -72,11 +73,11 @@ struct NodeDetail: Sendable {
 
   init(_ name: String) { self.name = name }
 
-  /// The first words of its line: `Index Scan Backward using i on t a`.
+  /// The start of the node's EXPLAIN line, such as `Index Scan Backward using i on t a`.
   var label: String {
     var text = name
     if let join, join != .inner {
-      // A hash join is called `Hash Left Join`, a loop `Nested Loop Left Join`.
+      // PostgreSQL writes `Hash Left Join`, but `Nested Loop Left Join`.
       let isShort = name.hasSuffix(" Join")
       text = (isShort ? String(name.dropLast(5)) : name) + join.label
     }
@@ -90,23 +91,23 @@ struct NodeDetail: Sendable {
   }
 }
 
-/// What a column of a plan is: how it is named where a node's conditions are shown.
+/// The source of a plan column, which determines how EXPLAIN prints it.
 enum ColumnOrigin: Sendable {
-  /// A column of something in FROM.
+  /// A column of a FROM item.
   case table(alias: String, name: String)
   case expression(BoundExpression)
   case aggregate(AggregateCall)
   case window(WindowCall)
 }
 
-/// A query inside of an expression, planned: `SubPlan 1`, or `InitPlan 1` if it names no outer row.
+/// A planned subquery in an expression: a `SubPlan`, or an `InitPlan` if it is uncorrelated.
 struct SubplanNode {
-  /// Which of the statement's expressions it is: that of ``BoundSubquery/plan``.
+  /// Identifies the subquery: the same object as its ``BoundSubquery/plan``.
   var query: PlanBox
   var node: PlanNode
   var kind: BoundSubquery.Kind
-  /// It runs once: an `InitPlan`.
+  /// Whether the subquery runs only once, as an `InitPlan`.
   var isInitial: Bool
-  /// Its answers are looked up in a hash table: `hashed SubPlan`.
+  /// Whether the subquery's results are stored in a hash table (`hashed SubPlan`).
   var isHashed: Bool
 }

@@ -1,13 +1,12 @@
-/// Outer joins that a condition makes inner ones: where a condition can't hold for a row that is
-/// filled up with NULL, no such row need be made.
+/// Reduces an outer join to an inner join if a condition above it rejects all NULL-extended rows.
 ///
 ///     a LEFT JOIN b ON a.k = b.k WHERE b.v = 3      is      a JOIN b ON a.k = b.k WHERE b.v = 3
 ///
-/// Inner joins may be made in any order and by any index, so this is worth a lot.
+/// This matters because inner joins can be reordered freely and can use an index on either side.
 ///
 /// **Source:** PostgreSQL 15, `reduce_outer_joins` and `find_nonnullable_rels`.
 extension LogicalPlan {
-  /// - Parameter known: columns that are not NULL in any row that is let through above.
+  /// - Parameter nonNull: columns that the conditions above this node require to be non-NULL.
   func reducingOuterJoins(known makeKnown: @autoclosure () -> Set<ColumnID>) -> LogicalPlan {
     guard hasOuterJoin else { return self }
     let known = makeKnown()
@@ -54,7 +53,7 @@ extension JoinNode {
       }
     case .inner, .semi, .anti: break
     }
-    // A side whose rows are kept in any case learns nothing from the join's own condition.
+    // The join's own condition rejects no NULLs on a preserved side, whose rows are always kept.
     let own = condition?.columnsKnownIfTrue ?? []
     let keepsLeft = [.left, .full, .anti].contains(result.kind)
     let keepsRight = [.right, .full].contains(result.kind)
@@ -65,7 +64,7 @@ extension JoinNode {
 }
 
 extension BoundExpression {
-  /// Columns that are not NULL where the condition holds.
+  /// The columns that must be non-NULL for the condition to be true.
   var columnsKnownIfTrue: Set<ColumnID> {
     switch self {
     case .and(let parts): parts.reduce(into: []) { $0.formUnion($1.columnsKnownIfTrue) }
@@ -84,7 +83,7 @@ extension BoundExpression {
     }
   }
 
-  /// Columns that are not NULL where the value is not.
+  /// The columns that must be non-NULL for the expression to be non-NULL.
   fileprivate var columnsKnownIfKnown: Set<ColumnID> {
     switch self {
     case .column(let id, _): [id]

@@ -1,27 +1,27 @@
 import EngineAPI
 import SQLSyntax
 
-/// Plans of statements that came before and differ in their literals at most.
+/// Caches plans for statements that differ only in their literals.
 ///
 ///     INSERT INTO t VALUES (1, 'a')   seen
-///     INSERT INTO t VALUES (2, 'b')   parsed, bound with $1 and $2 for its literals, kept
-///     INSERT INTO t VALUES (3, 'c')   found: no parser, no binder, no planner
+///     INSERT INTO t VALUES (2, 'b')   parsed, bound with $1 and $2 for its literals, cached
+///     INSERT INTO t VALUES (3, 'c')   cache hit: skips the parser, binder and planner
 ///
-/// A plan holds as long as the catalog and the settings are those under which it was made, and the
-/// tables that it reads have not grown out of all proportion.
+/// A plan stays valid until the catalog or the settings change, or one of its tables grows
+/// substantially.
 final class PlanCache {
-  /// When so many shapes are known, all are forgotten: a session repeats few statements.
+  /// The cache is cleared when it reaches this many shapes, since a session repeats few statements.
   static let shapeCountMax = 256
 
-  /// A plan that costs more is made for the statement's own literals: it runs much longer than
-  /// planning takes, and a guess at how many rows they leave may lead to a worse one.
+  /// The cost limit for a generic plan. Above it, planning time is negligible and guessed
+  /// selectivities could give a worse plan, so the statement is planned with its actual literals.
   static let guessedCostMax = 2_000.0
 
-  /// What is known of a shape.
+  /// The cache state of a statement shape.
   private enum Known {
-    /// It came once.
+    /// The shape has occurred once and has no plan yet.
     case seen
-    /// No plan is right for all its statements.
+    /// No single plan suits all statements of this shape.
     case unsuitable
     case planned(Entry)
   }
@@ -30,7 +30,7 @@ final class PlanCache {
     let key: [UInt8]
     let plan: StatementPlan
     let slots: [LiteralSlots.Slot]
-    /// Literals that are a part of the plan, by number.
+    /// The literals that are built into the plan, with their positions in the statement.
     let fixed: [(number: Int, text: [UInt8])]
 
     init(
@@ -44,16 +44,17 @@ final class PlanCache {
     }
   }
 
-  /// By a hash of their keys, which is cheaper to make than Swift's. A plan has its key, too.
+  /// Shapes by a hash of their key that is cheaper than Swift's. Entries also store the full key.
   private var shapes: [UInt64: Known] = [:]
-  /// The last few texts that begin or end a transaction: they come as often as all others.
+  /// Recently parsed transaction control statements, which can be as frequent as all others
+  /// combined.
   private var controls: [(text: [UInt8], statement: Statement)] = []
   private var shape = StatementShape()
-  /// For tests: how often a plan was found.
+  /// The number of cache hits, for tests.
   private(set) var hitCount = 0
   var isOff = false
 
-  /// A plan for a statement, and the values of its literals.
+  /// Returns a cached plan for a statement, along with the values of its literals.
   func find(_ text: UnsafeBufferPointer<UInt8>, _ session: SQLSession)
     -> (plan: StatementPlan, values: [SQLValue])?
   {
@@ -78,7 +79,7 @@ final class PlanCache {
     }
   }
 
-  /// What a text says that has been kept by ``keep(control:_:)``.
+  /// The transaction control statement that ``store(control:_:)`` cached for this text.
   func control(_ text: UnsafeBufferPointer<UInt8>) -> Statement? {
     for index in controls.indices
     where controls[index].text.count == text.count && controls[index].text.elementsEqual(text) {
@@ -92,8 +93,8 @@ final class PlanCache {
     controls = controls.suffix(3) + [(Array(text), statement)]
   }
 
-  /// Plans the statement with parameters for its literals. What goes wrong is found out again, and
-  /// told, on the way of all statements.
+  /// Plans the statement with its literals as parameters. Errors are ignored here; the uncached
+  /// path raises them again.
   private func make(_ text: UnsafeBufferPointer<UInt8>, _ key: UInt64, _ session: SQLSession)
     -> (plan: StatementPlan, values: [SQLValue])?
   {
@@ -121,7 +122,7 @@ final class PlanCache {
     text[shape.literals[number].start..<shape.literals[number].end]
   }
 
-  /// The literals as values; nil if one can't be read as the type that its place has.
+  /// Parses the literals into values; nil if one is invalid for its parameter's type.
   private func values(
     _ entry: Entry, _ text: UnsafeBufferPointer<UInt8>, _ session: SQLSession
   ) -> [SQLValue]? {
@@ -161,10 +162,10 @@ final class PlanCache {
     switch type.id {
     case .text, .varchar: return .text(bytes)
     case .date, .time, .timetz, .timestamp, .timestamptz:
-      // 'now' is not the same before and after the transaction has begun.
+      // Skip special values such as 'now', which change once the transaction has begun.
       if bytes.contains(where: { $0 | 0x20 >= UInt8(ascii: "a") }) { return nil }
     case .firstUserDefined...:
-      // The check of a domain within the type uses the session's own context.
+      // A domain check nested in the type uses the session's own context, so work on a copy.
       var copy = session.evaluation
       return try? TextForm.parse(bytes, as: type, &copy)
     default: break
@@ -182,7 +183,7 @@ final class PlanCache {
     return bytes
   }
 
-  /// Digits with a point.
+  /// Parses a literal with a decimal point.
   private static func numeric(
     _ text: Slice<UnsafeBufferPointer<UInt8>>, _ isNegated: Bool, _ session: SQLSession
   ) -> SQLValue? {

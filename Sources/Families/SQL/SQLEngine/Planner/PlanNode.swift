@@ -1,29 +1,28 @@
 import EngineAPI
 
-/// A step of a physical plan: which operator runs there and over what, what EXPLAIN shows of it,
-/// and what the planner expects.
+/// A node of a physical plan: its operator, its inputs, its EXPLAIN description and its estimates.
 ///
-/// A node holds no state of an execution: ``open(_:)`` makes one, so a node can run many times
-/// (a correlated subquery) and inside of itself (recursion).
+/// A node has no execution state; ``open(_:)`` creates it. A node can therefore run many times (in
+/// a correlated subquery) and reentrantly (in a recursive query).
 final class PlanNode {
-  /// The numbers of the columns that it puts out, in order.
+  /// The IDs of the output columns, in order.
   let outputs: [ColumnID]
-  /// What EXPLAIN shows of it: names, conditions, keys.
+  /// The names, conditions and keys that EXPLAIN shows.
   var detail: NodeDetail
   let inputs: [PlanNode]
-  /// The table that it reads.
+  /// The table that the node scans, if any.
   let scanned: ObjectID?
-  /// What the planner expects of it.
+  /// The planner's estimates for the node.
   var facts = NodeFacts()
-  /// Of an index scan: what a join takes it apart into.
+  /// For an index scan, the components that a join needs for batched lookups.
   var reading: IndexReading?
   #if DEBUG
-    /// What the nodes above rely on.
+    /// Debug checks of the row properties that parent nodes rely on.
     var checks: [RowCheck] = []
   #endif
   private let operation: any PlanOperator
 
-  /// - Parameter name: PostgreSQL's name of the node.
+  /// - Parameter name: PostgreSQL's name for the node type.
   init(
     _ name: String, _ outputs: [ColumnID], inputs: [PlanNode] = [], scanned: ObjectID? = nil,
     running operation: any PlanOperator
@@ -42,14 +41,15 @@ final class PlanNode {
 
   var projection: Projection? { operation as? Projection }
 
-  /// As EXPLAIN shows it: `Seq Scan on t`.
+  /// The node's EXPLAIN label, such as `Seq Scan on t`.
   var label: String { detail.label }
 
   func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
     operation.source(ofColumnAt: place)
   }
 
-  /// The same for an expression over its rows, if that is a column.
+  /// The runtime filter source for an expression over the node's rows; nil unless it is a plain
+  /// column.
   func source(of expression: any Evaluator) -> JoinRuntimeFilter.Source? {
     (expression as? ColumnEvaluator).flatMap { source(ofColumnAt: $0.index) }
   }
@@ -70,22 +70,22 @@ final class PlanNode {
   }
 }
 
-/// What the planner knows and expects of a node.
+/// A node's estimated rows and costs, and the known properties of its output.
 struct NodeFacts {
-  /// Rows that it will put out.
+  /// The estimated number of output rows.
   var rows: Double = 1000
-  /// What comes before the first row, and all, in units of a page read in sequence.
+  /// The startup cost, before the first row. Costs are in units of one sequential page read.
   var startCost: Double = 0
   var cost: Double = 0
-  /// The order in which rows come, as far as it is known.
+  /// The known sort order of the output.
   var order: [SortTerm] = []
-  /// What is the same in all rows.
+  /// Expressions that are constant across the output rows.
   var fixed: [BoundExpression] = []
 }
 
-/// What work costs, in units of a page read in sequence.
+/// Cost constants, in units of one sequential page read.
 ///
-/// **Source:** PostgreSQL 15, `cost.h`: cpu_tuple_cost and its kin.
+/// **Source:** PostgreSQL 15, `cost.h`: cpu_tuple_cost and related constants.
 enum Cost {
   static let row = 0.01
   static let operation = 0.0025

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Changes of rows.
+/// Plans INSERT, UPDATE, DELETE and MERGE.
 extension Planner {
   func planModify(_ node: ModifyNode) throws(EngineError) -> PlanNode {
     let isInterleaved = node.input.runsStatements || node.returnsEachRow && node.input.hasEffects
@@ -12,7 +12,7 @@ extension Planner {
       running: try shortcut(for: node, input, otherwise: general) ?? general)
   }
 
-  /// A shorter way for rows that are just written; nil if there is none.
+  /// A fast-path operator for a simple write; nil if none applies.
   private func shortcut(for node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges)
     throws(EngineError) -> (any PlanOperator)?
   {

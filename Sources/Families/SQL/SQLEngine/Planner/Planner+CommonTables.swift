@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// WITH: each table is computed once, when it is first read.
+/// Plans WITH. Each CTE is computed once, when it is first read.
 extension Planner {
   func planWith(_ tables: [CommonTable], _ body: LogicalPlan, isPulled: Bool) throws(EngineError)
     -> PlanNode

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Conditions: where they are tested, and when.
+/// Decides where and in what order conditions are evaluated.
 extension Planner {
-  /// Conditions over a plan: those with queries in them become joins, if they can.
+  /// Plans a filter, converting conditions with subqueries to joins where possible.
   func planFilter(
     _ input: LogicalPlan, _ own: [BoundExpression], _ above: [BoundExpression]
   ) throws(EngineError) -> PlanNode {
@@ -19,7 +19,7 @@ extension Planner {
     let tables = input.innerJoinTables
     for condition in own {
       let columns = condition.columns
-      // What names one of several tables is that table's affair.
+      // A condition on just one of the joined tables is unnested later, together with that table.
       let isOfOne =
         tables.count > 1 && tables.count { !$0.isDisjoint(with: columns) } == 1
       guard !isOfOne, let unnested = unnested(condition, over: plan) else {
@@ -31,11 +31,12 @@ extension Planner {
     }
     wantedOrder = wanted
     pullsRows = pulls
-    // Conditions from outside may rely on those inside: `WHERE x <> 0` below `10 / x > 2`.
+    // Keep outer conditions last, since inner ones may guard them: `WHERE x <> 0` below `10 / x >
+    // 2`.
     return try self.plan(plan, conditions: conditions + above)
   }
 
-  /// A node that is not even begun unless conditions hold that are the same for all rows.
+  /// Adds a one-time filter: the node runs only if the row-independent conditions are true.
   private func gated(_ node: PlanNode, by conditions: [BoundExpression]) throws(EngineError)
     -> PlanNode
   {
@@ -49,7 +50,7 @@ extension Planner {
     return result
   }
 
-  /// Conditions over a node that can't take them further down.
+  /// Adds a Filter node for conditions that cannot be pushed into the node.
   func filtered(_ node: PlanNode, _ conditions: [BoundExpression], isPulled: Bool = false)
     throws(EngineError)
     -> PlanNode
@@ -68,14 +69,14 @@ extension Planner {
     return result
   }
 
-  /// Conditions in the order in which they cost least: what is quick and leaves few rows comes
-  /// first. One that may fail relies on those before it, and stays behind them.
+  /// Orders conditions so that cheap, selective ones come first. A condition that may fail stays
+  /// after those that precede it, because they may guard it.
   ///
   /// **Source:** J. M. Hellerstein, M. Stonebraker, "Predicate Migration", 1993.
   func inCheapestOrder(_ conditions: [BoundExpression]) -> [BoundExpression] {
     guard conditions.count > 1 else { return conditions }
     func isFree(_ condition: BoundExpression) -> Bool {
-      // A cast or a call without a loop of its own costs 20, and may fail, too.
+      // A cast or a non-vectorized call costs 20, and may also fail.
       condition.effort < 20 && !condition.mayFail && !condition.isVolatile
         && !condition.hasSubquery
     }
@@ -86,8 +87,8 @@ extension Planner {
       + conditions.filter { !isFree($0) }
   }
 
-  /// A scan of which not all rows may be wanted: conditions with effects, and those that may fail,
-  /// are looked at row by row.
+  /// Plans a scan that may stop early. Conditions that have side effects or may fail are evaluated
+  /// row by row.
   func planPulledScan(_ scan: TableScan, _ conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
@@ -118,7 +119,8 @@ extension Planner {
     return result
   }
 
-  /// Places of conditions that an index may see to, which then are asked of no other row.
+  /// The positions of the conditions that an index can apply, so that no other rows are tested by
+  /// them.
   private func placesServedByIndexes(_ scan: TableScan, _ conditions: [BoundExpression])
     -> Set<Int>
   {
@@ -131,14 +133,14 @@ extension Planner {
 }
 
 extension [BoundExpression] {
-  /// Columns that are not NULL in any row for which all of the conditions hold.
+  /// The columns that must be non-NULL for all the conditions to be true.
   var columnsKnownIfTrue: Set<ColumnID> {
     reduce(into: []) { $0.formUnion($1.columnsKnownIfTrue) }
   }
 }
 
 extension BoundExpression {
-  /// What it takes to compute it for a row, next to comparing two numbers.
+  /// The cost of evaluating the expression for one row, relative to comparing two numbers.
   fileprivate var effort: Double {
     var own = 20.0
     switch self {
@@ -154,7 +156,7 @@ extension BoundExpression {
     return children.reduce(own) { $0 + $1.effort }
   }
 
-  /// Whether it holds for all rows or for none.
+  /// Whether the condition has the same value for every row.
   fileprivate var isConstantCondition: Bool {
     columns.isEmpty && !isVolatile && !hasSubquery
   }

@@ -1,8 +1,8 @@
 import DateTime
 
-/// How many rows a condition leaves.
+/// Selectivity estimation.
 ///
-/// **Source:** PostgreSQL 15, `selfuncs.h` and `clausesel.c`: the guesses where nothing is known.
+/// **Source:** PostgreSQL 15, `selfuncs.h` and `clausesel.c`, for the defaults without statistics.
 extension Planner {
   enum Guess {
     static let equality = 0.005
@@ -13,7 +13,7 @@ extension Planner {
     static let arrayLength = 10
   }
 
-  /// The statistics of the column that an expression is, if it is one.
+  /// The statistics for an expression that is a table column, possibly cast; otherwise nil.
   func statistics(of expression: BoundExpression) -> ColumnStatistics? {
     switch expression {
     case .column(let id, _):
@@ -32,8 +32,8 @@ extension Planner {
       relation, heap, session.visibility(), now: session.evaluation.statementTime)
   }
 
-  /// The share of rows that fulfil all conditions. Two ends of a range on one column are taken
-  /// together: what is below the one and what is above the other overlap in all that is between.
+  /// The fraction of rows that satisfy all conditions. A lower and an upper bound on one column are
+  /// estimated together as a range, because they are not independent.
   func selectivity(_ conditions: [BoundExpression]) -> Double {
     var result = 1.0
     var ranges: [(column: ColumnID, isLower: Bool, share: Double)] = []
@@ -56,7 +56,7 @@ extension Planner {
     return ranges.reduce(result) { $0 * $1.share }
   }
 
-  /// A comparison of a column of which much is known with a constant.
+  /// Matches an inequality between a column that has statistics and a constant.
   private func rangeEnd(_ condition: BoundExpression) -> (column: ColumnID, isLower: Bool)? {
     guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2,
       ["<", "<=", ">", ">="].contains(call.name)
@@ -95,7 +95,7 @@ extension Planner {
     }
   }
 
-  /// - Returns: nil for an array that differs from row to row.
+  /// - Returns: nil if the array varies from row to row.
   private func length(of array: BoundExpression) -> Int? {
     if case .array(let elements, _, _) = array { return elements.count }
     if case .array(let value)? = constant(array) { return value.elements.count }
@@ -124,7 +124,7 @@ extension Planner {
       guard let found, var value = constant(right), !value.isNull else {
         return Guess.inequality
       }
-      // A day is compared with a moment as its midnight; the statistics are of days.
+      // The column's statistics hold dates, so truncate the timestamp to a date.
       if found.type == .date, right.type.id == .timestamp, case .int(let moment) = value {
         value = .int(Calendar.floorDivide(moment, Calendar.microsecondsPerDay).quotient)
       }
@@ -151,7 +151,7 @@ extension Planner {
     }
   }
 
-  /// The value of an expression that is the same for all rows, if it is known by now.
+  /// The value of a constant expression, if it is known at plan time.
   func constant(_ expression: BoundExpression) -> SQLValue? {
     if case .constant(let value, _) = expression { return value }
     guard expression.isFixed, !expression.contains(where: \.isParameter),
@@ -160,7 +160,7 @@ extension Planner {
     return try? evaluator.value([], session.plainContext())
   }
 
-  /// How many different values some expressions have among so many rows.
+  /// Estimates the number of distinct key combinations among `rows` rows.
   func distinctCount(_ keys: [BoundExpression], among rows: Double) -> Double {
     var count = 1.0
     for key in keys {

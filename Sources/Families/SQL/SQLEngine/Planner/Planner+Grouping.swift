@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Grouping.
+/// Plans GROUP BY and aggregation.
 extension Planner {
   func planAggregate(_ node: AggregateNode) throws(EngineError) -> PlanNode {
     let wanted = takeWantedOrder()
@@ -42,8 +42,8 @@ extension Planner {
     return result
   }
 
-  /// Whether rows are grouped as they come, in an order of their keys, or in a hash table.
-  /// - Returns: the order, nil for a hash table, and the input that fits.
+  /// Chooses between sorted and hashed aggregation.
+  /// - Returns: the grouping order (nil for hashing), and an input that provides it.
   private func groupedOrder(
     _ node: AggregateNode, _ input: PlanNode, _ groups: Double, _ wanted: RequiredOrdering?,
     _ named: Set<ColumnID>
@@ -55,8 +55,8 @@ extension Planner {
     let side = JoinSide(
       node: input, columns: [],
       source: JoinSide.Source(plan: node.input, conditions: [], required: named))
-    // Without an index that helps, only an order that is wanted above, or a ban, makes sorting
-    // worth a look.
+    // Consider sorting only if an index may help, the parent wants an order, or hashing is
+    // disabled.
     guard node.input.isTable || wanted != nil || !settings.allowsHashAggregate else {
       return (nil, input)
     }
@@ -66,7 +66,7 @@ extension Planner {
     return ordered.facts.cost < hashed ? (terms, ordered) : (nil, input)
   }
 
-  /// The keys in the order that is wanted above, if it names nothing else.
+  /// Sort terms for the grouping keys, following the parent's order if it refers only to keys.
   private static func sortTerms(_ keys: [LogicalPlan.Computed], _ wanted: RequiredOrdering?)
     -> [SortTerm]
   {
@@ -107,9 +107,9 @@ extension Planner {
 }
 
 extension AggregateNode {
-  /// Conditions that name keys alone choose among the groups: they hold for all rows of a group or
-  /// for none, and nothing is computed for the groups that are left out.
-  /// - Returns: the node with these conditions below it, and the others.
+  /// Pushes conditions on the grouping keys below the aggregation. They keep or remove whole
+  /// groups, so no aggregates are computed for the removed ones.
+  /// - Returns: the node with those conditions on its input, and the remaining conditions.
   func taking(_ conditions: [BoundExpression]) -> (node: AggregateNode, others: [BoundExpression]) {
     guard sets == nil, !keys.isEmpty,
       keys.allSatisfy({ !$0.expression.isVolatile && !$0.expression.hasSubquery })

@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The properties of a node's rows on which a plan may rely. Always ask here instead of reading
-/// ``NodeFacts/order``: a debug build then verifies the property while the plan runs.
+/// The row properties that a plan may rely on. Use these methods instead of reading
+/// ``NodeFacts/order``, so that a debug build verifies the property at run time.
 extension Planner {
-  /// Whether the node's rows are in an order, so that they need no sort.
+  /// Whether the node's rows already have the given order and need no sort.
   func isSorted(_ node: PlanNode, by terms: [SortTerm]) -> Bool {
     guard terms.isSatisfied(by: node.facts.order, fixed: node.facts.fixed) else { return false }
     expect(.sorted, terms, of: node)
     return true
   }
 
-  /// The part of the node's order in which rows with equal keys are adjacent; nil if there is none.
+  /// The prefix of the node's order that makes rows with equal keys adjacent; nil if there is none.
   func groupOrder(_ keys: [BoundExpression], of node: PlanNode) -> [SortTerm]? {
     let fixed = keys.filter { key in node.facts.fixed.contains { $0.matches(key) } }
     var varying = keys.filter { key in !fixed.contains { $0.matches(key) } }
@@ -27,14 +27,14 @@ extension Planner {
     return terms
   }
 
-  /// Notes that the plan relies on the node having at most one row for each value of some keys.
+  /// Records that the plan relies on the node's rows being unique on the given keys.
   func expectUnique(_ keys: [BoundExpression], of node: PlanNode) {
     expect(.unique, keys.map(SortTerm.init(ascending:)), of: node)
   }
 
   private func expect(_ property: RowCheck.Property, _ terms: [SortTerm], of node: PlanNode) {
     #if DEBUG
-      // A check computes the keys again, which a user's function could notice.
+      // A check reevaluates the keys, which a user-defined function could observe.
       let varying = terms.filter { !$0.expression.isFixed }
       let checked = Array(varying.prefix { $0.expression.isRepeatable })
       guard !checked.isEmpty, property == .sorted || checked.count == varying.count,
@@ -52,7 +52,7 @@ extension SortTerm {
 }
 
 extension BoundExpression {
-  /// Whether computing it a second time has no effect and gives the same value.
+  /// Whether reevaluating the expression has no side effects and gives the same value.
   fileprivate var isRepeatable: Bool {
     !isVolatile && !hasSubquery
       && !contains { if case .call(let call) = $0 { call.routineID != nil } else { false } }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Scans by way of indexes.
+/// Builds index scan nodes.
 extension Planner {
   func indexScan(_ path: IndexPath, _ reading: TableReading) throws(EngineError) -> PlanNode {
     let probe = try IndexProbe(path, ExpressionCompiler([], self))
@@ -12,7 +12,7 @@ extension Planner {
     return node
   }
 
-  /// A scan that finds all it needs in the index, and asks the table only whether a row is seen.
+  /// A scan that reads all its columns from the index and visits the heap only to check visibility.
   func indexOnlyScan(_ path: IndexPath, _ reading: TableReading) throws(EngineError) -> PlanNode {
     let probe = try IndexProbe(path, ExpressionCompiler([], self))
     let filter = try RowFilter(reading, path.tested(of: reading.conditions), self)
@@ -32,9 +32,9 @@ extension Planner {
     node.reading = IndexReading(path: path, reading: reading, rest: rest)
   }
 
-  // Bitmaps.
+  // MARK: - Bitmap scans
 
-  /// Reads the rows that indexes have found, in the order of the table and each once.
+  /// A bitmap heap scan, which reads each row found by the indexes once, in heap order.
   func bitmapScan(_ path: BitmapPath, _ reading: TableReading) throws(EngineError)
     -> PlanNode
   {
@@ -50,7 +50,7 @@ extension Planner {
     return node
   }
 
-  /// A node that gives version numbers, ascending and each once.
+  /// A node that outputs row version indices in ascending order, without duplicates.
   private func bitmapNode(
     _ path: BitmapPath, _ reading: TableReading, _ conditions: [BoundExpression]
   ) throws(EngineError) -> PlanNode {
@@ -83,21 +83,21 @@ extension Planner {
   }
 }
 
-/// An index scan as a join takes it apart: to look up many keys at once.
+/// The components of an index scan, which a join uses to look up many keys at once.
 struct IndexReading {
   let path: IndexPath
   let reading: TableReading
-  /// Conditions that the index does not see to.
+  /// The residual conditions, which the index does not apply.
   let rest: [BoundExpression]
 }
 
 extension IndexPath {
-  /// Conditions that the index does not see to.
+  /// The conditions that the index does not apply.
   fileprivate func rest(of conditions: [BoundExpression]) -> [BoundExpression] {
     conditions.indices.filter { !covered.contains($0) }.map { conditions[$0] }
   }
 
-  /// Conditions that each row that the index finds is tested against.
+  /// The conditions to evaluate on each row that the index returns, including rechecks.
   fileprivate func tested(of conditions: [BoundExpression]) -> [BoundExpression] {
     conditions.indices.filter { !covered.contains($0) || rechecked.contains($0) }
       .map { conditions[$0] }

@@ -1,24 +1,24 @@
 import EngineAPI
 
-/// How two inputs are joined: by hashing, by merging, or row by row.
+/// Chooses a join method: hash join, merge join or nested loop.
 ///
-/// **Source:** PostgreSQL 15, `joinpath.c` and `costsize.c`, for which ways there are and what they
-/// cost.
+/// **Source:** PostgreSQL 15, `joinpath.c` and `costsize.c`, for the methods and their costs.
 extension Planner {
-  /// A join as all of its methods see it.
+  /// The description of a join that all join methods work from.
   struct JoinTask {
     var kind: JoinNode.Kind
     var left: JoinSide
     var right: JoinSide
     var on: [BoundExpression]
-    /// Equalities of an expression of each side, and the other conditions.
+    /// The equijoin keys of each side. `rest` holds the conditions that are not equijoin
+    /// conditions.
     var leftKeys: [BoundExpression] = []
     var rightKeys: [BoundExpression] = []
     var equalities: [BoundExpression] = []
     var rest: [BoundExpression] = []
-    /// What nodes above name.
+    /// The columns that parent nodes reference.
     var kept: Set<ColumnID>
-    /// Rows of the join, and pairs of which the keys agree.
+    /// The estimated output rows. `pairs` estimates the row pairs with equal keys.
     var rows = 1.0
     var pairs = 1.0
 
@@ -42,7 +42,7 @@ extension Planner {
       }
     }
 
-    /// The sides the other way around.
+    /// The same join with its sides swapped; nil for a semi or anti join.
     var swapped: JoinTask? {
       guard let turned = kind.swapped else { return nil }
       var result = JoinTask(turned, right, left, on, keeping: kept)
@@ -52,7 +52,7 @@ extension Planner {
     }
   }
 
-  /// A way to join: priced, and not yet made.
+  /// A costed join method, whose node has not been built yet.
   struct Method {
     var start: Double
     var cost: Double
@@ -96,7 +96,7 @@ extension Planner {
       share /= max(distinctCount([a], among: leftRows), distinctCount([b], among: rightRows), 1)
     }
     if task.leftKeys.count > 1 {
-      // Columns that make a key together depend on each other.
+      // The columns of a composite unique key are not independent.
       let counts = [(task.left, task.leftKeys), (task.right, task.rightKeys)]
         .compactMap { side, keys in side.source.flatMap { uniqueCount(of: $0.plan, by: keys) } }
       if let count = counts.min() { share = max(share, 1 / count) }
@@ -110,7 +110,7 @@ extension Planner {
     case .right: task.rows = max(pairs, rightRows)
     case .full: task.rows = max(pairs, leftRows, rightRows)
     case .semi, .anti:
-      // Of the rows of the left, those whose key is among the keys of the right.
+      // Estimate the fraction of left rows whose key occurs on the right.
       var met = 1.0
       for (a, b) in zip(task.leftKeys, task.rightKeys) {
         let mine = distinctCount([a], among: leftRows)
@@ -123,7 +123,7 @@ extension Planner {
     }
   }
 
-  /// How many rows a table has, if some of its columns are a key of it; nil otherwise.
+  /// The table's row count if the columns include a unique key; otherwise nil.
   func uniqueCount(of plan: LogicalPlan, by columns: [BoundExpression]) -> Double? {
     guard plan.isTable else { return nil }
     let found = columns.compactMap { column -> (relation: ObjectID, attribute: Int)? in
@@ -143,7 +143,7 @@ extension Planner {
     return isKey ? max(1, tableSize(relation).rows) : nil
   }
 
-  // Hashing.
+  // MARK: - Hash join
 
   private func hashJoin(_ task: JoinTask) -> Method? {
     guard !task.leftKeys.isEmpty else { return nil }
@@ -168,7 +168,7 @@ extension Planner {
     }
   }
 
-  /// A node that hands on what it is given, as the plan has one there.
+  /// A pass-through node, added so that the plan has the same shape as PostgreSQL's.
   func passing(_ input: PlanNode, _ name: String) -> PlanNode {
     let node = PlanNode(
       name, input.outputs, inputs: [input], running: PassThrough(input: input))
@@ -176,16 +176,16 @@ extension Planner {
     return node
   }
 
-  // Merging.
+  // MARK: - Merge join
 
   private func mergeJoin(_ task: JoinTask, below limit: Double) throws(EngineError) -> Method? {
-    // The sort and the join both compute the keys, so they must get the same values.
+    // Both the sort and the join evaluate the keys, so the keys must not be volatile.
     guard !task.leftKeys.isEmpty, !task.equalities.contains(where: \.isVolatile) else { return nil }
     let (left, right) = (task.left.node, task.right.node)
     let rowWork =
       (left.facts.rows + right.facts.rows) * settings.operation * Double(task.leftKeys.count)
     let penalty = PlannerSettings.penalty(settings.allowsMergeJoin)
-    // Even if both came sorted for nothing.
+    // Give up if a merge join would be too expensive even with free sorting.
     guard left.facts.cost * 0.2 + right.facts.cost * 0.2 + rowWork + penalty < limit else {
       return nil
     }
@@ -209,7 +209,7 @@ extension Planner {
     }
   }
 
-  // Nodes.
+  // MARK: - Building nodes
 
   func joinNode(
     _ name: String, _ task: JoinTask, _ left: PlanNode, _ right: PlanNode,
@@ -246,7 +246,7 @@ extension Planner {
     return node
   }
 
-  /// Where one side is much smaller, its keys say which rows of the other are worth keeping.
+  /// If one side is much smaller, uses its keys to filter the rows of the other side.
   private func narrow(_ join: inout BatchJoin, _ task: JoinTask) {
     let (left, right) = (task.left.node.facts.rows, task.right.node.facts.rows)
     let isFree = [task.left, task.right].allSatisfy { $0.source?.plan.isVolatile != true }
@@ -259,7 +259,7 @@ extension Planner {
     }
   }
 
-  /// Where the keys come from of the side whose rows count only with a partner.
+  /// The runtime filter sources for the keys of the side whose unmatched rows are discarded.
   private static func sources(of join: BatchJoin) -> [JoinRuntimeFilter.Source?] {
     if join.readsLeftFirst { return join.rightKeys.map(join.right.source(of:)) }
     guard [.inner, .semi, .right].contains(join.kind) else { return [] }
@@ -274,7 +274,7 @@ extension Planner {
 }
 
 extension JoinNode.Kind {
-  /// The same join with its sides exchanged; nil if there is none.
+  /// The join type after swapping the sides; nil for a semi or anti join.
   var swapped: JoinNode.Kind? {
     switch self {
     case .inner: .inner

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Joins.
+/// Plans joins.
 extension Planner {
   func planJoin(_ join: JoinNode, _ conditions: [BoundExpression]) throws(EngineError)
     -> PlanNode
@@ -14,7 +14,7 @@ extension Planner {
       return try planComputed(join, items, conditions)
     }
     let parts = JoinConditions(join, conditions)
-    // What is planned for a side carries along what is asked of it here and above.
+    // Each side must output the columns that this join and the nodes above it need.
     var wanted = join.isLateral ? needed : required
     for condition in parts.on + parts.above { condition.collectDeep(into: &wanted) }
     let left = try side(join.left, parts.left, wanted)
@@ -30,7 +30,7 @@ extension Planner {
     return try filtered(node, parts.above)
   }
 
-  /// A side of a join under its own conditions.
+  /// Plans one input of a join with the conditions pushed down to it.
   private func side(
     _ plan: LogicalPlan, _ conditions: [BoundExpression], _ wanted: Set<ColumnID>
   ) throws(EngineError) -> JoinSide {
@@ -42,8 +42,7 @@ extension Planner {
       source: JoinSide.Source(plan: plan, conditions: conditions, required: wanted))
   }
 
-  /// `LATERAL (VALUES (…))` of one row is no join: its values are computed
-  /// for each row of the left.
+  /// A single-row `LATERAL (VALUES (…))` needs no join; its values are computed for each left row.
   private func planComputed(
     _ join: JoinNode, _ items: [LogicalPlan.Computed], _ conditions: [BoundExpression]
   ) throws(EngineError) -> PlanNode {
@@ -61,8 +60,8 @@ extension Planner {
     return try filtered(node, above)
   }
 
-  /// Inner joins as a whole: conditions go to the tables that they name, and tables are joined in
-  /// the order that costs least.
+  /// Plans a tree of inner joins as a unit: pushes conditions down to their tables and picks the
+  /// cheapest join order.
   private func planInnerJoins(_ plan: LogicalPlan, _ conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
@@ -72,8 +71,8 @@ extension Planner {
     return late.node.facts.cost < early.node.facts.cost ? late.node : early.node
   }
 
-  /// - Parameter defersHalfJoins: queries in the conditions of one table that can become semi and
-  ///   anti joins become those of the whole, which may have fewer rows than the table.
+  /// - Parameter defersSemiJoins: whether to apply the semi and anti joins from one table's
+  ///   subqueries after all inner joins, whose result may have fewer rows than the table.
   private func planInnerJoins(
     _ plan: LogicalPlan, _ conditions: [BoundExpression], defersHalfJoins: Bool
   ) throws(EngineError) -> (node: PlanNode, hasDeferrable: Bool) {
@@ -99,7 +98,7 @@ extension Planner {
       }
       let own = pending.filter(isOwn)
       pending.removeAll(where: isOwn)
-      // A condition with a query in it may become a join with this table alone.
+      // A condition with a subquery may be unnested into a join with just this table.
       var queries = own.filter(\.hasSubquery)
       let deferrable = leaves.count > 1 ? queries.compactMap { halfJoin($0, over: leaf) } : []
       if !deferrable.isEmpty, deferrable.count == queries.count {
@@ -129,7 +128,7 @@ extension Planner {
     return (try filtered(side.node, pending + volatile), hasDeferrable)
   }
 
-  /// The semi or anti join that a condition with a query becomes; nil if it becomes something else.
+  /// The semi or anti join that a subquery condition unnests to; nil if it does not become one.
   private func halfJoin(_ condition: BoundExpression, over leaf: LogicalPlan) -> JoinNode? {
     guard let unnested = unnested(condition, over: leaf), unnested.condition == nil,
       case .join(let join) = unnested.plan, join.kind == .semi || join.kind == .anti
@@ -137,7 +136,7 @@ extension Planner {
     return join
   }
 
-  /// A half join whose left side is what has been joined so far.
+  /// Applies a deferred semi or anti join to the result of the joins so far.
   private func applied(_ half: JoinNode, to left: JoinSide, later: [BoundExpression])
     throws(EngineError) -> JoinSide
   {
@@ -159,7 +158,7 @@ extension Planner {
     return JoinSide(node: node, columns: left.columns, source: nil)
   }
 
-  /// The tables of inner joins.
+  /// The planned inputs of a tree of inner joins.
   struct JoinParts {
     let nodes: [PlanNode]
     let sources: [JoinSide.Source]
@@ -170,7 +169,7 @@ extension Planner {
   private func order(of parts: JoinParts, _ conditions: [BoundExpression]) -> JoinOrder.Tree {
     let count = parts.nodes.count
     if count == 1 { return .table(0) }
-    // Beyond the bits of a word, as they are written.
+    // With too many tables for a bit mask, join them in the order written.
     guard count <= 60 else {
       return (1..<count).reduce(.table(0)) { .join($0, .table($1)) }
     }
@@ -195,8 +194,8 @@ extension Planner {
     return JoinOrder(tables: tables, links: links, settings: settings).best()
   }
 
-  /// Columns that make a key together depend on each other: the last of the equalities of two
-  /// tables makes up for what the others leave out too much.
+  /// Corrects the underestimate for a join on a composite unique key, whose columns are not
+  /// independent, by raising the selectivity of the last equality between the two tables.
   private func correct(
     _ links: inout [JoinOrder.Link], of conditions: [BoundExpression], _ parts: JoinParts
   ) {
@@ -221,7 +220,8 @@ extension Planner {
     }
   }
 
-  /// What it costs to look up rows of a table by a condition; nil without an index.
+  /// The cost function for index lookups into a table by a join condition; nil if there is no
+  /// index.
   private func lookupPrice(_ condition: BoundExpression, _ number: Int, _ parts: JoinParts)
     -> ((Double) -> Double)?
   {
@@ -246,7 +246,7 @@ extension Planner {
     }
   }
 
-  /// The share of pairs that a condition between tables leaves.
+  /// The fraction of row pairs that satisfy a join condition.
   private func joinSelectivity(_ condition: BoundExpression, _ parts: JoinParts) -> Double {
     guard condition.isEquality, case .call(let call) = condition, call.arguments.count == 2 else {
       return selectivity(condition)
@@ -281,7 +281,7 @@ extension Planner {
       node: try joined(.inner, left, right, usable, keeping: kept), columns: ids, source: nil)
   }
 
-  /// The right side runs once for each row of the left.
+  /// A lateral join, whose right side runs once for each left row.
   private func lateral(
     _ kind: JoinNode.Kind, _ left: PlanNode, _ right: PlanNode,
     _ rightPlan: LogicalPlan, _ on: [BoundExpression]
@@ -324,7 +324,7 @@ extension BoundExpression {
     return false
   }
 
-  /// The two sides of an equality of which one is over the left input and one over the right.
+  /// Splits an equijoin condition into its expressions over the left and the right input.
   func equalitySides(_ left: Set<ColumnID>, _ right: Set<ColumnID>)
     -> (BoundExpression, BoundExpression)?
   {
@@ -346,7 +346,7 @@ extension BoundExpression {
 }
 
 extension LogicalPlan {
-  /// The columns that nodes above can name.
+  /// The columns that parent nodes can reference.
   var producedColumns: [ColumnID] { outputs }
 
   func flattenInnerJoins(into leaves: inout [LogicalPlan], _ conditions: inout [BoundExpression]) {
@@ -366,7 +366,7 @@ extension LogicalPlan {
     }
   }
 
-  /// What a plan of one row computes, if it is one, and computes the same each time.
+  /// The output expressions of a single-row, non-volatile VALUES plan; nil for any other plan.
   fileprivate var singleRowItems: [Computed]? {
     switch self {
     case .values(let ids, let rows):
@@ -387,7 +387,8 @@ extension LogicalPlan {
     }
   }
 
-  /// The columns of each table of inner joins; of the plan itself if it is none.
+  /// The output columns of each input of an inner join tree, or of the plan itself if it is not a
+  /// join.
   var innerJoinTables: [Set<ColumnID>] {
     var leaves: [LogicalPlan] = []
     var conditions: [BoundExpression] = []
@@ -395,7 +396,7 @@ extension LogicalPlan {
     return leaves.map { Set($0.outputs) }
   }
 
-  /// A guess, for what is decided before tables are looked at.
+  /// A rough row estimate, for decisions made before the scans are planned.
   func roughRowCount(_ session: SQLSession) -> Int {
     switch self {
     case .scan(let scan): session.heap(of: scan.relation)?.versionCount ?? 1000

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// `min(x)` and `max(x)` of a table with an index on `x`: the first row from one end.
+/// Plans `min(x)` and `max(x)` as reading the first row from one end of an index on `x`.
 ///
 /// **Source:** PostgreSQL 15, `planagg.c`.
 extension Planner {
-  /// A plan of single rows for an aggregation without groups; nil if indexes are of no use.
-  /// - Parameter limit: what the aggregation costs otherwise.
+  /// Replaces an ungrouped aggregation with single-row index scans; nil if indexes do not help.
+  /// - Parameter limit: the cost of the ordinary aggregation.
   func planExtremes(_ node: AggregateNode, below limit: Double) throws(EngineError)
     -> PlanNode?
   {
@@ -28,7 +28,7 @@ extension Planner {
     return result
   }
 
-  /// The first value that is not NULL from the end that the call asks for.
+  /// Plans a scan for the first non-NULL value, ascending for `min` and descending for `max`.
   private func extreme(_ call: AggregateCall, _ input: LogicalPlan) throws(EngineError)
     -> PlanNode?
   {
@@ -56,7 +56,7 @@ extension Planner {
 }
 
 extension AggregateCall {
-  /// min or max of a value, as they are built in.
+  /// Whether this is a plain call of the built-in `min` or `max`.
   fileprivate var isExtreme: Bool {
     (name == "min" || name == "max") && arguments.count == 1 && !isDistinct && filter == nil
       && orderBy.isEmpty && directArguments.isEmpty && !arguments[0].isVolatile

@@ -1,6 +1,6 @@
-/// What EXPLAIN calls the nodes that change rows.
+/// The EXPLAIN labels of data-modifying nodes.
 extension Planner {
-  /// The node under the name of what it does, with the table that it does it to.
+  /// Labels the node with its operation and target table.
   func named(_ node: PlanNode, after change: ModifyNode) -> PlanNode {
     guard let relation = session.catalog.relation(change.relation) else { return node }
     switch change.action {
@@ -16,12 +16,12 @@ extension Planner {
     return node
   }
 
-  /// Notes what a column is computed from; one that is handed on keeps what was known of it.
+  /// Records the expression that defines a column. A pass-through column keeps its origin.
   func define(_ id: ColumnID, as expression: BoundExpression) {
     if !expression.isColumn(id) { columnOrigins[id] = .expression(expression) }
   }
 
-  /// The name that the statement gives to the table.
+  /// The target table's alias in the statement.
   private func alias(of change: ModifyNode) -> String? {
     for id in change.input.outputs {
       guard origins[id]?.relation == change.relation,

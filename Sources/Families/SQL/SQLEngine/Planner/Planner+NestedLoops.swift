@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Joins that go row by row: the inner side is scanned, or looked up in an index.
+/// Nested loop joins, whose inner side is scanned or probed through an index.
 extension Planner {
   func loopJoin(_ task: JoinTask) -> Method? {
     let (left, right) = (task.left.node, task.right.node)
@@ -13,7 +13,7 @@ extension Planner {
     let tests =
       left.facts.rows * right.facts.rows
       * (settings.row + settings.operation * Double(task.on.count))
-    // A semi join stops at the first partner, half of the way on average.
+    // A semi join stops at the first match, on average halfway through the inner side.
     let share = task.kind == .semi ? 0.5 : 1
     return Method(
       start: left.facts.startCost + right.facts.startCost + penalty,
@@ -34,7 +34,7 @@ extension Planner {
     }
   }
 
-  /// A nested loop whose inner side is looked up in an index.
+  /// A nested loop that probes its inner side through an index.
   func indexLoop(_ task: JoinTask) throws(EngineError) -> Method? {
     guard [.inner, .left, .semi, .anti].contains(task.kind) else { return nil }
     let left = task.left.node
@@ -58,8 +58,8 @@ extension Planner {
     }
   }
 
-  /// A semi join as an inner join from the distinct keys of its right side, which can then be
-  /// looked up in its left side. Scans are fast, so this is tried only for few keys.
+  /// Rewrites a semi join as an inner join from the right side's distinct keys, which can then be
+  /// looked up in the left side. Scans are fast, so this is tried only if there are few keys.
   func withDistinctKeys(_ task: JoinTask) throws(EngineError) -> JoinTask? {
     guard task.kind == .semi, task.rest.isEmpty, !task.rightKeys.isEmpty,
       task.right.node.facts.rows * 100 < task.left.node.facts.rows
@@ -104,8 +104,8 @@ extension Planner {
     return node
   }
 
-  /// The probe over the left side's columns, if each of its rows is one lookup. A scan that may be
-  /// told to look at one row alone is left to itself.
+  /// The index probe over the left side's columns, if each left row needs exactly one lookup.
+  /// Returns nil for a scan that a row recheck may pin to one row.
   private func lookupProbe(_ reading: IndexReading, _ left: [ColumnID]) throws(EngineError)
     -> IndexProbe?
   {
@@ -118,7 +118,7 @@ extension Planner {
     return probe.isSingleLookup ? probe : nil
   }
 
-  /// The inner side runs once for each row of the outer one.
+  /// A nested loop node that reruns the inner side for each outer row.
   private func loopNode(_ task: JoinTask, _ left: PlanNode, _ inner: PlanNode) -> PlanNode {
     let shape = JoinShape(
       left: left.outputs, right: inner.outputs, kept: task.kept, tested: [],

@@ -13,7 +13,7 @@ extension Planner {
     return result
   }
 
-  /// ORDER BY: by the input itself, if it can be had in the order for less.
+  /// Plans ORDER BY, omitting the sort if the input can provide the order more cheaply.
   func planOrder(_ source: LogicalPlan, _ terms: [SortTerm]) throws(EngineError)
     -> PlanNode
   {
@@ -24,7 +24,7 @@ extension Planner {
     return try planSort(input, terms)
   }
 
-  /// ORDER BY under LIMIT: just the first rows are kept.
+  /// Plans ORDER BY with LIMIT as a top-N sort, which keeps only the first rows.
   private func planTop(_ source: LogicalPlan, _ terms: [SortTerm], _ node: LimitNode)
     throws(EngineError) -> PlanNode
   {
@@ -43,7 +43,7 @@ extension Planner {
     return result
   }
 
-  /// How many rows a LIMIT lets through, if that is known by now.
+  /// The number of input rows that a LIMIT needs, including its OFFSET, if known at plan time.
   private func rowLimit(_ node: LimitNode) -> Double? {
     guard let count = node.count, case .int(let wanted)? = constant(count) else { return nil }
     var skipped: Int64 = 0
@@ -67,14 +67,14 @@ extension Planner {
 
   func planLimit(_ node: LimitNode) throws(EngineError) -> PlanNode {
     let input: PlanNode
-    // The sort asks for the amounts as well: they must be the same both times.
+    // A top-N sort evaluates LIMIT and OFFSET too, so both evaluations must give the same values.
     let keepsFirst =
       node.ties == nil && node.count != nil
       && ![node.count, node.offset].compactMap(\.self).contains { $0.isVolatile || $0.hasSubquery }
     if keepsFirst, case .sort(let source, let terms) = node.input {
       input = try planTop(source, terms, node)
     } else if keepsFirst, case .project(.sort(let source, let terms), let items) = node.input {
-      // What is computed behind the order, of the rows that are asked for.
+      // Evaluate the projection above the sort, for only the rows that the limit keeps.
       var named: Set<ColumnID> = []
       for item in items { item.expression.collectDeep(into: &named) }
       let top = try requiring(required.union(named)) { () throws(EngineError) in

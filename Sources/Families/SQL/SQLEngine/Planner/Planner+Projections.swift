@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Computed columns.
+/// Plans projections.
 extension Planner {
   func planProject(
     _ input: LogicalPlan, _ items: [LogicalPlan.Computed], _ conditions: [BoundExpression]
@@ -23,7 +23,7 @@ extension Planner {
     for condition in below { condition.collectDeep(into: &named) }
     let node = try requiring(named) { () throws(EngineError) in
       wantedOrder = wanted?.substituting(items)
-      // Calls with effects here and in the input take turns, row by row.
+      // If both this node and its input have side effects, interleave them row by row.
       pullsRows = pulls || input.hasEffects && items.contains { $0.expression.effectCount > 0 }
       return try plan(input, conditions: below)
     }
@@ -38,13 +38,13 @@ extension Planner {
     needed.contains(item.id) || item.expression.isVolatile
   }
 
-  /// - Parameter isPulled: not all rows may be wanted, see ``pullsRows``.
+  /// - Parameter isPulled: whether the parent may stop early; see ``pullsRows``.
   func projected(
     _ node: PlanNode, _ items: [LogicalPlan.Computed], isPulled: Bool = false
   ) throws(EngineError) -> PlanNode {
     let compiler = ExpressionCompiler(node.outputs, self)
     let kept = items.filter(isKept)
-    // The same columns in the same order need no node.
+    // An identity projection needs no node.
     if kept.map(\.id) == node.outputs, kept.allSatisfy({ $0.expression.isColumn($0.id) }) {
       return node
     }
@@ -59,7 +59,7 @@ extension Planner {
     return result
   }
 
-  /// How rows are gone through on which expressions are computed; nil for whole batches.
+  /// How to step through the rows when evaluating these expressions; nil for whole batches.
   func pace(of expressions: [BoundExpression], isPulled: Bool) -> RowwiseRun.Pace? {
     let effectCount = expressions.reduce(0) { $0 + $1.effectCount }
     guard isPulled else { return effectCount > 1 ? .rowsTogether : nil }
@@ -69,7 +69,7 @@ extension Planner {
 }
 
 extension BoundExpression {
-  /// The expression with columns replaced by what computes them.
+  /// Replaces each column reference with the expression that defines the column.
   func substituting(_ items: [LogicalPlan.Computed]) -> BoundExpression {
     if case .column(let id, _) = self {
       return items.first { $0.id == id }?.expression ?? self

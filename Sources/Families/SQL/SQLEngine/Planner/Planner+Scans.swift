@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reading tables.
+/// Plans table scans.
 extension Planner {
   func planScan(_ scan: TableScan, _ conditions: [BoundExpression]) throws(EngineError)
     -> PlanNode
@@ -44,7 +44,7 @@ extension Planner {
     return labelled(node, relation, scan)
   }
 
-  /// How rows are read that are in no heap: those of sequences and of the system's tables.
+  /// Plans the scan of a relation without a heap: a sequence or a system table.
   private func computedRows(
     of relation: Relation, _ outputs: [TableScan.Output], _ conditions: [BoundExpression]
   ) throws(EngineError) -> PlanNode? {
@@ -55,7 +55,8 @@ extension Planner {
     return SystemTables.isSystem(relation) ? try planSystemScan(relation, outputs, conditions) : nil
   }
 
-  /// A path that finds one row at most: nothing is cheaper, whatever the table holds.
+  /// A unique index lookup, which is taken to be the cheapest path if the table has not been
+  /// analyzed.
   private func uniquePath(_ table: ScannedTable, _ conditions: [BoundExpression]) -> IndexPath? {
     guard settings.allowsIndexScan, !conditions.isEmpty,
       !hasStatistics(table.relation)
@@ -89,12 +90,12 @@ extension Planner {
     }
   }
 
-  /// Whether ANALYZE has been there.
+  /// Whether the table has been analyzed with ANALYZE.
   private func hasStatistics(_ relation: Relation) -> Bool {
     session.database.statistics.known(relation.heap)?.isRequested == true
   }
 
-  /// How large a table is, as far as that is known without reading it.
+  /// Estimates a table's size without scanning it.
   func tableSize(_ relation: Relation) -> TableSize {
     guard let heap = session.database.heaps[relation.heap] else {
       return TableSize(rows: 1, pages: 1)
@@ -111,7 +112,7 @@ extension Planner {
     return TableSize(rows: rows, pages: max(pages, least))
   }
 
-  /// The node with the name of the table that it reads.
+  /// Sets the node's target to the table that it scans.
   private func labelled(_ node: PlanNode, _ relation: Relation, _ scan: TableScan)
     -> PlanNode
   {
@@ -120,8 +121,8 @@ extension Planner {
     return node
   }
 
-  /// A scan that gives way to the row that is looked at again: that has to fulfil all conditions,
-  /// those that an index has seen to as well.
+  /// Wraps a scan so that a row recheck (EvalPlanQual) can substitute one row. That row is tested
+  /// against all conditions, including the index conditions.
   private func pinned(_ node: PlanNode, _ reading: TableReading) throws(EngineError)
     -> PlanNode
   {

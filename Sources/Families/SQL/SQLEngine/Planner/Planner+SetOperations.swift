@@ -27,7 +27,7 @@ extension Planner {
     return result
   }
 
-  /// The type of a column, as far as comparing its values needs it.
+  /// A column's type, for comparing its values.
   func type(of id: ColumnID) -> TypeID { columnTypes[id] ?? .unknown }
 
   func planSetOperation(_ node: SetOperationNode, isPulled: Bool) throws(EngineError) -> PlanNode {
@@ -59,8 +59,8 @@ extension Planner {
     return result
   }
 
-  /// What a set operation puts together. A UNION takes up the members of those within it, if it
-  /// finds their doubles or neither looks for any.
+  /// The inputs of a set operation. Nested UNIONs are flattened if the outer one removes duplicates
+  /// or both are UNION ALL.
   private func members(of node: SetOperationNode) -> [(plan: LogicalPlan, columns: [ColumnID])] {
     [(node.left, node.leftColumns), (node.right, node.rightColumns)].flatMap { plan, columns in
       guard node.kind == .union, case .setOperation(let inner) = plan, inner.kind == .union,

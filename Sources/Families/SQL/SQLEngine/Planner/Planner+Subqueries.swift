@@ -1,14 +1,14 @@
-/// Queries in conditions as joins, where that gives the same.
+/// Unnests subqueries in conditions into equivalent joins.
 ///
 ///     WHERE EXISTS (SELECT … FROM t WHERE t.a = o.a)    semi join on t.a = o.a
 ///     WHERE NOT EXISTS (…)                              anti join
 ///     WHERE x IN (SELECT y FROM …)                      semi join on x = y
 ///     WHERE x > (SELECT avg(y) FROM t WHERE t.a = o.a)  left join with the averages by t.a
 ///
-/// **Source:** Kim, "On Optimizing an SQL-like Nested Query" (1982), for the last one; without its
-/// mistake about count, which gives 0 and not NULL for no rows.
+/// **Source:** Kim, "On Optimizing an SQL-like Nested Query" (1982), for the last rewrite. The
+/// COUNT bug is avoided: `count` yields 0, not NULL, for no rows.
 extension Planner {
-  /// A condition over a plan as a plan, and what is left of the condition.
+  /// The result of unnesting a condition: the new plan and any residual condition.
   struct Unnested {
     var plan: LogicalPlan
     var condition: BoundExpression?
@@ -54,7 +54,7 @@ extension Planner {
           condition: BoundExpression.conjunction(on))))
   }
 
-  /// Whether it is cheaper to look up rows one by one: few on the left, and an index on the right.
+  /// Whether row-by-row lookups are cheaper: the left side is small and the right side is indexed.
   private func prefersLookups(
     _ left: LogicalPlan, _ right: LogicalPlan, _ on: [BoundExpression],
     _ leftIDs: Set<ColumnID>, _ rightIDs: Set<ColumnID>
@@ -68,7 +68,7 @@ extension Planner {
     }
   }
 
-  /// `x op (SELECT aggregate … WHERE inner = outer)`.
+  /// Unnests `x op (SELECT aggregate … WHERE inner = outer)` into a left join with grouping.
   private func aggregateJoin(_ call: BoundCall, _ left: LogicalPlan) -> Unnested? {
     var found: BoundSubquery?
     for argument in call.arguments {
@@ -122,8 +122,8 @@ extension Planner {
       condition: .call(replaced))
   }
 
-  /// A comparison with what the query computes instead of the query: for a group that is not there,
-  /// what its aggregates say of no rows.
+  /// Replaces the subquery in a comparison with its output expression. For a missing group, each
+  /// aggregate takes its value for empty input.
   private static func replacingQuery(
     in call: BoundCall, by expression: BoundExpression, _ aggregates: [AggregateCall]
   ) -> BoundCall {
@@ -149,9 +149,9 @@ extension LogicalPlan {
     return inputs.contains(where: \.isModifying)
   }
 
-  /// The plan without the conditions that name some outer columns, and these conditions.
-  /// - Parameter keepsColumns: the columns that it puts out are wanted, too.
-  /// - Returns: nil if an outer column is named where it can't be taken away.
+  /// Pulls up the conditions that refer to outer columns, and returns them with the remaining plan.
+  /// - Parameter keepsColumns: whether the plan's output columns must be preserved.
+  /// - Returns: nil if an outer reference cannot be pulled up.
   fileprivate func pullingUp(_ outer: Set<ColumnID>, keepsColumns: Bool)
     -> (LogicalPlan, [BoundExpression])?
   {
@@ -184,7 +184,7 @@ extension LogicalPlan {
     }
   }
 
-  /// The plan's columns that some conditions name, as expressions.
+  /// The plan's output columns that the conditions reference, as pass-through expressions.
   private func typedOutputs(of conditions: [BoundExpression]) -> [Computed] {
     let mine = Set(outputs)
     var found: [ColumnID: SQLType] = [:]
@@ -198,7 +198,7 @@ extension LogicalPlan {
     }
   }
 
-  /// Whether a column is the first of an index of the table that it comes from.
+  /// Whether a column is the leading key of an index on its table.
   func isIndexed(_ id: ColumnID, _ catalog: Catalog) -> Bool {
     switch self {
     case .scan(let scan):
@@ -226,19 +226,20 @@ extension LogicalPlan {
 }
 
 extension BoundExpression {
-  /// The expression with another in the place of a column.
+  /// Replaces every reference to a column with another expression.
   fileprivate func replacing(_ id: ColumnID, by other: BoundExpression) -> BoundExpression {
     if case .column(id, _) = self { return other }
     return mapChildren { $0.replacing(id, by: other) }
   }
 
-  /// A disjunction in parts that can be tested earlier: what all its branches have in common, what
-  /// follows from it for each table that all branches restrict, and what is left of it.
+  /// Factors an OR into conditions that can be evaluated earlier: the conjuncts common to all
+  /// branches, an implied restriction for each table that all branches restrict, and the remaining
+  /// OR.
   ///
   ///     (a = b AND c = 1 AND d = 2) OR (a = b AND c = 3 AND d = 4)
   ///     ─► a = b, c = 1 OR c = 3, d = 2 OR d = 4, (c = 1 AND d = 2) OR (c = 3 AND d = 4)
   ///
-  /// - Returns: nil for any other condition.
+  /// - Returns: nil if the condition is not an OR, is volatile or has a subquery.
   func factored(over tables: [Set<ColumnID>]) -> [BoundExpression]? {
     guard case .or(let parts) = self, !isVolatile, !hasSubquery else { return nil }
     let branches = parts.map(\.conjuncts)
@@ -249,7 +250,7 @@ extension BoundExpression {
     let rests = branches.map { branch in
       branch.filter { part in !common.contains { $0.matches(part) } }
     }
-    // One that asks for nothing else holds whenever the common part does.
+    // A branch with only common conjuncts makes the rest of the OR redundant.
     guard rests.allSatisfy({ !$0.isEmpty }) else { return common }
     let rest = BoundExpression.or(rests.compactMap { BoundExpression.conjunction($0) })
     let columns = rest.columns

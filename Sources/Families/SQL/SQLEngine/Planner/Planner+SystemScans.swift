@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Reading system tables: by a ``SystemKey`` if a condition gives its values.
+/// Plans scans of system tables, using a ``SystemKey`` if a condition supplies its values.
 extension Planner {
-  /// A condition that holds only for rows whose key has one of some values.
+  /// A condition that restricts a key column to a list of values.
   private struct KeyCondition {
     var key: SystemKey
     var values: [BoundExpression]
   }
 
-  /// Computing a system table costs far more per row than reading a stored one. A lookup is priced
-  /// low because ``SystemRows`` bounds the cost of many.
+  /// Computing a system table costs far more per row than reading a stored one. A lookup has a low
+  /// cost because ``SystemRows`` caps the total cost of repeated lookups.
   static let systemScanCost = 1000.0
   static let systemLookupCost = 0.5
 
@@ -20,7 +20,7 @@ extension Planner {
     let usable = conditions.compactMap { condition in
       keyCondition(condition, relation, outputs).map { (condition: condition, found: $0) }
     }
-    // In a nested loop, the condition that names the outer row comes last.
+    // Prefer later conditions: in a nested loop, the one that refers to the outer row comes last.
     guard let best = usable.reversed().min(by: { $0.found.key.kind < $1.found.key.kind }) else {
       let node = PlanNode("Seq Scan", outputs.map(\.id), running: scan)
       node.facts.cost = Self.systemScanCost
@@ -45,8 +45,8 @@ extension Planner {
   }
 
   /// Rewrites a join of a recursive query's work table with a subquery over system tables, so that
-  /// the subquery runs for each row of the work table and finds its rows by key. asyncpg follows
-  /// the parts of a type in this way.
+  /// the subquery runs for each row of the work table and finds its rows by key. asyncpg's type
+  /// introspection query has this form.
   /// - Returns: nil for any other join.
   func systemLookups(_ join: JoinNode, _ conditions: [BoundExpression]) -> JoinNode? {
     guard let workTable, onlyReads else { return nil }
@@ -61,7 +61,7 @@ extension Planner {
     return nil
   }
 
-  /// Whether a condition reaches a system table of the plan as a key.
+  /// Whether one of the conditions can be pushed down to a system table's key.
   private func isKeyed(_ plan: LogicalPlan, by conditions: [BoundExpression]) -> Bool {
     switch plan {
     case .project(let input, let items):
@@ -81,7 +81,7 @@ extension Planner {
   ) -> KeyCondition? {
     func match(_ column: BoundExpression, _ value: BoundExpression?) -> KeyCondition? {
       guard case .column(let id, _) = column.withoutKeyCasts, let value, !value.isVolatile,
-        // A user's collation may take different names as equal.
+        // A user-defined collation may treat different names as equal.
         [column, value].allSatisfy({ $0.type.collation?.id ?? 0 < Catalog.firstUserID }),
         let output = outputs.first(where: { $0.id == id }),
         let key = SystemKey(relation, attribute: output.attribute)
@@ -115,7 +115,8 @@ extension Planner {
     }
   }
 
-  /// The one name that a pattern matches: `LIKE 'order\_line'`, or psql's `~ '^(order_line)$'`.
+  /// The single name that a pattern matches, as in `LIKE 'order\_line'` or psql's `~
+  /// '^(order_line)$'`.
   private func onlyMatch(of pattern: BoundExpression, by symbol: String) -> BoundExpression? {
     guard case .constant(.text(let bytes), _) = pattern else { return nil }
     let text = String(decoding: bytes, as: UTF8.self)
@@ -157,7 +158,7 @@ extension LogicalPlan {
 }
 
 extension BoundExpression {
-  /// Without casts that keep the value of an OID or a name.
+  /// The expression without casts that preserve the value of an OID or a name.
   fileprivate var withoutKeyCasts: BoundExpression {
     guard case .cast(let operand, let type, _) = self, type.modifier == SQLType.noModifier else {
       return self

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Rows that come from expressions: VALUES, and functions that give many.
+/// Plans row sources that are expressions: VALUES and set-returning functions.
 extension Planner {
   func planValues(
     _ columns: [ColumnID], _ rows: [[BoundExpression]], isPulled: Bool
@@ -35,7 +35,7 @@ extension Planner {
     return result
   }
 
-  /// What has no relation, under the name that the statement gives to its columns' table.
+  /// The EXPLAIN target for a source without a relation, using the alias of its columns.
   func target(named name: String?, _ columns: [ColumnID]) -> NodeDetail.Target? {
     guard let first = columns.first, case .table(let alias, _)? = columnOrigins[first] else {
       return name.map { NodeDetail.Target(name: $0, alias: $0) }
@@ -43,7 +43,7 @@ extension Planner {
     return NodeDetail.Target(name: name ?? alias, alias: alias)
   }
 
-  /// Set-returning calls in a select list: as many rows as the longest has.
+  /// Plans set-returning calls in a select list. The longest result determines the row count.
   func planSets(_ logical: LogicalPlan, _ items: [LogicalPlan.Computed]) throws(EngineError)
     -> PlanNode
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Window functions.
+/// Plans window functions.
 extension Planner {
   func planWindow(_ logical: LogicalPlan, _ calls: [WindowCall]) throws(EngineError)
     -> PlanNode

@@ -1,40 +1,40 @@
 import EngineAPI
 
-/// Chooses how a logical plan is carried out.
+/// Converts a logical plan to a physical plan.
 ///
-/// Rules, in order: queries in conditions become joins (``Planner+Subqueries.swift``); conditions
-/// move down to the tables that they name; inner joins are ordered as a whole by what they cost
-/// (``JoinOrder``); equalities make hash joins; equalities and ranges on indexed columns make index
-/// scans; columns that nobody names are not read, and those that nobody names any more are not
-/// carried along.
+/// The rules, in order: subqueries in conditions become joins (``Planner+Subqueries.swift``);
+/// conditions are pushed down to their tables; inner joins are reordered by cost (``JoinOrder``);
+/// equalities become hash joins; equalities and ranges on indexed columns become index scans;
+/// unreferenced columns are not read, and columns are dropped after their last use.
 final class Planner {
   let session: SQLSession
-  /// Columns that something in the statement names.
+  /// The columns referenced anywhere in the statement.
   var needed: Set<ColumnID>
-  /// Types of columns that are compared as values.
+  /// The types of the columns whose values are compared directly, as in DISTINCT or UNION.
   let columnTypes: [ColumnID: TypeID]
-  /// Columns that the nodes above the one that is being planned name.
+  /// The columns referenced by the nodes above the one being planned.
   var required: Set<ColumnID>
-  /// What the session has set for the planner.
+  /// The session's planner settings.
   let settings: PlannerSettings
-  /// What the node above would like of the one that is planned next; see ``takeWantedOrder()``.
+  /// The order that the parent prefers from the next node planned; see ``takeWantedOrder()``.
   var wantedOrder: RequiredOrdering?
-  /// Whether the node above asks for rows as it needs them, and may not want them all. Holds for
-  /// the node that is planned next; see ``takePullsRows()``.
+  /// Whether the parent fetches rows on demand and may stop early. Applies to the next node
+  /// planned; see ``takePullsRows()``.
   var pullsRows = false
-  /// How often what is being planned will be run, as far as that changes its price.
+  /// The expected number of runs of the subplan being planned, for costing.
   var loops = 1.0
-  /// The columns of tables, by their numbers: whose statistics speak for them.
+  /// The table and attribute that each column ID comes from, for looking up statistics.
   var origins: [ColumnID: (relation: ObjectID, attribute: Int)] = [:]
-  /// What columns are called, and what they are computed from: for EXPLAIN.
+  /// The name or defining expression of each column, for EXPLAIN.
   var columnOrigins: [ColumnID: ColumnOrigin] = [:]
-  /// Queries in expressions, in the order in which they were planned.
+  /// The subqueries in expressions, in planning order.
   var subplans: [SubplanNode] = []
-  /// The common table whose recursive term is being planned.
+  /// The CTE whose recursive term is being planned.
   var workTable: Int?
-  /// Of WITH, by their numbers.
+  /// The names of CTEs, keyed by index.
   var commonTableNames: [Int: String] = [:]
-  /// The statement has no effects, so nothing can tell how many rows it looks at, or when.
+  /// Whether the statement has no side effects, so that when and how many rows it reads is
+  /// unobservable.
   private(set) var onlyReads = false
   private var nextColumn: ColumnID
 
@@ -50,8 +50,8 @@ final class Planner {
     settings = PlannerSettings(session)
   }
 
-  /// A planner for a statement that puts out some columns.
-  /// - Throws: 42501 if the statement wants what its role may not have.
+  /// Creates a planner for a statement with the given output columns.
+  /// - Throws: 42501 if the role lacks a privilege that the statement requires.
   convenience init(binder: Binder, for plan: LogicalPlan, outputs: [ColumnID])
     throws(EngineError)
   {
@@ -74,22 +74,22 @@ final class Planner {
     return wantedOrder
   }
 
-  /// As ``takeWantedOrder()``, for ``pullsRows``.
+  /// Reads and clears ``pullsRows``, like ``takeWantedOrder()``.
   func takePullsRows() -> Bool {
     defer { pullsRows = false }
     return pullsRows
   }
 
-  /// Above all numbers given so far.
+  /// One more than the highest column ID assigned so far.
   var columnCount: Int { nextColumn }
 
-  /// A number for a column that the planner makes.
+  /// Allocates an ID for a planner-generated column.
   func newColumn() -> ColumnID {
     defer { nextColumn += 1 }
     return nextColumn
   }
 
-  /// Plans something of which just some columns are wanted.
+  /// Runs `work` with `required` set to the given columns.
   func requiring<T>(_ columns: Set<ColumnID>, _ work: () throws(EngineError) -> T)
     throws(EngineError) -> T
   {
@@ -99,7 +99,7 @@ final class Planner {
     return try work()
   }
 
-  /// Plans something under conditions from above: each is tested as far down as it can be.
+  /// Plans a logical node, pushing the conditions from above as far down as possible.
   func plan(_ logical: LogicalPlan, conditions: [BoundExpression] = []) throws(EngineError)
     -> PlanNode
   {
@@ -134,7 +134,7 @@ final class Planner {
     }
   }
 
-  /// Plans what takes no conditions from above.
+  /// Plans the kinds of nodes into which conditions cannot be pushed.
   private func planOther(_ logical: LogicalPlan) throws(EngineError) -> PlanNode {
     let pulls = takePullsRows()
     switch logical {
@@ -165,7 +165,7 @@ final class Planner {
     }
   }
 
-  /// FOR UPDATE and its kin.
+  /// Plans a locking clause such as FOR UPDATE.
   private func planLocks(_ input: PlanNode, _ locks: [RowLock]) -> PlanNode {
     PlanNode(
       "LockRows", input.outputs, inputs: [input], running: LockRows(input: input, locks: locks))

@@ -1,17 +1,16 @@
 import EngineAPI
 
-/// What a session has set for the planner: which ways of going about it are allowed, and what work
-/// is taken to cost.
+/// A session's planner settings: the `enable_*` switches and the cost constants.
 ///
-/// **Source:** PostgreSQL 15, `cost.h` and the manual's "Query Planning". A way that is switched
-/// off is not forbidden but priced so high that it is taken only where there is no other.
+/// **Source:** PostgreSQL 15, `cost.h` and the manual's "Query Planning". A disabled method is not
+/// forbidden, but costs so much that it is used only if there is no alternative.
 struct PlannerSettings {
-  /// What a way costs more that is switched off.
+  /// The cost added to a disabled plan method.
   static let disabledCost = 1e10
-  /// Bytes of a page, and what a row has beside its values.
+  /// The page size in bytes. `rowHeaderByteCount` is the overhead of each row.
   static let pageByteCount = 8192.0
   static let rowHeaderByteCount = 28.0
-  /// What a table without statistics is taken for at least, in pages.
+  /// The minimum page count assumed for a table without statistics.
   static let unknownPageCount = 10.0
 
   var sequentialPage = 1.0
@@ -19,7 +18,7 @@ struct PlannerSettings {
   var row = Cost.row
   var indexRow = Cost.indexRow
   var operation = Cost.operation
-  /// Pages that are taken to stay in memory.
+  /// The number of pages assumed to stay cached (`effective_cache_size`).
   var cachePages = 524_288.0
 
   var allowsSequentialScan = true
@@ -36,7 +35,7 @@ struct PlannerSettings {
   init() {}
 
   init(_ session: SQLSession) {
-    // Most sessions have set nothing of this, and short statements are planned often.
+    // Fast path: most sessions change no planner settings, and short statements are planned often.
     guard session.settings.values.keys.contains(where: Self.isKnown) else { return }
     func isOn(_ name: String) -> Bool { session.setting(name) != "off" }
     func number(_ name: String, _ usual: Double) -> Double {
@@ -63,12 +62,12 @@ struct PlannerSettings {
     name.hasPrefix("enable_") || name.hasSuffix("_cost")
   }
 
-  /// What a switch adds to the cost of what it is about.
+  /// The extra cost of a method: `disabledCost` if it is disabled, otherwise 0.
   static func penalty(_ isAllowed: Bool) -> Double { isAllowed ? 0 : disabledCost }
 
-  // Formulas.
+  // MARK: - Cost formulas
 
-  /// Sorting so many rows, which are there already.
+  /// The cost of sorting `rows` rows, excluding the cost of producing them.
   func sort(rows: Double, limit: Double? = nil) -> (start: Double, total: Double) {
     let rows = max(rows, 2)
     let kept = limit.map { max(2, min(2 * $0, rows)) } ?? rows
@@ -78,8 +77,7 @@ struct PlannerSettings {
     return (start, start + operation * rows)
   }
 
-  /// How many pages of a table are read for so many rows in any order, over and over, while a cache
-  /// keeps some.
+  /// Estimates the table pages read to fetch `rows` rows in random order, given the cache size.
   ///
   /// **Source:** Mackert and Lohman, "Index Scans Using a Finite LRU Buffer" (1989).
   func pagesFetched(rows: Double, of pages: Double) -> Double {
@@ -94,7 +92,7 @@ struct PlannerSettings {
   }
 }
 
-/// A table as the planner prices reading it.
+/// A table's size, as used for costing scans.
 struct TableSize {
   var rows: Double
   var pages: Double
@@ -107,22 +105,22 @@ extension PlannerSettings {
       + Self.penalty(allowsSequentialScan)
   }
 
-  /// What going along an index costs, and what fetching the rows adds.
+  /// The cost of an index scan, split into index access and heap fetches.
   struct IndexCost {
     var start: Double
-    /// Of the index itself.
+    /// The cost of reading the index entries.
     var entries: Double
-    /// Of the table's rows.
+    /// The cost of fetching the rows from the heap.
     var fetches: Double
 
     var total: Double { entries + fetches }
   }
 
   /// - Parameters:
-  ///   - share: of the table's rows that the index finds.
-  ///   - conditionCount: those that the index sees to.
-  ///   - filterCount: those that are tested on the rows that it finds.
-  ///   - loops: how often the scan is run.
+  ///   - share: the fraction of the table's rows that the index returns.
+  ///   - conditionCount: the number of index conditions.
+  ///   - filterCount: the number of conditions evaluated on the fetched rows.
+  ///   - loops: the number of times that the scan runs.
   func indexScan(
     _ table: TableSize, share: Double, correlation: Double, conditionCount: Int,
     filterCount: Int, isIndexOnly: Bool, loops: Double = 1
@@ -157,7 +155,7 @@ extension PlannerSettings {
       fetches: pageCost + found * (row + operation * Double(filterCount)))
   }
 
-  /// Reading the rows that a bitmap names, in the order of the table.
+  /// The cost of a bitmap heap scan, which fetches rows in heap order.
   func bitmapHeap(
     _ table: TableSize, found: Double, conditionCount: Int, filterCount: Int, bitmap: Double
   ) -> (start: Double, total: Double) {

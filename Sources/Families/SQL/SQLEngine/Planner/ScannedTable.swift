@@ -1,10 +1,10 @@
-/// A table in a statement: what its indexes are matched with.
+/// A scanned table, with the helpers that match conditions to its indexes.
 struct ScannedTable {
   let relation: Relation
   let oid: ObjectID
   let scan: TableScan
   let indexes: [IndexDefinition]
-  /// The numbers of its columns.
+  /// The column IDs of this scan.
   let own: Set<ColumnID>
   private let attributes: [ColumnID: Int]
 
@@ -25,7 +25,8 @@ struct ScannedTable {
     scan.outputs.first { $0.attribute == attribute }?.id
   }
 
-  /// An expression over the scan's columns as indexes have it: over attributes.
+  /// Rewrites an expression from column IDs to attribute indices, the form used in index
+  /// definitions.
   func byAttribute(_ expression: BoundExpression) -> BoundExpression {
     if case .column(let id, let type) = expression, let attribute = attributes[id] {
       return .column(attribute, type)
@@ -33,7 +34,7 @@ struct ScannedTable {
     return expression.mapChildren { byAttribute($0) }
   }
 
-  /// The other way; nil if the scan does not have all of the columns.
+  /// The inverse of `byAttribute`; nil if the scan lacks one of the columns.
   func byColumn(_ expression: BoundExpression) -> BoundExpression? {
     if case .column(let attribute, let type) = expression {
       return column(of: attribute).map { .column($0, type) }
@@ -52,7 +53,7 @@ struct ScannedTable {
     return byAttribute(plain).matches(key.bound.withoutRelabeling)
   }
 
-  /// A value of the key's own type that is known before the scan.
+  /// Whether a value is compatible with the key's type and is known before the scan starts.
   private func isUsable(_ value: BoundExpression, _ type: TypeID, _ key: IndexDefinition.Key)
     -> Bool
   {
@@ -60,7 +61,7 @@ struct ScannedTable {
       && !value.contains { if case .subquery(let query) = $0 { !query.isInitial } else { false } }
   }
 
-  /// `key op value`, whichever way around it is written.
+  /// Matches `key op value`, in either operand order.
   func comparison(_ condition: BoundExpression, _ key: IndexDefinition.Key)
     -> (symbol: String, value: BoundExpression)?
   {
@@ -76,8 +77,9 @@ struct ScannedTable {
     return nil
   }
 
-  /// `(a, b) > (x, y)`, which the binder turns into `a > x OR (a = x AND b > y)`.
-  /// - Returns: the values of as many leading keys as the row names in the same direction.
+  /// Matches `(a, b) > (x, y)`, which the binder rewrites to `a > x OR (a = x AND b > y)`.
+  /// - Returns: the values for the leading keys that the row covers and that share a sort
+  ///   direction.
   func rowComparison(_ condition: BoundExpression, _ keys: ArraySlice<IndexDefinition.Key>)
     -> (isGreater: Bool, values: [BoundExpression])?
   {
@@ -98,13 +100,13 @@ struct ScannedTable {
     return (isGreater, values)
   }
 
-  /// `key IS NOT NULL`.
+  /// Whether the condition is `key IS NOT NULL`.
   func excludesNulls(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> Bool {
     guard case .isNull(let operand, isNegated: true) = condition else { return false }
     return isKey(operand, key)
   }
 
-  /// The array of `key = ANY (array)`.
+  /// Matches `key = ANY (array)` and returns the array.
   func membership(_ condition: BoundExpression, _ key: IndexDefinition.Key) -> BoundExpression? {
     guard case .quantified(let quantified) = condition, !quantified.isAll,
       quantified.call.name == "=", isKey(quantified.left, key),
@@ -115,7 +117,7 @@ struct ScannedTable {
     return quantified.array
   }
 
-  /// Whether values of two types have the same keys.
+  /// Whether values of two types have the same index key representation.
   static func agree(_ a: TypeID, _ b: TypeID) -> Bool {
     if a == b { return true }
     let groups: [[TypeID]] = [[.int2, .int4, .int8], [.text, .varchar], [.float4, .float8]]
@@ -124,7 +126,7 @@ struct ScannedTable {
 }
 
 extension BoundExpression {
-  /// Without casts that change a value's type and nothing else.
+  /// The expression without relabeling casts, which change only the type and not the value.
   var withoutRelabeling: BoundExpression {
     if case .cast(let operand, let type, isExplicit: false) = self, operand.type == type {
       return operand.withoutRelabeling

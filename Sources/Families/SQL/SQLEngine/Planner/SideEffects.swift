@@ -1,20 +1,19 @@
-/// What calls do besides giving a value, which decides how many rows they may be made for, and
-/// when.
+/// The side effects and errors of calls, which limit when and for which rows they may be evaluated.
 extension BoundExpression {
-  /// Volatile, and still without an effect that anybody could see.
+  /// Volatile functions that have no observable side effects.
   private static let harmless: Set<String> = [
     "random", "gen_random_uuid", "uuidv4", "uuidv7", "clock_timestamp", "timeofday", "pg_sleep",
   ]
-  /// Calls that have a value whatever they get. Every other may fail for one row and not for the
-  /// next: sums overflow, and nothing can be divided by 0.
+  /// Functions that never fail. Any other call may fail for some rows, for example by overflow or
+  /// division by zero.
   private static let total: Set<String> = [
     "=", "<>", "<", "<=", ">", ">=", "lower", "upper", "length", "char_length", "octet_length",
     "btrim", "ltrim", "rtrim", "date_part", "extract", "starts_with",
   ]
-  /// Their patterns must not end with a backslash.
+  /// The LIKE operators, which fail only if the pattern ends with a backslash.
   private static let likeOperators: Set<String> = ["~~", "!~~", "~~*", "!~~*"]
 
-  /// How many calls there are whose effects others can see, outside of inner queries.
+  /// The number of calls with observable side effects, not counting those in subqueries.
   var effectCount: Int {
     var count = children.reduce(0) { $0 + $1.effectCount }
     if case .call(let call) = self, call.volatility == .volatile,
@@ -25,7 +24,7 @@ extension BoundExpression {
     return count
   }
 
-  /// Whether it may run statements: a function that users made.
+  /// Whether the expression calls a volatile user-defined function, which may run statements.
   var runsStatements: Bool {
     contains { part in
       guard case .call(let call) = part, case .routine = call.body else { return false }
@@ -33,8 +32,8 @@ extension BoundExpression {
     }
   }
 
-  /// Whether it may fail for some rows and not for others. Then it is computed for no row that a
-  /// condition before it has left out. What is the same for all rows fails for all or for none.
+  /// Whether evaluation may fail for some rows but not others. Such an expression must not be
+  /// evaluated for rows that an earlier condition rejects. A constant expression does not count.
   var mayFail: Bool {
     switch self {
     case .call(let call):
@@ -53,7 +52,7 @@ extension BoundExpression {
 }
 
 extension TypeID {
-  /// Whether each of its values has one in another type.
+  /// Whether every value of this type can be cast to `type` without error.
   fileprivate func alwaysFits(_ type: SQLType) -> Bool {
     guard type.modifier == SQLType.noModifier else { return false }
     let integers: [TypeID] = [.int2, .int4, .int8]
@@ -65,10 +64,10 @@ extension TypeID {
 }
 
 extension LogicalPlan {
-  /// Whether rows are made by calls that may run statements.
+  /// Whether the plan produces rows through calls that may run statements.
   var runsStatements: Bool { makesRows(with: \.runsStatements) }
 
-  /// Whether rows are made by calls whose effects others can see.
+  /// Whether the plan produces rows through calls with observable side effects.
   var hasEffects: Bool { makesRows { $0.effectCount > 0 } }
 
   private func makesRows(with isMeant: (BoundExpression) -> Bool) -> Bool {
@@ -81,6 +80,7 @@ extension LogicalPlan {
 }
 
 extension ModifyNode {
-  /// Whether RETURNING has effects, and so is computed for each row before the next is written.
+  /// Whether RETURNING has side effects, and so must be evaluated for each row before the next is
+  /// written.
   var returnsEachRow: Bool { returning?.contains { $0.expression.effectCount > 0 } ?? false }
 }

@@ -1,44 +1,44 @@
 import EngineAPI
 import SQLSyntax
 
-/// A query or change of rows, bound and planned: what PREPARE and the plan cache keep.
+/// A bound and planned query or DML statement, as stored by PREPARE and the plan cache.
 ///
-/// It holds no state of a run, so it may run many times.
+/// It holds no execution state, so it can run many times.
 final class StatementPlan {
   let statement: Statement
   let node: PlanNode
   let columns: [PlanColumn]
-  /// The types of `$n`, as far as they are known.
+  /// The types of the `$n` parameters; nil where unknown.
   let parameterTypes: [SQLType?]
-  /// What a run that does not begin with binding has to lock.
+  /// The locks to acquire when the plan is reused, since binding normally takes them.
   let locks: [(relation: ObjectID, mode: LockMode)]
   let write: PlannedWrite?
-  /// Of the catalog that it was made from.
+  /// The catalog version that the plan was built from.
   let catalogVersion: Int
   private let settings: Settings
-  /// Whose SECURITY DEFINER functions ran.
+  /// The owners of the SECURITY DEFINER functions that were active during planning.
   private let definers: [ObjectID]
-  /// How many versions the tables had that it reads.
+  /// The row version count of each scanned table at plan time.
   private let sizes: [(heap: ObjectID, count: Int)]
   private let columnCount: Int
   private let isQuery: Bool
   private let tagWord: String
-  /// What most changes of rows answer.
+  /// The precomputed command tag for one affected row, the most common case.
   private let tagOfOne: String
-  /// What EXPLAIN calls the columns of ``node`` and of the nodes below.
+  /// The EXPLAIN names of the columns of ``node`` and its descendants.
   let columnOrigins: [ColumnID: ColumnOrigin]
-  /// The columns of tables among them.
+  /// The table and attribute of each column that comes directly from a table.
   let columnSources: [ColumnID: (relation: ObjectID, attribute: Int)]
-  /// Queries in expressions.
+  /// The subqueries in the statement's expressions.
   let subplans: [SubplanNode]
-  /// Of a query by a unique key: a shorter way than ``node``.
+  /// A fast path that bypasses ``node`` for a lookup by unique key.
   private let keyed: KeyedRow?
-  /// Where the result's columns are among those of ``node``.
+  /// The position of each result column among the outputs of ``node``.
   private let places: [Int]
-  /// The result's columns, as they are shown.
+  /// The result columns, as presented to the client.
   let shown: [Column]
   private let canBePulled: Bool
-  /// Whether it has no effects outside its session.
+  /// Whether the statement has no effects outside its session.
   private let onlyReads: Bool
 
   init(
@@ -89,11 +89,11 @@ final class StatementPlan {
     }
   }
 
-  /// With the queries in its expressions, each run once.
+  /// The total cost, counting each subquery once.
   var cost: Double { subplans.reduce(node.facts.cost) { $0 + $1.node.facts.cost } }
 
-  /// Whether it is still a plan for the statement: nothing that it was made from has changed, and
-  /// no table has grown out of all proportion.
+  /// Whether the plan is still valid: the catalog, settings and definers are unchanged, and no
+  /// table has grown substantially.
   func isCurrent(for session: SQLSession) -> Bool {
     let database = session.database
     guard catalogVersion == session.catalogVersion, settings == session.settings,
@@ -112,7 +112,7 @@ final class StatementPlan {
       columnCount: columnCount)
   }
 
-  /// Runs it to its end, or to the first rows of a long result; see ``PulledRows``.
+  /// Runs the plan to completion, or up to the first rows of a long result; see ``PulledRows``.
   func run(_ parameters: [SQLValue], _ session: SQLSession) throws(EngineError) -> Outcome {
     try write?.check(in: session)
     let context = context(parameters, session)
@@ -145,7 +145,7 @@ final class StatementPlan {
     return .rows(RowList(columns: shown, batch: rows, tag: tag))
   }
 
-  /// Adds rows of ``node`` in the form that was asked for.
+  /// Appends a batch from ``node`` to the result, in the requested formats.
   func appendCells(
     of batch: Batch, to rows: inout RowBatch, _ session: SQLSession, _ forms: ResultForms?
   ) throws(EngineError) {
@@ -172,7 +172,7 @@ final class StatementPlan {
 }
 
 extension PlanNode {
-  /// The heaps that it and the nodes below read, and how many versions each has by now.
+  /// The heaps that this node and its descendants scan, with their current row version counts.
   func heaps(_ session: SQLSession) -> [(heap: ObjectID, count: Int)] {
     var found = inputs.flatMap { $0.heaps(session) }
     if let scanned, let relation = session.catalog.relation(scanned) {

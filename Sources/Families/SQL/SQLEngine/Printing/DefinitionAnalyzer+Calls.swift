@@ -41,7 +41,7 @@ extension DefinitionAnalyzer {
     return result
   }
 
-  /// Casts and field selections that are written as calls, and `pg_typeof`.
+  /// Handles casts and field selections written in function syntax, and `pg_typeof`.
   private func disguised(_ syntax: FunctionCall, _ arguments: [TypedExpression])
     throws(EngineError) -> TypedExpression?
   {
@@ -73,7 +73,7 @@ extension DefinitionAnalyzer {
 
   private func candidates(_ name: QualifiedName) -> [Candidate] {
     let text = name.name.text
-    // Without its schema, a later overload on the search path could take over a call.
+    // Qualify stored names, or a later overload on the search path could capture the call.
     let builtinName = (isForStorage ? "pg_catalog." : "") + Deparser.quoted(text)
     let library = FunctionRegistry.overloads(of: text).map {
       Candidate(definition: $0, name: "\(builtinName)")
@@ -98,7 +98,7 @@ extension DefinitionAnalyzer {
     let own = routines.map {
       Candidate(definition: $0.definition, name: shownName($0))
     }
-    // Of two overloads with the same parameters, only the first can be meant.
+    // Of two overloads with the same parameter types, the first hides the second.
     var seen: Set<[TypeID]> = []
     let all = name.schema == nil ? library + bundled + own : own + bundled + library
     return all.filter { seen.insert($0.definition.arguments).inserted }
@@ -140,7 +140,7 @@ extension DefinitionAnalyzer {
     return "\(syntax.isDistinct ? "DISTINCT " : "")\(list: parts)"
   }
 
-  /// What follows the arguments, with the closing parenthesis.
+  /// The clauses after a call's arguments, including the closing parenthesis.
   private func clauses(of syntax: FunctionCall, sorted: [TypedExpression]) throws(EngineError)
     -> Layout
   {
@@ -189,7 +189,7 @@ extension DefinitionAnalyzer {
     }
   }
 
-  // Sorting and windows.
+  // MARK: - Sorting and windows
 
   /// A key of ORDER BY, GROUP BY, PARTITION BY or DISTINCT ON. A bare constant would be read as a
   /// position, and a bare call as CUBE or ROLLUP.

@@ -39,18 +39,18 @@ extension DefinitionAnalyzer {
     literals.append(literal)
   }
 
-  /// Gives an output of a query its type afterward, if it is an untyped literal.
+  /// Assigns a type to a query output after the fact, if it is an untyped literal.
   func decideLiteral(_ value: TypedExpression, as type: SQLType) {
     if let literal = value.constant, literal.type.id == .unknown { decide(literal, as: type) }
   }
 
-  /// A value as it is stored in a column or passed to a parameter.
+  /// Applies the assignment cast for storing a value in a column or passing it to a parameter.
   func assigned(_ value: TypedExpression, to type: SQLType) -> TypedExpression {
     if type.modifier == SQLType.noModifier { return coerced(value, to: type.id) }
     return cast(value, to: type, isImplicit: true)
   }
 
-  /// An operand or argument as a value of a type, whatever its modifier.
+  /// Coerces an operand or argument to a type, ignoring the type modifier.
   func coerced(_ expression: TypedExpression, to id: TypeID, isImplicit: Bool = true)
     -> TypedExpression
   {
@@ -59,7 +59,7 @@ extension DefinitionAnalyzer {
     return cast(expression, to: SQLType(id), isImplicit: isImplicit)
   }
 
-  /// Text for a literal whose context gives it no type.
+  /// Defaults a literal to `text` if its context gives it no type.
   func decided(_ expression: TypedExpression) -> TypedExpression {
     expression.type.id == .unknown ? coerced(expression, to: .text) : expression
   }
@@ -153,7 +153,7 @@ extension DefinitionAnalyzer {
     return cast(array(elements, of: base), to: target, isImplicit: false)
   }
 
-  /// Brings the branches of CASE, COALESCE and the like to their common type.
+  /// Coerces the branches of CASE, COALESCE and similar expressions to their common type.
   func unified(_ values: [TypedExpression]) throws(EngineError) -> ([TypedExpression], SQLType) {
     let id = try OverloadResolution.commonType(
       values.map(\.type.id), context: "definition", catalog: session.access)

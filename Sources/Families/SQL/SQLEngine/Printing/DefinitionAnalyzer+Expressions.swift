@@ -51,7 +51,7 @@ extension DefinitionAnalyzer {
       .lookup { [session] in id.map(session.collations.qualifiedName) ?? Deparser.text(name) })
   }
 
-  // Columns.
+  // MARK: - Columns
 
   private func column(_ reference: ColumnReference) throws(EngineError) -> TypedExpression {
     let name = reference.column.text
@@ -106,7 +106,7 @@ extension DefinitionAnalyzer {
         return found
       }
     }
-    // The table of a constraint or index can have been renamed since.
+    // The table of a constraint or index may have been renamed since the definition was written.
     if let only = scope.names.tables.first, only.entry.isImplied { return only }
     throw .missingFromEntry(name.name.text, at: .none)
   }
@@ -118,7 +118,7 @@ extension DefinitionAnalyzer {
     return row
   }
 
-  /// The columns that `*`, `t.*` or `(x).*` stands for; nil for another expression.
+  /// The columns that `*`, `t.*` or `(x).*` expands to; nil for any other expression.
   func expansion(of expression: Expression) throws(EngineError) -> [PrintScope.Column]? {
     switch expression.kind {
     case .star(nil): return scope.names.columns.filter { !$0.isAddedLater }
@@ -146,7 +146,7 @@ extension DefinitionAnalyzer {
     return values
   }
 
-  // Rows and arrays.
+  // MARK: - Rows and arrays
 
   func row(_ parts: [TypedExpression]) -> TypedExpression {
     var row = TypedExpression(.record, .row(parts), "ROW(\(list: parts.map(listed)))")
@@ -154,7 +154,7 @@ extension DefinitionAnalyzer {
     return row
   }
 
-  /// `row.name`: a field, or else the call `name(row)`.
+  /// Resolves `row.name` as a field, or else as the call `name(row)`.
   private func attribute(_ name: Identifier, of row: TypedExpression) throws(EngineError)
     -> TypedExpression
   {
@@ -229,7 +229,7 @@ extension DefinitionAnalyzer {
     return layout
   }
 
-  // Conditional expressions.
+  // MARK: - Conditional expressions
 
   private func choice(_ keyword: String, _ parts: [Expression]) throws(EngineError)
     -> TypedExpression

@@ -27,7 +27,7 @@ extension DefinitionAnalyzer {
     }
   }
 
-  /// Evaluates `work` while the current level offers other names.
+  /// Evaluates `work` with the current scope's names temporarily replaced.
   func seeing<T>(_ names: PrintScope.Names, _ work: () throws(EngineError) -> T)
     throws(EngineError) -> T
   {
@@ -37,7 +37,7 @@ extension DefinitionAnalyzer {
     return try work()
   }
 
-  // Tables and subqueries.
+  // MARK: - Tables and subqueries
 
   private func table(_ reference: TableReference) throws(EngineError) -> Item {
     let name = reference.name.name.text
@@ -60,7 +60,7 @@ extension DefinitionAnalyzer {
     return (layout, PrintScope.Names(table))
   }
 
-  /// A relation's name, with its schema if a common table would hide it.
+  /// A relation's name, schema-qualified if a CTE would hide it.
   func shownName(_ relation: Relation) -> Layout {
     let hidden = scope.chain.flatMap(\.commonTableNames)
     return name(of: relation.id) { session, object in
@@ -69,7 +69,7 @@ extension DefinitionAnalyzer {
   }
 
   /// Adds an entry for a relation.
-  /// - Parameter written: what the definition calls the relation.
+  /// - Parameter written: the relation's name as written in the definition.
   func add(_ relation: Relation, _ alias: TableAlias?, written: String) -> PrintScope.Table {
     let live = relation.liveColumns
     let entry = FromEntry(alias?.name?.text ?? relation.name, columns: live.map(\.column.name))
@@ -126,7 +126,7 @@ extension DefinitionAnalyzer {
     return ("\(lateral)(\(inner.layout))\(Layout(.alias(table.entry)))", PrintScope.Names(table))
   }
 
-  // Functions.
+  // MARK: - Functions
 
   private func functions(_ reference: FunctionReference) throws(EngineError) -> Item {
     let items = reference.functions.flatMap(Binder.spread)
@@ -191,7 +191,7 @@ extension DefinitionAnalyzer {
     return arrays
   }
 
-  // Joins.
+  // MARK: - Joins
 
   private func join(_ syntax: Join) throws(EngineError) -> Item {
     let start = scope.entries.count

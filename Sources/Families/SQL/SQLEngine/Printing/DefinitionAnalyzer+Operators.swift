@@ -3,7 +3,7 @@ import SQLSyntax
 
 /// Operators, tests and subqueries.
 extension DefinitionAnalyzer {
-  /// An operator with its operands as it takes them.
+  /// An operator and its operands, coerced to its argument types.
   struct ResolvedOperator {
     /// The symbol, or `OPERATOR(schema.symbol)` if the search path does not find it.
     var name: String
@@ -99,7 +99,7 @@ extension DefinitionAnalyzer {
       found.result, .operation(found.name), enclosed("\(left) \(found.name) \(right)"))
   }
 
-  // Logic.
+  // MARK: - Boolean operators and tests
 
   private func conditions(_ parts: [Expression]) throws(EngineError) -> [TypedExpression] {
     try analyze(parts).map { coerced($0, to: .bool) }
@@ -221,7 +221,7 @@ extension DefinitionAnalyzer {
     return TypedExpression(.bool, .other, enclosed("\(value) \(found.name) \(word) (\(right))"))
   }
 
-  // Subqueries.
+  // MARK: - Subqueries
 
   private func subquery(_ expression: Expression) throws(EngineError) -> TypedExpression {
     switch expression.kind {
@@ -268,7 +268,7 @@ extension DefinitionAnalyzer {
 }
 
 extension TypedExpression {
-  /// The parts of a row constructor.
+  /// The fields of a row constructor; nil for any other expression.
   fileprivate var rowParts: [TypedExpression]? {
     if case .row(let parts) = form { parts } else { nil }
   }

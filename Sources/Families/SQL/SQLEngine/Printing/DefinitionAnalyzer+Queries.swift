@@ -8,9 +8,9 @@ extension DefinitionAnalyzer {
     var columns: [PrintScope.Column]
   }
 
-  /// What the user of a query does with its outputs.
+  /// How the enclosing context uses a query's outputs.
   struct OutputUse {
-    /// Whether their names matter, so that even `?column?` is printed.
+    /// Whether the output names matter, so that even `?column?` is printed.
     var areNamesVisible: Bool
     /// The names of a view's columns, which replace the query's own.
     var names: [String] = []
@@ -18,7 +18,7 @@ extension DefinitionAnalyzer {
     var decidesLiterals = false
     /// Names that the query's tables must avoid.
     var reserved: [String] = []
-    /// The recursive common table whose columns the first branch defines.
+    /// The recursive CTE whose columns the first branch defines.
     var commonTable: (syntax: CommonTableExpression, scope: PrintScope)?
 
     static var visible: OutputUse { OutputUse(areNamesVisible: true) }
@@ -59,7 +59,7 @@ extension DefinitionAnalyzer {
     }
   }
 
-  /// `(SELECT … ORDER BY a) LIMIT 1` is one query.
+  /// Merges nested clauses, so that `(SELECT … ORDER BY a) LIMIT 1` becomes one query.
   private static func merged(_ inner: Query, into outer: Query) -> Query? {
     guard inner.with == nil || outer.with == nil, inner.orderBy.isEmpty || outer.orderBy.isEmpty,
       inner.limit == nil || outer.limit == nil, inner.offset == nil || outer.offset == nil
@@ -73,7 +73,7 @@ extension DefinitionAnalyzer {
     return result
   }
 
-  // WITH.
+  // MARK: - WITH
 
   func with(_ clause: WithClause?) throws(EngineError) -> Layout {
     guard let clause else { return Layout() }
@@ -149,7 +149,7 @@ extension DefinitionAnalyzer {
     }
   }
 
-  // Set operations.
+  // MARK: - Set operations
 
   private func branch(_ body: QueryBody, _ outer: OutputUse) throws(EngineError) -> AnalyzedQuery {
     try session.checkStack()
@@ -187,7 +187,7 @@ extension DefinitionAnalyzer {
       columns: try zip(left.columns, right.columns).map(common))
   }
 
-  /// The output of a set operation. Of the two inputs, only literals show their new type.
+  /// An output column of a set operation. In the inputs, only literals show their coerced type.
   private func common(_ a: PrintScope.Column, _ b: PrintScope.Column) throws(EngineError)
     -> PrintScope.Column
   {
@@ -200,7 +200,7 @@ extension DefinitionAnalyzer {
     return column
   }
 
-  // VALUES.
+  // MARK: - VALUES
 
   func valuesList(_ rows: [[TypedExpression]]) -> Layout {
     let lists = rows.map { row -> Layout in
@@ -230,7 +230,7 @@ extension DefinitionAnalyzer {
     return AnalyzedQuery(layout: "\(layout)\(Layout(.alias(table.entry)))", columns: table.columns)
   }
 
-  // ORDER BY, LIMIT and locks.
+  // MARK: - ORDER BY, LIMIT and locking clauses
 
   private func orderBy(_ query: Query, _ outputs: [PrintScope.Column]) throws(EngineError) -> Layout
   {

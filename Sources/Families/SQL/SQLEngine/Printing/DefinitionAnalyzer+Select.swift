@@ -32,7 +32,7 @@ extension DefinitionAnalyzer {
     return "\(Layout.clause(" WHERE ", plus: 1))\(bare(try condition(syntax)))"
   }
 
-  // Outputs.
+  // MARK: - Outputs
 
   func outputs(_ items: [SelectItem], _ use: OutputUse) throws(EngineError) -> [PrintScope.Column] {
     var columns: [PrintScope.Column] = []
@@ -62,7 +62,7 @@ extension DefinitionAnalyzer {
     return items.isEmpty ? Layout() : " \(Layout.items(items, areOutputs: true))"
   }
 
-  /// The index of the output that a key names, or whose position it is.
+  /// The index of the output that a key refers to by name or by position.
   static func output(_ key: Expression, _ outputs: [PrintScope.Column]) -> Int? {
     switch key.kind {
     case .literal(.integer(let position)):
@@ -87,7 +87,7 @@ extension DefinitionAnalyzer {
     return values.map(key).filter { seen.insert(identity(of: $0)).inserted }
   }
 
-  // GROUP BY.
+  // MARK: - GROUP BY
 
   private func groupBy(_ clause: GroupByClause, _ outputs: [PrintScope.Column]) throws(EngineError)
     -> Layout

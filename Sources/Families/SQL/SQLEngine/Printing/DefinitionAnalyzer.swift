@@ -12,7 +12,7 @@ import SQLSyntax
 /// the binder's overload resolution. It validates nothing: the definition was bound when it was
 /// created.
 ///
-/// 1. The text means the same under the current search path as the definition does.
+/// 1. Under the current search path, the text means the same as the definition.
 /// 2. Analysis takes no lock and checks no privilege.
 ///
 /// **Source:** the output of PostgreSQL 15's `pg_get_expr`, `pg_get_viewdef` and `pg_get_ruledef`.
@@ -24,11 +24,12 @@ final class DefinitionAnalyzer {
   let context: DefinitionContext
   let references: StoredReferences
   /// Whether the text will replace the stored syntax. It then keeps IN and BETWEEN, so that it is
-  /// printed as the old syntax was. Only the arguments of users' functions show implicit casts.
+  /// printed as the old syntax was. Only the arguments of user-defined functions show implicit
+  /// casts.
   var isForStorage = false
-  /// Whether the definition is being created, so that the search path decides its names.
+  /// Whether the definition is being created, so that its names resolve through the search path.
   var isNew = false
-  /// The relations, functions, types and collations that the definition names.
+  /// The relations, functions, types and collations that the definition references.
   var namedObjects: Set<ObjectID> = []
   var wrapping = LayoutRenderer.Wrapping.column(0)
   /// Quoted literals that have been given a type.
@@ -55,7 +56,7 @@ final class DefinitionAnalyzer {
     }
   }
 
-  /// What the names of relations and types meant when the definition was written.
+  /// The objects that relation and type names resolved to when the definition was created.
   var keptNames: NameTable { context.names ?? NameTable() }
 
   /// The function whose body is analyzed.
@@ -63,7 +64,7 @@ final class DefinitionAnalyzer {
     if case .parameters(let routine) = context.surroundings { routine } else { nil }
   }
 
-  /// Analyzes an expression that is a definition by itself.
+  /// Analyzes a top-level expression, one that forms a whole definition.
   func whole(_ syntax: Expression, indent: Int = 0) throws(EngineError) -> TypedExpression {
     var value = try analyze(syntax)
     value = context.type.map { assigned(value, to: $0) } ?? decided(value)
@@ -83,10 +84,10 @@ final class DefinitionAnalyzer {
     return LayoutRenderer.text(of: layout, session, wrapping)
   }
 
-  /// A text that is equal for equal expressions, as GROUP BY and ORDER BY compare them.
+  /// A canonical text for comparing expressions, as GROUP BY and ORDER BY need to.
   func identity(of layout: Layout) -> String { LayoutRenderer.text(of: layout, session, .oneLine) }
 
-  // Parentheses and implicit casts.
+  // MARK: - Parentheses and implicit casts
 
   /// The plain style puts every operation in parentheses.
   func enclosed(_ layout: Layout) -> Layout { isPretty ? layout : "(\(layout))" }
@@ -123,13 +124,13 @@ final class DefinitionAnalyzer {
     if case .wholeRow = expression.form { listed(expression) } else { bare(expression) }
   }
 
-  // Names.
+  // MARK: - Names
 
   func typeName(_ type: SQLType) -> Layout {
     Layout(.lookup { [session] in TypeNames.exact(type, session.access) })
   }
 
-  /// The name of a relation or function, with its schema unless the name alone finds it.
+  /// The name of a relation or function, schema-qualified unless the search path finds it.
   func name(of id: ObjectID, isFound: @escaping (SQLSession, CatalogObject) -> Bool) -> Layout {
     let name: () -> String = { [session] in
       guard let object = session.catalog.objects[id] else { return "" }
@@ -139,7 +140,7 @@ final class DefinitionAnalyzer {
     return Layout(.lookup(name))
   }
 
-  /// The schemas in which to look for an object that the definition has no record of.
+  /// The schemas to search for an object whose resolution the definition did not record.
   var likelySchemas: [ObjectID] {
     if isNew { return session.names.searchPath }
     return session.names.searchPath

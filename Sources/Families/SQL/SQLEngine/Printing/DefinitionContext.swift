@@ -1,14 +1,14 @@
 import SQLSyntax
 
-/// What the names in a stored expression or query can refer to, besides the catalog.
+/// The context, besides the catalog, for resolving names in a stored expression or query.
 struct DefinitionContext {
   enum Surroundings {
     case none
-    /// The columns of a table, which the definition calls `written`.
+    /// The columns of a table. `written` is the table's name in the definition.
     case table(Relation, written: String)
-    /// OLD and NEW.
+    /// The OLD and NEW rows of a table.
     case rowVersions(Relation)
-    /// VALUE, of a domain's base type.
+    /// The VALUE of a domain constraint, which has the domain's base type.
     case domainValue(SQLType)
     case parameters(Routine)
   }
@@ -18,7 +18,7 @@ struct DefinitionContext {
   var home: ObjectID
   /// The bound form, if one is stored with the syntax.
   var bound: BoundExpression?
-  /// What the names of a view or policy meant when it was created.
+  /// The objects that a view's or policy's names resolved to when it was created.
   var names: NameTable?
   /// The type that an expression is assigned to.
   var type: SQLType?
@@ -47,7 +47,7 @@ extension DefinitionContext {
     self.init(surroundings: .parameters(routine), home: routine.schema)
   }
 
-  /// Of a check, or without one of the default.
+  /// The context for a domain's check, or for its default if `check` is nil.
   init(domain: UserType, _ check: UserType.Domain.Check? = nil) {
     let base = if case .domain(let type) = domain.info.kind { type } else { SQLType.unknown }
     self.init(

@@ -114,7 +114,7 @@ extension DefinitionPrinter {
     return expression(value.syntax, value.bound, as: column.type, in: relation, style).text
   }
 
-  // Domains and functions.
+  // MARK: - Domains and functions
 
   func defaultText(of domain: UserType, style: Deparser.Style = .catalog) -> String? {
     domain.domain?.defaultValue.map { text(of: $0, DefinitionContext(domain: domain), style).text }
@@ -131,7 +131,7 @@ extension DefinitionPrinter {
     return parameter.defaultValue.map { text(of: $0, context, .catalog, wrapping: .oneLine).text }
   }
 
-  // Triggers and policies.
+  // MARK: - Triggers and policies
 
   func conditionText(of trigger: Trigger, in relation: Relation, style: Deparser.Style) -> String? {
     let context = DefinitionContext(triggerOn: relation)
@@ -152,7 +152,7 @@ extension DefinitionPrinter {
 }
 
 extension RelationColumn {
-  /// Whether pg_attrdef has a row for it. `DEFAULT NULL` is no default unless it needs a cast.
+  /// Whether the column has a row in pg_attrdef. `DEFAULT NULL` has none unless it needs a cast.
   var hasDefault: Bool {
     guard let value = defaultValue, identity == nil else { return false }
     guard case .constant(.null, _) = value.bound, !value.isGenerated else { return true }

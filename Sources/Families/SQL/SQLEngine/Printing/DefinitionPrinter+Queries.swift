@@ -20,7 +20,7 @@ extension DefinitionPrinter {
     return analyzer.text(of: query.layout) + ";"
   }
 
-  /// The rule `_RETURN`, which stands for the query of a view in pg_rewrite.
+  /// The `_RETURN` rule, which represents a view's query in pg_rewrite.
   func ruleDefinition(ofView view: Relation, style: Deparser.Style) -> String? {
     viewDefinition(of: view, style: style).map {
       ruleHead("_RETURN", "SELECT", view, style) + " DO INSTEAD " + $0

@@ -4,12 +4,13 @@ import SQLSyntax
 /// Resolves the names in a rule, a trigger condition, a SQL-standard function body or a default
 /// when it is created.
 ///
-/// These definitions are stored as syntax and bound when they run. The stored syntax therefore
-/// must not depend on the session: names get their schemas, `*` is expanded, date and time literals
-/// are evaluated, and casts select the overloads of functions. ``RenameFollower`` keeps it so.
+/// These definitions are stored as syntax and bound when they run. The stored syntax therefore must
+/// not depend on the session: names are schema-qualified, `*` is expanded, date and time literals
+/// are evaluated, and casts select function overloads. ``RenameFollower`` preserves this across
+/// renames.
 struct DefinitionResolver {
   let session: SQLSession
-  /// What the definitions resolved so far depend on.
+  /// The dependencies of the definitions resolved so far.
   private(set) var needs = DefinitionNeeds()
 
   init(_ session: SQLSession) { self.session = session }
@@ -62,7 +63,8 @@ struct DefinitionResolver {
   }
 }
 
-/// The objects and columns that a stored definition names. Empty for one of an earlier release.
+/// The objects and columns that a stored definition references. Empty if an earlier release stored
+/// it.
 struct DefinitionNeeds {
   var objects: Set<ObjectID> = []
   var columns: Set<ColumnAddress> = []

@@ -3,8 +3,8 @@ import SQLSyntax
 /// A table, subquery, function or join in the FROM clause of a definition, with the names under
 /// which it is printed.
 ///
-/// The printed names must be unambiguous although tables and columns were renamed or added after
-/// the definition was written. A name that is taken gets a number.
+/// The printed names must be unambiguous even if tables and columns were renamed or added after the
+/// definition was written. A duplicate name gets a numeric suffix.
 final class FromEntry {
   /// One column of an entry.
   struct Column {
@@ -14,34 +14,35 @@ final class FromEntry {
     var name: String { entry.printedColumns[index] }
   }
 
-  /// What the entry of a join knows about its two sides.
+  /// The input columns and member entries of a join entry.
   struct Join {
-    /// For each of its columns, the columns that it comes from: two for a column of USING.
+    /// The source columns of each join column; a USING column has two.
     var inputs: [[Column]]
     /// Every entry inside of the join.
     var members: [FromEntry]
     /// The columns that have aliases, and those that were added to a table later.
     var aliased: [Int] = []
     var addedLater: [Int] = []
-    /// Whether a column of USING is printed without a table, so that no other may have its name.
+    /// Whether a USING column is printed unqualified, so that its name must be unique in the query.
     var hasBareColumn = false
   }
 
-  /// Its alias, or else its current name. Empty for a join without an alias.
+  /// The entry's alias, or else its current name. Empty for a join without an alias.
   private(set) var preferredName: String
   var preferredColumns: [String] { didSet { printedColumns = preferredColumns } }
   /// The preferred name, made unique when the query is rendered.
   var printedName: String
   var printedColumns: [String]
-  /// The name that it has without an alias; nil if the alias is always printed.
+  /// The entry's name without an alias; nil if the alias is always printed.
   var ownName: String?
-  /// The names that its columns have without aliases; nil if the aliases are always printed.
+  /// The column names without aliases; nil if the aliases are always printed.
   var ownColumns: [String]?
   /// The types of a column definition list, as in `f() AS t(a integer)`.
   var columnTypes: [SQLType]?
-  /// The relation that it reads, and how many of its columns have aliases.
+  /// The underlying relation, and the number of its columns that have aliases.
   var source: (relation: ObjectID, aliasCount: Int)?
-  /// Whether it is the table of a constraint, index or policy, which only subqueries name.
+  /// Whether this is the implicit table of a constraint, index or policy. Its name is printed only
+  /// in subqueries.
   var isImplied = false
   var isLockable = false
   var join: Join?
@@ -56,7 +57,7 @@ final class FromEntry {
     printedColumns = columns
   }
 
-  /// Starts again from the preferred names, which for a relation are its current ones.
+  /// Resets the printed names to the preferred ones, which for a relation are its current names.
   func resetNames(_ catalog: Catalog) {
     if let source, let relation = catalog.relation(source.relation) {
       let names = relation.liveColumns.map(\.column.name)
@@ -69,7 +70,7 @@ final class FromEntry {
     (fixedNames, avoidedNames) = ([:], [])
   }
 
-  /// Adds a name to a set, with the first free number if the set already has it.
+  /// Adds a name to a set, appending the first free number if the name is already present.
   static func unique(_ name: String, among used: inout Set<String>) -> String {
     var candidate = name
     var number = 0
@@ -84,11 +85,12 @@ final class FromEntry {
     return candidate
   }
 
-  /// Decides the column names of one FROM clause, in which a join follows its members.
+  /// Assigns the column names of one FROM clause. Each join must come after its members in
+  /// `entries`.
   static func nameColumns(of entries: [FromEntry]) {
     let isGlobal = entries.contains { $0.join?.hasBareColumn == true }
     var global: Set<String> = []
-    // Outer joins come before inner ones, and left ones before right ones.
+    // Process enclosing joins before nested ones, and left inputs before right ones.
     func fix(_ entries: ArraySlice<FromEntry>) {
       guard let last = entries.last else { return }
       let members = last.join?.members ?? []
@@ -141,7 +143,7 @@ final class FromEntry {
     return "\(name)(\(columns.joined(separator: ", ")))"
   }
 
-  /// A reference to one of its columns.
+  /// A reference to one of the entry's columns.
   func value(_ index: Int, _ type: SQLType) -> TypedExpression {
     let column = Column(entry: self, index: index)
     return TypedExpression(type, .column(column), Layout(.qualifier(self), .column(column)))

@@ -12,23 +12,23 @@ struct Layout {
     /// only this line.
     case line(before: Int, after: Int, plus: Int)
     case indent(Int)
-    /// A space that only text on one line has, or only indented text.
+    /// A space that appears only in indented text, or only in single-line text.
     case space(isIndented: Bool)
-    /// The tables of a query get unique names here, and its indentation ends with it.
+    /// Starts a query: assigns unique names to its tables and saves the indentation.
     case beginQuery([FromEntry])
     case endQuery
     /// An item of a SELECT or FROM list, which moves to a new line if it is too long.
     case beginItem
     case endItem(isFirst: Bool, isOutput: Bool)
     case name(FromEntry)
-    /// `table.` before a column, where it is needed.
+    /// The `table.` qualifier before a column, if it is needed.
     case qualifier(FromEntry)
     case column(FromEntry.Column)
     /// ` AS name` after an output column.
     case label(String, unlessNameOf: FromEntry.Column)
-    /// What follows a table in FROM: its alias and column aliases, where they are needed.
+    /// The alias and column aliases after a table in FROM, if they are needed.
     case alias(FromEntry)
-    /// The same for the target of INSERT.
+    /// The alias of an INSERT's target table, if it is needed.
     case targetAlias(FromEntry)
     case constant(TypedConstant, TypedConstant.Label)
   }
@@ -51,7 +51,7 @@ struct Layout {
     Layout(.line(before: before, after: after, plus: plus))
   }
 
-  /// A line break that is a space in text on one line.
+  /// A line break, which becomes a space in single-line text.
   static func lineOrSpace(before: Int = 0) -> Layout {
     Layout(.space(isIndented: false), .line(before: before, after: 0, plus: 0))
   }

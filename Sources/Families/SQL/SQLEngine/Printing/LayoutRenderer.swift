@@ -8,7 +8,8 @@ struct LayoutRenderer {
     case column(Int)
   }
 
-  /// Deeper lines are indented more slowly, and then start at the left again.
+  /// Beyond this depth, indentation grows more slowly and eventually wraps around to the left
+  /// margin.
   private static let indentMax = 40
   private static let space = UInt8(ascii: " ")
   private static let newline = UInt8(ascii: "\n")
@@ -61,7 +62,8 @@ struct LayoutRenderer {
     }
   }
 
-  /// A name that this query or one around it already uses gets a number: `t_1`.
+  /// Names the query's tables. A name used by this or an enclosing query gets a suffix, as in
+  /// `t_1`.
   private mutating func beginQuery(_ entries: [FromEntry]) {
     var names = queries.last?.names ?? []
     for entry in entries { entry.resetNames(session.catalog) }

@@ -6,7 +6,7 @@ final class PrintScope {
   struct Column {
     var name: String
     var value: TypedExpression
-    /// Where it comes from, if it is a column of FROM.
+    /// The FROM column that it comes from, if any.
     var origin: FromEntry.Column?
 
     /// A column that was added after the definition was written has no name there. It still takes
@@ -20,12 +20,12 @@ final class PrintScope {
     var columns: [Column]
     var addedLater: [Column] = []
     var rowType = SQLType.record
-    /// Set if it has no alias, so that a schema can qualify its name.
+    /// The relation, set if the table has no alias, so that its name can be schema-qualified.
     var relation: ObjectID?
     var isScalarFunction = false
   }
 
-  /// What a part of FROM contributes: tables, and the columns that `*` stands for.
+  /// The names that a FROM item provides: its tables, and the columns that `*` expands to.
   struct Names {
     var tables: [Table] = []
     var columns: [Column] = []
@@ -40,15 +40,15 @@ final class PrintScope {
   /// Every entry of FROM, visible or not, in the order in which they are named.
   var entries: [FromEntry] = []
   var commonTables: [String: [Column]] = [:]
-  /// Including those that have not been analyzed yet.
+  /// The names of all CTEs, including those that have not been analyzed yet.
   var commonTableNames: [String] = []
   var windows: [NamedWindow] = []
-  /// How often its columns have been referred to.
+  /// The number of references to this scope's columns.
   var referenceCount = 0
 
   init(parent: PrintScope?) { self.parent = parent }
 
-  /// This scope and those around it, innermost first.
+  /// This scope and its enclosing scopes, innermost first.
   var chain: [PrintScope] { Array(sequence(first: self) { $0.parent }) }
 
   func commonTable(named name: String) -> [Column]? {

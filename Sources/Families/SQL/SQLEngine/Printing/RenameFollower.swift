@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Keeps the meaning of stored definitions when an object that they name is renamed or moved.
+/// Updates stored definitions when an object that they reference is renamed or moved.
 ///
 /// Definitions are stored as syntax, with names. Before the change, each definition that mentions
 /// the old name is analyzed into a ``Layout``, which refers to objects by ID. Afterward the layout
@@ -13,7 +13,7 @@ final class RenameFollower {
     case statement(Statement)
   }
 
-  /// A definition, by its position among those of its object.
+  /// Identifies a definition by its owning object and its position within that object.
   private struct Site: Hashable {
     var object: ObjectID
     var position = 0
@@ -48,9 +48,9 @@ final class RenameFollower {
     return outcome
   }
 
-  // One definition.
+  // MARK: - Updating one definition
 
-  /// Before the change, notes the layout. Afterward, returns the text that replaces the syntax.
+  /// Before the change, records the layout. Afterward, returns the text that replaces the syntax.
   private func follow(_ syntax: Syntax, _ context: DefinitionContext) -> String? {
     site.position += 1
     if let oldSpellings {
@@ -98,7 +98,7 @@ final class RenameFollower {
     return parsed
   }
 
-  // The definitions of each kind of object.
+  // MARK: - Definitions of each kind of object
 
   private func visit(_ object: CatalogObject) {
     (site, isChanged) = (Site(object: object.id), false)

@@ -1,7 +1,7 @@
 import SQLSyntax
 
 extension SQLSession {
-  /// Prints names and values so that every session reads them alike.
+  /// Runs `work` with settings under which printed names and values mean the same in every session.
   func withPortableText<T>(_ work: () -> T) -> T {
     let before = settings
     defer { settings = before }

@@ -1,23 +1,23 @@
 /// The value of a catalog column that has the type `pg_node_tree` in PostgreSQL, such as
-/// `pg_attrdef.adbin`. It says where an expression is stored, and `pg_get_expr` prints the
-/// expression. So reading a catalog table prints no definitions.
+/// `pg_attrdef.adbin`. It only identifies a stored expression, which `pg_get_expr` prints on
+/// demand, so scanning a catalog table deparses nothing.
 ///
 ///     {DEFAULT 16385 2}
 struct StoredExpression {
   enum Kind: String {
-    /// Of a relation, and the index of the column.
+    /// A column default: `object` is the relation and `part` is the column index.
     case columnDefault = "DEFAULT"
-    /// Of a relation, and the ID of the constraint.
+    /// A CHECK constraint: `object` is the relation and `part` is the constraint's ID.
     case check = "CHECK"
     case domainDefault = "DOMAINDEFAULT"
-    /// Of a domain, and the position of the check.
+    /// A domain constraint: `object` is the domain and `part` is the check's position.
     case domainCheck = "DOMAINCHECK"
     case indexKeys = "INDEXKEYS"
     case indexPredicate = "INDEXPREDICATE"
     case partitionKeys = "PARTITIONKEYS"
     case policyFilter = "POLICYFILTER"
     case policyCheck = "POLICYCHECK"
-    /// Of a relation, and the ID of the trigger.
+    /// A trigger's WHEN condition: `object` is the relation and `part` is the trigger's ID.
     case triggerCondition = "TRIGGERCONDITION"
     case parameterDefaults = "PARAMETERDEFAULTS"
   }

@@ -1,13 +1,13 @@
 import SQLSyntax
 
-/// Finds the objects that a definition refers to, although they are not on the search path.
+/// Finds the objects that a definition references, even if they are not on the search path.
 ///
-/// A definition's syntax holds names, and its bound form or ``NameTable`` holds object IDs. A name
-/// means the stored object that has this name.
+/// A definition's syntax holds names, and its bound form or ``NameTable`` holds object IDs. Each
+/// name resolves to the referenced object that has that name.
 struct StoredReferences {
   private let session: SQLSession
   private let names: NameTable
-  /// Whether the definition has a record of every function that it calls.
+  /// Whether the definition records every function that it calls.
   let isComplete: Bool
   private var routines: [Routine] = []
   private var types: [TypeID] = []
@@ -83,8 +83,8 @@ struct StoredReferences {
       || [.regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole].contains(type)
   }
 
-  /// Gives literals their stored values where their text now means something else: a renamed
-  /// sequence or enum label, `'now'`, or a time that was read in another time zone.
+  /// Restores the stored values of literals whose text now means something else: a renamed sequence
+  /// or enum label, `'now'`, or a time that was parsed in another time zone.
   func correct(_ literals: [TypedConstant]) {
     for (type, group) in Dictionary(grouping: literals, by: \.type.id) where dependsOnContext(type)
     {

@@ -3,18 +3,18 @@ import SQLSyntax
 
 /// A constant in a definition.
 ///
-/// It is a reference because a later branch of a UNION can decide its type, and the stored
+/// It is a class because a later branch of a UNION can determine its type, and the stored
 /// definition can correct its value (see ``StoredReferences``).
 final class TypedConstant {
   /// Whether `::type` follows the value.
   enum Label { case never, whereNeeded, always }
 
   var type: SQLType
-  /// Nil if the literal is no longer valid for the type.
+  /// The value; nil if the literal is no longer valid for the type.
   var value: SQLValue?
-  /// The quoted literal that it was made from.
+  /// The text of the quoted literal that the constant came from.
   let written: String?
-  /// Its offset in the definition.
+  /// The literal's offset in the definition.
   let position: Int32
 
   init(_ value: SQLValue?, _ type: SQLType, written: String? = nil, position: Int32 = 0) {
@@ -30,7 +30,7 @@ final class TypedConstant {
     return printed.map { String(decoding: $0, as: UTF8.self) } ?? written ?? ""
   }
 
-  /// A constant is labeled unless its text alone is read as its type.
+  /// The constant as SQL. By default, `::type` is added unless the text alone implies the type.
   func text(_ label: Label, _ session: SQLSession) -> String {
     var text = "NULL"
     var isSelfEvident = false

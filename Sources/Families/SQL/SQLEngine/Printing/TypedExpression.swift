@@ -24,14 +24,14 @@ struct TypedExpression {
     /// IS NULL, IS DISTINCT FROM and the like.
     case test
     case subquery(isScalar: Bool)
-    /// AND or NOT.
+    /// An AND or NOT expression.
     case conjunction
     case disjunction
-    /// Needs parentheses as any operand.
+    /// Any other form, which always needs parentheses as an operand.
     case other
   }
 
-  /// What an operand belongs to.
+  /// The kind of expression that contains an operand.
   enum Parent {
     case operation(String?, isLeft: Bool)
     case and, or, not
@@ -40,7 +40,7 @@ struct TypedExpression {
 
   var type: SQLType
   var form: Form
-  /// Its text, with an implicit cast written out.
+  /// The expression's text, with any implicit cast written out.
   var layout: Layout
   /// The columns of a value of type `record`, where they are known.
   var fields: [TypeInfo.Field]?
@@ -80,7 +80,8 @@ struct TypedExpression {
     }
   }
 
-  /// Only the precedence of arithmetic is taken for granted.
+  /// Compares operator precedence. Only arithmetic operators are known; others keep their
+  /// parentheses.
   private static func bindsTighter(_ inner: String?, than outer: String?, isLeft: Bool) -> Bool {
     let ranks = ["+": 1, "-": 1, "*": 2, "/": 2, "%": 2]
     guard let inner = ranks[inner ?? ""], let outer = ranks[outer ?? ""] else { return false }

@@ -20,7 +20,7 @@ struct AggregateCommands {
           name: parameter.name?.text ?? "", mode: parameter.mode == .variadic ? .variadic : .input,
           type: SQLType(try session.names.resolve(parameter.type).id)))
     }
-    // The old form names the type of its one argument among the settings.
+    // The old syntax gives the single argument's type in the BASETYPE option.
     if signature.parameters == nil, let base = options["basetype"], base.text.lowercased() != "any"
     {
       parameters = [Routine.Parameter(name: "", mode: .input, type: try type(base))]
@@ -127,7 +127,7 @@ struct AggregateCommands {
     return SQLType(try session.names.resolve(name).id)
   }
 
-  /// The function's name with its schema, so that no search path changes what it means.
+  /// Schema-qualifies a support function's name, so that it does not depend on the search path.
   private func functionName(_ value: OptionValue) throws(EngineError) -> QualifiedName {
     var name: QualifiedName
     if case .type(let given) = value {

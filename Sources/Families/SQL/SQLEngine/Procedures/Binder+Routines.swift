@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// Functions that users made, among those that a call can mean.
+/// Resolves calls to user-defined functions.
 extension Binder {
-  /// Every function of a name that a call may see: those of the library first, as `pg_catalog`
-  /// stands first in the search path.
+  /// All visible overloads of a name. Built-in functions come first, because `pg_catalog` is first
+  /// in the search path.
   func functions(named name: QualifiedName, isSystem: Bool = false) throws(EngineError)
     -> [FunctionDefinition]
   {
@@ -12,9 +12,11 @@ extension Binder {
     let library = FunctionRegistry.overloads(of: text)
     if isSystem { return library }
     let routines = session.catalog.routines(named: text)
-    // In what is kept a name means the functions that it meant then, not those of whoever reads it.
+    // In a stored definition, a name resolves as it did at creation, regardless of the current
+    // session.
     if let known = keptNames?.routines(named: text, in: session.catalog) {
-      // One that was named with its schema is that one, whatever the library has.
+      // A schema-qualified name refers to that schema's function, even if a built-in has the same
+      // name.
       let schema = name.schema.flatMap { session.names.schema(named: $0.text) }
       let own = known.filter { $0.schema == schema }
       if name.schema != nil, schema != Catalog.systemSchema, !known.isEmpty {
@@ -51,7 +53,7 @@ extension Binder {
     return isReplaced ? Array(found.dropFirst(library.count)) : found
   }
 
-  /// What a call gets for a parameter that it leaves out.
+  /// The default value for a parameter that a call omits.
   func defaultArgument(_ definition: FunctionDefinition, _ index: Int) throws(EngineError)
     -> BoundExpression
   {
@@ -76,7 +78,7 @@ extension Binder {
 }
 
 extension Routine {
-  /// As overload resolution sees it.
+  /// The routine as a candidate for overload resolution.
   var definition: FunctionDefinition {
     let arguments = self.arguments
     let hasNames = arguments.contains { !$0.name.isEmpty }

@@ -1,23 +1,23 @@
 import EngineAPI
 import SQLSyntax
 
-/// A body in LANGUAGE sql: its statements, bound and planned; the last one gives the result.
+/// The compiled body of a LANGUAGE sql function. Its last statement produces the result.
 ///
 /// **Source:** PostgreSQL 15, executor/functions.c: check_sql_fn_retval, fmgr_sql.
 final class CompiledSQLFunction: CompiledRoutine {
   private enum Step {
     case plan(PreparedPlan)
-    /// What is not planned: definitions, settings.
+    /// A utility statement, such as DDL or SET, which has no plan.
     case utility(Statement)
   }
 
-  /// What becomes of the last statement's rows.
+  /// How the last statement's rows are converted to the function's result.
   private enum Shape {
     case nothing
     case scalar
-    /// Columns make up a record.
+    /// The columns are combined into a record.
     case record([TypeInfo.Field], TypeID)
-    /// The one column is the record already.
+    /// The single column already holds the record.
     case wholeRecord
   }
 
@@ -25,9 +25,9 @@ final class CompiledSQLFunction: CompiledRoutine {
   private let inputCount: Int
   private var steps: [Step] = []
   private var shape = Shape.nothing
-  /// What a call is answered with: found out when it is compiled, said when it is called.
+  /// An error that was detected during compilation and is thrown when the function is called.
   private var refusal: EngineError?
-  /// Relations, functions and sequences that its statements name.
+  /// The relations, functions and sequences that the statements reference.
   private(set) var named: Set<ObjectID> = []
 
   init(
@@ -73,7 +73,7 @@ final class CompiledSQLFunction: CompiledRoutine {
     }
   }
 
-  /// What a function that does not change anything may not say.
+  /// The error for a statement that a non-volatile function may not contain; nil if it is allowed.
   private func refusedWrite(_ statement: Statement) -> EngineError? {
     guard routine.volatility != .volatile, !statement.isQuery else { return nil }
     return .sql("0A000", "\(statement.words) is not allowed in a non-volatile function")
@@ -83,7 +83,7 @@ final class CompiledSQLFunction: CompiledRoutine {
     .sql("42P13", "return type mismatch in function declared to return \(type)", detail: detail)
   }
 
-  /// The last query with its columns made the function's result.
+  /// Coerces the last query's columns to the function's result type.
   private func shaped(_ query: BoundQuery, _ binder: Binder, _ result: SQLType)
     throws(EngineError) -> BoundQuery
   {
@@ -157,7 +157,7 @@ final class CompiledSQLFunction: CompiledRoutine {
     return BoundQuery(plan: .project(query.plan, items), columns: columns)
   }
 
-  // Running.
+  // MARK: - Execution
 
   func value(_ arguments: [SQLValue], _ session: SQLSession, _ visibility: Visibility?)
     throws(EngineError) -> SQLValue
@@ -165,7 +165,7 @@ final class CompiledSQLFunction: CompiledRoutine {
     var result = SQLValue.null
     try run(arguments, session, visibility) { (cursor) throws(EngineError) in
       if let row = try cursor.row() { result = self.result(row) }
-      // A query stops at its first row; a change of rows goes on to its end.
+      // A query stops after its first row, but a DML statement runs to completion.
       if !cursor.isQuery { _ = try cursor.drain() }
     }
     return result
@@ -236,7 +236,7 @@ final class CompiledSQLFunction: CompiledRoutine {
 }
 
 extension Statement {
-  /// Whether it is planned: a query or a change of rows.
+  /// Whether the statement has a plan: a query or a DML statement.
   var isPlanned: Bool {
     switch self {
     case .update(let update): CatalogUpdate(update) == nil

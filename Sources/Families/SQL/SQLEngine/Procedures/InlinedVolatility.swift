@@ -3,8 +3,8 @@ import SQLSyntax
 
 /// Whether an expression is volatile after PostgreSQL has inlined its simple SQL functions.
 ///
-/// A function is VOLATILE unless it says otherwise. PostgreSQL still accepts it in an index if its
-/// whole body is `SELECT expression` and that expression is immutable.
+/// A function is VOLATILE by default. PostgreSQL still accepts it in an index if its whole body is
+/// `SELECT expression` and that expression is immutable.
 ///
 /// **Source:** PostgreSQL wiki, "Inlining of SQL functions".
 struct InlinedVolatility {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// A routine of the catalog in `LANGUAGE internal`. Its source is a symbol that selects Swift code.
+/// A catalog routine in `LANGUAGE internal`. Its source is a symbol that selects Swift code.
 ///
-/// Unlike a function of the library, it has an object ID and privileges, and may run statements.
-/// One that CREATE TYPE or CREATE EXTENSION defines is dropped with the object that it names.
+/// Unlike a built-in function, it has an object ID and privileges, and may run statements. If
+/// CREATE TYPE or CREATE EXTENSION defined it, it is dropped with that type or extension.
 final class NativeRoutine: CompiledRoutine {
   private let routine: Routine
   private let largeObjects = LargeObjectStore.Plans()

@@ -1,19 +1,18 @@
 import EngineAPI
 import SQLSyntax
 
-/// A query or change of rows that is bound and planned once and run many times: what the bodies of
-/// routines are made of.
+/// A query or DML statement in a routine body, which is bound and planned once and run many times.
 ///
-/// It holds no state of a run, so a routine may call itself.
+/// It holds no execution state, so a routine can call itself recursively.
 final class PreparedPlan {
   let columns: [PlanColumn]
   let isQuery: Bool
-  /// See ``LogicalPlan/readsBackward``.
+  /// Whether a cursor can read the plan backward; see ``LogicalPlan/readsBackward``.
   let readsBackward: Bool
   let statement: Statement
-  /// As it was written in a body.
+  /// The statement's source text in the routine body.
   var text: String?
-  /// Relations, functions and sequences that it names.
+  /// The relations, functions and sequences that the statement references.
   let named: Set<ObjectID>
   let node: PlanNode
   /// The index of each column among the node's outputs.
@@ -25,7 +24,7 @@ final class PreparedPlan {
 
   /// - Parameters:
   ///   - pullsRows: see ``Planner/pullsRows``.
-  ///   - shaping: changes the bound query before it is planned: to coerce its columns.
+  ///   - shaping: transforms the bound query before planning, to coerce its columns.
   init(
     _ statement: Statement, _ session: SQLSession, scope: (any VariableScope)?,
     parameterTypes: [SQLType?] = [], pullsRows: Bool = false,
@@ -60,7 +59,7 @@ final class PreparedPlan {
 
   var writes: Bool { write != nil }
 
-  /// Begins a run.
+  /// Starts an execution and returns a cursor over its rows.
   func open(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)
     throws(EngineError) -> Cursor
   {
@@ -81,7 +80,7 @@ final class PreparedPlan {
       session: session, visibility: visibility, parameters: parameters, columnCount: columnCount)
   }
 
-  /// The rows of one run, one after the other.
+  /// Iterates over the rows of one execution.
   final class Cursor {
     private let plan: PreparedPlan
     private let stream: BatchStream
@@ -112,7 +111,7 @@ final class PreparedPlan {
       return plan.places.map { batch.columns[$0][next] }
     }
 
-    /// Runs to the end, and answers how many rows there were.
+    /// Runs to completion and returns the number of remaining rows.
     func drain() throws(EngineError) -> Int {
       var count = batch.count - next
       while let following = try stream.next() { count += following.count }

@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// A function or procedure that users made: what CREATE FUNCTION declares, with its types resolved.
+/// A user-defined function or procedure, as declared by CREATE FUNCTION, with its types resolved.
 ///
-/// Names may be shared: what tells two routines of a schema apart is ``identity``, the name with
-/// the types of the input parameters.
+/// Names can be overloaded. Within a schema, a routine is identified by ``identity``: its name and
+/// input parameter types.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE FUNCTION"; catalog pg_proc.
 struct Routine {
@@ -12,25 +12,24 @@ struct Routine {
 
   enum Language: String {
     case sql, plpgsql
-    /// What the library or an aggregate does; nobody can write a function in it.
+    /// The language of built-in routines and aggregates. Users cannot write functions in it.
     case `internal`
   }
 
   enum Body {
-    /// `AS '…'` in LANGUAGE sql, `RETURN x` and BEGIN ATOMIC: statements to be run in order.
+    /// The statements of a SQL body, in order: from `AS '…'`, `RETURN x` or BEGIN ATOMIC.
     case statements([Statement])
     case plpgsql(PLpgSQLFunction)
     case builtin(BuiltinTrigger)
     case aggregate(UserAggregate)
-    /// A text that is none of its language, taken because `check_function_bodies` was off: a call
-    /// says what is wrong with it.
+    /// An invalid body, accepted because `check_function_bodies` was off. A call throws the error.
     case wrong(EngineError)
   }
 
-  /// PARALLEL. The first letter is pg_proc.proparallel.
+  /// The PARALLEL option. A case's first letter is its code in pg_proc.proparallel.
   enum Parallel: String { case unsafe, restricted, safe }
 
-  /// One declared parameter; those of RETURNS TABLE come last.
+  /// A declared parameter. The columns of RETURNS TABLE come last.
   struct Parameter {
     enum Mode: Equatable { case input, output, inputOutput, variadic, table }
 
@@ -52,7 +51,7 @@ struct Routine {
   var returnsSet = false
   var language: Language
   var body: Body
-  /// The text between the quotes; empty for a body that was written as SQL.
+  /// The body's quoted source text; empty for a SQL-standard body.
   var source: String
   var isStrict = false
   var volatility = Volatility.volatile
@@ -62,22 +61,23 @@ struct Routine {
   var cost: Double?
   var rows: Double?
   var parallel = Parallel.unsafe
-  /// The body was written as `RETURN expression`.
+  /// Whether the body was written as `RETURN expression`.
   var isReturnBody = false
-  /// SET name = value: in force while it runs.
+  /// The SET clauses, which apply while the routine runs.
   var settings: [SetStatement] = []
   var comment: String?
-  /// What a body that was written as SQL names: it can't be dropped. A text may name anything.
+  /// The objects that a SQL-standard body references, which cannot be dropped. A quoted body has no
+  /// tracked dependencies.
   var named: Set<ObjectID> = []
-  /// The same for the columns of such a body, and for the defaults of parameters.
+  /// The dependencies on columns in a SQL-standard body, and those of parameter defaults.
   var needs = DefinitionNeeds()
 
-  /// What a call gives: for procedures the output parameters, too, as CALL names them all.
+  /// The parameters that a call supplies. For a procedure they include the OUT parameters.
   var arguments: [Parameter] {
     parameters.filter { $0.isInput || kind == .procedure && $0.mode != .table }
   }
 
-  /// What its result is made of, if that is a row with names.
+  /// The result's fields, as defined by the output parameters; empty if there are none.
   var outputs: [TypeInfo.Field] {
     let columns = parameters.filter(\.isOutput)
     let isRow = columns.count > 1 || columns.contains { $0.mode == .table } || kind == .procedure
@@ -88,7 +88,7 @@ struct Routine {
     }
   }
 
-  /// What it is known by within its schema.
+  /// The name and input parameter types, which are unique within a schema.
   var identity: String {
     var types = ""
     for parameter in parameters where parameter.isInput {
@@ -97,6 +97,6 @@ struct Routine {
     return "\(name)(\(types))"
   }
 
-  /// Whether a call must be told the actual types of its arguments.
+  /// Whether any parameter is polymorphic, so that a call must supply the actual argument types.
   var isPolymorphic: Bool { parameters.contains { $0.type.id.isPolymorphic } }
 }

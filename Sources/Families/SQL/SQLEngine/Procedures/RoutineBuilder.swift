@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Makes a routine of what CREATE FUNCTION says.
+/// Builds a ``Routine`` from a CREATE FUNCTION statement.
 ///
 /// **Source:** PostgreSQL 15, functioncmds.c: interpret_function_parameter_list,
 /// CreateFunction; pg_proc.c: ProcedureCreate.
@@ -41,7 +41,7 @@ struct RoutineBuilder {
     throw .sql("42704", "language \"\(name.text)\" does not exist", at: name.span)
   }
 
-  // Parameters and result.
+  // MARK: - Parameters and result
 
   private func parameters() throws(EngineError) -> [Routine.Parameter] {
     var result: [Routine.Parameter] = []
@@ -92,7 +92,7 @@ struct RoutineBuilder {
   }
 
   private func type(_ name: TypeName) throws(EngineError) -> SQLType {
-    // Modifiers of parameters are read and forgotten, as in PostgreSQL.
+    // As in PostgreSQL, the type modifiers of parameters are parsed and discarded.
     SQLType(try session.names.resolve(name).id)
   }
 
@@ -109,7 +109,7 @@ struct RoutineBuilder {
     }
   }
 
-  /// A default is bound now, so that what is wrong with it is said now.
+  /// Binds a parameter default, so that errors are reported at creation.
   private func check(_ value: Expression, of parameter: Routine.Parameter) throws(EngineError) {
     let binder = Binder(session: session)
     binder.level.clause = .defaults
@@ -184,7 +184,7 @@ struct RoutineBuilder {
     }
   }
 
-  // Options and body.
+  // MARK: - Options and body
 
   private func apply(_ options: [FunctionOption], to routine: inout Routine)
     throws(EngineError)
@@ -249,7 +249,7 @@ struct RoutineBuilder {
 }
 
 extension FunctionOption {
-  /// What says nothing of a procedure.
+  /// Whether the option is invalid for a procedure.
   fileprivate var isForFunctionsOnly: Bool {
     switch self {
     case .immutable, .stable, .volatile, .strict, .calledOnNullInput, .leakproof, .cost, .rows,
@@ -261,7 +261,7 @@ extension FunctionOption {
 }
 
 extension Routine {
-  /// What CREATE FUNCTION and ALTER FUNCTION have in common.
+  /// Applies an option shared by CREATE FUNCTION and ALTER FUNCTION.
   mutating func apply(_ option: FunctionOption) throws(EngineError) {
     switch option {
     case .immutable: volatility = .immutable
@@ -315,7 +315,7 @@ extension SetStatement {
 }
 
 extension EngineError {
-  /// The error without its place, which is one in another text.
+  /// The error without its source position, which refers to a text other than the caller's.
   var withoutPlace: EngineError {
     var error = self
     error.span = nil

@@ -21,7 +21,7 @@ struct RoutineCommands {
     } else {
       routine.id = session.database.newObjectID()
     }
-    // Its own name must be known while the body is looked at: it may call itself.
+    // Add the routine before validating its body, because it may call itself.
     session.catalogEditor.put(.routine(routine))
     let isText = !routine.source.isEmpty
     let body = !isText || checksFunctionBodies ? try validate(routine) : nil
@@ -53,7 +53,7 @@ struct RoutineCommands {
     return new
   }
 
-  /// Compiles the body, so that what is wrong with it is said now.
+  /// Compiles the body, so that errors are reported at creation.
   private func validate(_ routine: Routine) throws(EngineError) -> (any CompiledRoutine)? {
     guard !routine.isPolymorphic else { return nil }
     let types = CallTypes(arguments: routine.arguments.map(\.type), result: routine.result)
@@ -74,7 +74,7 @@ struct RoutineCommands {
     }
   }
 
-  /// Whether a body must make sense when its function is made, and not just when that is called.
+  /// Whether bodies are validated at creation rather than only when called.
   var checksFunctionBodies: Bool { session.setting("check_function_bodies") != "off" }
 
   private func checkReplacement(of old: Routine, with new: Routine) throws(EngineError) {
@@ -110,13 +110,13 @@ struct RoutineCommands {
     }
   }
 
-  /// `f(integer,text)`.
+  /// The routine's name and input types, such as `f(integer,text)`.
   func signature(of routine: Routine) -> String {
     let types = routine.parameters.filter(\.isInput).map { session.access.displayName(of: $0.type) }
     return "\(routine.name)(\(types.joined(separator: ",")))"
   }
 
-  /// The routine that a signature names.
+  /// Looks up the routine with the given signature.
   /// - Returns: nil if there is none.
   func findRoutine(_ signature: FunctionSignature, _ kind: ObjectKind) throws(EngineError)
     -> Routine?
@@ -146,7 +146,7 @@ struct RoutineCommands {
     }
   }
 
-  /// `function f(integer) does not exist`.
+  /// The error for an unknown signature: `function f(integer) does not exist`.
   func missingRoutine(_ signature: FunctionSignature, _ kind: ObjectKind) -> EngineError {
     let name = signature.name.name.text
     guard let parameters = signature.parameters else {
@@ -198,7 +198,7 @@ struct RoutineCommands {
     return session.tag("ALTER \(statement.kind.rawValue.uppercased())")
   }
 
-  /// CALL p(…): answers one row if the procedure has output parameters.
+  /// Runs CALL. Returns one row if the procedure has output parameters.
   func callProcedure(_ call: FunctionCall, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     let binder = Binder(session: session, parameterTypes: session.parameterTypes(of: values))
     binder.level.clause = .execute
@@ -229,7 +229,7 @@ struct RoutineCommands {
     return .rows(RowList(columns: columns, batch: rows, tag: "CALL"))
   }
 
-  /// DO: a body without a name.
+  /// Runs DO, which executes an anonymous code block.
   func performBlock(_ statement: DoStatement) throws(EngineError) -> Outcome {
     let language = statement.language?.text.lowercased() ?? "plpgsql"
     guard language == "plpgsql" else {
@@ -250,7 +250,7 @@ struct RoutineCommands {
 }
 
 extension Binder {
-  /// The procedure that CALL means, with its arguments.
+  /// Resolves the procedure of a CALL and binds its arguments.
   func bindProcedure(_ call: FunctionCall) throws(EngineError) -> BoundCall {
     let name = call.name.name.text
     let span = call.name.span
@@ -276,7 +276,7 @@ extension Binder {
 }
 
 extension Binder.ResolvedCall {
-  /// The call, if it is one of a procedure.
+  /// Returns the call if it resolved to a procedure; otherwise throws 42809.
   func checkedProcedure(_ session: SQLSession, at span: SyntaxSpan) throws(EngineError)
     -> BoundCall
   {
@@ -304,6 +304,6 @@ extension Routine {
 }
 
 extension ObjectKind {
-  /// What DROP finds among the routines.
+  /// Whether this object kind is a kind of routine.
   var isRoutine: Bool { [.function, .procedure, .routine, .aggregate].contains(self) }
 }

@@ -1,51 +1,53 @@
 import EngineAPI
 
-/// Runs the routines that users made, and keeps what their bodies were compiled to.
+/// Executes user-defined routines and caches their compiled bodies.
 ///
 /// Invariants:
-/// 1. What is kept was compiled under the catalog's version and the search path of now, for whoever
-///    runs it; anything else is compiled anew.
-/// 2. A routine that may write sees what statements before it wrote: each of its statements is a
-///    command of its own. One that may not sees what its caller sees.
-/// 3. An error that leaves a routine has no place: its place is in another text than the caller's.
+/// 1. A cached body is used only for the same catalog version, search path and user. Otherwise the
+///    routine is recompiled.
+/// 2. In a volatile routine, each statement is a separate command and sees earlier writes. A
+///    non-volatile routine uses its caller's snapshot.
+/// 3. An error loses its source position when it leaves a routine, because the position does not
+///    refer to the caller's text.
 final class RoutineRunner {
-  /// How many lines of context an error has at most.
+  /// The maximum number of context lines in an error.
   static let contextMax = 120
-  /// How many compiled bodies are kept.
+  /// The maximum number of cached compiled bodies.
   static let compiledCountMax = 512
 
-  /// It is a part of the session, which makes it and goes with it.
+  /// The owning session, which has the same lifetime as the runner.
   unowned let session: SQLSession
   private var compiled: [Key: any CompiledRoutine] = [:]
   private var catalogVersion = -1
   private var searchPath: String?
   private(set) var depth = 0
-  /// Functions in PL/pgSQL that run, outermost first.
+  /// The PL/pgSQL call stack, outermost first.
   fileprivate var frames: [PLpgSQLFrame] = []
-  /// Context lines of the error that is on its way out, innermost first.
+  /// The context lines of the error being propagated, innermost first.
   fileprivate(set) var errorContext: [String] = []
-  /// Recorded for drivers only.
+  /// The diagnostic fields of notices from RAISE, recorded only for wire protocol clients.
   var raisedNotices = RaisedNotices()
-  /// Triggers that run in each other: what pg_trigger_depth() tells.
+  /// The trigger nesting depth, as returned by pg_trigger_depth().
   private(set) var triggerDepth = 0
-  /// What REFERENCING names.
+  /// The transition tables named in the running trigger's REFERENCING clause.
   private(set) var transitionTables: [TransitionTable] = []
   fileprivate var portalCount = 0
-  /// COMMIT may be said here: nothing but procedures stands between it and the client.
+  /// Whether COMMIT is allowed here, which requires that all callers up to the client are
+  /// procedures.
   private(set) var mayEndTransaction = false
 
   init(session: SQLSession) { self.session = session }
 
-  /// A routine as called: polymorphic ones are compiled once for each list of actual types.
+  /// The cache key. A polymorphic routine is compiled once for each list of actual types.
   private struct Key: Hashable {
     var id: ObjectID
     var types: [SQLType]
     var collation: Collation?
-    /// Whose privileges its statements were planned with; nil for a superuser's.
+    /// The role whose privileges the statements were planned with; nil for a superuser.
     var user: ObjectID?
   }
 
-  /// The one value of a call.
+  /// Calls a function that returns a single value.
   func value(
     of id: ObjectID, _ types: CallTypes, _ arguments: [SQLValue], _ caller: ExecutionContext
   ) throws(EngineError) -> SQLValue {
@@ -54,7 +56,7 @@ final class RoutineRunner {
     }
   }
 
-  /// The rows of a call, each as one value: a record if there are several columns.
+  /// Calls a set-returning function. Each row is one value, a record if there are several columns.
   func rows(
     of id: ObjectID, _ types: CallTypes, _ arguments: [SQLValue], _ caller: ExecutionContext
   ) throws(EngineError) -> [[SQLValue]] {
@@ -67,15 +69,15 @@ final class RoutineRunner {
   func call(_ routine: Routine, _ types: CallTypes, _ arguments: [SQLValue])
     throws(EngineError) -> SQLValue
   {
-    // DO has no name, and so nobody who may not call it.
+    // A DO block (ID 0) is anonymous and needs no EXECUTE privilege.
     if routine.id != 0 { try session.privileges.require(.execute, on: .routine(routine)) }
     return try running(routine) { () throws(EngineError) in
       try compile(routine, types).value(arguments, session, nil)
     }
   }
 
-  /// Runs the function of a trigger. Whoever made the trigger was asked whether he may.
-  /// - Parameter owner: of the table, for a rule: its statements are his.
+  /// Runs a trigger function. The EXECUTE privilege was checked when the trigger was created.
+  /// - Parameter owner: for a rule, the table's owner, whose privileges its statements use.
   func fire(_ routine: Routine, _ call: TriggerCall, ruleOwner owner: ObjectID?)
     throws(EngineError) -> SQLValue
   {
@@ -97,7 +99,7 @@ final class RoutineRunner {
     }
   }
 
-  /// The rows of a statement are seen under names while a trigger runs.
+  /// Makes a trigger's transition tables visible while `work` runs.
   func withTransitionTables(
     _ tables: [TransitionTable], _ work: () throws(EngineError) -> Void
   ) throws(EngineError) {
@@ -107,7 +109,8 @@ final class RoutineRunner {
     try work()
   }
 
-  /// Lets what runs end transactions, if it was called by the client outside of a block.
+  /// Runs `work`, allowing it to end transactions if the client called it outside a transaction
+  /// block.
   func fromClient<T>(_ work: () throws(EngineError) -> T) throws(EngineError) -> T {
     let before = mayEndTransaction
     mayEndTransaction =
@@ -147,7 +150,7 @@ final class RoutineRunner {
       (session.security.ruleOwner, session.security.onlyDefines) = outer
       depth -= 1
     }
-    // The end of a transaction would also end the procedure's settings and privileges.
+    // Ending the transaction would also reset the procedure's settings and privileges.
     let couldEndTransaction = mayEndTransaction
     if routine.isSecurityDefiner || !routine.settings.isEmpty { mayEndTransaction = false }
     defer { mayEndTransaction = couldEndTransaction }
@@ -168,7 +171,7 @@ final class RoutineRunner {
     try session.checkStack()
   }
 
-  /// The compiled body of a routine for some actual types.
+  /// The compiled body of a routine for the given actual types, from the cache if possible.
   func compile(_ routine: Routine, _ types: CallTypes) throws(EngineError)
     -> any CompiledRoutine
   {
@@ -188,7 +191,7 @@ final class RoutineRunner {
         ?? (session.roles.isSuperuser ? nil : session.roles.current.id))
     if let found = compiled[key] { return found }
     let body = try makeBody(routine, types)
-    // Compiling may itself have changed the catalog's version, as it may run what is constant.
+    // Compilation can evaluate constant expressions, which may change the catalog version.
     if session.catalogVersion == catalogVersion { compiled[key] = body }
     return body
   }
@@ -210,33 +213,33 @@ final class RoutineRunner {
   }
 }
 
-/// What functions in PL/pgSQL leave behind while they run.
+/// The call stack and error context of running PL/pgSQL functions.
 extension RoutineRunner {
   func enter(_ frame: PLpgSQLFrame) { frames.append(frame) }
 
   func leave() { frames.removeLast() }
 
-  /// Blocks with handlers that run, in all functions.
+  /// The number of active blocks with exception handlers, across all frames.
   var subtransactionCount: Int { frames.reduce(0) { $0 + $1.subtransactionCount } }
 
-  /// The functions that run, innermost first, a line each.
+  /// The call stack, innermost first, with one line per function.
   var callStack: String {
     frames.reversed().map { $0.code.contextLine($0) }.joined(separator: "\n")
   }
 
-  /// Adds a line to the context of the error that is on its way out.
+  /// Adds a context line to the error being propagated.
   func note(_ line: String) {
     if errorContext.count < Self.contextMax { errorContext.append(line) }
   }
 
-  /// The lines since a mark, which are forgotten: the error is being handled.
+  /// Removes and returns the context lines after the first `count`, when an error is caught.
   func takeErrorContext(from count: Int) -> [String] {
     let start = min(count, errorContext.count)
     defer { errorContext.removeLast(errorContext.count - start) }
     return Array(errorContext[start...])
   }
 
-  /// An error that leaves the statement, with the way that it came.
+  /// Attaches the collected context lines to an error that ends the statement.
   func placed(_ error: EngineError) -> EngineError {
     guard !errorContext.isEmpty else { return error }
     var error = error
@@ -249,20 +252,20 @@ extension RoutineRunner {
     return "<unnamed portal \(portalCount)>"
   }
 
-  /// A statement of the client begins.
+  /// Clears the per-statement state at the start of a client statement.
   func reset() {
     if !errorContext.isEmpty { errorContext = [] }
     if !raisedNotices.isEmpty { raisedNotices = RaisedNotices() }
   }
 }
 
-/// A routine's body, ready to run. It holds no state of a run.
+/// An executable routine body. It holds no execution state.
 protocol CompiledRoutine: AnyObject {
-  /// - Parameter visibility: what the caller sees, for routines that may not write; else nil.
+  /// - Parameter visibility: the caller's snapshot for a non-volatile routine; otherwise nil.
   func value(_ arguments: [SQLValue], _ session: SQLSession, _ visibility: Visibility?)
     throws(EngineError) -> SQLValue
 
-  /// All rows of a set, each as one value.
+  /// Runs a set-returning routine and returns each row as one value.
   func rows(_ arguments: [SQLValue], _ session: SQLSession, _ visibility: Visibility?)
     throws(EngineError) -> [SQLValue]
 }

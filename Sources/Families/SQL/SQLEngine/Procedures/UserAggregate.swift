@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// CREATE AGGREGATE: a state, what a row makes of it, and what is made of it in the end.
+/// A user-defined aggregate: its state type, transition function and final function.
 ///
 ///     state = SFUNC(state, row…)   …   result = FINALFUNC(state)
 ///
@@ -9,14 +9,14 @@ import SQLSyntax
 /// (COMBINEFUNC, MSFUNC and so on) are stored for the catalog and dumps, but are not used.
 struct UserAggregate {
   var stateType: SQLType
-  /// INITCOND; nil for NULL.
+  /// The initial state (INITCOND); nil for NULL.
   var initial: String?
-  /// SFUNC and FINALFUNC, by name: with the schema, if they are users' functions.
+  /// The name of SFUNC. Like `final` (FINALFUNC), it is schema-qualified if user-defined.
   var transition: QualifiedName
   var final: QualifiedName?
-  /// The functions of the optimizations, by option name, such as `combinefunc`.
+  /// The optimization support functions, keyed by option name, such as `combinefunc`.
   var helpers: [String: QualifiedName] = [:]
-  /// MSTYPE and MINITCOND.
+  /// The moving-aggregate state type (MSTYPE) and initial state (MINITCOND).
   var moving: (type: SQLType, initial: String?)?
 
   /// The options that are neither functions nor states, such as `sortop`, by name.
@@ -28,16 +28,16 @@ struct UserAggregate {
   static let helperNames = ["combinefunc", "msfunc", "minvfunc", "mfinalfunc"]
 }
 
-/// The states of one user's aggregate.
+/// The per-group states of a user-defined aggregate.
 ///
-/// Its functions take the session's own evaluation: see ``ExecutionContext/lending(to:_:)``.
+/// Its functions use the session's own evaluation context; see ``ExecutionContext/lending(to:_:)``.
 struct UserAggregateStates: GroupedAccumulator {
   private let session: SQLSession
   private let transition: any Evaluator
   private let final: (any Evaluator)?
   private let initial: SQLValue
-  /// SFUNC is strict: rows with NULL are passed over, and the first value begins a state that has
-  /// none.
+  /// Whether SFUNC is strict. If so, rows with NULLs are skipped, and the first value replaces a
+  /// NULL initial state.
   private let isStrict: Bool
   private var states: [SQLValue] = []
 

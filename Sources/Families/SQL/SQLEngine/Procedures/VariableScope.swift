@@ -1,23 +1,23 @@
 import EngineAPI
 import SQLSyntax
 
-/// Names in a statement that are no columns: the parameters of a function, the variables of a
-/// PL/pgSQL block.
+/// Resolves the names in a statement that are not columns: function parameters and PL/pgSQL
+/// variables.
 protocol VariableScope: AnyObject {
-  /// Whether a name may mean a column and a variable; if not, it is an error (42702).
+  /// How to resolve a name that is both a column and a variable. `.error` raises 42702.
   var conflict: VariableConflict { get }
 
-  /// What a name alone stands for; nil if it is no variable.
+  /// Resolves an unqualified name; nil if it is not a variable.
   func variable(_ name: String) -> BoundExpression?
 
-  /// What `a.b` or `a.b.c` stands for; nil if it begins with no variable.
+  /// Resolves `a.b` or `a.b.c`; nil if it does not start with a variable.
   func variable(_ qualifiers: [String], _ name: String) throws(EngineError) -> BoundExpression?
 
-  /// What `$n` stands for where variables are numbered otherwise than parameters; nil where the
-  /// statement's parameters are the scope's.
+  /// Resolves `$n` if variables are numbered differently from parameters; nil if `$n` maps directly
+  /// to the statement's parameter.
   func variable(ofParameter number: Int) throws(EngineError) -> BoundExpression?
 
-  /// The fields of the row that `$n` holds, if the scope knows them.
+  /// The fields of the row in `$n`, if they are known.
   func fields(ofParameter number: Int) -> [TypeInfo.Field]?
 }
 
@@ -27,11 +27,11 @@ extension VariableScope {
   func fields(ofParameter number: Int) -> [TypeInfo.Field]? { nil }
 }
 
-/// What a name means that is a column and a variable.
+/// The resolution of a name that is both a column and a variable (`plpgsql.variable_conflict`).
 enum VariableConflict { case error, useColumn, useVariable }
 
 extension Binder {
-  /// The variable that a reference means; `isColumn` says that it could be a column, too.
+  /// Binds a reference to a variable. `isColumn` is true if the name also matches a column.
   func bindVariable(_ reference: ColumnReference, isColumn: Bool) throws(EngineError)
     -> BoundExpression?
   {
@@ -68,7 +68,7 @@ extension Binder {
     return .field(row, index, fields[index].type)
   }
 
-  /// The fields of a variable as columns, for `r.*`; nil if the name is no variable.
+  /// Expands `r.*` to the fields of a row variable; nil if the name is not a variable.
   func variableColumns(_ name: QualifiedName) throws(EngineError) -> [SourceColumn]? {
     let reference = ColumnReference(
       table: name.schema.map { QualifiedName($0) }, name.name)
@@ -102,7 +102,7 @@ extension Binder {
   }
 }
 
-/// The parameters of a function in LANGUAGE sql, by name and by `function.name`.
+/// The parameters of a LANGUAGE sql function, accessible as `name` or `function.name`.
 final class ParameterScope: VariableScope {
   let conflict = VariableConflict.useColumn
   private let routine: String

@@ -4,7 +4,7 @@ import Storage
 /// An engine as a primary or a hot standby. This is the interface that a cluster uses.
 ///
 /// Invariants:
-/// 1. Only flushed WAL is handed out, so a crash never shortens WAL that a standby has received.
+/// 1. Only flushed WAL is sent, so a crash never truncates WAL that a standby has received.
 /// 2. A standby's WAL is a prefix of its upstream node's WAL, with the same LSNs.
 package final class ReplicatedDatabase {
   private let sql: SQLEngine
@@ -15,7 +15,7 @@ package final class ReplicatedDatabase {
     sql = try SQLEngine(environment: environment, replication: replication)
   }
 
-  /// `16/B374D848`.
+  /// Formats an LSN as PostgreSQL does, such as `16/B374D848`.
   package static func text(ofLSN lsn: UInt64) -> String { LogSequenceNumber.text(lsn) }
 
   package var engine: any Engine { sql }
@@ -26,7 +26,7 @@ package final class ReplicatedDatabase {
     set { replication.host = newValue }
   }
 
-  /// The server's values of the settings that `ALTER SYSTEM` can change.
+  /// The server-level values of the settings that `ALTER SYSTEM` can change.
   package var settings: [String: String] {
     get { replication.settings }
     set { replication.settings = newValue }
@@ -38,7 +38,7 @@ package final class ReplicatedDatabase {
   package var flushLSN: UInt64 { sql.database.log.log?.durableLSN ?? 0 }
   package var replayLSN: UInt64 { replication.redo?.replayLSN ?? flushLSN }
 
-  /// Checkpoints keep the WAL from here on.
+  /// Checkpoints retain the WAL starting at this LSN.
   package var retainedLSN: UInt64 {
     get { replication.retainedLSN }
     set { replication.retainedLSN = newValue }
@@ -50,17 +50,17 @@ package final class ReplicatedDatabase {
     } catch { throw error.engineError }
   }
 
-  /// The flushed records from a position on; nil if they have been removed or are unreadable.
+  /// The flushed records starting at an LSN; nil if they have been removed or are unreadable.
   package func records(from lsn: UInt64) -> [WALRecord]? { sql.records(from: lsn) }
 
-  /// The transactions that committed from a position on.
+  /// The transactions that committed at or after an LSN.
   package func transactions(from lsn: UInt64) -> [DiscardedTransaction] {
     sql.committedTransactions(from: lsn)
   }
 
   // MARK: - Primary
 
-  /// Makes the commits visible that the standbys have confirmed.
+  /// Makes held commits visible once the standbys have confirmed them.
   package func releaseCommits(where isConfirmed: (CommitWait) -> Bool) {
     sql.releaseCommits { isConfirmed($0.wait) }
   }
@@ -75,7 +75,8 @@ package final class ReplicatedDatabase {
 
   // MARK: - Standby
 
-  /// Appends and flushes the records that continue the WAL, and ignores the others.
+  /// Appends and flushes the records that directly follow the end of the WAL, and ignores the
+  /// others.
   package func receive(_ records: [WALRecord]) throws(EngineError) {
     guard let redo = replication.redo, let log = sql.database.log.log else { return }
     for record in records where record.lsn == log.endLSN {
@@ -88,7 +89,8 @@ package final class ReplicatedDatabase {
   package var isReplayPaused: Bool { replication.redo?.isPaused == true }
 
   /// Replays the received WAL unless replay is paused.
-  /// - Parameter cancelsConflicts: cancel the transactions that use a table which must change.
+  /// - Parameter cancelsConflicts: whether to cancel transactions that use a table that replay must
+  ///   change.
   /// - Returns: false if replay has stopped because of such a transaction.
   /// - Throws: if a record cannot be applied to the running engine. It must then be reopened.
   package func replay(cancelsConflicts: Bool) throws(EngineError) -> Bool {
@@ -110,7 +112,7 @@ package final class ReplicatedDatabase {
 
   // MARK: - Sessions
 
-  /// Takes the confirmation that the session's last statement still needs.
+  /// Removes and returns the standby confirmation that the session's last statement is waiting for.
   package func takeCommitWait(of session: any Session) -> CommitWait? {
     (session as? SQLSession)?.commitWait.take()
   }

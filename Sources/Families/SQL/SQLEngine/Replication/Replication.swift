@@ -10,15 +10,15 @@ import Storage
 /// The engine sends no messages. Its ``ReplicationHost`` does, through ``ReplicatedDatabase``.
 final class Replication {
   weak var host: (any ReplicationHost)?
-  /// Nil on a primary.
+  /// The standby's replay state; nil on a primary.
   var redo: StandbyRedo?
-  /// The server's values of settings, which apply unless a session sets its own.
+  /// The server-level settings, which apply unless a session overrides them.
   var settings: [String: String] = [:]
-  /// Checkpoints keep the WAL from here on, for standbys that may still need it.
+  /// Checkpoints retain the WAL starting at this LSN, for standbys that may still need it.
   var retainedLSN: UInt64 = 0
-  /// Oldest first.
+  /// The commits waiting for synchronous standbys, oldest first.
   var heldCommits: [HeldCommit] = []
-  /// How far the node had replayed when it was promoted; nil if it started as a primary.
+  /// The replay LSN at which the node was promoted; nil if it started as a primary.
   var promotedLSN: UInt64?
 
   init(isStandby: Bool) { redo = isStandby ? StandbyRedo() : nil }
@@ -32,7 +32,7 @@ final class Replication {
 package struct CommitWait: Equatable, Sendable {
   /// The end of the commit record.
   package let lsn: UInt64
-  /// `remote_apply`: the standbys must have replayed the record, not only stored it.
+  /// Whether the standbys must replay the record (`remote_apply`) and not just store it.
   package let needsReplay: Bool
 }
 
@@ -50,7 +50,7 @@ struct HeldCommit {
 extension SQLEngine {
   var isStandby: Bool { replication?.redo != nil }
 
-  /// Makes the held commits visible whose waits are over, and resumes the statements behind them.
+  /// Makes confirmed held commits visible, and resumes the statements that they were blocking.
   func releaseCommits(where isOver: (HeldCommit) -> Bool) {
     guard let replication, replication.heldCommits.contains(where: isOver) else { return }
     pulledRows?.finish()
@@ -76,7 +76,7 @@ extension SQLEngine {
 }
 
 extension SQLSession {
-  /// The guarantee of COMMIT on this node's own disk.
+  /// The session's durability level for COMMIT on this node's local disk.
   var durability: Durability {
     guard let replication, replication.settings["synchronous_commit"] == "off",
       settings.values["synchronous_commit"] == nil, settings.values["durability"] == nil
@@ -84,8 +84,8 @@ extension SQLSession {
     return .group
   }
 
-  /// Notes that the statement's result must wait for the WAL that has been written so far.
-  /// - Returns: nil if the settings ask for no standby.
+  /// Records that the statement's result must wait until standbys confirm the WAL written so far.
+  /// - Returns: nil if the settings require no synchronous standby.
   @discardableResult
   func awaitStandbys() -> CommitWait? {
     guard let replication, let lsn = database.log.log?.endLSN else { return nil }
@@ -98,7 +98,7 @@ extension SQLSession {
     return commitWait
   }
 
-  /// Hands a committed transaction to a holder until the standbys have confirmed it.
+  /// Transfers a committed transaction to a holder session until the standbys have confirmed it.
   func hold(_ transaction: Transaction, until wait: CommitWait) {
     (transaction.readView, transaction.heldViews, transaction.heldLock) = (nil, [], nil)
     transaction.isNumberKnown = true

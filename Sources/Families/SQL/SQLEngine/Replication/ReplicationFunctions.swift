@@ -4,7 +4,7 @@ import Storage
 /// The functions that report and control streaming replication.
 ///
 /// **Source:** PostgreSQL 15, manual, 9.27.4 "Recovery Control Functions". `loupe_rewind` is
-/// Loupe's own: it stands for running `pg_rewind` and restarting the server as a standby.
+/// specific to Loupe: it replaces running `pg_rewind` and restarting the server as a standby.
 enum ReplicationFunctions {
   static let functions: [FunctionDefinition] = status + control + [rewind]
 

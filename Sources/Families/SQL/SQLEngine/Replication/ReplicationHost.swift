@@ -10,7 +10,8 @@ package protocol ReplicationHost: AnyObject {
   var receiverStatus: WALReceiverStatus? { get }
   /// Called inside a statement, so it must not call back into the engine.
   func didCommit()
-  /// Checks a request. All but `alterSystem` take effect when the statement has ended.
+  /// Validates and submits a request. Except for `alterSystem`, it takes effect after the
+  /// statement.
   func submit(_ request: ReplicationRequest) throws(EngineError)
   /// Makes the node a standby of another one when the statement has ended.
   /// - Returns: where their histories diverge; nil if this node has no WAL that the other lacks.
@@ -24,7 +25,7 @@ package enum ReplicationRequest: Equatable, Sendable {
   case alterSystem(name: String?, value: String?)
 }
 
-/// A connected standby, as its upstream node knows it. Times are in microseconds.
+/// The status of a connected standby, as seen by its upstream node. Times are in microseconds.
 package struct WALSenderStatus: Equatable, Sendable {
   package var name: String
   package var state = "streaming"
@@ -36,7 +37,7 @@ package struct WALSenderStatus: Equatable, Sendable {
   package var priority = 0
   /// `async`, `potential`, `sync` or `quorum`.
   package var syncState = "async"
-  /// Since 1970.
+  /// The time of the standby's last reply, in microseconds since 1970.
   package var replyTime: Int64 = 0
 
   package init(name: String) { self.name = name }
@@ -50,13 +51,13 @@ package struct WALReceiverStatus: Equatable, Sendable {
   package var startTimeline = 1
   /// The end of the upstream node's WAL, as last reported.
   package var latestEndLSN: UInt64 = 0
-  /// In microseconds since 1970.
+  /// The time at which the last message arrived, in microseconds since 1970.
   package var receiptTime: Int64 = 0
 
   package init(host: String, port: Int) { (self.host, self.port) = (host, port) }
 }
 
-/// A WAL record on its way to a standby.
+/// A WAL record as it is sent to a standby.
 package struct WALRecord: Sendable {
   package let lsn: UInt64
   package let endLSN: UInt64
@@ -65,9 +66,9 @@ package struct WALRecord: Sendable {
 
 /// A committed transaction that a rewind discards.
 package struct DiscardedTransaction: Equatable, Sendable {
-  /// The position of its commit record.
+  /// The LSN of the transaction's commit record.
   package let lsn: UInt64
   package let id: UInt32
-  /// Its first changes, in words.
+  /// A description of the transaction's first few changes.
   package let changes: String
 }

@@ -8,7 +8,7 @@ extension SQLSession {
     "primary_conninfo", "synchronous_commit", "synchronous_standby_names",
   ]
 
-  /// Refuses what a read-only transaction may run on a primary but not on a standby.
+  /// Rejects statements that a read-only transaction may run on a primary but not on a standby.
   ///
   /// **Source:** PostgreSQL 15, `ClassifyUtilityCommandAsReadOnly`.
   func refuseOnStandby(_ statement: Statement) throws(EngineError) {
@@ -38,7 +38,7 @@ extension SQLSession {
     }
   }
 
-  /// `ALTER SYSTEM SET` and `RESET`.
+  /// Runs `ALTER SYSTEM SET` or `ALTER SYSTEM RESET`.
   /// - Parameter name: nil for `RESET ALL`.
   func alterSystem(_ name: Identifier?, _ values: [SettingValue]) throws(EngineError) -> Outcome {
     guard let host = replication?.host else { throw .unsupported("ALTER SYSTEM") }

@@ -1,12 +1,12 @@
 import EngineAPI
 import Storage
 
-/// Definitions and indexes on a standby.
+/// Applies catalog changes and maintains indexes on a standby.
 extension StandbyRedo {
-  /// The catalog as a transaction of the primary leaves it.
+  /// The catalog that results from one of the primary's transactions.
   struct Definitions {
     let catalog: Catalog
-    /// The objects that it has changed, ascending.
+    /// The IDs of the objects that the transaction changed, in ascending order.
     let ids: [ObjectID]
   }
 
@@ -30,7 +30,7 @@ extension StandbyRedo {
     return draft.catalog.map { Definitions(catalog: $0, ids: ids) }
   }
 
-  /// Makes a catalog the committed one, builds its new indexes and frees the storage it has left.
+  /// Installs a catalog as the committed one, builds its new indexes and frees unused storage.
   func publish(_ definitions: Definitions, _ recovery: Recovery, _ session: SQLSession)
     throws(EngineError)
   {
@@ -66,8 +66,8 @@ extension StandbyRedo {
     return tables.byHeap[heap]
   }
 
-  /// Adds new row versions to the indexes of their table. As in recovery, a row whose key cannot be
-  /// computed is left out.
+  /// Adds new row versions to their table's indexes. As in recovery, a row whose key cannot be
+  /// computed is skipped.
   func index(_ versions: Range<Int>, of heap: Heap, _ session: SQLSession) {
     let database = session.database
     guard !versions.isEmpty, let table = table(of: heap.id, database) else { return }
@@ -101,7 +101,7 @@ extension StandbyRedo {
 
 /// Conflicts between replay and a standby's transactions.
 extension SQLEngine {
-  /// The sessions that have locked a table which new definitions drop, rewrite or restructure.
+  /// The sessions that hold locks on a table that the new definitions drop, rewrite or restructure.
   func sessions(conflictingWith definitions: StandbyRedo.Definitions) -> [SQLSession] {
     var owners: Set<Int> = []
     for id in definitions.ids {

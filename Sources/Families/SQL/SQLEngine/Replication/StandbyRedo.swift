@@ -15,19 +15,19 @@ import Storage
 /// **Source:** PostgreSQL 15, manual, "Hot Standby". **Differs:** a standby runs its own VACUUM
 /// when the primary's has finished, so removing old versions never cancels a query.
 final class StandbyRedo {
-  /// A transaction of the primary that has not ended.
+  /// An open transaction of the primary.
   struct Running {
     let localID: TransactionID
-    /// The local IDs of the transaction and its subtransactions, by the primary's.
+    /// Maps the primary's transaction and subtransaction IDs to local IDs.
     var parts: [TransactionID: TransactionID]
-    /// Catalog objects as they are after each change, oldest first.
+    /// The after image of each catalog change, oldest first.
     var changes: [(part: TransactionID, id: ObjectID, after: [UInt8]?)] = []
-    /// Heaps that were created for its rows. They may belong to no table when it ends.
+    /// Heaps created for the transaction's rows. They may be orphaned when it ends.
     var newHeaps: [ObjectID] = []
     var isPrepared = false
   }
 
-  /// A table's indexes, ready for new rows.
+  /// A table and its compiled index keys, for indexing replayed rows.
   struct IndexedTable {
     let id: ObjectID
     var indexes: [(tree: BTreeIndex, keys: IndexKeys)]?
@@ -39,27 +39,28 @@ final class StandbyRedo {
   private(set) var replayLSN: UInt64 = 0
   /// The time of the last replayed commit or abort, in microseconds since 2000.
   private(set) var lastTransactionTime: Int64?
-  /// The primary's next IDs.
+  /// The primary's next object ID and transaction ID.
   private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
-  /// By the primary's ID.
+  /// The open transactions, keyed by their ID on the primary.
   private var running: [TransactionID: Running] = [:]
-  /// By heap, for one version of the catalog.
+  /// A cache of tables keyed by heap, valid for one catalog version.
   var tables: (catalogVersion: Int, byHeap: [ObjectID: IndexedTable]) = (-1, [:])
-  /// Evaluates index expressions and reads definitions.
+  /// An internal session that evaluates index expressions and decodes definitions.
   private var session: SQLSession?
 
   var hasPrepared: Bool { running.values.contains { $0.isPrepared } }
   /// Whether the engine's state is exactly the committed state at the end of its WAL.
   var allowsRestartpoint: Bool { running.isEmpty && backlog.isEmpty }
 
-  /// Continues where recovery from the disk has stopped.
+  /// Takes over the state that recovery from disk ended with.
   func resume(after recovery: Recovery, at lsn: UInt64) {
     (replayLSN, counters, backlog, running) = (lsn, recovery.counters, [], [:])
     (tables, session) = ((-1, [:]), nil)
     for (id, open) in recovery.unfinished {
       var transaction = Running(localID: id, parts: [id: id])
       for part in open.parts { transaction.parts[part] = part }
-      // A checkpoint has only an object's last state, and the state before each change.
+      // Reconstruct after images: a checkpoint has only each object's final state and its before
+      // images.
       var later: [ObjectID: [UInt8]?] = [:]
       for change in open.changes.reversed() {
         let after: [UInt8]? = later.updateValue(change.before, forKey: change.id) ?? change.after

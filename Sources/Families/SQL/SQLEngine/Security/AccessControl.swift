@@ -7,7 +7,7 @@ import SQLSyntax
 struct AccessControl {
   let session: SQLSession
 
-  /// Whose an object is, and what has been granted on it.
+  /// An object's owner and ACL; nil if it has no entry.
   func accessRules(of object: ObjectID) -> AccessRules? {
     guard case .entry(let entry)? = session.catalog.find(.entry(.access), "access", in: object)
     else {
@@ -16,14 +16,14 @@ struct AccessControl {
     return AccessRules(entry)
   }
 
-  /// What holds for an object of which nobody has said anything.
+  /// The built-in default grants, which apply until an object's ACL is changed.
   private func usualGrants(on object: ObjectID) -> [AccessRules.Grant] {
     func everybody(_ privileges: AccessRules.Privilege...) -> [AccessRules.Grant] {
       privileges.map {
         AccessRules.Grant(grantee: Role.publicID, grantor: owner(of: object), privilege: $0)
       }
     }
-    // The first database is no object of the catalog.
+    // The first database has ID 0 and no catalog object.
     if object == 0 { return everybody(.temporary, .connect) }
     switch session.catalog.objects[object] {
     case .routine: return everybody(.execute)
@@ -42,7 +42,7 @@ struct AccessControl {
   }
 
   /// Whether a role has a privilege.
-  /// - Parameter column: an attribute index; a privilege on the whole table does, too.
+  /// - Parameter column: an attribute index. A privilege on the whole table also suffices.
   func mayUse(
     _ privilege: AccessRules.Privilege, _ object: ObjectID, as id: ObjectID, column: Int? = nil,
     grantable: Bool = false
@@ -62,7 +62,7 @@ struct AccessControl {
     }
   }
 
-  /// `pg_read_all_data` and `pg_write_all_data`.
+  /// Whether membership in `pg_read_all_data` or `pg_write_all_data` implies the privilege.
   private static func isImplied(_ privilege: AccessRules.Privilege, by held: Set<ObjectID>) -> Bool
   {
     switch privilege {
@@ -73,8 +73,8 @@ struct AccessControl {
     }
   }
 
-  /// Refuses what the session's role may not do.
-  /// - Parameter privileges: one of them is enough.
+  /// Checks that the current role has a privilege on an object.
+  /// - Parameter privileges: any one of these suffices.
   /// - Throws: 42501.
   func require(_ privileges: AccessRules.Privilege..., on object: CatalogObject)
     throws(EngineError)
@@ -90,7 +90,7 @@ struct AccessControl {
     .sql("42501", "permission denied for \(accessWord(object)) \(accessName(object))")
   }
 
-  /// How an object is called where it is refused.
+  /// The object's kind, as worded in a permission error.
   func accessWord(_ object: CatalogObject) -> String {
     switch object {
     case .relation(let relation):
@@ -104,26 +104,26 @@ struct AccessControl {
     }
   }
 
-  /// The catalog knows a function by its name and its types.
+  /// The object's name in a permission error. A function's name omits its argument types.
   func accessName(_ object: CatalogObject) -> String {
     if case .routine(let routine) = object { routine.name } else { object.name }
   }
 
-  // Schemas.
+  // MARK: - Schemas
 
-  /// Whether names may be looked up in a schema.
+  /// Whether the current role may look up names in a schema (USAGE).
   func maySee(_ schema: ObjectID) -> Bool {
     session.roles.isSuperuser || Catalog.isSystem(schema: schema)
       || Catalog.isTemporary(schema) || mayUse(.usage, schema, as: session.roles.current.id)
   }
 
-  /// Refuses a name that is written with a schema in which the role may look nothing up.
+  /// Checks the USAGE privilege on the schema of a qualified name.
   func requireUsage(of schema: Identifier?) throws(EngineError) {
     guard let schema, let id = session.names.schema(named: schema.text), !maySee(id) else { return }
     throw .sql("42501", "permission denied for schema \(schema.text)", at: schema.span)
   }
 
-  /// Refuses to make something where the role may not.
+  /// Checks the CREATE privilege on a schema.
   func requireCreation(in schema: ObjectID, as role: ObjectID? = nil) throws(EngineError) {
     guard !session.roles.isSuperuser, !Catalog.isTemporary(schema),
       !mayUse(.create, schema, as: role ?? session.roles.current.id)
@@ -131,7 +131,7 @@ struct AccessControl {
     throw .sql("42501", "permission denied for schema \(session.catalog.schemaName(schema))")
   }
 
-  /// Changes the rules of an object, which are made if there are none.
+  /// Edits an object's access rules, creating them if necessary.
   func changeAccess(of object: ObjectID, _ edit: (inout AccessRules) -> Void) {
     var rules =
       accessRules(of: object) ?? AccessRules(id: session.database.newObjectID(), object: object)
@@ -141,7 +141,7 @@ struct AccessControl {
   }
 
   func owner(of object: ObjectID) -> ObjectID {
-    // An index is whose its table is.
+    // An index has the same owner as its table.
     if case .index(let index)? = session.catalog.objects[object] {
       return owner(of: index.relation)
     }
@@ -157,14 +157,14 @@ struct AccessControl {
       || session.roles.rolesHeld(by: session.roles.current.id).contains(owner(of: object.id))
   }
 
-  /// Only a role with the owner's privileges may alter or drop an object.
-  /// - Parameter word: how the error calls it; nil for what it is.
+  /// Checks that the current role has the owner's privileges, as ALTER and DROP require.
+  /// - Parameter word: the object kind for the error message; nil for its actual kind.
   func requireOwner(of object: CatalogObject, as word: String? = nil) throws(EngineError) {
     guard !owns(object) else { return }
     throw .sql("42501", "must be owner of \(word ?? accessWord(object)) \(accessName(object))")
   }
 
-  /// - Throws: 42501.
+  /// Checks the table or column privileges of a request. Throws 42501 if they are missing.
   func require(_ request: AccessRequest) throws(EngineError) {
     guard request.isCertain || !request.attributes.isEmpty,
       let relation = session.catalog.relation(request.relation)
@@ -188,10 +188,10 @@ struct AccessControl {
     return isInvoker ? nil : owner(of: view.id)
   }
 
-  /// `ann=arwdDxt/ann`, `bob=r*/ann`, `=r/ann`: grantee, privileges and grantor. `*` marks a
-  /// privilege with the grant option.
-  /// - Parameter column: nil for the object as a whole.
-  /// - Returns: nil if nobody has said anything.
+  /// An object's ACL items, such as `ann=arwdDxt/ann`, `bob=r*/ann` or `=r/ann`: grantee,
+  /// privileges and grantor. `*` marks the grant option.
+  /// - Parameter column: an attribute index for a column's ACL; nil for the object's own.
+  /// - Returns: nil if the object has the default ACL.
   func accessList(of object: CatalogObject, column: Int? = nil) -> [String]? {
     let rules = accessRules(of: object.id)
     let all = grants(on: object.id)

@@ -10,7 +10,7 @@ struct AccessItem {
 
   var grantee: ObjectID
   var grantor: ObjectID
-  /// Whether each privilege has the grant option.
+  /// The granted privileges, each mapped to whether it has the grant option.
   var privileges: [Privilege: Bool] = [:]
 
   init(grantee: ObjectID, grantor: ObjectID) {
@@ -61,7 +61,7 @@ struct AccessItem {
       }
     }
     if name.isEmpty { return nil }
-    // A role that no longer exists is printed by its number.
+    // A role that no longer exists is printed as its OID, so accept that form too.
     if session.roles.role(named: name) == nil, let id = ObjectID(name) { return id }
     return try session.roles.requireRole(Identifier(name)).id
   }
@@ -91,7 +91,7 @@ extension TypeID {
 }
 
 extension CatalogReader {
-  /// An `aclitem[]`.
+  /// Builds an `aclitem[]` value from item texts.
   static func accessList(of items: [String]) -> SQLValue {
     .array(SQLArray(items.map { .text($0) }, of: .aclitem))
   }

@@ -87,7 +87,8 @@ enum AccessListFunctions {
     }
   }
 
-  /// Objects of these kinds cannot be created: a name is an error, and a number gives null.
+  /// Inquiry functions for an object kind that Loupe lacks: a name raises an error, and an OID
+  /// yields NULL.
   private static func absent(_ kind: String, _ words: String) -> [FunctionDefinition] {
     roleArguments.flatMap { role in
       [

@@ -1,8 +1,8 @@
-/// What a statement wants of a relation.
+/// A privilege that a statement needs on a relation.
 ///
-/// The binder notes requests while names get their meaning, and they are granted or refused when
-/// the statement is planned: a view that is only defined, a statement that is only prepared and
-/// the body of a new function need no privileges yet.
+/// The binder records requests during name resolution, and they are checked when the statement is
+/// planned. Defining a view, preparing a statement or creating a function therefore needs no such
+/// privileges yet.
 ///
 ///     SELECT a FROM t WHERE b > 0     select on t: a, b
 ///     UPDATE v SET a = 1              update on v: a · update and select on t, as v's owner
@@ -10,18 +10,18 @@
 /// **Source:** PostgreSQL 15, execMain.c (ExecCheckRTEPerms), rewriteHandler.c (rewriteTargetView).
 struct AccessRequest {
   var relation: ObjectID
-  /// Whose privileges count: within a view, those of its owner.
+  /// The role whose privileges are checked. Within a view, it is the view's owner.
   var role: ObjectID
   var privilege: AccessRules.Privilege
-  /// The attributes that are concerned; a system column is below 0.
+  /// The attributes accessed. System columns are negative.
   var attributes: Set<Int> = []
-  /// Made even if no attribute is concerned: a privilege on any of them does then.
+  /// Whether the request applies even without attributes. A privilege on any column then suffices.
   var isCertain = true
 }
 
-/// Which request a column adds itself to when a name means it.
+/// Links a column to the access request that it is added to when it is referenced.
 struct ReadMark {
-  /// Among those of the binder.
+  /// An index into the binder's access requests.
   var request: Int
   var attribute: Int
 }

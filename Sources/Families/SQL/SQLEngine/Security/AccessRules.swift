@@ -1,12 +1,11 @@
-/// Whose an object is, and who else may do what with it. One that says nothing belongs to the
-/// superuser.
+/// An object's owner and access control list. An object without an entry belongs to the superuser.
 struct AccessRules {
-  /// What can be allowed.
+  /// A grantable privilege.
   enum Privilege: String, CaseIterable {
     case select, insert, update, delete, truncate, references, trigger
     case usage, create, connect, temporary, execute
 
-    /// In an ACL, as PostgreSQL prints it.
+    /// The privilege's letter in a PostgreSQL ACL.
     var letter: Character {
       switch self {
       case .select: "r"
@@ -24,7 +23,7 @@ struct AccessRules {
       }
     }
 
-    /// In the order of an ACL's letters.
+    /// All privileges, in the order in which an ACL prints their letters.
     static let printed: [Privilege] = [
       .insert, .select, .update, .delete, .truncate, .references, .trigger, .execute, .usage,
       .create, .temporary, .connect,
@@ -32,7 +31,7 @@ struct AccessRules {
   }
 
   struct Grant: Equatable {
-    /// ``Role/publicID`` for everybody.
+    /// The receiving role; ``Role/publicID`` for PUBLIC.
     var grantee: ObjectID
     var grantor: ObjectID
     var privilege: Privilege
@@ -40,24 +39,24 @@ struct AccessRules {
     var column: Int?
     var isGrantable = false
 
-    /// Whether it lets its grantee make another one.
+    /// Whether this grant's grant option authorizes `other`.
     func allows(_ other: Grant) -> Bool {
       isGrantable && grantee == other.grantor && privilege == other.privilege
         && (column == nil || column == other.column)
     }
   }
 
-  /// Of the entry.
+  /// The ID of the catalog entry that stores these rules.
   let id: ObjectID
-  /// 0 for the first database, which is no object of its own.
+  /// The protected object; 0 for the first database, which has no catalog object.
   let object: ObjectID
   var owner = Role.superuserID
-  /// nil: nobody has said anything, and what is usual for the kind of object holds.
+  /// The explicit grants; nil if the default privileges for the object's kind apply.
   var grants: [Grant]?
-  /// What REVOKE has taken from the owner, who may do everything else.
+  /// The privileges revoked from the owner, which implicitly has all others.
   var withheld: Set<Privilege> = []
   var hasRowSecurity = false
-  /// FORCE ROW LEVEL SECURITY: the owner, too.
+  /// Whether policies also apply to the owner (FORCE ROW LEVEL SECURITY).
   var isRowSecurityForced = false
 
   init(id: ObjectID, object: ObjectID) {
@@ -82,8 +81,8 @@ struct AccessRules {
         grantee: grantee, grantor: grantor, privilege: privilege, column: Int(parts[3]),
         isGrantable: !parts[4].isEmpty)
     }
-    // Who has no grant option of its own grants in the owner's name; earlier versions noted whoever
-    // had said GRANT, and nobody could take that back.
+    // Attribute a grant to the owner unless its grantor has the grant option. Earlier releases
+    // recorded the role that ran GRANT, which made such grants irrevocable.
     grants = noted.map { grant in
       var grant = grant
       if !noted.contains(where: { $0.allows(grant) }) { grant.grantor = owner }

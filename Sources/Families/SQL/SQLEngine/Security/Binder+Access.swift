@@ -1,27 +1,29 @@
 import EngineAPI
 import SQLSyntax
 
-/// What a statement asks to read and write. Every relation that a statement names passes here.
+/// Records the privileges that a statement needs. Every relation that it references passes through
+/// here.
 extension Binder {
-  /// Whose privileges count: within a view, those of its owner.
+  /// The role whose privileges are checked. Within a view, it is the view's owner.
   var role: ObjectID { actingRole ?? session.roles.current.id }
 
-  /// Whether nothing is refused: what a superuser reads, and what the superuser's views do.
+  /// Whether privilege checks are skipped: for a superuser, a superuser's views, or when only
+  /// validating a definition.
   var isUnguarded: Bool {
     if session.security.onlyDefines { return true }
     guard let actingRole else { return session.roles.isSuperuser }
     return actingRole == Role.superuserID || session.roles.role(actingRole)?.has(.superuser) == true
   }
 
-  /// Grants all that has been asked for, or refuses the first thing that the role may not do.
+  /// Checks all recorded access requests, and throws for the first that is denied.
   func settleRequests() throws(EngineError) {
     for request in accessRequests { try session.privileges.require(request) }
   }
 
-  // Reading.
+  // MARK: - Reading
 
-  /// Asks for reading a relation of FROM, and hides the rows that policies hide. What is named is
-  /// asked for before what a view reads.
+  /// Requests SELECT on a relation in FROM and applies its row security policies. A view's request
+  /// precedes those of its underlying tables.
   func guarded(_ relation: Relation, _ bind: () throws(EngineError) -> FromItem)
     throws(EngineError) -> FromItem
   {
@@ -42,8 +44,7 @@ extension Binder {
     return result
   }
 
-  /// The columns of a table that stands for a relation add themselves to a request once they are
-  /// named.
+  /// Marks a table's columns so that referencing one adds it to the given request.
   private func marked(_ table: SourceTable, _ relation: Relation, _ request: Int) -> SourceTable {
     var table = table
     for (place, column) in columns(of: relation).enumerated() where place < table.columns.count {
@@ -55,7 +56,7 @@ extension Binder {
     return table
   }
 
-  /// A table that is written to, whose columns ask for reading once they are named.
+  /// Marks the columns of a write target so that referencing one requires SELECT on it.
   func marked(_ table: SourceTable, _ target: WriteTarget) -> SourceTable {
     guard let request = target.reading, let named = session.catalog.relation(target.named) else {
       return table
@@ -63,14 +64,14 @@ extension Binder {
     return marked(table, named, request)
   }
 
-  /// What a name means, now that something means it.
+  /// Returns a referenced column's expression, and adds the column to its access request.
   func read(_ column: SourceColumn) -> BoundExpression {
     if let mark = column.mark { accessRequests[mark.request].attributes.insert(mark.attribute) }
     return column.expression
   }
 
-  /// A scan with all columns of its table: a policy may name one that is younger than the view in
-  /// which the table is read.
+  /// Extends a scan to all of its table's columns, because a policy may reference a column that is
+  /// newer than the view that reads the table.
   private func withAllColumns(_ plan: LogicalPlan, _ relation: Relation)
     -> (LogicalPlan, SourceTable)
   {
@@ -87,10 +88,10 @@ extension Binder {
     return (.scan(scan), row)
   }
 
-  // Writing.
+  // MARK: - Writing
 
-  /// Asks for reading what is written to, as far as names mean its columns.
-  /// - Returns: the request's place; nil if nothing has to be asked.
+  /// Requests SELECT on a write target, which applies only if its columns are referenced.
+  /// - Returns: the request's index; nil if privilege checks are skipped.
   func requestReading(_ named: Relation) -> Int? {
     guard !isUnguarded else { return nil }
     accessRequests.append(
@@ -98,8 +99,8 @@ extension Binder {
     return accessRequests.count - 1
   }
 
-  /// Asks for reading columns that the statement names without binding them.
-  /// - Parameter attributes: of the table.
+  /// Requests SELECT on columns that the statement references without binding them.
+  /// - Parameter attributes: attribute indices of the underlying table.
   func requestReading(of attributes: some Sequence<Int>, _ target: WriteTarget) {
     guard let request = target.reading else { return }
     for attribute in attributes {
@@ -108,8 +109,10 @@ extension Binder {
     }
   }
 
-  /// Asks for a change of what is named and, in the names of the views' owners, of what lies below.
-  /// - Parameter attributes: of the table, or of the view whose triggers do the work.
+  /// Requests a write privilege on the target and, as each view's owner, on its underlying
+  /// relations.
+  /// - Parameter attributes: attribute indices of the table, or of the view whose INSTEAD OF
+  ///   triggers perform the write.
   func requestWriting(
     _ target: WriteTarget, _ privilege: AccessRules.Privilege, _ attributes: [Int] = []
   ) {
@@ -138,7 +141,7 @@ extension Binder {
     }
   }
 
-  /// Binds what concerns the table below views in the name of the innermost view's owner.
+  /// Runs `work` as the innermost view's owner, for binding against the underlying table.
   func below<T>(_ target: WriteTarget, _ work: () throws(EngineError) -> T) throws(EngineError)
     -> T
   {

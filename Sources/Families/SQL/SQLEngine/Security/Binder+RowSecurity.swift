@@ -1,24 +1,25 @@
 import EngineAPI
 import SQLSyntax
 
-/// Row security: conditions that policies add to what a statement reads and writes.
+/// Row-level security: adds policy conditions to the rows that a statement reads and writes.
 ///
-/// | statement | rows that it finds | rows that it writes |
+/// | statement | existing rows | new rows |
 /// | --- | --- | --- |
 /// | SELECT | SELECT, USING | |
 /// | INSERT | | INSERT, WITH CHECK |
 /// | UPDATE | UPDATE, USING | UPDATE, WITH CHECK |
 /// | DELETE | DELETE, USING | |
 ///
-/// One that reads what it writes (WHERE, RETURNING) passes the policies of SELECT on both sides,
-/// too. Where a row must not be passed over in silence (ON CONFLICT, MERGE), USING is a check.
+/// A statement that reads its target (in WHERE or RETURNING) must also pass the SELECT policies,
+/// for both existing and new rows. Where a row must not be skipped silently (ON CONFLICT, MERGE), a
+/// failed USING condition raises an error.
 ///
 /// **Source:** PostgreSQL 15, rowsecurity.c; manual, "CREATE POLICY", "Policies Applied by Command
 /// Type".
 extension Binder {
-  /// What policies ask of a row.
-  /// - Parameter isCheck: of one that is written, by WITH CHECK.
-  /// - Returns: nil if there is no row security for the role.
+  /// The combined condition that the policies impose on a row.
+  /// - Parameter isCheck: true for a new row, to which WITH CHECK applies.
+  /// - Returns: nil if row security does not apply to the role.
   func rowCondition(
     _ relation: Relation, _ commands: [PolicyStatement.Command], over row: SourceTable,
     isCheck: Bool
@@ -37,7 +38,8 @@ extension Binder {
     let policies = session.policies.policies(of: relation.id)
     var parts: [BoundExpression] = []
     for command in commands {
-      // What is written may be read, too: nobody writes what is hidden then.
+      // SELECT policies check a new row with USING, so that a statement cannot write a row it
+      // cannot see.
       let checks = isCheck && command != .select
       parts.append(
         try condition(
@@ -46,21 +48,21 @@ extension Binder {
     return parts.count == 1 ? parts[0] : .and(parts)
   }
 
-  /// One of those that permit must hold, and all that restrict.
+  /// Combines policies: at least one permissive policy and all restrictive policies must pass.
   private func condition(
     of policies: [Policy], _ relation: Relation, over row: SourceTable, isCheck: Bool
   ) throws(EngineError) -> BoundExpression {
     var permitted: [BoundExpression] = []
     var required: [BoundExpression] = []
     for policy in policies {
-      // A policy without WITH CHECK checks by what it filters by.
+      // A policy without WITH CHECK falls back to its USING condition.
       let condition = isCheck ? policy.check ?? policy.filter : policy.filter
       let bound =
         try condition.map { (condition) throws(EngineError) in
           try bind(condition, relation, over: row)
         } ?? .constant(.bool(true), .bool)
-      // In one piece: a query in it would become a join, and what the statement asks of the rows
-      // would be asked before.
+      // Wrap the condition to prevent subquery unnesting, which would let the statement's own
+      // conditions run before the policy.
       let whole = bound.hasSubquery ? BoundExpression.or([bound]) : bound
       if policy.isRestrictive { required.append(whole) } else { permitted.append(whole) }
     }
@@ -69,7 +71,7 @@ extension Binder {
     return required.isEmpty ? any : .and([any] + required)
   }
 
-  /// Binds a condition of a policy, with the names that things had when it was written.
+  /// Binds a policy condition, using the names that objects had when the policy was created.
   /// - Parameter row: all columns of the table that have not been dropped.
   func bind(_ condition: PolicyCondition, _ relation: Relation, over row: SourceTable)
     throws(EngineError) -> BoundExpression
@@ -81,7 +83,7 @@ extension Binder {
     let kept = condition.names?.columns[relation.id]
     for (place, column) in relation.liveColumns.enumerated() where place < row.columns.count {
       var name: String? = column.column.name
-      // A column that is younger than the policy has no name in it.
+      // A column added after the policy was created is not visible to it.
       if let kept { name = kept.first { $0.attribute == column.index }?.name }
       guard let name else { continue }
       own.columns.append(SourceColumn(name: name, expression: row.columns[place].expression))
@@ -105,10 +107,10 @@ extension Binder {
     }
   }
 
-  /// The checks of policies over rows that a statement handles one by one.
+  /// The policy checks for rows that a statement processes one at a time.
   /// - Parameters:
   ///   - row: the table's columns under ``ModifyNode/rowColumns``.
-  ///   - reads: the statement gives the row back, or chose it.
+  ///   - reads: whether the statement reads the row, to return it or to select it.
   func policyChecks(
     _ target: WriteTarget, _ events: [PolicyCheck.Event], over row: SourceTable, reads: Bool
   ) throws(EngineError) -> [PolicyCheck] {
@@ -131,7 +133,7 @@ extension Binder {
   }
 }
 
-// Whether a change reads what it writes to: then the policies of SELECT have a say, too.
+// `readsTarget` is true if a statement reads its target table, so that SELECT policies also apply.
 
 extension InsertStatement {
   var readsTarget: Bool {
@@ -160,7 +162,7 @@ extension DeleteStatement {
 }
 
 extension Expression {
-  /// Whether a column is named anywhere in it, whosever that is.
+  /// Whether the expression contains a reference to a column of any table.
   fileprivate var namesColumns: Bool {
     var isFound = false
     var mapping = SyntaxMapping()

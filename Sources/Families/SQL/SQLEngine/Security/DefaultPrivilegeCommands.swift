@@ -54,8 +54,8 @@ struct DefaultPrivilegeCommands {
     return names.isEmpty ? possible : possible.filter { names.contains($0.rawValue) }
   }
 
-  /// What everybody has on new functions and types is no grant that could be found: it is noted
-  /// that it has gone. In one schema alone it can't be taken away.
+  /// PUBLIC's default privileges on new functions and types are not stored as grants, so revoking
+  /// them sets a flag. They cannot be revoked for a single schema.
   private func apply(
     _ grant: GrantStatement, _ wanted: [AccessRules.Privilege], to grantee: ObjectID,
     _ rules: inout DefaultPrivileges

@@ -1,19 +1,20 @@
 import SQLSyntax
 
-/// What is granted on things that are yet to be made.
+/// The privileges to grant on objects created in the future (ALTER DEFAULT PRIVILEGES).
 struct DefaultPrivileges {
   let id: ObjectID
-  /// Whose new things.
+  /// The role whose new objects these defaults apply to.
   var owner: ObjectID
-  /// 0 for all.
+  /// The schema that the defaults apply to; 0 for all schemas.
   var schema: ObjectID
-  /// The schema, or else the database. Earlier releases stored 0 in both cases.
+  /// The entry's container: the schema, or else the database. Earlier releases stored 0 in both
+  /// cases.
   var home: ObjectID
   var kind: ObjectKind
   var grants: [AccessRules.Grant]
-  /// What everybody usually has on new functions and types has been taken away.
+  /// Whether PUBLIC's default privileges on new functions and types have been revoked.
   var isWithoutPublic = false
-  /// The privileges that the owner does not get.
+  /// The privileges revoked from the owner.
   var withheld: Set<AccessRules.Privilege> = []
 
   init(id: ObjectID, owner: ObjectID, schema: ObjectID, database: ObjectID, kind: ObjectKind) {
@@ -25,7 +26,7 @@ struct DefaultPrivileges {
     grants = []
   }
 
-  /// The grants lie as those of an object do.
+  /// Decodes an entry, whose grants are stored in the format of ``AccessRules``.
   init(_ entry: CatalogEntry) {
     id = entry.id
     home = entry.home
@@ -64,13 +65,13 @@ struct DefaultPrivileges {
     }
   }
 
-  /// pg_default_acl.defaclobjtype.
+  /// The object kind's code in pg_default_acl.defaclobjtype.
   var kindLetter: String {
     [.table: "r", .sequence: "S", .function: "f", .schema: "n"][kind] ?? "T"
   }
 
-  /// The grants of pg_default_acl, ordered by grantee. An entry for all schemas replaces the usual
-  /// privileges and so includes them; an entry for one schema only adds to them.
+  /// The grants of pg_default_acl, ordered by grantee. An entry for all schemas replaces the
+  /// built-in defaults and so includes them; an entry for one schema only adds to them.
   var effectiveGrants: [AccessRules.Grant] {
     var usual = schema == 0 ? [owner] : []
     if schema == 0, !isWithoutPublic, kind == .function || kind == .type {
@@ -84,10 +85,10 @@ struct DefaultPrivileges {
     return (implied + grants).sorted { $0.grantee < $1.grantee }
   }
 
-  /// Whether it changes nothing.
+  /// Whether the entry leaves the built-in defaults unchanged.
   var isEmpty: Bool { grants.isEmpty && withheld.isEmpty && !isWithoutPublic }
 
-  /// Whether it speaks of a role.
+  /// Whether the entry mentions a role as owner or grantee.
   func names(_ role: ObjectID) -> Bool {
     owner == role || grants.contains { $0.grantee == role }
   }

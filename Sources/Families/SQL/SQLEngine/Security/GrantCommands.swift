@@ -43,7 +43,7 @@ struct GrantCommands {
     var withheld = session.privileges.accessRules(of: object.id)?.withheld ?? []
     for grantee in grantees {
       for (privilege, column) in wanted {
-        // The owner has everything without being given it.
+        // The owner has all privileges implicitly, so track only the revoked ones.
         if grantee == owner {
           if statement.isGrant {
             withheld.remove(privilege)
@@ -70,8 +70,8 @@ struct GrantCommands {
     }
   }
 
-  /// In whose name something is granted: the owner's, or that of the role whose member the current
-  /// one is and that may hand on the most.
+  /// Chooses the grantor to record: the owner, or else the role with the most grant options among
+  /// those that the current role holds.
   private func grantor(of wanted: [Wanted], on object: CatalogObject) -> ObjectID {
     let owner = session.privileges.owner(of: object.id)
     let own = session.roles.current.id
@@ -92,8 +92,8 @@ struct GrantCommands {
       }
   }
 
-  /// What of it the grantor may hand on, with a remark if that is not all.
-  /// - Throws: 42501 for one that may do nothing with the object at all.
+  /// The requested privileges for which the grantor has the grant option. Warns if any are missing.
+  /// - Throws: 42501 if the grantor has no privilege on the object at all.
   private func allowed(
     _ wanted: [Wanted], _ statement: GrantStatement, by grantor: ObjectID, on object: CatalogObject
   ) throws(EngineError) -> [Wanted] {
@@ -114,7 +114,7 @@ struct GrantCommands {
     return allowed
   }
 
-  // What is meant.
+  // MARK: - Resolving targets
 
   private func targets(of statement: GrantStatement) throws(EngineError) -> [CatalogObject] {
     var found: [CatalogObject] = []

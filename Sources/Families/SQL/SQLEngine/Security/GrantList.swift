@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What is granted on one object, and by whom: who may hand a privilege on does so in its own name.
+/// The grants on one object. A role with the grant option is recorded as the grantor of its grants.
 ///
-///     ann, the owner ─► bob, with the option ─► cat
+///     ann (owner) ─► bob (with grant option) ─► cat
 ///
 /// **Source:** PostgreSQL 15, acl.c (aclupdate, recursive_revoke).
 extension [AccessRules.Grant] {
@@ -15,7 +15,7 @@ extension [AccessRules.Grant] {
     if new.isGrantable { self[place].isGrantable = true }
   }
 
-  /// Each grant comes after one that gave its grantor the grant option.
+  /// Orders the grants so that each follows the one that gave its grantor the grant option.
   func inGrantingOrder(owner: ObjectID) -> Self {
     var (ordered, pending) = (Self(), self)
     while let next = pending.firstIndex(where: { grant in
@@ -26,12 +26,12 @@ extension [AccessRules.Grant] {
     return ordered + pending
   }
 
-  /// Takes back what one role has given another.
+  /// Revokes a privilege that one role granted to another.
   /// - Parameters:
-  ///   - old: on no column in particular: on every one.
-  ///   - optionOnly: the grantee keeps the privilege, and may not hand it on any more.
-  ///   - isCascade: with all that the grantee has handed on.
-  /// - Throws: 2BP01 if the grantee has handed it on.
+  ///   - old: the grant to revoke. Without a column, it also matches all column grants.
+  ///   - optionOnly: whether to revoke only the grant option and keep the privilege.
+  ///   - isCascade: whether to also revoke the grants that depend on it.
+  /// - Throws: 2BP01 if dependent grants exist and `isCascade` is false.
   mutating func revoke(_ old: AccessRules.Grant, optionOnly: Bool, isCascade: Bool)
     throws(EngineError)
   {

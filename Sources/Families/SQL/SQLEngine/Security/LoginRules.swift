@@ -3,7 +3,7 @@ import EngineAPI
 
 /// Decides which clients may connect to the PostgreSQL port. The prompt and the pipe need no login.
 ///
-/// | The client names | Result |
+/// | Requested role | Result |
 /// | --- | --- |
 /// | a role with a password | The protocol handler asks for the password. |
 /// | a role without one | The client is trusted, unless `postgres` has a password. |
@@ -18,7 +18,7 @@ struct LoginRules {
 
   private var hasPasswords: Bool { session.roles.all.contains { $0.passwordVerifier != nil } }
 
-  /// Answers the dialogue's questions before a login: `has database NAME` and `password of ROLE`.
+  /// Serves the protocol handler's pre-login queries: `has database NAME` and `password of ROLE`.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
     guard words.count == 3 else { return nil }
     let name = String(decoding: words[2], as: UTF8.self)
@@ -37,7 +37,7 @@ struct LoginRules {
     return .records([Record(fields)])
   }
 
-  /// The role that a client connects as. The dialogue has checked its password, if it has one.
+  /// The role that a client connects as. The protocol handler has already checked any password.
   func loginRole(named name: String) throws(EngineError) -> Role {
     guard let role = session.roles.role(named: name) else {
       if hasPasswords { throw .sql("28000", "role \"\(name)\" does not exist") }
@@ -61,7 +61,7 @@ struct LoginRules {
     return role
   }
 
-  /// - Throws: 42501 unless a role may connect to the session's database.
+  /// - Throws: 42501 unless the role has the CONNECT privilege on the session's database.
   func requireConnectPrivilege(of role: Role) throws(EngineError) {
     guard !session.privileges.mayUse(.connect, session.databaseID, as: role.id) else { return }
     throw .sql(
@@ -69,9 +69,9 @@ struct LoginRules {
       detail: "User does not have CONNECT privilege.")
   }
 
-  // Passwords.
+  // MARK: - Passwords
 
-  /// What to store for `PASSWORD text`; nil for no password.
+  /// The verifier to store for `PASSWORD text`; nil for no password.
   func passwordVerifier(for text: String?, of role: Role) -> String? {
     guard let text else { return nil }
     if text.isEmpty || text == PasswordVerifier.md5("", role: role.name) {
@@ -89,8 +89,8 @@ struct LoginRules {
       text, salt: Array(Digest.sha256.hash(Array(seed.utf8)).prefix(16)))
   }
 
-  /// Warns where a role that was just created or changed is less protected than it appears.
-  /// - Parameter hadPassword: before the change.
+  /// Warns if a role that was just created or altered is less protected than it appears.
+  /// - Parameter hadPassword: whether the role had a password before the change.
   func warnOfOpenLogin(as role: Role, hadPassword: Bool = false) {
     guard session.roles.storedSuperuser.passwordVerifier == nil else { return }
     if role.passwordVerifier != nil {
@@ -103,21 +103,22 @@ struct LoginRules {
     }
   }
 
-  /// What to store for `VALID UNTIL text`: a form that does not depend on the session's settings.
+  /// Normalizes a `VALID UNTIL` timestamp to a form that does not depend on the session's settings.
   func canonicalTimestamp(_ text: String) throws(EngineError) -> String {
     let value = try TextForm.parse(Array(text.utf8), as: .timestamptz, &session.evaluation)
     var context = EvaluationContext()
     return String(decoding: try TextForm.printed(value, as: .timestamptz, &context), as: UTF8.self)
   }
 
-  /// NULL if there is no limit, or an earlier release has stored a text that is not a timestamp.
+  /// The password's expiry time; NULL if there is none, or if an earlier release stored an invalid
+  /// one.
   func validUntil(of role: Role) -> SQLValue {
     guard let text = role.validUntil else { return .null }
     var context = EvaluationContext()
     return (try? TextForm.parse(Array(text.utf8), as: .timestamptz, &context)) ?? .null
   }
 
-  /// As `pg_authid` and `pg_shadow` show it: only to a superuser.
+  /// The password verifier for `pg_authid` and `pg_shadow`, which is visible only to superusers.
   func shownPassword(of role: Role) -> SQLValue {
     guard session.roles.isSuperuser, let verifier = role.passwordVerifier else { return .null }
     return .text(verifier)

@@ -5,8 +5,8 @@ import SQLSyntax
 struct OwnerCommands {
   let session: SQLSession
 
-  /// Who is named as an owner: only somebody as whom the role may act, or a function that runs as
-  /// its owner would do anything for anybody.
+  /// Resolves a new owner. The current role must be a member of it, because a SECURITY DEFINER
+  /// function would otherwise allow privilege escalation.
   func ownerID(_ name: RoleName) throws(EngineError) -> ObjectID {
     let id = try session.roles.roleID(name)
     guard
@@ -19,7 +19,7 @@ struct OwnerCommands {
   }
 
   func setOwner(of object: ObjectID, to owner: ObjectID) {
-    // Who owns nothing in particular needs no entry.
+    // Do nothing if the owner is unchanged, so that superuser-owned objects need no entry.
     guard owner != session.privileges.owner(of: object) else { return }
     session.privileges.changeAccess(of: object) { rules in
       let before = rules.owner
@@ -30,17 +30,17 @@ struct OwnerCommands {
         if grant.grantor == before { grant.grantor = owner }
         return grant
       }
-      // The owner has everything without being given it.
+      // The new owner has all privileges implicitly, so drop its explicit grants.
       rules.grants?.removeAll { $0.grantee == owner }
     }
-    // What draws a table's numbers goes with it.
+    // Owned sequences change owner along with their table.
     for other in session.catalog.sequences(ownedBy: object) {
       setOwner(of: other.id, to: owner)
     }
   }
 
-  /// What is made belongs to whoever makes it, with the privileges that ALTER DEFAULT PRIVILEGES
-  /// has promised. What draws the numbers of a column belongs to whoever has the table.
+  /// Makes the creator the owner of a new object, and applies ALTER DEFAULT PRIVILEGES. A sequence
+  /// owned by a column gets the table's owner.
   func settleOwner(of object: CatalogObject) {
     guard object.isOwned else { return }
     var owner = session.roles.current.id
@@ -65,9 +65,9 @@ struct OwnerCommands {
     session.privileges.changeAccess(of: object.id) { ($0.grants, $0.withheld) = (grants, withheld) }
   }
 
-  // OWNER TO.
+  // MARK: - OWNER TO
 
-  /// ALTER … OWNER TO, but for relations.
+  /// Runs ALTER … OWNER TO for objects other than relations.
   func setOwner(_ statement: SetOwnerStatement) throws(EngineError) -> Outcome {
     let owner = try ownerID(statement.owner)
     let result = session.tag("ALTER \(statement.kind.rawValue.uppercased())")
@@ -174,7 +174,7 @@ struct OwnerCommands {
 }
 
 extension CatalogObject {
-  /// Whether it has an owner of its own, and is no part of another thing.
+  /// Whether the object has its own owner, rather than being part of another object.
   var isOwned: Bool {
     switch self {
     case .relation, .routine, .schema, .extension: true
@@ -184,7 +184,7 @@ extension CatalogObject {
     }
   }
 
-  /// Under which word ALTER DEFAULT PRIVILEGES speaks of it; nil if it does not.
+  /// The object's kind in ALTER DEFAULT PRIVILEGES; nil if that command does not cover it.
   fileprivate var defaultPrivilegeKind: ObjectKind? {
     switch self {
     case .relation(let relation): relation.kind == .sequence ? .sequence : .table

@@ -89,7 +89,7 @@ struct OwnershipCheck {
     }
   }
 
-  /// Whoever owns a schema may drop what is in it.
+  /// Checks ownership for DROP. A schema's owner may also drop the objects in it.
   private func requireOwnership(for drop: DropStatement) throws(EngineError) {
     for object in drop.objects where session.missingType(of: object) == nil {
       if case .name(let name) = object, let found = session.names.findRelation(name),
@@ -101,7 +101,7 @@ struct OwnershipCheck {
     }
   }
 
-  /// - Parameter word: how the error calls a function; the relation of a part is called one.
+  /// - Parameter word: the object kind for the error message; see `routineWord`.
   private func requireOwner(of address: ObjectAddress, _ kind: ObjectKind, as word: String? = nil)
     throws(EngineError)
   {
@@ -130,7 +130,7 @@ struct OwnershipCheck {
       found = session.names.schema(named: name.name.text).flatMap { session.catalog.objects[$0] }
     case .extension: found = session.extensions.findExtension(name.name.text)
     case .database:
-      // One that is not there may be dropped IF EXISTS.
+      // Ignore a missing database, which DROP … IF EXISTS allows.
       found = try? session.databases.databaseObject(named: name.name)
     case _ where kind.entryKind != nil:
       found = session.namedEntries.find(name, kind).map { .entry($0) }
@@ -166,7 +166,7 @@ struct OwnershipCheck {
     try session.privileges.requireOwner(of: .type(type), as: word)
   }
 
-  /// Of a cast.
+  /// Checks ownership for a cast, which requires owning its source or its target type.
   private func requireOwner(ofOneOf source: TypeName, _ target: TypeName) throws(EngineError) {
     let types = [try session.names.resolve(source), try session.names.resolve(target)]
     let isOwned = types.contains { type in
@@ -179,7 +179,8 @@ struct OwnershipCheck {
 }
 
 extension ObjectKind {
-  /// How errors call what a part of such a kind belongs to, and functions by their own kind.
+  /// The object kind in ownership errors: "relation" for parts of a table, and a routine's own
+  /// kind.
   fileprivate var routineWord: String? {
     switch self {
     case .column, .trigger, .policy, .rule, .constraint: "relation"

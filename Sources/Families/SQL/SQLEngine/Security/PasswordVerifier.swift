@@ -2,7 +2,8 @@ import Digests
 import EngineAPI
 import UnicodeText
 
-/// What the catalog stores in place of a password, in the formats of `pg_authid.rolpassword`.
+/// The hashed form of a password that the catalog stores, in the formats of
+/// `pg_authid.rolpassword`.
 ///
 ///     SCRAM-SHA-256$<iterations>:<salt>$<StoredKey>:<ServerKey>
 ///     md5<MD5 of the password and the role's name>

@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// Which rows of a table a role may see and write.
+/// A row-level security policy, which limits the rows of a table that a role may read and write.
 ///
 /// **Source:** PostgreSQL 15, manual, "Row Security Policies"; rowsecurity.c.
 struct Policy {
@@ -9,13 +9,13 @@ struct Policy {
   var name: String
   var command: PolicyStatement.Command
   var isRestrictive: Bool
-  /// ``Role/publicID`` for everybody.
+  /// The roles that the policy applies to; ``Role/publicID`` for PUBLIC.
   var roles: [ObjectID]
-  /// USING.
+  /// The USING condition.
   var filter: PolicyCondition?
-  /// WITH CHECK.
+  /// The WITH CHECK condition.
   var check: PolicyCondition?
-  /// Columns that the two name.
+  /// The columns that the two conditions reference.
   var columns: Set<ColumnAddress> = []
   var comment: String?
 

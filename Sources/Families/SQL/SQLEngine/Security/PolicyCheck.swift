@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// What the policies of a table ask of a row that a statement writes, or has found and must not
-/// pass over in silence.
+/// A policy condition whose failure raises an error, for a new row or an existing row that must not
+/// be skipped silently.
 struct PolicyCheck: Sendable {
   enum Event: Int, Sendable {
-    /// A new row.
+    /// The row being inserted.
     case inserted
-    /// A changed row as it is afterwards.
+    /// The new version of an updated row.
     case updated
-    /// The row that ON CONFLICT is about to change.
+    /// The existing row that ON CONFLICT is about to update.
     case inTheWay
-    /// The row that MERGE is about to change or delete.
+    /// The existing row that MERGE is about to update or delete.
     case mergedInto, mergedAway
   }
 
@@ -18,14 +18,15 @@ struct PolicyCheck: Sendable {
   var condition: BoundExpression
 }
 
-/// Policies over finished rows of the table that a statement names.
+/// The compiled policy checks for complete rows of a statement's target table.
 struct CompiledPolicies {
   private let table: String
-  /// Where the named table's columns are in the rows of a member of its family; nil if there.
+  /// Maps the target table's columns to those of a partition or child table; nil for the target
+  /// itself.
   private var attributes: [Int?]?
   private var checks: [(event: PolicyCheck.Event, condition: any Evaluator)] = []
 
-  /// - Returns: nil if no policy has a say.
+  /// - Returns: nil if the statement has no policy checks.
   init?(_ node: ModifyNode, _ planner: Planner) throws(EngineError) {
     guard !node.policyChecks.isEmpty else { return nil }
     table = planner.session.catalog.relation(node.relation)?.name ?? ""
@@ -41,7 +42,7 @@ struct CompiledPolicies {
     return result
   }
 
-  /// - Throws: 42501.
+  /// Runs the checks for an event. Throws 42501 if the row violates a policy.
   func check(_ row: [SQLValue], _ event: PolicyCheck.Event, _ context: ExecutionContext)
     throws(EngineError)
   {

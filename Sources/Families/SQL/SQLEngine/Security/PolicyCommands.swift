@@ -59,7 +59,8 @@ struct PolicyCommands {
       at: name.span)
   }
 
-  /// Sees to it that an expression can be asked of a row, and notes what it names.
+  /// Validates a policy expression as a condition on a row, and records the objects that it
+  /// references.
   func condition(_ expression: Expression, _ relation: Relation) throws(EngineError)
     -> PolicyCondition
   {
@@ -68,7 +69,7 @@ struct PolicyCommands {
     return PolicyCondition(expression, binder.foundNames, on: relation)
   }
 
-  /// Binds a condition so that the binder knows which columns it names.
+  /// Binds a condition so that the binder records the columns that it references.
   private func resolving(_ condition: PolicyCondition, _ relation: Relation)
     -> (binder: Binder, bound: BoundExpression)?
   {
@@ -84,7 +85,7 @@ struct PolicyCommands {
     return (try? binder.bind(condition, relation, over: row)).map { (binder, $0) }
   }
 
-  /// The columns that a policy can't be without.
+  /// The columns that a policy depends on.
   private func namedColumns(of policy: Policy) -> Set<ColumnAddress> {
     guard let relation = session.catalog.relation(policy.table) else { return [] }
     return [policy.filter, policy.check].compactMap { $0 }.reduce(into: []) { columns, condition in
@@ -93,7 +94,7 @@ struct PolicyCommands {
     }
   }
 
-  /// Finds out which columns policies name that earlier versions have written.
+  /// Backfills the column dependencies of policies that earlier releases stored.
   func completePolicies() {
     for var policy in session.catalog.entries(of: .policy).map(Policy.init)
     where policy.columns.isEmpty {
@@ -149,7 +150,7 @@ struct PolicyCommands {
     }
   }
 
-  /// Follows a renamed column in what policies say that know no other names than those of now.
+  /// Renames a column in the text of policy conditions that have no stored name table.
   func renameInPolicies(of relation: Relation, _ old: String, to new: String) {
     let mapping = SyntaxMapping.renaming(old, to: new, of: relation.name)
     func rename(_ condition: inout PolicyCondition?) {

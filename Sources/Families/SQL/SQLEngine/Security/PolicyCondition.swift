@@ -1,15 +1,14 @@
 import EngineAPI
 import SQLSyntax
 
-/// USING or WITH CHECK of a policy. Like the query of a view it means for ever what it meant when
-/// it was written: what is renamed keeps its part, and nobody's own table takes the place of
-/// another.
+/// A policy's USING or WITH CHECK condition. Like a view's query, it stays bound to the objects
+/// that it referenced at creation, even if they are renamed or another table shadows their name.
 struct PolicyCondition {
-  /// As it was written.
+  /// The condition's source text.
   var text: String
-  /// What its names mean; nil for one that an earlier version has written.
+  /// The objects that the names resolved to; nil if an earlier release stored the condition.
   var names: NameTable?
-  /// What the policy's own table was called.
+  /// The name of the policy's table when the condition was created.
   var table: String?
 
   init(_ expression: Expression, _ names: NameTable, on relation: Relation) {
@@ -22,7 +21,7 @@ struct PolicyCondition {
     self.names = names
   }
 
-  /// - Parameter fact: under which the text lies in the entry.
+  /// - Parameter fact: the key under which the entry stores the text.
   init?(_ entry: CatalogEntry, _ fact: String) {
     guard let text = entry[fact] else { return nil }
     self.text = text
@@ -40,7 +39,7 @@ struct PolicyCondition {
     self.names = names
   }
 
-  /// `16390 name`, where a name may hold blanks.
+  /// Parses items of the form `16390 name`, where the name may contain spaces.
   private static func pairs(_ texts: [String]) -> [(ObjectID, String)] {
     texts.compactMap { text in
       let parts = text.split(separator: " ", maxSplits: 1, omittingEmptySubsequences: false)
@@ -62,7 +61,7 @@ struct PolicyCondition {
     entry[all: fact + " objects"] = names.objects.sorted().map { String($0) }
   }
 
-  /// Relations, functions and types that it can't be without.
+  /// The relations, functions and types that the condition depends on.
   var dependencies: Set<ObjectID> {
     guard let names else { return [] }
     return names.objects.union(names.relations.values)

@@ -5,7 +5,7 @@ import SQLSyntax
 struct PrivilegeInquiry {
   let session: SQLSession
 
-  /// - Parameter context: of the expression that asks, which holds the session's own.
+  /// - Parameter context: the calling expression's context, which is borrowed from the session.
   func answer(_ question: PrivilegeQuestion, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
@@ -81,7 +81,7 @@ struct PrivilegeInquiry {
     return role.id
   }
 
-  /// - Returns: nil for a number that nothing has; 0 for what everybody may use.
+  /// - Returns: nil for an unknown OID; 0 for an object that every role may use.
   private func objectID(_ question: PrivilegeQuestion, _ context: inout EvaluationContext)
     throws(EngineError) -> ObjectID?
   {

@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// What `has_table_privilege` and its kin ask.
+/// The arguments of a privilege inquiry function such as `has_table_privilege`.
 struct PrivilegeQuestion: Sendable {
-  /// What the object is, as the functions' names say it.
+  /// The kind of object, as spelled in the function's name.
   enum Kind: String, CaseIterable, Sendable {
     case table, column, sequence, schema, function, database, type, language, tablespace
     case anyColumn = "any_column"
-    /// Whether a role is a member of another.
+    /// A role membership test (`pg_has_role`).
     case role
   }
 
   var kind: Kind
-  /// A name or a number; nil for the current role.
+  /// A role name or OID; nil for the current role.
   var role: SQLValue?
   var object: SQLValue
   var column: SQLValue?
-  /// `SELECT, INSERT WITH GRANT OPTION`: one of them is enough.
+  /// A privilege list such as `SELECT, INSERT WITH GRANT OPTION`. Any one of them suffices.
   var privileges: SQLValue
 }
 
-/// The functions that ask, each for names and for numbers.
+/// The privilege inquiry functions, overloaded for names and OIDs.
 ///
 /// **Source:** PostgreSQL 15, manual, "Access Privilege Inquiry Functions"; acl.c.
 enum PrivilegeFunctions {

@@ -1,4 +1,4 @@
-/// Who may own things and do things: a user, or a group of them.
+/// A database role: a user or a group, which can own objects and hold privileges.
 ///
 /// **Source:** PostgreSQL 15, manual, "Database Roles".
 struct Role {
@@ -9,7 +9,7 @@ struct Role {
     case superuser, inherit, createrole, createdb, login, replication, bypassrls
   }
 
-  /// What gives a role the privileges of another.
+  /// Membership in another role, which confers that role's privileges.
   struct Membership: Equatable {
     var role: ObjectID
     var isAdmin: Bool
@@ -18,7 +18,7 @@ struct Role {
   let id: ObjectID
   var name: String
   var attributes: Set<Attribute> = [.inherit]
-  /// -1 for none.
+  /// The maximum number of connections; -1 for no limit.
   var connectionLimit = -1
   /// When the password expires.
   var validUntil: String?
@@ -27,17 +27,17 @@ struct Role {
   var memberships: [Membership] = []
   var comment: String?
 
-  /// The one that there is before others are made.
+  /// The OID of the bootstrap superuser.
   static let superuserID: ObjectID = 10
-  /// `pg_checkpoint`.
+  /// The OID of the predefined role `pg_checkpoint`.
   static let checkpointID: ObjectID = 4544
-  /// `pg_read_all_stats`.
+  /// The OID of the predefined role `pg_read_all_stats`.
   static let readAllStatsID: ObjectID = 3375
-  /// `pg_signal_backend`.
+  /// The OID of the predefined role `pg_signal_backend`.
   static let signalBackendID: ObjectID = 4200
-  /// `pg_database_owner`, whose only member is the owner of the current database.
+  /// The OID of `pg_database_owner`, whose only member is the owner of the current database.
   static let databaseOwnerID: ObjectID = 6171
-  /// What PUBLIC stands for.
+  /// The pseudo-role PUBLIC, which includes every role.
   static let publicID: ObjectID = 0
 
   static let superuser: Role = {
@@ -46,7 +46,7 @@ struct Role {
     return role
   }()
 
-  /// Roles that every database has; their numbers are PostgreSQL's.
+  /// The predefined roles, with PostgreSQL's OIDs.
   static let predefined: [Role] = [
     ("pg_monitor", 3373), ("pg_read_all_settings", 3374), ("pg_read_all_stats", readAllStatsID),
     ("pg_stat_scan_tables", 3377), ("pg_signal_backend", signalBackendID),

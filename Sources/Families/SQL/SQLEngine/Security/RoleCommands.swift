@@ -60,7 +60,7 @@ struct RoleCommands {
     if case .list(let values)? = option.value { values.map(\.text) } else { [] }
   }
 
-  /// The attribute that an option is about, and whether the role gets it.
+  /// The role attribute that an option refers to, and whether the option sets or clears it.
   private static func attribute(_ option: OptionSetting) -> (Role.Attribute, isSet: Bool)? {
     let name = option.name.text
     if let attribute = Role.Attribute(rawValue: name) { return (attribute, true) }
@@ -112,7 +112,7 @@ struct RoleCommands {
     let before = role
     try apply(statement.options, to: &role)
     if role.id == Role.superuserID {
-      // The first role keeps its attributes, whatever a dump of a cluster says of it.
+      // The bootstrap superuser keeps its attributes, even if a cluster dump tries to change them.
       if role.attributes != before.attributes {
         session.notices.append(
           "the attributes of role \"\(role.name)\" cannot be changed, and were kept")
@@ -162,10 +162,10 @@ struct RoleCommands {
       throw .sql("42501", "must be superuser to rename superusers")
     }
     try requireCreateRole("rename role")
-    // The first one is no entry of the catalog.
+    // The bootstrap superuser has no catalog entry to rename.
     guard role.id != Role.superuserID else { throw .unsupported("renaming this role") }
     role.name = new
-    // The name is the salt of an MD5 verifier.
+    // An MD5 verifier is salted with the role name, so renaming invalidates it.
     if role.passwordVerifier.map(PasswordVerifier.isMD5) == true {
       role.passwordVerifier = nil
       session.notices.append("MD5 password cleared because of role rename")
@@ -252,9 +252,10 @@ struct RoleCommands {
       detail: lines.joined(separator: "\n"))
   }
 
-  // Members.
+  // MARK: - Memberships
 
-  /// Whoever decides about a superuser's members could make itself one.
+  /// Checks that the current role may change a group's members. A superuser group requires a
+  /// superuser, to prevent privilege escalation.
   private func requireAdmin(of group: Role) throws(EngineError) {
     guard !session.roles.isSuperuser else { return }
     if group.has(.superuser) { throw .sql("42501", "must be superuser to alter superusers") }
@@ -310,6 +311,6 @@ struct RoleCommands {
 }
 
 extension Role.Attribute {
-  /// What only a superuser can give.
+  /// The attributes that only a superuser can grant.
   fileprivate static let guarded: [Role.Attribute] = [.superuser, .replication, .bypassrls]
 }

@@ -7,10 +7,10 @@ import SQLSyntax
 struct SessionRoles {
   let session: SQLSession
 
-  /// Who has connected: SET SESSION AUTHORIZATION says otherwise.
+  /// The session user: the role that connected, unless SET SESSION AUTHORIZATION changed it.
   var sessionRole: Role { chosenRole("session_authorization") ?? Role.superuser }
 
-  /// As whom `\connect` has connected, whatever SET SESSION AUTHORIZATION says; nil for the
+  /// The role that `\connect` logged in as, ignoring SET SESSION AUTHORIZATION; nil for the
   /// superuser.
   var connectedRole: Role? {
     session.settings.values["loupe.user"].flatMap { ObjectID($0) }.map {
@@ -18,8 +18,8 @@ struct SessionRoles {
     }
   }
 
-  /// Who the session acts as: the owner of a SECURITY DEFINER function while that runs, then SET
-  /// ROLE, then who has connected.
+  /// The current user: the owner of a running SECURITY DEFINER function, or else the role from SET
+  /// ROLE, or else the session user.
   var current: Role {
     if let definer = session.security.definers.last {
       return role(definer) ?? Role(id: definer, name: "")
@@ -30,8 +30,8 @@ struct SessionRoles {
   var sessionUser: String { sessionRole.name }
   var currentUser: String { current.name }
 
-  /// The role that a setting names, by its number: its name may have changed, or mean another role
-  /// by now. One that is gone may do nothing.
+  /// The role stored in a setting. It is looked up by OID, because its name may have been changed
+  /// or reused. A dropped role has no privileges.
   private func chosenRole(_ setting: String) -> Role? {
     guard let name = session.settings.values[setting], name != "none" else { return nil }
     guard let id = session.settings.values["loupe." + setting].flatMap({ ObjectID($0) }) else {
@@ -40,14 +40,14 @@ struct SessionRoles {
     return role(id) ?? Role(id: id, name: name)
   }
 
-  /// Lets the session act, or be connected, as a role; nil for the usual one.
+  /// Stores a role in the `role` or `session_authorization` setting; nil resets it to the default.
   func choose(_ role: Role?, _ setting: String, isLocal: Bool) {
     session.settings.put(setting, role?.name, isLocal: isLocal)
     session.settings.put("loupe." + setting, role.map { String($0.id) }, isLocal: isLocal)
     session.settings.put("is_superuser", isSuperuser ? nil : "off", isLocal: isLocal)
   }
 
-  /// Nothing is refused to it: most sessions, so it costs one comparison.
+  /// Whether the current user is a superuser. The common case of no role change has a fast path.
   var isSuperuser: Bool {
     if session.security.definers.isEmpty, session.settings.values["role"] == nil,
       session.settings.values["session_authorization"] == nil
@@ -92,7 +92,7 @@ struct SessionRoles {
     return role
   }
 
-  /// The number of a role as a statement names it; ``Role/publicID`` for PUBLIC.
+  /// Resolves a role specification to its OID; ``Role/publicID`` for PUBLIC.
   func roleID(_ name: RoleName) throws(EngineError) -> ObjectID {
     switch name {
     case .named(let name): try requireRole(name).id
@@ -102,8 +102,8 @@ struct SessionRoles {
     }
   }
 
-  /// A role with all whose privileges it has.
-  /// - Parameter all: those, too, whose privileges it gets by SET ROLE only.
+  /// A role and all roles whose privileges it inherits.
+  /// - Parameter all: whether to include roles that are available only through SET ROLE.
   func rolesHeld(by id: ObjectID, all: Bool = false) -> Set<ObjectID> {
     var held: Set<ObjectID> = [id]
     var open = [id]
@@ -119,8 +119,8 @@ struct SessionRoles {
     return held
   }
 
-  /// SET ROLE and SET SESSION AUTHORIZATION.
-  /// - Parameter name: nil, or `none` for the role, for the usual one.
+  /// Runs SET ROLE or SET SESSION AUTHORIZATION.
+  /// - Parameter name: the new role; nil (or `none` for SET ROLE) restores the default.
   func changeRole(_ setting: String, to name: String?, isLocal: Bool) throws(EngineError) {
     let isRole = setting == "role"
     guard let name else {
@@ -144,7 +144,7 @@ struct SessionRoles {
     if !isRole { chooseNoRole(isLocal: isLocal) }
   }
 
-  /// SET ROLE NONE, which also overrides a role that the session began with.
+  /// Runs SET ROLE NONE, which also overrides the session's initial role.
   private func chooseNoRole(isLocal: Bool) {
     guard session.settings.layers.initial["role"] != nil else {
       return choose(nil, "role", isLocal: isLocal)

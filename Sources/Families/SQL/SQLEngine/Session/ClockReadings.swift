@@ -2,19 +2,19 @@ import EngineAPI
 
 /// The values of `clock_timestamp()` within one statement.
 ///
-/// A statement that waits runs again from its beginning and must read the same values. Most
-/// readings are one microsecond after the previous one, so only the other readings are stored.
+/// A statement that waits is rerun from the start and must read the same values. Most readings are
+/// one microsecond after the previous one, so only the other readings are stored.
 struct ClockReadings {
-  /// Each reading that does not follow its predecessor by `step`, with the step from there on.
+  /// Run-length encoding of the readings: each run's first index and value, and its increment.
   private var runs: [(index: Int, microseconds: Int64, step: Int64)] = []
   private var count = 0
   private var next = 0
   private var nextRun = 0
 
-  /// The statement runs again.
+  /// Returns to the first reading, for a rerun of the statement.
   mutating func rewind() { (next, nextRun) = (0, 0) }
 
-  /// The reading that an earlier run got here, or else a new one.
+  /// Replays the next reading from an earlier run, or takes a new one.
   mutating func read(_ clock: () -> Int64) -> Int64 {
     defer { next += 1 }
     if next == count {
@@ -50,7 +50,7 @@ extension SQLEngine {
     let time = environment.time
     let elapsed = time.readElapsedMilliseconds()
     let now = time.nowMicroseconds + (elapsed ?? 0) * 1000 - SQLSession.epochMicroseconds
-    // Fast readings must not run ahead of a clock that moves by itself.
+    // Rapid readings must not run ahead of a real-time clock.
     let isAtLimit = !isUnique && elapsed != nil && lastClockReading >= now + 999
     if !isAtLimit { lastClockReading = max(now, lastClockReading + 1) }
     return lastClockReading
@@ -58,7 +58,7 @@ extension SQLEngine {
 }
 
 extension EvaluationContext {
-  /// `clock_timestamp()`, in microseconds since 2000.
+  /// The value of `clock_timestamp()`, in microseconds since 2000.
   func readClock(isUnique: Bool = false) -> Int64 {
     guard let session = (catalog as? SessionAccess)?.session, let run = session.run else {
       return statementTime

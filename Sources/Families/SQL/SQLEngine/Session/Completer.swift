@@ -23,7 +23,7 @@ struct Completer {
       isCut: matching.count > Self.candidateCountMax)
   }
 
-  /// A name behind a quote that has been typed; nil for what is no name.
+  /// Adapts a candidate for completion after an opening quote; nil if it is not an identifier.
   private static func quoted(_ candidate: CompletionList.Candidate) -> CompletionList.Candidate? {
     if candidate.text.hasPrefix("\"") { return candidate }
     guard candidate.text.last != "(", candidate.text.last != "." else { return nil }
@@ -42,7 +42,7 @@ struct Completer {
         guard case .routine(let routine) = object, session.names.isHere(object) else { return nil }
         return routine.name
       }
-      // What operators call has names with blanks.
+      // Omit the functions that implement operators, whose names contain spaces.
       let builtIn = FunctionRegistry.names.filter { !$0.contains(" ") }
       return (own + builtIn).map {
         CompletionList.Candidate($0 + "(", summary: "function")
@@ -93,7 +93,7 @@ struct Completer {
     let names = relations.map {
       CompletionList.Candidate(Deparser.quoted($0.name), summary: $0.kind.objectKind.rawValue)
     }
-    // Schemas would bury the tables, so they come when one has been begun.
+    // Offer schemas only after a prefix is typed, because they would crowd out the tables.
     guard context.qualifier.isEmpty, !context.prefix.isEmpty else { return names }
     return names
       + candidates(for: .schema, context).map {
@@ -118,8 +118,7 @@ struct Completer {
     return found
   }
 
-  /// The syntax of the statement that was begun, or the signature of the function whose
-  /// parenthesis is open.
+  /// The syntax of the statement being typed, or the signature of the function call being typed.
   func hint(after text: String) -> String? {
     if let signature = signatureHint(text) { return signature }
     let words = text.split(separator: " ").map { $0.uppercased() }

@@ -1,35 +1,36 @@
 import EngineAPI
 import SQLSyntax
 
-/// A query that is read piece by piece. What was read is kept, so that it can be read again.
+/// A SQL cursor. Fetched rows are buffered so that they can be fetched again.
 final class Cursor {
   let name: String
-  /// The query, as it was written.
+  /// The query's source text.
   let text: String
-  /// WITH HOLD: it outlives its transaction, if that commits.
+  /// Whether the cursor is WITH HOLD, and so outlives its transaction after a commit.
   var isHeld = false
   var isBinary = false
   let columns: [PlanColumn]
-  /// The tables whose rows it shows one for one.
+  /// The tables whose rows map one-to-one to the cursor's rows, for WHERE CURRENT OF.
   let tables: [(relation: ObjectID, version: ColumnID)]
-  /// All relations that its query reads.
+  /// All relations that the cursor's query reads.
   let relations: [ObjectID]
   let createdAt: Int64
-  /// The transaction that it was declared in; nil if it has outlived it.
+  /// The declaring transaction; nil once a held cursor has outlived it.
   var transaction: TransactionID?
-  /// How much of its transaction was there when it was declared: see ``Transaction/liveIDs``.
+  /// The number of the transaction's ``Transaction/liveIDs`` when the cursor was declared.
   var liveCount = 0
   var isScrollable = false
-  /// Produces the values of its columns, then the tables' versions. Nil once no row can follow.
+  /// Produces each row's columns, followed by its row versions in `tables`. Nil once exhausted.
   private var query: CursorQuery?
   private var rows: [[SQLValue]] = []
-  /// How many of the first rows have been replaced by empty ones.
+  /// The number of leading rows that have been freed by replacing them with empty rows.
   private var releasedCount = 0
-  /// 0 before the first row, one more than there are rows behind the last.
+  /// The current row, counting from 1. It is 0 before the first row, and the row count plus 1 after
+  /// the last.
   private var position = 0
-  /// The position at which the current statement found it.
+  /// The cursor's position at the start of the current statement.
   private var checkpointPosition = 0
-  /// False while its query runs, and after the query has raised an error.
+  /// False while the query is running, and after it has raised an error.
   private var isReady = true
 
   init(
@@ -45,7 +46,7 @@ final class Cursor {
     self.createdAt = createdAt
   }
 
-  /// The tables whose rows stand one for one for the rows of a query.
+  /// The tables whose rows map one-to-one to a query's rows.
   static func tables(in query: BoundQuery) -> [(relation: ObjectID, version: ColumnID)] {
     guard case .project(let input, _) = query.plan else { return [] }
     let reachable = Set(input.outputs)
@@ -57,7 +58,7 @@ final class Cursor {
     }
   }
 
-  /// Takes up what ``append(to:)`` wrote.
+  /// Decodes a held cursor written by ``append(to:)``.
   init(_ reader: inout RecordReader) throws(RecordFault) {
     name = try reader.text()
     text = try reader.text()
@@ -72,11 +73,11 @@ final class Cursor {
     rows = try reader.list { (reader) throws(RecordFault) in
       try reader.list { (reader) throws(RecordFault) in try reader.value() }
     }
-    // WHERE CURRENT OF is refused for a cursor that has outlived its transaction.
+    // WHERE CURRENT OF is not allowed for a cursor that has outlived its transaction.
     (tables, relations) = ([], [])
   }
 
-  /// Writes a cursor that has outlived its transaction, with all its rows.
+  /// Encodes a held cursor that has outlived its transaction, with all its rows.
   func append(to bytes: inout [UInt8]) {
     bytes.append(text: name)
     bytes.append(text: text)
@@ -94,15 +95,15 @@ final class Cursor {
     }
   }
 
-  /// Those that have been read: of a cursor that has outlived its transaction, all.
+  /// The rows read so far, which are all rows once the cursor has outlived its transaction.
   var heldRows: [[SQLValue]] { rows }
 
-  /// The row that it stands on.
+  /// The row at the current position; nil before the first row or after the last.
   var currentRow: [SQLValue]? {
     position >= 1 && position <= rows.count ? rows[position - 1] : nil
   }
 
-  /// Reads on until there are so many rows, or no more.
+  /// Reads until `count` rows are buffered or the query is exhausted.
   private func read(upTo count: Int) throws(EngineError) {
     isReady = false
     do throws(EngineError) {
@@ -114,7 +115,7 @@ final class Cursor {
     isReady = true
   }
 
-  /// A statement begins. Frees the rows that the cursor cannot return to.
+  /// Marks the start of a statement, and frees the rows that the cursor cannot return to.
   func checkpoint() {
     checkpointPosition = position
     if query?.isFinished == true { query = nil }
@@ -133,7 +134,7 @@ final class Cursor {
 
   func readAll() throws(EngineError) { if isReady { try read(upTo: .max) } }
 
-  /// The rows that FETCH gives.
+  /// Moves the cursor and returns the rows that FETCH would return.
   ///
   /// **Source:** PostgreSQL 15, pquery.c (DoPortalRunFetch).
   func move(_ direction: FetchStatement.Direction) throws(EngineError) -> [[SQLValue]] {
@@ -159,7 +160,7 @@ final class Cursor {
 
   private static func magnitude(_ number: Int64) -> Int { Int(min(number.magnitude, 1 << 40)) }
 
-  /// FETCH 0 gives the row that the cursor stands on, once more.
+  /// Moves forward by `count` rows. A count of 0 fetches the current row again.
   private func step(_ count: Int) throws(EngineError) -> [[SQLValue]] {
     count == 0 ? currentRow.map { [$0] } ?? [] : try forward(count)
   }
@@ -210,8 +211,8 @@ final class Cursor {
 }
 
 extension LogicalPlan {
-  /// Whether PostgreSQL's executor could read the query's rows backward without keeping them: what
-  /// a cursor allows that says neither SCROLL nor NO SCROLL.
+  /// Whether PostgreSQL's executor could scan the query backward without materializing it. This
+  /// determines whether a cursor without SCROLL or NO SCROLL is scrollable.
   var readsBackward: Bool {
     switch self {
     case .scan, .values, .sort, .functions, .commonTable, .single, .nothing: true

@@ -2,14 +2,14 @@ import EngineAPI
 
 /// Produces a cursor's rows over many statements.
 ///
-/// A statement that has to wait runs again from its start (see ``StatementJournal``), but a running
-/// query cannot be rewound. So the work that may wait or has side effects is separated from the
-/// rest, and done again by the statement's next run.
+/// A statement that has to wait is rerun from the start (see ``StatementJournal``), but a running
+/// query cannot be rewound. The work that may wait or has side effects is therefore separated from
+/// the rest, and repeated when the statement is rerun.
 final class CursorQuery {
   enum Strategy {
     /// The query only reads, or locks rows, which can be resumed after a wait.
     case streamed
-    /// Only its select list has side effects. It is computed for one row at a time.
+    /// Only the select list has side effects, so it is evaluated one row at a time.
     case projected(Projection)
     /// The first fetch computes all rows.
     case materialized
@@ -29,14 +29,14 @@ final class CursorQuery {
 
   let plan: PreparedPlan
   private let context: ExecutionContext
-  /// Nil after its last row, and for a materialized query.
+  /// The running query; nil after the last row, and for a materialized query.
   private var stream: BatchStream?
   /// The projection's input rows that were not computed before the checkpoint.
   private var inputs: ArraySlice<Batch> = []
-  /// The rows since the checkpoint that another run has to compute again.
+  /// The number of rows since the checkpoint, which a rerun must compute again.
   private var repeatableCount = 0
   private var isMaterialized = false
-  /// It was opened by an earlier statement than the current one.
+  /// Whether the cursor was opened before the current statement.
   private var hasCheckpoint = false
 
   init(
@@ -58,7 +58,7 @@ final class CursorQuery {
     return stream == nil && repeatableCount == inputs.count
   }
 
-  /// - Returns: some more rows; nil after the last one.
+  /// - Returns: the next batch of rows; nil after the last one.
   func next() throws(EngineError) -> [[SQLValue]]? {
     switch plan.cursorStrategy {
     case .streamed: return try read().map { rows(of: $0) }
@@ -73,7 +73,7 @@ final class CursorQuery {
       return rows(of: row)
     case .materialized:
       guard !isMaterialized else { return nil }
-      // An earlier run has left results of subqueries in its context.
+      // Use a fresh context, because the old one may hold subquery results from an earlier run.
       let fresh = plan.context(context.parameters, context.session, context.visibility)
       let all = try plan.node.open(fresh).collect(
         columnCount: plan.node.outputs.count, fresh.budget)
@@ -82,15 +82,15 @@ final class CursorQuery {
     }
   }
 
-  /// A statement begins, so the rows produced until now are final.
+  /// Marks the start of a statement, which makes the rows produced so far final.
   func checkpoint() {
     inputs = inputs.dropFirst(repeatableCount)
     if inputs.isEmpty { inputs = [] }
     (repeatableCount, hasCheckpoint) = (0, true)
   }
 
-  /// The statement runs again.
-  /// - Returns: how many of the last rows will be produced again.
+  /// Returns to the checkpoint, for a rerun of the statement.
+  /// - Returns: the number of trailing rows that will be produced again.
   func rewind() -> Int {
     defer { (repeatableCount, isMaterialized) = (0, false) }
     return repeatableCount
@@ -98,7 +98,8 @@ final class CursorQuery {
 
   private func read() throws(EngineError) -> Batch? {
     guard let stream else { return nil }
-    // Another run continues an older cursor's stream, but opens its own cursors again.
+    // A rerun continues the stream of a cursor from an earlier statement, but reopens its own
+    // cursors.
     let batch =
       hasCheckpoint
       ? try context.session.journal.bypassed { () throws(EngineError) in try stream.next() }
@@ -131,7 +132,7 @@ extension LogicalPlan {
 }
 
 extension BoundExpression {
-  /// Whether it may wait, or have an effect that the statement's journal records.
+  /// Whether evaluation may wait, or have an effect that the statement's journal records.
   fileprivate var mayWait: Bool {
     effectCount > 0
       || contains { part in

@@ -1,65 +1,67 @@
 import EngineAPI
 
-/// What all sessions share: the catalog, the rows, the transactions, the locks.
+/// The state shared by all sessions: the catalog, storage, transactions and locks.
 final class Database {
   let environment: Environment
-  /// Since 1970.
+  /// The time at which the database was opened, in microseconds since 1970.
   let openedMicroseconds: Int64
-  /// What is committed. See ``SQLSession/catalog``.
+  /// The committed catalog. See ``SQLSession/catalog`` for a transaction's own version.
   var catalog: Catalog
   var heaps: [ObjectID: Heap] = [:]
   var indexes: [ObjectID: BTreeIndex] = [:]
   let statistics = StatisticsStore()
   private(set) var sequences: [ObjectID: SequenceState] = [:]
-  /// What makes changes outlive the process.
+  /// The write-ahead log.
   let log = TransactionLog()
   let transactions = TransactionManager()
   let locks = LockManager()
-  /// By name. While there are any, the log has more to tell (``TransactionLog/hasFollowers``).
+  /// Replication slots by name. While any exist, the WAL includes extra data for logical decoding
+  /// (``TransactionLog/hasLogicalConsumers``).
   var slots: [String: ReplicationSlot] = [:] {
     didSet { log.hasFollowers = !slots.isEmpty }
   }
   let rowLocks = RowLocks()
   let serializable = SerializableTransactions()
-  /// Tables that are to be vacuumed after the statement.
+  /// The tables to vacuum after the current statement.
   var vacuumDue: Set<ObjectID> = []
-  /// A vacuum that is done in slices, and the tables that it has not come to.
+  /// An incremental vacuum in progress. `vacuumQueue` holds the tables that it has yet to process.
   var vacuum: Vacuum?
   var vacuumQueue: [ObjectID] = []
-  /// Grows with every change: what `\undo` counts.
+  /// Incremented by every change; `\undo` uses it to detect changes.
   var changeCount = 0
-  /// Transactions that have ended since the engine was opened, by database.
+  /// The number of transactions committed in each database since the engine was opened.
   var commitCounts: [ObjectID: Int] = [:]
   var rollbackCounts: [ObjectID: Int] = [:]
 
-  /// - Parameter lastVersion: of the catalog that is given up for this one.
+  /// - Parameter lastVersion: the last version of the catalog that this database replaces.
   init(environment: Environment, lastVersion: Int = 0) {
     self.environment = environment
     openedMicroseconds = environment.time.nowMicroseconds
     catalog = Catalog(numbers: CatalogNumbers(lastVersion: lastVersion))
   }
 
-  /// What the next objects and transactions are numbered.
+  /// The next object ID and transaction ID to assign.
   var counters: LogRecord.Counters {
     LogRecord.Counters(nextObject: catalog.numbers.nextID, nextTransaction: transactions.nextID)
   }
 
-  /// What tables tell of their rows.
+  /// The logger through which heaps write their row changes to the WAL.
   var heapLog: HeapLog { HeapLog(log: log, transactions: transactions) }
 
-  /// Says where a sequence stands, by the place of its state. No rollback takes that back.
-  /// - Parameter isTemporary: where it stands is not logged.
+  /// Sets the state of the sequence with the given storage ID. A rollback does not undo this.
+  /// - Parameter isTemporary: whether the sequence is temporary, and so not logged.
   func setSequence(_ place: ObjectID, _ state: SequenceState, isTemporary: Bool) {
     sequences[place] = state
     if !isTemporary { log.noteMoved(place) }
   }
 
-  /// A copy may come by other pages of indexes than were counted here.
+  /// Whether a copy of the database may read different index pages, so that page counts would
+  /// differ.
   var countsOtherwiseInCopies: Bool { heaps.values.contains(where: \.isOtherwiseInCopies) }
 
   func newObjectID() -> ObjectID { catalog.numbers.newID() }
 
-  /// - Parameter isTemporary: what is in it is not logged.
+  /// - Parameter isTemporary: whether the heap is temporary, and so not logged.
   func newHeap(isTemporary: Bool) -> ObjectID {
     openHeap(newObjectID(), isTemporary: isTemporary).id
   }
@@ -71,14 +73,14 @@ final class Database {
     return heap
   }
 
-  /// Gives an index a storage of its own, with nothing in it.
+  /// Assigns new, empty storage to an index.
   func makeIndex(_ definition: inout IndexDefinition) {
     definition.storage = newObjectID()
     openIndex(definition)
   }
 
-  /// Lets go of heaps and indexes that no object has any more.
-  /// - Parameter storages: with the objects that had them.
+  /// Frees the heaps and indexes that no catalog object uses any longer.
+  /// - Parameter storages: maps each storage ID to the object that used it.
   func release(_ storages: [ObjectID: ObjectID]) {
     for (storage, id) in storages where catalog.objects[id]?.storageID != storage {
       heaps[storage] = nil
@@ -87,13 +89,13 @@ final class Database {
     }
   }
 
-  /// Makes the storage that an index names, with nothing in it.
+  /// Creates an empty B-tree for an index's existing storage ID.
   func openIndex(_ definition: IndexDefinition) {
     indexes[definition.storage] = BTreeIndex(order: definition.order)
   }
 }
 
-/// Where a sequence stands.
+/// A sequence's last value, and whether `nextval` has returned it (`is_called`).
 struct SequenceState: Equatable, Sendable {
   var last: Int64
   var isCalled: Bool

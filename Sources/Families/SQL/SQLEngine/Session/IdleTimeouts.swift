@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `idle_in_transaction_session_timeout` and `idle_session_timeout`.
+/// Enforces `idle_in_transaction_session_timeout` and `idle_session_timeout`.
 extension SQLSession {
   /// When the idle session is terminated, and why; nil if it is busy or has no timeout.
   fileprivate var idleDeadline: (milliseconds: Int64, reason: Termination)? {
@@ -42,7 +42,7 @@ extension SQLEngine {
         continue
       }
       guard !isActive(session) else {
-        // A replay does not know of the statement that keeps the session from being idle.
+        // A replay would not include the statement that keeps the session from being idle.
         statementQueue.breaksReplay = true
         continue
       }

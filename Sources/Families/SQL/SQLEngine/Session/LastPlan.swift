@@ -1,16 +1,16 @@
-/// The plan that a session ran last, and what it did: for `\view sql.plan` and `\why`.
+/// A session's last executed plan and its measurements, for `\view sql.plan` and `\why`.
 struct LastPlan {
   let plan: StatementPlan
-  /// What each node did; nil if that was not counted.
+  /// The per-node measurements; nil if the run was not instrumented.
   let meter: PlanMeter?
   /// Rows returned or changed.
   let rowCount: Int
   let work: WorkCounts
   /// The execution time; 0 if it was not timed.
   let nanoseconds: Int64
-  /// Its statement's ``SQLEngine/stepCount``; 0 if it is not known.
+  /// The statement's ``SQLEngine/stepCount``; 0 if it is unknown.
   var step = 0
-  /// Made by EXPLAIN, which runs the plan only with ANALYZE.
+  /// Whether the plan came from EXPLAIN, which runs it only with ANALYZE.
   var isExplained = false
   /// The values of `$n`; kept only if the run was measured or found no rows.
   var parameters: [SQLValue] = []
@@ -42,9 +42,9 @@ struct LastPlan {
 
 /// The thresholds at which a statement is recorded for `\view sql.slow`.
 struct SlowLimits: Equatable {
-  /// `log_min_duration_statement`; nil for never.
+  /// The `log_min_duration_statement` threshold; nil if disabled.
   var nanosecondsMin: Int64?
-  /// `log_min_statement_work`, in units of ``WorkCounts``; nil for never.
+  /// The `log_min_statement_work` threshold, in ``WorkCounts`` units; nil if disabled.
   var workMin: Int? = 1000
 
   init() {}

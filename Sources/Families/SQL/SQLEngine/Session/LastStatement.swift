@@ -3,41 +3,42 @@ import SQLSyntax
 
 /// The last statement of a session, for `\why`: its text and its outcome.
 struct LastStatement {
-  /// A longer text is not kept.
+  /// Statement texts longer than this are not stored.
   static let textLengthMax = 1 << 16
 
-  /// Its number in ``SQLEngine/stepCount``; 0 if it came while another waited.
+  /// The statement's ``SQLEngine/stepCount``; 0 if it was queued behind a waiting statement.
   var step = 0
-  /// Empty if it was not kept: of a statement in a script, or with parameters.
+  /// The statement text; empty for a statement in a script or with parameters.
   var text: [UInt8] = []
-  /// Why it failed, if it did.
+  /// The error, if the statement failed.
   var refusal: EngineError?
-  /// What it did, if no plan tells that.
+  /// The effect of a statement that has no plan.
   var deed: UtilityResult?
-  /// It has waited for another session.
+  /// Whether the statement had to wait for another session.
   var hasWaited = false
-  /// Whether ``StatementRecorder/lastPlan`` belongs to it, and not to an earlier statement.
+  /// Whether ``StatementRecorder/lastPlan`` belongs to this statement rather than an earlier one.
   var hasPlan = false
 
-  /// Its text, if the engine has done nothing since, so that it can be rerun from the prior state.
+  /// The statement text, if the engine has done nothing since and it can be rerun from the prior
+  /// state.
   func typedText(in engine: SQLEngine) -> String? {
     guard step == engine.stepCount, step > 0, !text.isEmpty else { return nil }
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// The same, unless a rerun would wait for another session.
+  /// Like `typedText`, but nil if a rerun would wait for another session.
   func repeatableText(in engine: SQLEngine) -> String? { hasWaited ? nil : typedText(in: engine) }
 }
 
-/// What a statement did that has no plan: a definition, a setting, the end of a transaction.
+/// The effect of a utility statement, such as DDL, SET or transaction control.
 struct UtilityResult {
-  /// The transaction that it found.
+  /// The state of the transaction before the statement ran.
   struct Block: Equatable, Sendable {
     var id: TransactionID
-    /// Opened by BEGIN.
+    /// Whether BEGIN opened the transaction.
     var isOpen: Bool
     var hasWritten: Bool
-    /// The log has records of it: it wrote something that is to last.
+    /// Whether the transaction has written WAL records.
     var isLogged: Bool
     var isFailed: Bool
 
@@ -50,18 +51,18 @@ struct UtilityResult {
     }
   }
 
-  /// A change of the catalog.
+  /// A catalog change.
   struct Change: Equatable, Sendable {
     enum Kind: String, Sendable { case created, changed, dropped }
 
     var kind: Kind
     var id: ObjectID
     var name: String
-    /// It is a table, a view, an index or a sequence: `pg_class` lists it.
+    /// Whether `pg_class` lists the object: a table, view, index or sequence.
     var isRelation: Bool
   }
 
-  /// More changes are not kept.
+  /// The maximum number of changes recorded.
   static let changesMax = 8
 
   var statement: Statement
@@ -94,7 +95,7 @@ struct UtilityResult {
 }
 
 extension CatalogObject {
-  /// The type of a table's rows, or an array of something: it comes and goes by itself.
+  /// Whether this is a table's row type or an array type, which is created and dropped implicitly.
   fileprivate var belongsToTable: Bool {
     guard case .type(let type) = self else { return false }
     if case .array = type.info.kind { return true }
@@ -103,7 +104,7 @@ extension CatalogObject {
 }
 
 extension Statement {
-  /// Whether its plan says all that it did.
+  /// Whether the statement's plan fully describes its effect.
   var isToldByPlan: Bool {
     switch self {
     case .query(let query): query.intoClause == nil

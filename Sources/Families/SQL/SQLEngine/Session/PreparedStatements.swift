@@ -7,18 +7,19 @@ final class PreparedStatements {
   struct Entry {
     var statement: Statement
     var types: [SQLType?]
-    /// As it was sent, in UTF-8.
+    /// The statement text as received, in UTF-8.
     var text: [UInt8]
-    /// By PREPARE, and not by a driver.
+    /// Whether it was created by PREPARE rather than by a driver's Parse message.
     var isFromSQL = true
-    /// Microseconds since 2000-01-01 UTC. Sessions saved in the first version have no time.
+    /// The prepare time in microseconds since 2000-01-01 UTC; nil in sessions saved in the first
+    /// format.
     var preparedAt: Int64?
-    /// The result's columns when it was prepared. A change of the schema must leave them the same.
+    /// The result columns at prepare time. A schema change must not alter them.
     var result: [ResultColumn]?
-    /// From the first EXECUTE on.
+    /// The cached plan, created by the first EXECUTE.
     var plan: StatementPlan?
 
-    /// The statement without the PREPARE before it.
+    /// The statement text without its PREPARE prefix.
     var innerText: [UInt8] {
       isFromSQL ? Array((Deparser.text(statement, style: .pretty) ?? "").utf8) : text
     }
@@ -64,7 +65,7 @@ final class PreparedStatements {
   }
 
   func execute(_ statement: ExecuteStatement) throws(EngineError) -> Outcome {
-    // Each use of the unowned reference would be checked and counted.
+    // Take a strong reference, to avoid a check and a retain on each use of the unowned one.
     let session = session
     let (found, values) = try resolve(statement)
     if let plan = found.plan {
@@ -82,7 +83,7 @@ final class PreparedStatements {
     return try plan.run(values, session)
   }
 
-  /// A prepared statement, with the values that EXECUTE gives it.
+  /// Looks up the prepared statement of an EXECUTE and evaluates its arguments.
   func resolve(_ statement: ExecuteStatement) throws(EngineError) -> (Entry, [SQLValue]) {
     guard let found = byName[statement.name.text] else {
       throw .missingPreparedStatement(statement.name.text)

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the shell asks of the engine between statements.
+/// The `Engine` operations that the shell calls between statements.
 extension SQLEngine {
   func advance() throws(EngineError) {
     terminateIdleSessions()
@@ -10,7 +10,7 @@ extension SQLEngine {
       due <= environment.time.nowMilliseconds
     else { return }
     do throws(EngineError) { try makeDurable() } catch {
-      // What waits for room is tried again; who writes next is told.
+      // If the disk is full, the sync is retried later, and the next writer gets the error.
       if error.code != EngineError.diskFullCode { throw error }
     }
   }
@@ -63,7 +63,7 @@ extension SQLEngine {
     do throws(StorageError) { try database.log.log?.close() } catch { throw error.engineError }
   }
 
-  /// Makes all commits durable that were answered.
+  /// Makes all acknowledged commits durable.
   private func makeDurable() throws(EngineError) {
     do throws(StorageError) {
       try database.log.sync(now: environment.time.nowMilliseconds)

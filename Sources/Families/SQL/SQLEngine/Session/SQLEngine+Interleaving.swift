@@ -1,22 +1,23 @@
 import EngineAPI
 import SQLSyntax
 
-/// A statement that is paused in a poll of its budget.
+/// A statement that is paused at a budget check.
 struct PausedRun {
   let session: SQLSession
-  /// Orders statements by their start.
+  /// The statement's step number, which orders statements by start time.
   let step: Int
-  /// The tables that it reads; nil unless it is a query without effects.
+  /// The tables that the statement reads; nil unless it is a query without side effects.
   let readTables: Set<ObjectID>?
-  /// The result that it was computing, which may be another session's.
+  /// The result that the statement was computing, which may belong to another session.
   let rows: PulledRows?
 
   var isReading: Bool { readTables != nil }
 
-  /// A replay would take the view of such a transaction after the commits that it has missed.
+  /// Whether the statement took its transaction's snapshot. A replay would take it later and see
+  /// more commits.
   var hasTakenView: Bool { session.run?.hasTakenView == true }
 
-  /// Whether it can stay paused while another statement runs.
+  /// Whether this statement can stay paused while one with the given access runs.
   func allows(_ access: StatementAccess) -> Bool {
     switch access {
     case .reading, .ending: true
@@ -26,10 +27,10 @@ struct PausedRun {
   }
 }
 
-/// What other sessions may do while a statement is paused.
+/// The rules for what other sessions may do while a statement is paused.
 ///
-/// Every poll can fail, so rows and indexes are consistent for readers at each one. A paused scan
-/// keeps its position, however, so nothing may write to the tables that it reads.
+/// Every budget check can fail, so rows and indexes are consistent for readers at each one. A
+/// paused scan keeps its position, however, so nothing may write to the tables that it reads.
 ///
 /// | Paused | Others may |
 /// | --- | --- |
@@ -77,7 +78,7 @@ extension SQLEngine: ResumingEngine {
     pausedRuns.first { $0.session === paused.session }?.allows(access(of: queued)) == false
   }
 
-  /// The wait stands in for a lock wait, so `lock_timeout` applies too.
+  /// The timeout for queued work. This wait replaces a lock wait, so `lock_timeout` applies too.
   func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
     guard case .text(_, let session as SQLSession) = work else { return nil }
     let limits: [(milliseconds: Int64, error: EngineError)] = [
@@ -121,7 +122,7 @@ extension SQLEngine: ResumingEngine {
     }
   }
 
-  /// A statement that may write stands still while a later query is paused in a scan.
+  /// Whether a paused statement can resume. One that may write must wait for any later paused scan.
   private func mayResume(_ session: any Session) -> Bool {
     guard let own = pausedRuns.first(where: { $0.session === session }), own.readTables == nil
     else { return true }
@@ -164,7 +165,7 @@ extension SQLSession {
     return run.readingPlan
   }
 
-  /// Some tables with their partitions and children.
+  /// The given tables together with their partitions and child tables.
   func tables(in relations: [ObjectID]) -> Set<ObjectID> {
     Set(relations.flatMap { catalog.family(of: $0).map(\.id) })
   }

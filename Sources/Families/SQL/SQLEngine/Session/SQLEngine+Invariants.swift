@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// What must hold between two statements, over all that the engine keeps.
+/// The engine-wide invariants that must hold between statements.
 ///
-/// 1. The committed catalog keeps its own (``Catalog/checkInvariants()``), and so does the copy of
-///    every transaction that has defined something.
-/// 2. Every table has a heap, every index a tree, every sequence a state.
-/// 3. A tree holds exactly one entry for each version of its table that is not removed and that its
-///    predicate lets in, under the key that the version has. (Those of rolled back transactions may
-///    be missing: an index that was built after them has none.)
-/// 4. Nobody waits for a transaction that has ended.
+/// 1. The committed catalog satisfies ``Catalog/checkInvariants()``, as does the private catalog of
+///    every transaction that has run DDL.
+/// 2. Every table has a heap, every index has a B-tree, and every sequence has a state.
+/// 3. An index has exactly one entry, with the correct key, for each row version that has not been
+///    removed and that satisfies the index predicate. Versions from aborted transactions may be
+///    missing if the index was built later.
+/// 4. No session waits for a transaction that has ended.
 extension SQLEngine {
-  /// - Returns: what does not hold, nil if all does; for tests.
+  /// - Returns: a description of the first violated invariant, or nil. Used by tests.
   func checkInvariants() throws(EngineError) -> String? {
     if let broken = database.catalog.checkInvariants() { return broken }
     for session in holders {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Statements that wait: they are run again as soon as what they wait for is over.
+/// Blocked statements, which are rerun as soon as their wait ends.
 extension SQLEngine {
-  /// A session's statement has stopped to wait.
-  /// - Returns: its answer for now; an error if it was chosen to break a deadlock.
+  /// Registers a session's statement as blocked.
+  /// - Returns: the interim outcome, or an error if the statement was chosen as a deadlock victim.
   func block(_ session: SQLSession, _ wait: Wait) -> Result<Outcome, EngineError> {
     if !waiting.contains(where: { $0 === session }) { waiting.append(session) }
     session.run?.waitStartMilliseconds = environment.time.nowMilliseconds
@@ -19,8 +19,8 @@ extension SQLEngine {
     return .success(.blocked(waitsFor: name))
   }
 
-  /// Runs all statements whose wait is over, oldest first, until none is left. Under a server it
-  /// only marks them, and the host calls ``continueStatement(of:)``.
+  /// Reruns all unblocked statements, oldest first, until none is left. Under a server it only
+  /// marks them, and the host calls ``continueStatement(of:)``.
   func settleWaits() {
     if !pendingSignals.isEmpty { deliverSignals() }
     guard !statementQueue.resumesWaits else {
@@ -49,7 +49,7 @@ extension SQLEngine {
       waiting.removeAll { $0 === session }
       finish(session, result)
       deliverSignals()
-      // What it let go of may be what those before it wait for.
+      // Start over, because the statement may have released locks that earlier waiters need.
       index = 0
     }
   }
@@ -71,7 +71,8 @@ extension SQLEngine {
     return error
   }
 
-  /// A wait has ended: its answer is handed out, and the statements behind it get their turn.
+  /// Delivers the result of a statement that was blocked, then runs the session's queued
+  /// statements.
   private func finish(_ session: SQLSession, _ result: Result<Outcome, EngineError>) {
     session.recorder.remember(result)
     session.activity.stateChangeMicroseconds = microseconds
@@ -95,7 +96,7 @@ extension SQLEngine {
     finish(session, .failure(error))
   }
 
-  /// Takes a session out of all lines.
+  /// Removes a session from all wait queues.
   func stopWaiting(_ session: SQLSession) {
     waiting.removeAll { $0 === session }
     database.locks.leave(owner: session.number)
@@ -104,7 +105,7 @@ extension SQLEngine {
     }
   }
 
-  /// A session is closed: nobody hears the answer of its statement.
+  /// Abandons the blocked and queued statements of a closed session, without reporting results.
   func forget(_ session: SQLSession) {
     stopWaiting(session)
     session.queue = []
@@ -124,9 +125,9 @@ extension SQLEngine {
     }
   }
 
-  // Time.
+  // MARK: - Timeouts
 
-  /// When a session's wait ends at the latest, and with what.
+  /// The time at which a session's wait times out, and the error that it then raises.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
     guard let run = session.run, let wait = run.wait else { return nil }
     let isForLock = wait.endMilliseconds == nil && !run.isUnblocked
@@ -139,7 +140,7 @@ extension SQLEngine {
     return lockTimeout > 0 ? (lockEnd, .lockTimeout) : nil
   }
 
-  /// When the first wait ends by itself; nil if none does.
+  /// The earliest time at which a wait times out or a sleep ends; nil if there is none.
   var nextWaitDeadline: Int64? {
     var first = Int64.max
     for session in waiting {
@@ -170,7 +171,7 @@ extension SQLEngine {
     finish(session, result)
   }
 
-  /// Ends the waits whose time has come, in the order of their times.
+  /// Ends the expired waits, in deadline order.
   func endOverdueWaits() {
     guard !waiting.isEmpty else { return }
     let now = environment.time.nowMilliseconds

@@ -1,28 +1,28 @@
 import EngineAPI
 import Storage
 
-/// PostgreSQL's dialect over multi-version rows.
+/// The SQL engine: PostgreSQL's dialect on MVCC storage.
 ///
 ///     SQLSession ── Statement ─► Binder ─► LogicalPlan ─► Planner ─► PlanNode ─► batches
 ///          │                                                            │
 ///          └── Transaction ── Visibility ──────────────────► Heap, BTreeIndex
 ///
 /// Invariants:
-/// 1. A statement happens whole or not at all: each runs under a number of its own that is marked
-///    as aborted if it fails.
-/// 2. What a transaction may see is decided by ``Visibility`` alone.
+/// 1. A statement is atomic: it writes under a transaction ID that is marked as aborted if it
+///    fails.
+/// 2. ``Visibility`` alone decides which row versions a transaction can see.
 final class SQLEngine: Engine {
   let environment: Environment
-  /// Replaced by what the disk holds when the disk has refused a commit.
+  /// The shared state. It is reloaded from disk after a commit fails to be written.
   private(set) var database: Database
-  /// Nil for a standalone engine.
+  /// The replication state; nil for a standalone engine.
   let replication: Replication?
   var sessions: [SQLSession] = []
-  /// In the order in which they were prepared.
+  /// The prepared transactions, oldest first.
   var prepared: [PreparedTransaction] = []
-  /// What opening found.
+  /// The report from recovery when the engine was opened.
   private(set) var recoveryReport = RecoverySnapshot()
-  /// Why nothing runs any more: memory may not hold what the disk does. Nil while all is well.
+  /// The fatal error that stopped the engine because memory and disk may differ; nil while healthy.
   private(set) var failure: EngineError?
   let slowStatements = SlowStatements()
   let statementStatistics = StatementStatistics()
@@ -30,27 +30,28 @@ final class SQLEngine: Engine {
   var idleCheckMilliseconds: Int64?
   /// The number of the session that ran the last plan.
   var lastPlanned = 0
-  /// Counts what was done from outside: statements and housekeeping.
+  /// Counts the externally triggered operations: statements and maintenance tasks.
   var stepCount = 0
-  /// Nobody has run a statement since the shell waited for input: a person may be typing.
+  /// Whether no statement has run since the shell last waited for input, which suggests interactive
+  /// use.
   var isAttended = true
   var pace = StatementPace()
   /// The last value of `clock_timestamp()`. Sessions save it, so a replay continues from it.
   var lastClockReading = Int64.min
-  /// What sessions' randomness is derived from.
+  /// The seed from which each session's random number generator is derived.
   private var seed: UInt64
-  /// Of databases that were given up.
+  /// The change count of the `Database` instances that have been replaced.
   private var earlierChangeCount = 0
-  /// Sessions whose statement waits, in the order in which their statements began to.
+  /// The sessions with a blocked statement, in the order in which they began to wait.
   var waiting: [SQLSession] = []
-  /// The rows of the last query, if they are still being made and read.
+  /// The last query's result, if its rows are still being produced on demand.
   weak var pulledRows: PulledRows?
   var pausedRuns: [PausedRun] = []
-  /// How often a statement has started or continued.
+  /// The number of times that any statement has started or been rerun.
   var runCount = 0
   var statementQueue = StatementQueue()
   var events = EventQueue()
-  /// Sent by the statement that runs. See ``SessionSignals``.
+  /// Signals sent by the running statement and not yet delivered. See ``SessionSignals``.
   var pendingSignals: [(signal: SessionSignals.Signal, target: SQLSession)] = []
 
   init(environment: Environment, replication: Replication? = nil) throws(EngineError) {
@@ -82,7 +83,7 @@ final class SQLEngine: Engine {
   }
 
   func openSession(named name: String) -> any Session {
-    // Numbers follow from the sessions that are open, so they are the same after a replay.
+    // Use the lowest free number, so that a replay assigns the same numbers.
     var number = 1
     while sessions.contains(where: { $0.number == number }) { number += 1 }
     let session = SQLSession(name: name, number: number, engine: self)
@@ -93,14 +94,14 @@ final class SQLEngine: Engine {
 
   var recovery: any Snapshot { recoveryReport }
 
-  /// What a session's `random()` draws from.
+  /// The generator for a session's `random()`.
   func random(for session: String) -> SeededRandom {
     SeededRandom(seed: StableHash.hash("sql.random.\(session)", seed: seed))
   }
 
-  /// Besides new generators for sessions to come, all goes that only memory holds and answers hang
-  /// on: plans, small samples of tables, a VACUUM that is half done. Sessions that are open keep
-  /// their generators, which are part of what they save.
+  /// Sets the seed for future sessions, and discards in-memory state that can affect results:
+  /// plans, automatic table samples and a partial VACUUM. Open sessions keep their generators,
+  /// which are part of their saved state.
   func reseed(_ seed: UInt64) {
     self.seed = seed
     if sessions.isEmpty { lastClockReading = .min }
@@ -116,9 +117,9 @@ final class SQLEngine: Engine {
     earlierChangeCount + database.changeCount + database.log.recordCount
   }
 
-  /// The disk has refused what a commit needs: takes back all that is not durable, as a crash at
-  /// this moment would, and reads the database anew. Transactions that are open are lost, in all
-  /// sessions. If the disk refuses that too, nothing runs any more.
+  /// Handles a failed commit write: discards everything that is not durable, as a crash would, and
+  /// reloads the database. All sessions lose their open transactions. If the reload fails too, the
+  /// engine stops.
   func takeBack(after error: StorageError) throws(EngineError) {
     earlierChangeCount += database.changeCount + database.log.recordCount
     pulledRows?.finish()

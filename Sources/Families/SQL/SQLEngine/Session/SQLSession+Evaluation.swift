@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Evaluates expressions and internal queries that have no statement of their own.
 extension SQLSession {
-  /// For expressions outside of any plan: defaults, checks.
+  /// A planner for standalone expressions, such as defaults and checks.
   func plainPlanner() -> Planner { Planner(session: self, needed: [], columnTypes: [:]) }
 
   func plainContext(_ parameters: [SQLValue] = []) -> ExecutionContext {
@@ -10,7 +10,7 @@ extension SQLSession {
       session: self, visibility: visibility(), parameters: parameters, columnCount: 0)
   }
 
-  /// The value of an expression that names no columns.
+  /// Evaluates an expression that references no columns.
   func evaluate(_ expression: BoundExpression, parameters: [SQLValue] = []) throws(EngineError)
     -> SQLValue
   {
@@ -18,8 +18,8 @@ extension SQLSession {
     return try evaluator.evaluate(.single, plainContext(parameters))[0]
   }
 
-  /// The rows of a plan whose columns are numbered from 0, as all who have committed and this
-  /// transaction have left them.
+  /// Collects the rows of a plan whose column IDs start at 0. It sees the latest committed data and
+  /// the current transaction's own changes.
   func collect(_ plan: LogicalPlan, _ columnCount: Int, _ binder: Binder) throws(EngineError)
     -> Batch
   {

@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// Running statements.
+/// Statement execution.
 extension SQLSession {
-  /// Microseconds from 1970 to PostgreSQL's year 2000.
+  /// The offset from the Unix epoch to PostgreSQL's epoch (2000-01-01), in microseconds.
   static let epochMicroseconds: Int64 = 946_684_800_000_000
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
@@ -20,7 +20,7 @@ extension SQLSession {
   private func executeDecoded(_ statement: Span<UInt8>, _ parameters: Parameters)
     throws(EngineError) -> Outcome
   {
-    // Each use of the unowned reference would be checked and counted.
+    // Take a strong reference, to avoid a check and a retain on each use of the unowned one.
     let engine = engine
     if let failure = engine.failure { throw failure }
     engine.stepCount += 1
@@ -50,7 +50,7 @@ extension SQLSession {
   }
 
   /// Begins a statement.
-  /// - Returns: its answer, which may be that it waits.
+  /// - Returns: the statement's outcome, which is `.blocked` if it has to wait.
   func start(_ statement: Span<UInt8>, _ parameters: Parameters) -> Result<Outcome, EngineError> {
     let engine = engine
     evaluation.statementTime = engine.statementTime
@@ -75,7 +75,8 @@ extension SQLSession {
         recorder.noteCachedPlan()
         let begun = StatementRun(known.plan.statement, known.values, of: self, plan: known.plan)
         let result = launch(begun, statement)
-        // Only now is its text needed: what it waits for may change what the plan is about.
+        // Copy the text only if the statement blocked, since a catalog change during the wait
+        // forces a replan.
         if run === begun { begun.text = statement.withUnsafeBufferPointer { Array($0) } }
         return result
       }
@@ -86,7 +87,7 @@ extension SQLSession {
         begun.keepSource(statement)
         return launch(begun, statement)
       }
-      // The data of a COPY points into the text, so only a statement that waits needs a copy.
+      // COPY data points into the statement text, so it is copied only if the statement blocks.
       defer { copyInput.data = run == nil ? nil : copyInput.data?.copied }
       guard let parsed = try parse(statement) else { return .success(.tag("", notices: [])) }
       let begun = StatementRun(parsed, try SQLText.values(parameters), of: self)
@@ -107,7 +108,7 @@ extension SQLSession {
     return proceed()
   }
 
-  /// Runs a command of the workbench, such as `\connect "shop" "reader"`; nil for any other text.
+  /// Runs a Loupe meta-command, such as `\connect "shop" "reader"`; nil for any other text.
   private func performCommand(_ text: Span<UInt8>) throws(EngineError) -> Outcome? {
     let line = text.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     if line.hasPrefix(StatementStatistics.restoringPrefix) {
@@ -123,7 +124,8 @@ extension SQLSession {
     return .tag(text, notices: warnings)
   }
 
-  /// Unless `\set AUTOCOMMIT off` was said, a statement outside of a block is committed at once.
+  /// Whether a statement outside a transaction block commits immediately. Most do not after `\set
+  /// AUTOCOMMIT off`.
   private func isCommittingByItself(_ statement: Statement) -> Bool {
     guard settings.values["loupe.autocommit"] == "off" else { return true }
     switch statement {
@@ -135,7 +137,7 @@ extension SQLSession {
     }
   }
 
-  /// The statement of a text; what follows COPY … FROM STDIN is kept beside.
+  /// Parses a statement. Any data after COPY … FROM STDIN is stored in `copyInput`.
   private func parse(_ text: Span<UInt8>) throws(EngineError) -> Statement? {
     if let known = text.withUnsafeBufferPointer({ plans.control($0) }) { return known }
     if let (end, dataStart) = CopyExtent.split(text) {
@@ -147,7 +149,7 @@ extension SQLSession {
     return statement
   }
 
-  /// Runs the session's statement from its beginning, for the first time or after a wait.
+  /// Runs the session's statement from the start, for the first time or after a wait.
   /// - Precondition: ``SQLEngine/pulledRows`` have been finished.
   func proceed() -> Result<Outcome, EngineError> {
     guard let run else { return .failure(.internalError("nothing to run")) }
@@ -185,7 +187,7 @@ extension SQLSession {
     }
   }
 
-  /// Makes all as it was when the statement began, but for its effects.
+  /// Restores the session's state to the start of the statement, but keeps the journaled effects.
   private func rewind(_ run: StatementRun) {
     run.memory.restore(to: self)
     run.journal.rewind()
@@ -199,11 +201,11 @@ extension SQLSession {
     database.transactions.revive(run.abortedParts.flatMap { $0 })
   }
 
-  /// The statement is over, without success.
+  /// Ends a failed statement, and rolls back or aborts its transaction.
   func endRun(failing run: StatementRun) {
     self.run = nil
     if let start = run.start { start.transaction.writerID = start.outerWriter }
-    // A procedure may have ended the transaction that it began in: then this is the next one.
+    // If a procedure ended the original transaction, `transaction` is now its successor.
     if transaction?.isExplicit == false { return rollBack() }
     failTransaction()
   }
@@ -227,7 +229,8 @@ extension SQLSession {
     transaction.writerID = start.writer
     transaction.commandID = start.commandID
     try takeView(for: run.statement, transaction)
-    // A serializable transaction must know what is read before it ends.
+    // A serializable transaction must track all of its reads before it ends, so it cannot read
+    // lazily.
     pullsRows =
       run.statement.givesRowsOfQuery && transaction.serializable == nil && engine.pausedRuns.isEmpty
     defer { pullsRows = false }
@@ -260,9 +263,9 @@ extension SQLSession {
     return try perform(parsed.statement, [])
   }
 
-  /// Gives a statement that may define things a number of its own, so that it can be undone alone
-  /// when it has to wait. Other statements write under their transaction's number, or under that of
-  /// its last savepoint.
+  /// Gives a statement that may run DDL its own subtransaction ID, so that it can be undone
+  /// separately if it has to wait. Other statements write under the ID of their transaction or its
+  /// last savepoint.
   private func beginStatement(in transaction: Transaction, _ statement: Statement)
     -> StatementRun.Start
   {
@@ -277,7 +280,7 @@ extension SQLSession {
       commandID: transaction.commandID)
   }
 
-  /// A transaction that keeps one view takes it with its first query.
+  /// Takes the snapshot of a repeatable read or serializable transaction at its first query.
   private func takeView(for statement: Statement, _ transaction: Transaction)
     throws(EngineError)
   {
@@ -310,8 +313,9 @@ extension SQLSession {
       transaction.id, isReadOnly: transaction.isReadOnly)
   }
 
-  /// The statement stops to wait: what a later run would do again is undone, its effects stay.
-  /// - Returns: an error if it can't be run again.
+  /// Suspends a blocked statement. Undoes the work that a rerun would repeat, but keeps journaled
+  /// effects.
+  /// - Returns: an error if the statement cannot be rerun.
   private func suspend(_ run: StatementRun, _ wait: Wait) -> EngineError? {
     if !run.journal.hasEntries, case .lock(.relation, _) = wait { run.readView = nil }
     guard let start = run.start else { return nil }
@@ -324,7 +328,7 @@ extension SQLSession {
       start.transaction.undoDeferrals(to: undo)
       return nil
     }
-    // Definitions are made anew, with what hangs on them.
+    // The rerun repeats the catalog changes, so they and all dependent effects must be rolled back.
     guard run.statement.mayDefine || !run.journal.hasEntries else {
       return .unsupported("to wait in a query whose functions have defined something")
     }
@@ -336,7 +340,7 @@ extension SQLSession {
     return nil
   }
 
-  /// Rows, with what was remarked on the way to them.
+  /// Attaches the statement's notices to a row result.
   private func noting(_ outcome: Outcome) -> Outcome {
     if notices.isEmpty, evaluation.notices.isEmpty { return outcome }
     if case .rows(let source) = outcome {
@@ -356,8 +360,8 @@ extension SQLSession {
     evaluation.notices.isEmpty ? notices : notices + evaluation.notices.filter(settings.sends)
   }
 
-  /// Has the statement interrupted when `statement_timeout` is over.
-  /// - Parameter passed: the nanoseconds that it has had already.
+  /// Starts the timer that interrupts the statement when `statement_timeout` expires.
+  /// - Parameter passed: the nanoseconds that the statement has already used.
   func startTimer(after passed: @autoclosure () -> Int64) {
     guard settings.timeoutMilliseconds > 0 else { return }
     isTimed = true

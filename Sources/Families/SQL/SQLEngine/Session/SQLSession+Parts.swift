@@ -1,12 +1,12 @@
-/// The session's stateless parts. Each wraps one reference, so creating it allocates nothing.
+/// The session's stateless components. Each wraps one reference, so creating it allocates nothing.
 extension SQLSession {
-  // Catalog.
+  // MARK: - Catalog
   var names: NameResolver { NameResolver(session: self) }
   var describer: ObjectDescriber { ObjectDescriber(session: self) }
   var printer: DefinitionPrinter { DefinitionPrinter(session: self) }
   var catalogEditor: CatalogEditor { CatalogEditor(session: self) }
 
-  // Definitions.
+  // MARK: - DDL
   var tables: TableCommands { TableCommands(session: self) }
   var alterTable: AlterTableCommand { AlterTableCommand(session: self) }
   var inheritance: InheritanceAlteration { InheritanceAlteration(session: self) }
@@ -28,7 +28,7 @@ extension SQLSession {
   var renamer: RenameCommands { RenameCommands(session: self) }
   var dropper: DropCommand { DropCommand(session: self) }
 
-  // Routines.
+  // MARK: - Routines
   var routineCommands: RoutineCommands { RoutineCommands(session: self) }
   var triggerCommands: TriggerCommands { TriggerCommands(session: self) }
   var namedEntries: NamedEntryCommands { NamedEntryCommands(session: self) }
@@ -38,7 +38,7 @@ extension SQLSession {
   var triggers: TriggerRunner { TriggerRunner(session: self) }
   var converter: AssignmentConverter { AssignmentConverter(session: self) }
 
-  // Security.
+  // MARK: - Security
   var roles: SessionRoles { SessionRoles(session: self) }
   var privileges: AccessControl { AccessControl(session: self) }
   var login: LoginRules { LoginRules(session: self) }
@@ -47,7 +47,7 @@ extension SQLSession {
   var owners: OwnerCommands { OwnerCommands(session: self) }
   var policies: PolicyCommands { PolicyCommands(session: self) }
 
-  // Connection.
+  // MARK: - Connection
   var settingCommands: SettingCommands { SettingCommands(session: self) }
   var twoPhaseCommit: TwoPhaseCommit { TwoPhaseCommit(session: self) }
   var notifications: NotificationCommands { NotificationCommands(session: self) }

@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// Protocol requirements that other types implement.
+/// Protocol requirements that the session delegates to other types.
 extension SQLSession {
-  /// Answers the lookups of a login, and `catalog version` for change data capture.
+  /// Serves login lookups, and the `catalog version` query for change data capture.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
     guard words.elementsEqual(["catalog", "version"], by: { $0.elementsEqual($1.utf8) }) else {
       return try login.peek(words: words)
@@ -45,7 +45,7 @@ extension SQLSession {
   }
 
   func exported(_ text: String) throws(EngineError) -> ExportedRows? {
-    // A name has blanks and brackets in quotes only.
+    // Treat the text as a table name if it has no unquoted whitespace, `(` or `;`.
     var isQuoted = false
     let isName = text.utf8.allSatisfy { byte in
       if byte == UInt8(ascii: "\"") { isQuoted.toggle() }

@@ -86,7 +86,7 @@ extension SQLSession {
     }
   }
 
-  /// Roles, privileges and databases.
+  /// Runs the statements for roles, privileges and databases.
   private func performAccess(_ statement: Statement) throws(EngineError) -> Outcome {
     switch statement {
     case .createRole(let statement): return try roleCommands.createRole(statement)
@@ -152,7 +152,7 @@ extension SQLSession {
     }
   }
 
-  /// A query or a change of rows.
+  /// Plans and runs a query or DML statement.
   func performPlan(_ statement: Statement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     let types = parameterTypes(of: values)
     let plan = try StatementPlan(statement, self, parameterTypes: types)

@@ -10,26 +10,27 @@ import SQLSyntax
 ///
 /// Invariants:
 /// 1. At most one statement runs or waits. Later statements are queued.
-/// 2. A part that the session stores refers back to it without owning it. A stateless part is a
-///    struct around the session, created on each use (`SQLSession+Parts.swift`).
-/// 3. Cursors and plans may retain the session, so ``letGo()`` releases them when it closes.
+/// 2. A component that the session stores refers back to it without owning it. A stateless
+///    component is a struct that wraps the session and is created on each use
+///    (`SQLSession+Parts.swift`).
+/// 3. Cursors and plans may retain the session, so ``tearDown()`` releases them when it closes.
 final class SQLSession: Session, Prompting, ImportExportSupport {
   let name: String
-  /// Names it in locks, and its temporary schema. No other open session has the same.
+  /// Identifies the session's locks and temporary schema. It is unique among open sessions.
   var number: Int
-  /// The engine keeps its sessions, and lets go of them when they are closed.
+  /// The engine, which retains its sessions until they are closed.
   unowned let engine: SQLEngine
-  /// The engine's.
+  /// The engine's current ``Database``.
   var database: Database
-  /// The engine's; nil unless it is part of a cluster.
+  /// The engine's replication state; nil unless it is part of a cluster.
   let replication: Replication?
-  /// The confirmation that the last statement needs before the client gets its result.
+  /// The standby confirmation that the last statement needs before the client gets its result.
   var commitWait: CommitWait?
   /// The error for the next statement, after replay has canceled the idle transaction.
   var recoveryConflict: EngineError?
   var evaluation: EvaluationContext
   private(set) lazy var access = SessionAccess(session: self)
-  /// Runs the functions and procedures that users made.
+  /// Runs user-defined functions and procedures.
   lazy var routines = RoutineRunner(session: self)
   private(set) lazy var cursors = SessionCursors(session: self)
   private(set) lazy var prepared = PreparedStatements(session: self)
@@ -39,10 +40,11 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
       if settings != oldValue, !isEvaluating { evaluation.settings = SQLSettings(setting) }
     }
   }
-  /// While a function changes a setting, who holds `evaluation` takes the change over itself.
+  /// True during `set_config`, when the borrower of `evaluation` applies the changed setting
+  /// itself.
   private var isEvaluating = false
 
-  /// What a rollback brings back.
+  /// The settings at the start of the transaction, which a rollback restores.
   var settingsAtBegin = Settings()
   var security = SecurityContext()
   var activity: SessionActivity
@@ -51,37 +53,37 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   var plans = PlanCache()
   let writePlans = WritePlanCache()
   let recorder = StatementRecorder()
-  /// A temporary table of the session says ON COMMIT.
+  /// Whether one of the session's temporary tables has an ON COMMIT action.
   var hasCommitActions = false
   var notices: [String] = [] {
     didSet { if let last = notices.last, !settings.sends(notice: last) { notices.removeLast() } }
   }
-  /// Whether the timer of `statement_timeout` runs. A statement may change that setting.
+  /// Whether the `statement_timeout` timer is running. The setting itself may change mid-statement.
   var isTimed = false
-  /// From where the statement began that runs.
+  /// Measures stack depth from the point at which the running statement began.
   var stack: StackMeter {
     didSet { shallowStack = StackMeter(sizeBytes: Self.shallowStackSizeBytes) }
   }
   /// Beyond this depth each level polls the budget, because a level may walk its whole subtree.
   private var shallowStack = StackMeter(sizeBytes: SQLSession.shallowStackSizeBytes)
   private static let shallowStackSizeBytes = 128 << 10
-  /// The statement that runs may leave rows to be made when they are read.
+  /// Whether the running statement may produce its rows lazily, as the client reads them.
   var pullsRows = false
-  /// Of ``run``; a session has one statement at a time.
+  /// The journal of ``run``. One suffices, since a session runs one statement at a time.
   let journal = StatementJournal()
-  /// The statement that runs, or waits; nil between statements.
+  /// The running or blocked statement; nil between statements.
   var run: StatementRun?
-  /// The last value of `search_path` that was used, since every unqualified name needs it.
+  /// The parsed `search_path`, cached because every unqualified name needs it.
   var parsedSearchPath: (text: String, names: [String]) = ("", [])
-  /// Statements that drivers have sent last.
+  /// A cache of the statements that drivers have sent recently.
   let drivers = DriverStatements()
-  /// How a driver wants values; nil for how people read them.
+  /// The result formats that a driver requested; nil for human-readable text.
   var resultForms: ResultForms?
-  /// See ``ShardSession``.
+  /// The name of each sharded table's key column, keyed by schema and table. See ``ShardSession``.
   var shardKeys: [[String]: String] = [:]
-  /// Statements of a driver that are one transaction without having said BEGIN.
+  /// Whether a driver's statements are grouped in an implicit transaction, without BEGIN.
   var isGrouping = false
-  /// Statements that came while one waits, oldest first.
+  /// The statements received while another is blocked, oldest first.
   var queue: [(text: [UInt8], parameters: Parameters)] = []
 
   init(name: String, number: Int, engine: SQLEngine) {
@@ -107,18 +109,18 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
 
   var databaseName: String { settings.values["loupe.database"] ?? Catalog.defaultDatabaseName }
 
-  /// Where the session's temporary things are; it is made when it is first needed.
+  /// The ID of the session's temporary schema, which is created on first use.
   var temporarySchema: ObjectID { Catalog.firstTemporarySchema + ObjectID(max(0, number)) }
 
-  /// What the session's statements see.
+  /// The catalog visible to the session, including its transaction's uncommitted changes.
   var catalog: Catalog { transaction?.catalog ?? database.catalog }
 
   var catalogVersion: Int { transaction?.catalog?.version ?? database.catalog.version }
 
-  /// It stands for a prepared transaction.
+  /// Whether this is a placeholder session that holds a prepared transaction or a held commit.
   var isHolder: Bool { number < 0 }
 
-  /// Asked at each level of what a user has nested.
+  /// Checks the stack depth. Call at each level of recursion over user-supplied nesting.
   /// - Throws: 54001, 57014.
   func checkStack() throws(EngineError) {
     if stack.isExhausted { throw .stackExhausted() }
@@ -135,7 +137,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
       command: transaction?.commandID ?? 0)
   }
 
-  /// The view of the transaction, or else of the statement: it begins when it is first asked for.
+  /// The transaction's snapshot, or else the statement's, which is taken on first use.
   private func currentView() -> ReadView {
     if let view = transaction?.readView ?? run?.readView { return view }
     let view = database.transactions.readView()
@@ -143,7 +145,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     return view
   }
 
-  /// `set_config`: changes a setting within a running expression.
+  /// Implements `set_config`, which changes a setting within a running expression.
   func changeWhileEvaluating(_ key: String, _ value: String?, isLocal: Bool)
     throws(EngineError) -> SQLSettings
   {
@@ -153,7 +155,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     return SQLSettings(setting)
   }
 
-  /// `SET seed`.
+  /// Implements `SET seed`.
   func seedRandom(_ seed: Double) throws(EngineError) {
     if isEvaluating { throw .unsupported("set_config of \"seed\"").withHint("Use setseed().") }
     evaluation.random = SeededRandom(seed: seed.bitPattern)
@@ -165,7 +167,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
       ?? (settings.layers.customKeys.contains(name) ? "" : nil)
   }
 
-  // Session.
+  // MARK: - Session
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     let masked = settings.hasStandardStrings ? nil : LegacyStrings(text).masked
@@ -182,7 +184,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     engine.forget(self)
     if transaction != nil { rollBack() }
     do throws(EngineError) { try temporaryTables.dropAll() } catch {
-      // Nothing but a broken catalog can be in the way, and nobody is left to be told.
+      // Only a corrupt catalog can cause this, and there is no client left to report it to.
     }
     database.locks.releaseAll(owner: number) { _, _ in true }
     engine.sessions.removeAll { $0 === self }
@@ -190,7 +192,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     engine.settleWaits()
   }
 
-  /// Lets go of what may hold the session: cursors read on in its name, plans were made in it.
+  /// Releases the cursors and plans, which may retain the session.
   func letGo() {
     cursors.removeAll()
     prepared.removeAll()
@@ -198,8 +200,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     forgetPlans()
   }
 
-  /// Forgets all that can be worked out again from the database and the statements to come, so that
-  /// the session goes on as a new one would.
+  /// Discards all cached plans and compiled routines, so that the session behaves like a new one.
   func forgetPlans() {
     plans = PlanCache()
     writePlans.removeAll()

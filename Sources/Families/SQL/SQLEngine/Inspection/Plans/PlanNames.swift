@@ -1,18 +1,17 @@
-/// The names under which EXPLAIN speaks of what a plan reads: those of the statement, with a number
-/// behind a name that comes again.
+/// The relation aliases that EXPLAIN prints. A repeated alias gets a numeric suffix.
 ///
-///     Seq Scan on orders                 the statement's
-///     Seq Scan on orders orders_1        that of a query in it
+///     Seq Scan on orders                 in the outer query
+///     Seq Scan on orders orders_1        in a subquery
 struct PlanNames {
   private var nodes: [ObjectIdentifier: String] = [:]
-  /// Of the nodes that look up rows for one that reads them: what that one reads.
+  /// For each node below a bitmap heap scan, the alias of that scan.
   private var lookups: [ObjectIdentifier: String] = [:]
   private var columns: [ColumnID: String] = [:]
   private var used: Set<String> = []
-  /// How many things are read.
+  /// The number of distinct aliases in the plan.
   var count: Int { used.count }
 
-  /// The name of the only thing that is read.
+  /// The plan's single alias; nil unless there is exactly one.
   var onlyAlias: String? { used.count == 1 ? used.first : nil }
 
   init(_ plan: StatementPlan) {
@@ -20,7 +19,7 @@ struct PlanNames {
     for case .table(let alias, _) in plan.columnOrigins.values { aliases.insert(alias) }
     add(plan.node, plan.columnOrigins)
     for subplan in plan.subplans.reversed() { add(subplan.node, plan.columnOrigins) }
-    // What was folded away has had a name as well.
+    // Also count the aliases of relations that were optimized out of the plan.
     used.formUnion(aliases)
   }
 
@@ -44,11 +43,11 @@ struct PlanNames {
       }
     }
     if let alias = Self.family(node) {
-      // Parts of one table are numbered behind it, and its columns are called after it.
+      // Reserve the plain alias for the parent table and its columns; its partitions get suffixes.
       used.insert(alias)
       for id in node.outputs where columns[id] == nil { columns[id] = alias }
     }
-    // The query itself comes before what WITH defines for it.
+    // Assign aliases in the main query before those in its CTEs.
     if node.detail.name == "CTE", let main = node.inputs.last { add(main, origins) }
     for input in node.inputs { add(input, origins) }
   }
@@ -60,7 +59,7 @@ struct PlanNames {
     }
   }
 
-  /// The name of the table whose parts a node reads one after the other.
+  /// The parent table's alias, if the node is an Append over the partitions of one table.
   private static func family(_ node: PlanNode) -> String? {
     guard node.detail.name.hasSuffix("Append"), node.inputs.count > 1,
       let alias = node.inputs.first?.detail.target?.alias,
@@ -69,7 +68,7 @@ struct PlanNames {
     return alias
   }
 
-  /// What the columns of a scan are called after: for a part of a table, the whole.
+  /// The alias that qualifies a scan's columns. For a partition, it is the parent table's.
   func columnAlias(of node: PlanNode) -> String? {
     var ids = node.outputs
     var tested: Set<ColumnID> = []

@@ -1,11 +1,11 @@
 import SQLSyntax
 
 extension PlanReasons {
-  /// An index is worth a word if it makes a scan cheaper by this factor.
+  /// An index is suggested only if it makes the scan cheaper by this factor.
   private static let savingMin = 1.5
 
-  /// The index that a scan of a whole table lacks: on a column that is compared with one value that
-  /// few rows have. Nil if other sessions are at work, or dead versions would have to be counted.
+  /// Suggests an index for a sequential scan that has a selective equality filter. Returns nil if
+  /// another session is in a transaction or the table may have dead row versions.
   func missingIndex(for node: PlanNode) -> WhySnapshot.Missing? {
     guard node.detail.name == "Seq Scan", node.detail.filter.count == 1,
       let relation = relation(of: node), relation.kind == .table, !relation.isTemporary,

@@ -4,7 +4,7 @@ import EngineAPI
 extension PlanReasons {
   /// Up to this many rows, the size of the table explains a sequential scan.
   private static let smallRowCountMax = 200.0
-  /// From this selectivity on, the share of matching rows explains it.
+  /// At or above this selectivity, the fraction of matching rows explains a sequential scan.
   private static let largeShareMin = 0.05
 
   /// One sentence for each index on a column that the scan's conditions use.

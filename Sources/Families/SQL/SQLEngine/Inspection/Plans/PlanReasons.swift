@@ -58,19 +58,19 @@ struct PlanReasons {
     collect(subplan.node, into: &steps)
   }
 
-  /// The first node that EXPLAIN shows.
+  /// The topmost node that EXPLAIN shows, skipping Project and Filter nodes.
   private static func shown(_ node: PlanNode) -> PlanNode {
     let isFolded = ["Project", "Filter"].contains(node.detail.name)
     return isFolded ? node.inputs.first.map { shown($0) } ?? node : node
   }
 
-  /// The tables of each tree of joins, from the outermost on.
+  /// The tables of each join tree, starting with the outermost table.
   private static func joinedTables(_ node: PlanNode) -> [[String]] {
     guard isJoin(node) else { return node.inputs.flatMap { joinedTables($0) } }
     return [tables(below: node)]
   }
 
-  /// What is joined is a table or what another node makes, such as a union.
+  /// The inputs of a join tree: table aliases, or labels for other nodes such as a union.
   private static func tables(below node: PlanNode) -> [String] {
     if let target = node.detail.target, !isJoin(node) { return [target.alias] }
     guard isJoin(node) || node.inputs.count == 1 else { return [node.label] }
@@ -119,7 +119,7 @@ struct PlanReasons {
     return "\(text) \(agreeing(Int(text) ?? .max, singular, plural))"
   }
 
-  // Scans.
+  // MARK: - Scans
 
   func relation(of node: PlanNode) -> Relation? {
     node.detail.target?.relation.flatMap { session.catalog.relation($0) }
@@ -225,7 +225,7 @@ struct PlanReasons {
     return sentences
   }
 
-  // Joins.
+  // MARK: - Joins
 
   private func join(_ node: PlanNode) -> [String] {
     let detail = node.detail
@@ -244,7 +244,7 @@ struct PlanReasons {
     case "Merge Join":
       sentences = ["both inputs are sorted by the join keys, so they are merged in one pass"]
     default:
-      // A lookup asks for what the outer row says.
+      // The inner side is a parameterized index scan if its conditions refer to the outer row.
       let isLookup = (inner.detail.indexConditions + inner.detail.recheckConditions)
         .contains { !$0.columns.isDisjoint(with: outer.outputs) }
       if isLookup {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A plan under PostgreSQL's names of properties, for JSON, XML and YAML.
+/// EXPLAIN's JSON, XML and YAML formats, with PostgreSQL's property names.
 extension PlanText {
   func structured(_ tree: PlanTree, isRoot: Bool = true) -> StructuredText {
     var members: [(String, StructuredText)] = []
@@ -87,7 +87,7 @@ extension PlanText {
     members.append(("Actual Loops", .number("\(actual.loops)")))
   }
 
-  /// Some figures have other names where they are not in a line with others.
+  /// The property name in the structured formats, which sometimes differs from the text format's.
   private static func name(of detail: PlanTree.Detail, in tree: PlanTree) -> String {
     switch (tree.name, detail.name) {
     case ("Hash", "Buckets"): "Hash Buckets"
@@ -108,15 +108,15 @@ extension PlanText {
   }
 }
 
-/// What JSON, XML and YAML can all say.
+/// A tree of values that can be written as JSON, XML or YAML.
 indirect enum StructuredText {
   case text(String)
-  /// Written as it is: a number, `true`, `false`.
+  /// An unquoted literal: a number, `true` or `false`.
   case number(String)
   case list([StructuredText])
   case group([(String, StructuredText)])
 
-  // JSON, as PostgreSQL lays it out: groups over lines, lists of texts in one.
+  // JSON in PostgreSQL's layout: objects span several lines, and string arrays take one.
 
   func json(_ depth: Int = 0) -> String {
     let blanks = String(repeating: "  ", count: depth + 1)
@@ -140,8 +140,6 @@ indirect enum StructuredText {
 
   private var isText: Bool { if case .text = self { true } else { false } }
 
-  // YAML.
-
   func yaml(_ depth: Int = 0) -> String {
     let blanks = String(repeating: "  ", count: depth)
     switch self {
@@ -162,9 +160,7 @@ indirect enum StructuredText {
     }
   }
 
-  // XML.
-
-  /// - Parameter name: of the element around it.
+  /// - Parameter name: the name of the enclosing XML element.
   func xml(_ name: String, _ depth: Int = 0) -> String {
     let blanks = String(repeating: "  ", count: depth)
     let tag = String(name.map { $0 == " " ? "-" : $0 })

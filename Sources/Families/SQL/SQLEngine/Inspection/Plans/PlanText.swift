@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A plan as EXPLAIN writes it.
+/// Formats a plan as EXPLAIN's text output.
 ///
 ///     Hash Join  (cost=1.07..2.15 rows=3 width=12) (actual time=0.031..0.034 rows=3 loops=1)
 ///       Hash Cond: (o.customer = c.id)
@@ -9,11 +9,11 @@ import EngineAPI
 ///             Buckets: 64  Batches: 1  Memory Usage: 1kB
 ///             ->  Seq Scan on customers c  (cost=0.00..1.03 rows=3 width=8) (actual …)
 ///
-/// **Source:** PostgreSQL 15, `explain.c`: the words, their order, the indentation.
+/// **Source:** PostgreSQL 15, `explain.c`, for the wording, order and indentation.
 struct PlanText {
   let options: ExplainOptions
 
-  /// - Parameter indentation: of the node's line; nil for the uppermost.
+  /// - Parameter indentation: the indentation of the node's line; nil for the root.
   func lines(of tree: PlanTree, indentation: Int? = nil) -> [String] {
     let arrow = indentation.map { String(repeating: " ", count: $0) + "->  " } ?? ""
     let inner = indentation.map { $0 + 6 } ?? 2
@@ -61,7 +61,7 @@ struct PlanText {
     for detail in tree.details where !detail.isVerbose || options.isVerbose {
       let value = Self.text(of: detail.value)
       switch detail.name {
-      // What is measured stands in one line.
+      // Append related measurements to the previous line, as PostgreSQL does.
       case "Sort Space Used": lines[lines.count - 1] += "  Memory: \(value)kB"
       case "Sort Space Type": continue
       case "Batches" where lines.last?.hasPrefix("Buckets") == true:

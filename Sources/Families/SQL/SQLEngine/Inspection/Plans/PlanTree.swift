@@ -1,7 +1,7 @@
-/// A plan as plain values, with the nodes that PostgreSQL shows: what EXPLAIN, `\view sql.plan`,
-/// `\view sql.slow` and `\why` draw.
+/// A plan as a tree of plain values with PostgreSQL's node types. EXPLAIN, `\view sql.plan`, `\view
+/// sql.slow` and `\why` render it.
 struct PlanTree: Equatable, Sendable {
-  /// What the planner expects.
+  /// The planner's estimates for a node.
   struct Estimate: Equatable, Sendable {
     var startCost: Double
     var cost: Double
@@ -9,21 +9,21 @@ struct PlanTree: Equatable, Sendable {
     var widthBytes: Int
   }
 
-  /// What happened, over all loops.
+  /// A node's run-time measurements, summed over all loops.
   struct Actual: Equatable, Sendable {
     var loops: Int
     var rows: Int
     var startNanoseconds: Int64
     var nanoseconds: Int64
-    /// With the nodes below.
+    /// The work of this node and its descendants.
     var work: WorkCounts
-    /// Its own alone.
+    /// The work of this node, excluding its descendants.
     var ownWork: WorkCounts
     var memorySizeBytes: Int
     var bucketCount: Int
   }
 
-  /// A line under the node: `Filter: (a = 1)`.
+  /// A detail line below a node, such as `Filter: (a = 1)`.
   struct Detail: Equatable, Sendable {
     enum Value: Equatable, Sendable {
       case text(String)
@@ -33,14 +33,14 @@ struct PlanTree: Equatable, Sendable {
 
     var name: String
     var value: Value
-    /// Only VERBOSE shows it.
+    /// Whether only EXPLAIN VERBOSE shows this line.
     var isVerbose = false
   }
 
-  /// What relates a node to the one above.
+  /// A node's role in its parent: EXPLAIN's "Parent Relationship".
   enum Relationship: Equatable, Sendable {
     case outer, inner, member
-    /// With its name: `SubPlan 1`, `InitPlan 1 (returns $0)`, `CTE t`.
+    /// The value is the subplan's name: `SubPlan 1`, `InitPlan 1 (returns $0)` or `CTE t`.
     case subplan(String), initPlan(String)
 
     var name: String {
@@ -54,9 +54,9 @@ struct PlanTree: Equatable, Sendable {
     }
   }
 
-  /// PostgreSQL's name: `Hash Join`.
+  /// PostgreSQL's name for the node type, such as `Hash Join`.
   var name: String
-  /// `Left`, `Semi`; nil for what is no join.
+  /// The join type, such as `Left` or `Semi`; nil if the node is not a join.
   var joinKind: String?
   var strategy: String?
   var index: String?
@@ -69,16 +69,16 @@ struct PlanTree: Equatable, Sendable {
   /// Nil if the plan was not measured.
   var actual: Actual?
   var details: [Detail]
-  /// VERBOSE's list.
+  /// The `Output` list of EXPLAIN VERBOSE.
   var outputs: [String]
-  /// Conditions, as far as `\why` speaks of them.
+  /// The node's conditions as text, for `\why` and the plan view.
   var conditionText: String
   var conditionCount: Int
-  /// A LIMIT or an EXISTS above may not ask for all its rows.
+  /// Whether a LIMIT or EXISTS above this node may stop it before its last row.
   var mayStopEarly = false
   var children: [PlanTree]
 
-  /// Marks what is below a node that may stop before its input ends.
+  /// Returns a copy with `mayStopEarly` set below nodes that may not read all of their input.
   func markingEarlyStops(_ isBelow: Bool = false) -> PlanTree {
     var copy = self
     switch relationship {
@@ -87,17 +87,17 @@ struct PlanTree: Equatable, Sendable {
     }
     let stops = copy.mayStopEarly || name == "Limit"
     copy.children = children.map { child in
-      // What sorts or hashes reads its input to the end.
+      // Blocking nodes (sorts, hashes and aggregates) always read their whole input.
       let isWhole = ["Sort", "Hash", "HashAggregate", "Aggregate"].contains(name)
       return child.markingEarlyStops(stops && !isWhole)
     }
     return copy
   }
 
-  /// Itself and all below, in the order in which they are drawn.
+  /// This node and its descendants, in display order.
   var all: [PlanTree] { [self] + children.flatMap(\.all) }
 
-  /// The first words of its line: `Hash Left Join`, `Index Scan using i on t a`.
+  /// The start of the node's line, such as `Hash Left Join` or `Index Scan using i on t a`.
   func label(isVerbose: Bool = false) -> String {
     var text = name
     if let joinKind, joinKind != "Inner" {

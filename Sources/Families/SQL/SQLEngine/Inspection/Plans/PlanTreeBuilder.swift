@@ -1,17 +1,17 @@
-/// Makes a ``PlanTree`` of a plan: folds what PostgreSQL has no node for into the node below, adds
-/// the nodes that it has and this engine has not, and puts all conditions into words.
+/// Converts a plan to a ``PlanTree``. It folds nodes that PostgreSQL lacks into their inputs, adds
+/// nodes that only PostgreSQL has, and deparses the conditions.
 ///
 ///     Filter ─► Project ─► Hash Join ─► a, b      becomes      Hash Join ─► a, Hash ─► b
 final class PlanTreeBuilder {
   private let plan: StatementPlan
   private let meter: PlanMeter?
   private let session: SQLSession
-  /// The names of subplans that were met, in order.
+  /// The names assigned so far to subplans, which are numbered as they are encountered.
   private var subplanNames: [ObjectIdentifier: String] = [:]
   private var subplanCount = 0
   private var initialCount = 0
   private let isVerbose: Bool
-  /// What tables and the like are called, each with a name of its own: `orders`, `orders_1`.
+  /// A unique alias for each scanned relation, such as `orders` and `orders_1`.
   private let names: PlanNames
 
   init(_ plan: StatementPlan, _ session: SQLSession, meter: PlanMeter?, isVerbose: Bool) {
@@ -24,12 +24,12 @@ final class PlanTreeBuilder {
 
   func tree() -> PlanTree { tree(of: plan.node, as: .outer).markingEarlyStops() }
 
-  /// What is folded into a node.
+  /// The Project and Filter nodes that are folded into the node below them.
   private struct Folded {
     var filter: [BoundExpression] = []
-    /// Numbers of what is put out in the place of the node's own outputs.
+    /// The columns that replace the node's own outputs.
     var outputs: [ColumnID]?
-    /// The uppermost of the nodes that are one.
+    /// The topmost of the nodes that are shown as one.
     var top: PlanNode?
   }
 
@@ -52,7 +52,7 @@ final class PlanTreeBuilder {
     }
   }
 
-  /// Whether PostgreSQL has a filter in the node itself.
+  /// Whether the corresponding PostgreSQL node evaluates a filter itself.
   private static func takesFilter(_ node: PlanNode) -> Bool {
     let name = node.detail.name
     if name == "Project" || name == "Filter" || name == "CTE" {
@@ -141,7 +141,7 @@ final class PlanTreeBuilder {
     return session.catalog.schemaName(relation.schema)
   }
 
-  /// What a hash join has measured belongs to the node that makes the hash table.
+  /// Shows a hash join's hash table statistics on its Hash node.
   private func describeHash(in children: inout [PlanTree], of node: PlanNode) {
     guard children.count == 2, children[1].name == "Hash", let meter else { return }
     let reading = meter.reading(of: node)
@@ -154,7 +154,7 @@ final class PlanTreeBuilder {
     ]
   }
 
-  /// One row of VALUES is a `Result`; it is computed while it is inserted.
+  /// Shows the single-row VALUES of an INSERT as a `Result` node. The insert evaluates it directly.
   private static func singleRow(_ tree: PlanTree) -> PlanTree {
     guard tree.name == "Values Scan", tree.estimate.rows <= 1 else { return tree }
     var tree = tree
@@ -168,7 +168,7 @@ final class PlanTreeBuilder {
     return tree
   }
 
-  /// UNION: what it puts together before it takes out what comes again.
+  /// For UNION, the Append node that concatenates the inputs before duplicates are removed.
   private func appended(_ node: PlanNode, _ children: [PlanTree]) -> PlanTree {
     var below = children[0]
     (below.name, below.relationship, below.children) = ("Append", .outer, children)
@@ -182,7 +182,8 @@ final class PlanTreeBuilder {
     return below
   }
 
-  /// - Parameter subplans: they run within its expressions, and their work is their own.
+  /// - Parameter subplans: the subplans in the node's expressions, whose work is counted
+  ///   separately.
   private func actual(of node: PlanNode, _ folded: Folded, beside subplans: [PlanTree])
     -> PlanTree.Actual?
   {
@@ -198,9 +199,9 @@ final class PlanTreeBuilder {
       memorySizeBytes: own.memorySizeBytes, bucketCount: own.bucketCount)
   }
 
-  // Queries in expressions.
+  // MARK: - Subqueries in expressions
 
-  /// An input that runs once and gives one value.
+  /// Labels a tree as an InitPlan, which runs once and returns one value.
   private func initial(_ tree: PlanTree) -> PlanTree {
     var tree = tree
     subplanCount += 1
@@ -232,7 +233,7 @@ final class PlanTreeBuilder {
     return (initial, others)
   }
 
-  /// VERBOSE's list: what the node computes as it is, what it hands on in parentheses.
+  /// The `Output` list of EXPLAIN VERBOSE. Expressions computed by an input appear in parentheses.
   private func words(for outputs: [ColumnID], of node: PlanNode) -> [String] {
     guard isVerbose else { return [] }
     var text = expressionText(of: node)
@@ -249,7 +250,7 @@ final class PlanTreeBuilder {
       subplans[ObjectIdentifier($0)] ?? "(SubPlan)"
     }
     text.isOfGroup = node.detail.name.contains("Aggregate")
-    // A scan's own columns need no table in front, nor do those of a statement with one table.
+    // Omit the table qualifier for a scan's own columns and in single-table statements.
     if !isVerbose, names.count <= 1 || node.detail.name.contains("Scan") {
       text.ownAlias = names.columnAlias(of: node) ?? names.onlyAlias
     }
@@ -258,7 +259,7 @@ final class PlanTreeBuilder {
 }
 
 extension BoundExpression {
-  /// The queries in it, not those in them.
+  /// The plans of the expression's subqueries, excluding subqueries nested in those.
   var subqueryPlans: [PlanBox] {
     if case .subquery(let subquery) = self {
       return [subquery.plan]

@@ -1,6 +1,6 @@
-/// How much room rows take, for EXPLAIN.
+/// Row width estimates for EXPLAIN.
 extension StatementPlan {
-  /// Bytes of a column's values, on average: what ANALYZE found, or what the type says.
+  /// A column's average width in bytes, from ANALYZE statistics or else from its type.
   func widthBytes(of id: ColumnID, _ session: SQLSession) -> Int {
     if let source = columnSources[id], source.attribute >= 0,
       let relation = session.catalog.relation(source.relation),
@@ -21,7 +21,7 @@ extension StatementPlan {
 }
 
 extension SQLType {
-  /// Of a value, where nothing is known of the values.
+  /// The assumed width of a value of this type when there are no statistics.
   ///
   /// **Source:** PostgreSQL 15, `get_typavgwidth`.
   var typicalWidthBytes: Int {
@@ -41,7 +41,7 @@ extension SQLType {
 }
 
 extension ColumnVector {
-  /// Bytes that its values take in memory.
+  /// The memory used by the column's values, in bytes.
   var sizeBytes: Int {
     switch storage {
     case .bools(let values): values.count
@@ -55,6 +55,6 @@ extension ColumnVector {
 }
 
 extension Batch {
-  /// Bytes that its rows take in memory.
+  /// The memory used by the batch's rows, in bytes.
   var sizeBytes: Int { columns.reduce(0) { $0 + $1.sizeBytes } }
 }

@@ -6,7 +6,7 @@
 /// **Source:** PostgreSQL 15, the contents of pg_index.
 struct SystemIndex: Sendable {
   let definition: IndexDefinition
-  /// Nil unless the index is unique. It has the index's number.
+  /// The index's constraint, which has the same OID; nil unless the index is unique.
   let constraint: Constraint?
 
   static let all: [SystemIndex] = declarations.split(separator: "\n").compactMap(Self.init)
@@ -42,7 +42,8 @@ struct SystemIndex: Sendable {
     constraint = isUnique ? Constraint(id: id, name: name, kind: kind, columns: attributes) : nil
   }
 
-  /// Number, table, kind (primary, unique or plain index), name and columns; names without `pg_`.
+  /// One index per line: OID, table, kind (primary, unique or plain), name and columns. Names omit
+  /// `pg_`.
   private static let declarations = """
     2650 aggregate p aggregate_fnoid_index aggfnoid
     2651 am u am_name_index amname
@@ -169,7 +170,7 @@ struct SystemIndex: Sendable {
 }
 
 extension Relation {
-  /// Its own constraints, or the keys that PostgreSQL declares on a system catalog.
+  /// The relation's constraints or, for a system catalog, the keys that PostgreSQL declares on it.
   var declaredConstraints: [Constraint] {
     id < Catalog.firstUserID ? SystemIndex.of(id).compactMap(\.constraint) : constraints
   }

@@ -1,14 +1,14 @@
 /// A column of a system table that identifies the catalog object from which a row is computed.
 ///
-/// A key takes the place of an index. Given its value, a scan computes the rows of only a few
-/// objects (the *scope* of its ``CatalogReader``) and keeps those that have the value. Keys are
-/// recognized by their column names, so a new system table has them without declaring any.
+/// A key substitutes for an index. Given its value, a scan computes the rows of only a few objects
+/// (the *scope* of its ``CatalogReader``) and keeps those that have the value. Keys are recognized
+/// by their column names, so a new system table has them without declaring any.
 ///
 /// Invariant: computing a table's rows in the scope of a value yields every row with that value,
 /// unchanged. A table must therefore use the reader's lists only to enumerate its rows, and look up
 /// anything else in ``CatalogReader/catalog``.
 struct SystemKey: Sendable {
-  /// In the order in which the planner prefers them.
+  /// The kinds of keys, in the planner's order of preference.
   enum Kind: Comparable {
     /// The row describes the object, or a part of it.
     case own
@@ -31,7 +31,8 @@ struct SystemKey: Sendable {
 
   let attribute: Int
   let kind: Kind
-  /// Other names are looked up without the costly list of built-in functions.
+  /// Whether the column holds function names. Other lookups skip the costly list of built-in
+  /// functions.
   private let namesFunction: Bool
 
   init?(_ relation: Relation, attribute: Int) {
@@ -89,17 +90,17 @@ struct SystemKey: Sendable {
       return catalog.objects(with: .name(name)) + tables + type + functions
         + (name.hasPrefix("pg_")
           ? SystemIndex.all.map(\.definition).filter { $0.name == name }.map(\.id) : [])
-    // Zero stands for "none" in the rows of any object, but is no object's own number.
+    // OID 0 means "none" and can appear in any object's rows, but identifies no object.
     case .id(0): return attribute == 0 && kind == .own ? [] : nil
     case .id(let id):
       if id < Catalog.firstUserID || catalog.objects[id] != nil { return [id] }
-      // Other numbers are derived from their objects, as those of column defaults are.
+      // Other OIDs, such as those of column defaults, are derived from the owning object's OID.
       return catalog.holder(ofPart: id).map { [$0.id] }
     }
   }
 
-  /// An object with those that are created and dropped with it: a relation's indexes, its row type
-  /// and the array type of that.
+  /// An object and those created and dropped with it: a relation's indexes, row type and array
+  /// type.
   private static func group(of id: ObjectID, in catalog: Catalog) -> [ObjectID] {
     var main = id
     if case .type(let type)? = catalog.objects[main], case .array(let element) = type.info.kind {

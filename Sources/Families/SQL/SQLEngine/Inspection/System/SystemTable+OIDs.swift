@@ -1,13 +1,13 @@
 /// Rows are computed with the catalog's IDs, and SQL sees them with OIDs; see ``OIDMap``.
 extension SystemTable {
-  /// Columns of type `oid` that hold the keys of advisory locks or the numbers of large objects.
+  /// Columns of type `oid` that hold advisory lock keys or large object IDs, not catalog IDs.
   private static let plainNumbers: Set<String> = [
     "pg_locks.classid", "pg_locks.objid", "pg_largeobject_metadata.oid",
   ]
 
   private var relation: Relation? { SystemTables.definitions[id] }
 
-  /// In a table that lists the objects of all databases: the column with a row's database.
+  /// For a table that lists objects of all databases, the column that holds each row's database.
   var databaseAttribute: Int? {
     relation?.columns.firstIndex { ["database", "dbid"].contains($0.name) && $0.type.id == .oid }
   }

@@ -1,5 +1,5 @@
-/// Tables of what Loupe has none of: subscriptions and foreign servers. Tools ask for
-/// them, and no rows are the answer.
+/// Empty tables for features that Loupe lacks: subscriptions and foreign servers. Client tools
+/// query them.
 extension SystemTables {
   static let absentTables: [SystemTable] = [
     absent(

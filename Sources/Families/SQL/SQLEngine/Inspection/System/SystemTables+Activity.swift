@@ -1,4 +1,4 @@
-/// Settings, cursors, prepared statements; views that list things by name.
+/// Settings, cursors and prepared statements, and the views that list objects by name.
 extension SystemTables {
   static let activityTables: [SystemTable] = [
     SystemTable(12_010, "pg_settings", isView: true, SettingListing.columns) { reader in
@@ -79,7 +79,7 @@ extension SystemTables {
       session.roles.role(session.privileges.owner(of: relation.id))?.name)
   }
 
-  /// Views that list things by name.
+  /// Views such as pg_tables, which list objects by name.
   static let listViews: [SystemTable] = [
     SystemTable(
       12_020, "pg_tables", isView: true,

@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// pg_class and what belongs to relations.
+/// pg_class and the other catalogs that describe relations.
 extension SystemTables {
   static let classTables: [SystemTable] = [
     SystemTable(
@@ -23,7 +23,7 @@ extension SystemTables {
       }
       let relations = reader.relations.map { relation -> [SQLValue] in
         var row = classRow(reader, relation)
-        // PostgreSQL sees to foreign keys by triggers, at both ends.
+        // Set relhastriggers: PostgreSQL enforces a foreign key with triggers on both tables.
         if !reader.catalog.referrers(of: relation.id).isEmpty { row[19] = .bool(true) }
         return row
       }
@@ -129,7 +129,8 @@ extension SystemTables {
     return row
   }
 
-  /// Loupe lists a TOAST table only to show its storage parameters. No column has this index.
+  /// The OID of a table's TOAST table, which Loupe lists only to show its storage parameters. It is
+  /// derived from an unused column index.
   private static func toastID(of table: Relation) -> ObjectID? {
     table.options.contains { $0.hasPrefix(StorageOptions.toastPrefix) }
       ? CatalogReader.defaultID(table.id, 2047) : nil
@@ -314,7 +315,7 @@ extension SystemTables {
 }
 
 extension ForeignKey.Action {
-  /// pg_constraint.confdeltype.
+  /// The action's code in pg_constraint.confdeltype.
   var letter: String {
     switch self {
     case .noAction: "a"
@@ -325,7 +326,7 @@ extension ForeignKey.Action {
     }
   }
 
-  /// As information_schema and `\d` write it.
+  /// The action's SQL keywords, as information_schema and `\d` show them.
   var words: String {
     switch self {
     case .noAction: "NO ACTION"

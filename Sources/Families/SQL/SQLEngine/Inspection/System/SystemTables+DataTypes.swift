@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// pg_type.
+/// The pg_type catalog.
 extension SystemTables {
   static let typeTable = SystemTable(
     1247, "pg_type",
@@ -64,7 +64,7 @@ extension SystemTables {
     grouping: builtinFunctions.indices.map { firstBuiltinFunctionID + ObjectID($0) }
   ) { builtinFunction($0)?.name ?? "" }
 
-  /// Above PostgreSQL's fixed numbers, which the functions of large objects keep.
+  /// Starts above the fixed PostgreSQL OIDs that the large object functions keep.
   static let firstBuiltinFunctionID: ObjectID = 6500
 
   static func builtinFunction(_ id: ObjectID) -> FunctionDefinition? {
@@ -78,7 +78,7 @@ extension CatalogReader {
     TypeLayout(info, lookUp: session.access.typeInfo)
   }
 
-  /// Those in scope, without the types of extensions that the database lacks.
+  /// The built-in types in scope, except those of extensions that are not installed.
   var builtinTypes: [TypeInfo] {
     let ids = scope?.map { TypeID($0) } ?? Array(BuiltinTypes.byID.keys)
     return ids.sorted().compactMap { BuiltinTypes.byID[$0] }.filter {
@@ -86,7 +86,7 @@ extension CatalogReader {
     }
   }
 
-  /// Of rows with consecutive numbers, those in scope.
+  /// Filters rows with consecutive OIDs down to those in scope.
   func inScope<Row>(_ rows: [Row], numberedFrom first: ObjectID) -> [Row] {
     scope?.sorted().map { Int($0) - Int(first) }.filter(rows.indices.contains).map { rows[$0] }
       ?? rows
@@ -106,7 +106,7 @@ extension CatalogReader {
 }
 
 extension TypeInfo {
-  /// pg_type.typtype.
+  /// The type's code in pg_type.typtype.
   fileprivate var kindLetter: String {
     switch kind {
     case .base: "b"

@@ -71,7 +71,7 @@ extension SystemTables {
     }
   }
 
-  /// A system table, a row of it, and a column number or 0.
+  /// An object address, as in pg_depend: a system table, an OID in it, and a column number or 0.
   private typealias Address = (catalog: ObjectID, id: ObjectID, part: Int)
 
   private static func row(_ dependent: Address, _ referenced: Address, _ kind: String) -> [SQLValue]
@@ -84,7 +84,7 @@ extension SystemTables {
   private static func dependencyRows(of object: CatalogObject, _ catalog: Catalog) -> [[SQLValue]] {
     guard object.id >= Catalog.firstUserID, catalogID(of: object) != 0 else { return [] }
     var rows: [[SQLValue]] = []
-    // The query of a view is a rule that has the view's number, and it has the dependencies.
+    // A view's dependencies belong to its rewrite rule, which has the same OID as the view.
     var rule: Address?
     switch object {
     case .relation(let relation) where relation.view != nil:
@@ -214,7 +214,7 @@ extension CatalogObject {
 }
 
 extension CatalogReader {
-  /// The objects in scope that the database sees, without roles and databases.
+  /// The objects in scope that are visible in this database, excluding roles and databases.
   var objectsOfDatabase: [CatalogObject] {
     objects.filter { object in
       if case .entry(let entry) = object, [.role, .database].contains(entry.kind) { return false }
@@ -222,7 +222,7 @@ extension CatalogReader {
     }
   }
 
-  /// Whether the scope has an extension, or a number that one of its members may have.
+  /// Whether the scope contains the extension, or an OID that could belong to one of its members.
   fileprivate func mayListMembers(of found: ExtensionDefinition) -> Bool {
     scope?.contains { $0 == found.id || $0 < Catalog.firstUserID } ?? true
   }

@@ -93,7 +93,7 @@ extension SystemTables {
       self_time float8
       """
     ) { _ in [] },
-    // No other statement runs while one of these commands makes progress.
+    // The progress views are empty, because no other statement runs during these commands.
     SystemTable(
       12_331, "pg_stat_progress_analyze", isView: true,
       """

@@ -53,7 +53,7 @@ extension SystemTables {
     },
   ]
 
-  /// The first columns of a class or a family; nil if its extension is not installed.
+  /// The leading columns of an operator class or family row; nil if its extension is not installed.
   private static func row(of found: OperatorClass, named name: String, _ reader: CatalogReader)
     -> [SQLValue]?
   {
@@ -66,7 +66,7 @@ extension SystemTables {
     ]
   }
 
-  /// A family has the number of its first class.
+  /// An operator family shares the OID of its first operator class.
   private static func familyID(of found: OperatorClass) -> ObjectID {
     familyIDs["\(found.method) \(found.family)"] ?? found.id
   }
@@ -74,7 +74,7 @@ extension SystemTables {
   private static let familyIDs = Dictionary(
     OperatorClass.all.map { ("\($0.method) \($0.family)", $0.id) }, uniquingKeysWith: min)
 
-  /// The class by which a B-tree orders keys of a type; 0 if there is none.
+  /// The B-tree operator class for a type; 0 if there is none.
   static func operatorClass(of type: SQLType, _ reader: CatalogReader) -> Int {
     Int(reader.session.operatorClasses.defaultClass(of: type, method: "btree")?.id ?? 0)
   }

@@ -46,7 +46,7 @@ extension SystemTables {
     ) { reader in reader.session.names.entries(of: .statistics).map { statisticsRow($0, reader) } },
   ]
 
-  /// Each with the first three columns of its row.
+  /// The publication members of one kind, each with the first three columns of its row.
   private static func members(_ kind: CatalogEntry.Kind, _ reader: CatalogReader)
     -> [(member: CatalogEntry, head: [SQLValue])]
   {

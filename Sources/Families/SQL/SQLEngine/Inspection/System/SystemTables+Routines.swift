@@ -168,7 +168,7 @@ extension Routine.Parameter.Mode {
 }
 
 extension Volatility {
-  /// pg_proc.provolatile.
+  /// The volatility's code in pg_proc.provolatile.
   var letter: String {
     switch self {
     case .immutable: "i"

@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// Triggers, rules, policies, partitions, privileges.
+/// Triggers, rules, policies, partitions and privileges.
 extension SystemTables {
   static let ruleTables: [SystemTable] = [
     SystemTable(
@@ -179,7 +179,7 @@ extension SystemTables {
 }
 
 extension Trigger.State {
-  /// pg_trigger.tgenabled.
+  /// The firing mode's code in pg_trigger.tgenabled.
   var letter: String {
     switch self {
     case .enabled: "O"
@@ -191,7 +191,7 @@ extension Trigger.State {
 }
 
 extension Trigger.Operation {
-  /// pg_rewrite.ev_type.
+  /// The event's code in pg_rewrite.ev_type.
   fileprivate var ruleLetter: String {
     switch self {
     case .update: "2"
@@ -203,7 +203,7 @@ extension Trigger.Operation {
 }
 
 extension Trigger {
-  /// pg_trigger.tgtype.
+  /// The bit mask stored in pg_trigger.tgtype.
   ///
   /// **Source:** PostgreSQL 15, src/include/catalog/pg_trigger.h.
   fileprivate var bits: Int {
@@ -223,7 +223,7 @@ extension Trigger {
 }
 
 extension PolicyStatement.Command {
-  /// pg_policy.polcmd.
+  /// The command's code in pg_policy.polcmd.
   fileprivate var letter: String {
     switch self {
     case .all: "*"

@@ -1,11 +1,11 @@
-/// What text search knows: configurations, dictionaries, and the one parser.
+/// The text search catalogs: configurations, dictionaries and the single parser.
 extension SystemTables {
   private static let parser = 3722
-  /// The numbers of the templates. The dictionary `unaccent` has the number of its template.
+  /// The OIDs of the text search templates. The `unaccent` dictionary shares its template's OID.
   static let searchTemplates: [String: ObjectID] = [
     "simple": 3727, "snowball": 13_500, "unaccent": 13_501,
   ]
-  /// PostgreSQL's number of the first built-in one; the others follow in their order.
+  /// PostgreSQL's OID for the first built-in configuration; the others are numbered consecutively.
   static let firstConfiguration = 3748
 
   static let searchTables: [SystemTable] = [
@@ -83,7 +83,7 @@ extension SystemTables {
     return result
   }
 
-  /// The built-in ones, then those of users.
+  /// The rows for built-in text search objects, followed by user-defined ones.
   private static func rows(
     _ reader: CatalogReader, _ kind: CatalogEntry.Kind, from first: Int, suffix: String
   ) -> [[SQLValue]] {

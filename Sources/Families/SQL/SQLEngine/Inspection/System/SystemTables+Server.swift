@@ -1,6 +1,6 @@
 import DateTime
 
-/// What the server provides: time zones and extensions.
+/// The time zones and extensions available on the server.
 extension SystemTables {
   static let serverTables: [SystemTable] = [
     SystemTable(

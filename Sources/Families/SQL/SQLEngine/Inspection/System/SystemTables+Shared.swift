@@ -1,4 +1,4 @@
-/// What spans the databases of a server: the objects of each role, and each database's statistics.
+/// Cluster-wide tables: the objects that depend on each role, and per-database statistics.
 extension SystemTables {
   static let sharedTables: [SystemTable] = [
     SystemTable(
@@ -8,7 +8,7 @@ extension SystemTables {
       deptype char
       """
     ) { reader in
-      // Not the reader's scope: a role does not know its objects.
+      // Ignore the reader's scope, because a role has no list of the objects that depend on it.
       reader.catalog.databases.flatMap { database in
         roleDependencies(of: .entry(database.entry), in: 0, reader)
           + reader.catalog.contents(ofDatabase: database.id).flatMap {
@@ -32,7 +32,7 @@ extension SystemTables {
     ) { reader in reader.catalog.databases.map { statistics(of: $0, reader.session) } },
   ]
 
-  /// The bootstrap superuser cannot be dropped, so nothing depends on it.
+  /// The bootstrap superuser cannot be dropped, so no dependencies on it are listed.
   private static func roleDependencies(
     of object: CatalogObject, in database: ObjectID, _ reader: CatalogReader
   ) -> [[SQLValue]] {
@@ -55,7 +55,8 @@ extension SystemTables {
     return (pinned.contains(rules.owner) ? [] : [row(rules.owner, "o")]) + granted
   }
 
-  /// The counts of rows are sums over the tables and indexes that exist now.
+  /// A database's statistics. Row counts are summed over the tables and indexes that currently
+  /// exist.
   private static func statistics(of database: DatabaseDefinition, _ session: SQLSession)
     -> [SQLValue]
   {

@@ -1,7 +1,6 @@
-/// What goes on and what is known of the data: sessions, locks, how tables and indexes are used,
-/// the planner's statistics.
+/// Monitoring views: sessions, locks, table and index usage, and planner statistics.
 ///
-/// Counts begin when the database is opened.
+/// The counters start at zero when the database is opened.
 extension SystemTables {
   static let statisticsTables: [SystemTable] =
     databaseTables + usageViews + [
@@ -49,10 +48,11 @@ extension SystemTables {
     ]
 }
 
-/// The locks of a session as pg_locks shows them: rows' locks are in the rows, and not here.
+/// A session's rows in pg_locks. Row locks are stored in the rows themselves and are not listed.
 private struct SystemLocks {
   private let session: SQLSession
-  /// `session/transaction`; -1 for the session of a prepared one.
+  /// The virtual transaction ID, `session/transaction`. The session is -1 for a prepared
+  /// transaction.
   private let virtualID: SQLValue
 
   init(_ session: SQLSession) {
@@ -86,7 +86,7 @@ private struct SystemLocks {
     return rows
   }
 
-  /// What is locked.
+  /// The pg_locks columns that identify the locked object.
   private struct Key {
     var kind: String
     var relation: SQLValue = .null
@@ -135,7 +135,7 @@ private struct SystemLocks {
 }
 
 extension CatalogReader {
-  /// Tables of users that have rows of their own.
+  /// User tables and materialized views that have a heap.
   var tables: [(Relation, Heap)] {
     relations.compactMap { relation in
       guard [.table, .materializedView].contains(relation.kind), !SystemTables.isSystem(relation),
@@ -157,7 +157,7 @@ extension CatalogReader {
   func statistics(
     _ found: ColumnStatistics, of column: RelationColumn, _ relation: Relation, _ rows: Double
   ) -> [SQLValue] {
-    // A count that grows with the table is a share of its rows, below 0.
+    // As in n_distinct, a count that grows with the table is a negated fraction of the row count.
     let distinct =
       found.distinctGrows ? -found.distinctCount / max(rows, 1) : found.distinctCount
     return [
@@ -171,7 +171,7 @@ extension CatalogReader {
     ]
   }
 
-  /// Values as an array's text; NULL for none.
+  /// Formats values as an array literal; NULL if there are none.
   private func list(_ values: [SQLValue], _ type: SQLType) -> SQLValue {
     guard !values.isEmpty, let array = session.access.typeInfo(type.id)?.arrayID else {
       return .null

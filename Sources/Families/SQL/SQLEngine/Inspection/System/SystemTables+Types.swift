@@ -61,8 +61,8 @@ extension SystemTables {
     ]
   }
 
-  /// The functions of the library, numbered in the order of their names: unlike PostgreSQL's, the
-  /// numbers mean nothing.
+  /// The built-in functions, in name order. Their OIDs follow this order and do not match
+  /// PostgreSQL's.
   static let builtinFunctions: [FunctionDefinition] = FunctionRegistry.names.flatMap {
     FunctionRegistry.overloads(of: $0)
   }

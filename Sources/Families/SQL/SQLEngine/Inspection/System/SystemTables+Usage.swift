@@ -114,7 +114,7 @@ extension Heap {
 }
 
 extension SQLSession {
-  /// The counts of a table or an index; zero for any other number.
+  /// The usage counters of a table or index; all zero for any other OID.
   func usage(of id: ObjectID) -> UsageCounts {
     if let index = catalog.index(id) { return database.indexes[index.storage]?.usage ?? .init() }
     return heap(of: id)?.usage ?? .init()

@@ -1,18 +1,18 @@
-/// A table of pg_catalog or information_schema: its columns, and how its rows are found.
+/// A table of pg_catalog or information_schema: its columns and a function that computes its rows.
 struct SystemTable: Sendable {
   let id: ObjectID
   let schema: ObjectID
   let name: String
-  /// It is a view in PostgreSQL.
+  /// Whether PostgreSQL defines it as a view.
   let isView: Bool
-  /// As they were given. They are read when they are wanted, as most runs want none.
+  /// The column declarations. They are parsed lazily, because most runs never need them.
   private let columnsText: @Sendable () -> String
   private let varyingRows: @Sendable (CatalogReader) -> [[SQLValue]]
 
   /// - Parameters:
-  ///   - columns: names with types, as in `oid oid, relname name`. One that says the same in all
-  ///     rows has that behind its type (`relrewrite oid=0`), and the rows leave it out.
-  ///   - rows: without those columns.
+  ///   - columns: names and types, as in `oid oid, relname name`. A constant column has its value
+  ///     after the type (`relrewrite oid=0`).
+  ///   - rows: computes the rows, omitting the constant columns.
   init(
     _ id: ObjectID, _ name: String, in schema: ObjectID = Catalog.systemSchema,
     isView: Bool = false, _ columns: @autoclosure @escaping @Sendable () -> String,
@@ -38,7 +38,7 @@ struct SystemTable: Sendable {
     }
     return varyingRows(reader).map { row in
       var whole = row
-      // In the order of their places, so each finds those before it in theirs.
+      // Insert the constants in ascending column order, so that each lands at its final position.
       for (place, value) in constants { whole.insert(value, at: min(place, whole.count)) }
       return whole
     }
@@ -64,7 +64,8 @@ struct SystemTable: Sendable {
   }
 }
 
-/// The tables of pg_catalog and information_schema. They hold nothing: each scan reads the catalog.
+/// The tables of pg_catalog and information_schema. They store no rows; each scan reads the
+/// catalog.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Catalogs" and "The Information Schema": names, order
 /// and meaning of the columns.
@@ -83,7 +84,7 @@ enum SystemTables {
 
   static func table(_ id: ObjectID) -> SystemTable? { byID[id] }
 
-  /// Every catalog has them, without holding them.
+  /// The system tables' definitions, which all catalogs share instead of storing them.
   static let definitions: [ObjectID: Relation] = byID.mapValues(\.definition)
   static let sortedIDs = byID.keys.sorted()
 
@@ -91,7 +92,7 @@ enum SystemTables {
 
   static func id(of name: String, in schema: ObjectID) -> ObjectID? {
     guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return nil }
-    // Most names are asked for in pg_catalog first, and all of its tables begin alike.
+    // Fast path: most names are looked up in pg_catalog first, and all its tables start with `pg_`.
     guard schema != Catalog.systemSchema || name.hasPrefix("pg_") else { return nil }
     return ids[ScopedName(space: .relation, schema: schema, name: name)]
   }
@@ -106,15 +107,15 @@ enum SystemTables {
   }
 }
 
-/// What the rows of system tables are made from.
+/// Provides the catalog data from which the rows of system tables are computed.
 ///
 /// Its lists hold only the objects in its scope, which a ``SystemKey`` may narrow. Use them to
 /// enumerate a table's rows, and ``catalog`` to look up what a row refers to.
 struct CatalogReader {
   let session: SQLSession
-  /// What other databases hold is not seen.
+  /// The database to list; objects of other databases are hidden.
   private let database: ObjectID
-  /// Nil for all objects.
+  /// The objects to list; nil means all objects.
   let scope: Set<ObjectID>?
 
   init(session: SQLSession, scope: Set<ObjectID>? = nil) {
@@ -125,7 +126,7 @@ struct CatalogReader {
 
   var catalog: Catalog { session.catalog }
 
-  /// Whose the system's own things are.
+  /// The OID of the bootstrap superuser, which owns the system objects.
   static let ownerID: SQLValue = .int(10)
 
   /// The objects in scope, of any database, oldest first.
@@ -133,7 +134,7 @@ struct CatalogReader {
     scope.map { $0.sorted().compactMap { catalog.objects[$0] } } ?? catalog.sorted
   }
 
-  /// Relations of users and of the system, oldest first.
+  /// User and system relations, oldest first.
   var relations: [Relation] {
     objects.compactMap {
       if case .relation(let relation) = $0, isHere(relation.schema) { relation } else { nil }
@@ -153,8 +154,8 @@ struct CatalogReader {
     }
   }
 
-  /// Types of rows that no table has. PostgreSQL keeps them as relations; here they have one number
-  /// for both.
+  /// Standalone composite types. PostgreSQL also stores each as a relation; here both share one
+  /// OID.
   var composites: [(type: UserType, fields: [TypeInfo.Field])] {
     types.compactMap { type in
       guard type.relation == nil, case .composite(let fields) = type.info.kind else { return nil }
@@ -162,14 +163,14 @@ struct CatalogReader {
     }
   }
 
-  /// The checks of domains, each with its place among those of its type.
+  /// The CHECK constraints of domains, each with its position within its domain.
   var domainChecks: [(type: UserType, place: Int, check: UserType.Domain.Check)] {
     types.flatMap { type in
       (type.domain?.checks ?? []).enumerated().map { (type, $0.offset, $0.element) }
     }
   }
 
-  /// A check of a domain has no number of its own, so it gets one that nothing else has.
+  /// Derives a unique OID for a domain's CHECK constraint, which has no stored OID.
   static func checkID(_ type: UserType, _ place: Int) -> ObjectID {
     0x8000_0000 | type.id << 5 | ObjectID(min(place, 31))
   }
@@ -179,7 +180,7 @@ struct CatalogReader {
     id >> 31 == 1 ? (id & 0x7FFF_FFFF) >> 5 : 0
   }
 
-  /// The same for the default of a column, and for the label of an enum.
+  /// Derives an OID for a column default or an enum label.
   static func defaultID(_ relation: ObjectID, _ index: Int) -> ObjectID {
     0x4000_0000 | (relation &* 2048 &+ ObjectID(index)) & 0x3FFF_FFFF
   }
@@ -220,7 +221,7 @@ struct CatalogReader {
 
   func typeText(_ type: SQLType) -> String { TypeNames.display(type, session.access) }
 
-  /// Attribute numbers from attribute indices.
+  /// Converts zero-based attribute indices to an array of one-based attribute numbers.
   static func numbers(_ indices: [Int]) -> SQLValue {
     .array(SQLArray(indices.map { .int($0 + 1) }, of: .int2))
   }

@@ -70,7 +70,7 @@ struct EmptyResult {
     let heap: Heap
     let outputs: [TableScan.Output]
     let conditions: [BoundExpression]
-    /// Whether ``conditions`` are all that the node tests.
+    /// Whether ``conditions`` include every condition that the node tests.
     let isComplete: Bool
 
     init?(_ node: PlanNode, _ session: SQLSession) {
@@ -100,7 +100,7 @@ struct EmptyResult {
     }
   }
 
-  // NULL.
+  // MARK: - Comparisons with NULL
 
   private func nullComparison(_ scan: Scan) -> Finding? {
     for condition in scan.conditions {
@@ -153,7 +153,7 @@ struct EmptyResult {
     return nil
   }
 
-  // The table's rows.
+  // MARK: - Table data
 
   private func examine(_ scan: Scan) throws(EngineError) -> Finding? {
     guard scan.isSmall else { return nil }
@@ -239,7 +239,7 @@ struct EmptyResult {
     return rest
   }
 
-  // Evaluation.
+  // MARK: - Evaluation
 
   private func visibleVersions(_ scan: Scan) -> [Int] {
     (0..<scan.heap.versionCount).filter { context.visibility.sees(scan.heap.version($0)) }
@@ -275,7 +275,7 @@ struct EmptyResult {
 }
 
 extension BoundExpression {
-  /// Whether it can be evaluated again outside of a statement, with no effects.
+  /// Whether the expression can be reevaluated outside a statement without side effects.
   fileprivate var isPure: Bool {
     !contains { part in
       switch part {

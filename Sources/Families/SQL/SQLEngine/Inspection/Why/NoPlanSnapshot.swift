@@ -3,7 +3,7 @@ import EngineAPI
 /// `\why` after a statement that has neither a finished plan nor an effect to describe.
 struct NoPlanSnapshot: Snapshot {
   var session: String
-  /// The query is still returning rows.
+  /// Whether the query is still returning rows.
   var isRunning: Bool
 
   func figure() -> Figure {

@@ -11,11 +11,11 @@ struct Refusal: Equatable, Sendable {
     case statements([String])
     /// Disabling this timeout makes the statement keep waiting.
     case patience(String)
-    /// No remedy can be tested.
+    /// No fix is known that an experiment could verify.
     case unknown
   }
 
-  /// Of the constraint, if it was one.
+  /// The name of the violated constraint, if any.
   var names: [String]
   var words: String
   var remedy: Remedy
@@ -26,7 +26,7 @@ struct Refusal: Equatable, Sendable {
     self.names = names
   }
 
-  /// Names are read from the message, whose words are PostgreSQL's and do not change.
+  /// Object names are parsed from the message, whose wording matches PostgreSQL's and is stable.
   init(_ error: EngineError, _ session: SQLSession) {
     let names = Self.quoted(in: error.message)
     let key = Self.key(in: error.detail ?? "")
@@ -76,11 +76,11 @@ struct Refusal: Equatable, Sendable {
     }
   }
 
-  /// An error whose message says everything, so `\why` draws no conclusion.
+  /// The fallback for a self-explanatory error, for which `\why` adds no conclusion.
   private static let other = Refusal(
     "", .none)
 
-  // Constraints.
+  // MARK: - Constraints
 
   private static func notNull(column: String, of table: String, _ session: SQLSession) -> Refusal {
     let words = "column \(column) is NOT NULL, but the statement would set it to NULL"
@@ -114,12 +114,12 @@ struct Refusal: Equatable, Sendable {
           + "\(Deparser.quoted(constraint.name)) CASCADE"
         return Refusal(
           words(constraint, relation, error, key, session),
-          // What is inherited can't be dropped here alone.
+          // An inherited constraint cannot be dropped from the child table alone.
           relation.parents.isEmpty ? .statements([drop]) : .unknown,
           names: [constraint.name])
       }
     }
-    // A unique index need not be a constraint.
+    // A unique index can exist without a constraint.
     guard error.code == "23505", let name = names.first, let index = index(named: name, session)
     else { return nil }
     let schema = Deparser.quoted(session.catalog.schemaName(index.schema))
@@ -162,15 +162,15 @@ struct Refusal: Equatable, Sendable {
       + Deparser.quoted(relation.name)
   }
 
-  // What a message says.
+  // MARK: - Parsing error messages
 
-  /// What stands between double quotes.
+  /// The double-quoted substrings of a message.
   private static func quoted(in message: String) -> [String] {
     message.split(separator: "\"", omittingEmptySubsequences: false).enumerated()
       .compactMap { $0 % 2 == 1 ? String($1) : nil }
   }
 
-  /// `(id)=(9)` of `Key (id)=(9) is not present in table "users".`
+  /// Extracts `(id)=(9)` from `Key (id)=(9) is not present in table "users".`
   private static func key(in detail: String) -> String {
     guard detail.hasPrefix("Key ") else { return "the same key" }
     let rest = detail.dropFirst(4)

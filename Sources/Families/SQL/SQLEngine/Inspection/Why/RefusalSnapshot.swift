@@ -8,23 +8,23 @@ struct RefusalSnapshot: Snapshot {
   var statement: String
   var code: String
   var message: String
-  /// The words of the statement that the error points at.
+  /// The part of the statement text that the error points to.
   var place: String?
   var detail: String?
   var hint: String?
   var context: String?
   var refusal: Refusal
-  /// What stands in the way by name, as members: an experiment looks whether one is still there.
+  /// The SQLSTATE and constraint names as JSON keys, so an experiment can test whether they recur.
   var refusedBy: JSON
-  /// The transaction that has failed with it, and its last savepoint.
+  /// The transaction that the error aborted. `savepoint` is its most recent savepoint.
   var failedTransaction: TransactionID?
   var savepoint: String?
-  /// What was typed, if it can be run again from the state before.
+  /// The statement text, if it can be rerun from the previous state.
   var repeatable: String?
-  /// Other sessions with a transaction, and prepared ones: they may hold what the statement wants.
+  /// Other sessions in a transaction, and prepared transactions. They may hold conflicting locks.
   var others: [String]
 
-  /// Nil if the last statement did not fail.
+  /// Returns nil if the last statement did not fail.
   init?(_ session: SQLSession) {
     guard let error = session.recorder.last.refusal else { return nil }
     self.session = session.name

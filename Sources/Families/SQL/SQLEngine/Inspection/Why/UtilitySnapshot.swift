@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// `\why` behind a statement that has no plan: what it did.
+/// `\why` after a utility statement, which has no plan: describes the statement's effect.
 struct UtilitySnapshot: Snapshot {
-  /// What came of it.
+  /// The effect of a utility statement.
   enum Effect: Equatable, Sendable {
     case begun(isolation: String, keepsView: Bool)
     case alreadyOpen
@@ -17,21 +17,21 @@ struct UtilitySnapshot: Snapshot {
     case truncated(ProofTable, isOpen: Bool)
     case defined(UtilityResult.Change, isOpen: Bool)
     case locked(ProofTable)
-    /// Nothing that can be looked at.
+    /// The statement has no observable effect to describe.
     case other
   }
 
   var session: String
   var statement: String
-  /// `T7`; empty if there was none.
+  /// The transaction's label, such as `T7`; empty if there was no transaction.
   var transaction: String
   var effect: Effect
   var changes: [UtilityResult.Change]
   var changeCount: Int
-  /// What was typed, if it can be run again from the state before.
+  /// The statement text, if it can be rerun from the previous state.
   var repeatable: String?
 
-  /// Nil if the last statement has a plan.
+  /// Returns nil if the last statement has a plan.
   init?(_ session: SQLSession) {
     guard let deed = session.recorder.last.deed else { return nil }
     self.session = session.name
@@ -80,7 +80,7 @@ struct UtilitySnapshot: Snapshot {
     switch control {
     case .begin:
       guard before == nil, let now = session.transaction else { return .alreadyOpen }
-      // Its first query may have to wait.
+      // The first query of a deferrable transaction may block, so make no claim about it.
       if now.isDeferrable { return .other }
       return .begun(isolation: now.isolation.rawValue, keepsView: now.isolation.keepsReadView)
     case .commit, .rollback:

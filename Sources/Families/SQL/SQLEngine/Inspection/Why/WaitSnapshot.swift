@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// `\why` of a statement that waits: for what, for whom, and for whom those wait.
+/// `\why` for a blocked statement: the lock it waits for and the chain of blocking sessions.
 struct WaitSnapshot: Snapshot {
   struct Step: Equatable, Sendable {
     var session: String
-    /// As PostgreSQL's deadlock report says it: `ShareLock on transaction 7`.
+    /// The requested lock, worded as in PostgreSQL's deadlock report: `ShareLock on transaction 7`.
     var wanted: String
     var blocker: String
   }

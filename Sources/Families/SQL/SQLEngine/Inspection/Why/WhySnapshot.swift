@@ -6,7 +6,7 @@ struct WhySnapshot: Snapshot {
 
   struct Step: Equatable, Sendable {
     var label: String
-    /// What was chosen, and for what reason; what else there was.
+    /// The planner's choice, its reason and the alternatives.
     var sentences: [String]
   }
 
@@ -20,30 +20,30 @@ struct WhySnapshot: Snapshot {
   var emptiness: String?
   /// The facts in the data that support ``emptiness``.
   var evidence: [String] = []
-  /// EXPLAIN planned the statement and did not run it.
+  /// Whether EXPLAIN planned the statement without running it.
   var isOnlyPlanned: Bool
-  /// The worst estimate, and why it may have been off.
+  /// The worst row estimate and its likely cause.
   var misestimate: Misestimate?
   var spared: Spared?
   var missing: Missing?
-  /// What was typed, if it can be run again from the state before.
+  /// The statement text, if it can be rerun from the previous state.
   var repeatable: String?
-  /// A rerun in a copy of the engine reads the same pages and versions.
+  /// Whether a rerun in a copy of the engine would read the same pages and row versions.
   var isCountedAlike: Bool
 
   /// A missing index that would save a single-table query most of its work.
   struct Missing: Equatable, Sendable {
-    /// `public.orders (customer)`.
+    /// The table and column, as in CREATE INDEX: `public.orders (customer)`.
     var keys: String
     var column: String
-    /// The versions that a lookup in it would read.
+    /// The number of row versions that a lookup in the index would read.
     var versionCount: Int
   }
 
   /// The work that an index saved a single-table query.
   struct Spared: Equatable, Sendable {
     var index: String
-    /// Of the table, all of which would be read.
+    /// The table's size in pages, all of which a sequential scan would read.
     var pageCount: Int
     var versionCount: Int
   }
@@ -79,7 +79,7 @@ struct WhySnapshot: Snapshot {
     "Project", "Filter", "Aggregate", "HashAggregate", "GroupAggregate", "Sort",
   ]
 
-  /// The scan of a query that reads one table as a whole; nil for any other.
+  /// The scan node of a single-table query that consumes the whole scan; nil for other statements.
   private static func onlyScan(_ last: LastPlan) -> PlanNode? {
     guard last.plan.statement.isQuery, last.plan.subplans.isEmpty, !last.isExplained else {
       return nil
@@ -108,7 +108,7 @@ struct WhySnapshot: Snapshot {
         || node.children.isEmpty
     }
     guard let node = found.last, let actual = node.actual else { return nil }
-    // Under LIMIT 0 the node was never asked for a row, whatever it holds.
+    // Under LIMIT 0 the node never ran, so its row count says nothing about the data.
     if node.mayStopEarly, actual.work.units == 0 { return nil }
     let condition = node.conditionText
     if node.name == "Limit" { return "LIMIT or OFFSET discarded every row" }

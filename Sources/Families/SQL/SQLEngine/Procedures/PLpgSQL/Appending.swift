@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// An expression that adds to the end of a variable: `a || x`, `array_append(a, x)`.
+/// An expression that appends to a variable: `a || x` or `array_append(a, x)`.
 ///
-/// Where its value goes back into the variable, the variable's own memory takes the new end, and a
-/// loop that builds something costs what it builds. Copied each time, it would cost its square.
+/// If the result is assigned back to the variable, the append happens in place. A loop that builds
+/// a value then takes linear rather than quadratic time.
 ///
-/// **Source:** PostgreSQL 15, `exec_check_rw_parameter`, which does so for arrays.
+/// **Source:** PostgreSQL 15, `exec_check_rw_parameter`, which does this for arrays.
 struct Appending {
   let variable: Int
   private let end: any Evaluator
-  /// NULL on either side makes it all NULL.
+  /// Whether this is text concatenation, where a NULL on either side makes the result NULL.
   let isText: Bool
   private let elementType: TypeID
 
@@ -27,7 +27,7 @@ struct Appending {
     end = try compiler.compile(call.arguments[1])
   }
 
-  /// The variable's value with the new end; the variable must have let go of it.
+  /// Appends to `value` in place. To avoid a copy, the variable must no longer reference it.
   func applied(to value: inout SQLValue, _ context: ExecutionContext, _ end: SQLValue)
     throws(EngineError)
   {
@@ -58,7 +58,7 @@ struct Appending {
 }
 
 extension PLpgSQLFrame {
-  /// Adds to a variable in place, if that is what an assignment to it does.
+  /// Performs an assignment as an in-place append if possible, and returns whether it did.
   func append(_ code: PLpgSQLCode, to target: PLpgSQLTargetCode) throws(EngineError) -> Bool {
     guard let type = target.type(self),
       case .expression(_, _, let appending?) = try code.body(self, as: type),

@@ -4,7 +4,7 @@ import EngineAPI
 struct AssignmentConverter {
   let session: SQLSession
 
-  /// A value as one of another type: by a cast if there is one, else by way of its text.
+  /// Converts a value with an assignment cast if there is one, and otherwise through its text form.
   func converted(_ value: SQLValue, from source: SQLType, to target: SQLType)
     throws(EngineError) -> SQLValue
   {
@@ -38,8 +38,9 @@ struct AssignmentConverter {
     return result
   }
 
-  /// A record as one of a composite type, field by field.
-  /// - Parameter isLoose: too few columns are filled with NULL and too many left out, as INTO does.
+  /// Converts a record to a composite type, field by field.
+  /// - Parameter isLoose: whether to pad missing columns with NULL and drop extra ones, as INTO
+  ///   does.
   func record(_ record: SQLRecord, as type: SQLType, isLoose: Bool = false) throws(EngineError)
     -> SQLRecord
   {

@@ -1,11 +1,11 @@
 import EngineAPI
 import SQLSyntax
 
-/// CALL: output parameters go to the variables that stand in their places.
+/// A CALL statement, which assigns output parameters to the variables passed as their arguments.
 final class CallStep: PLpgSQLStep {
   private let call: FunctionCall
   private let namespace: Namespace
-  /// The arguments that are variables, by their place.
+  /// The arguments that are variables, keyed by position.
   private let writable: [Int: PLpgSQLTargetCode]
 
   init(_ call: FunctionCall, _ namespace: Namespace, _ writable: [Int: PLpgSQLTargetCode]) {
@@ -46,7 +46,7 @@ final class CallStep: PLpgSQLStep {
 }
 
 extension ColumnReference {
-  /// The reference as something to assign to.
+  /// The column reference as an assignment target.
   var target: PLpgSQLTarget {
     PLpgSQLTarget(path: [table?.schema, table?.name].compactMap { $0 } + [column])
   }

@@ -1,20 +1,20 @@
 import EngineAPI
 import SQLSyntax
 
-/// A function in PL/pgSQL with its names looked up: a tree of steps over numbered variables.
+/// A compiled PL/pgSQL function: a tree of steps in which variables are resolved to indices.
 final class CompiledPLpgSQL: CompiledRoutine {
-  /// FOUND is in every function.
+  /// The index of the FOUND variable, which every function has.
   static let foundVariable = 0
 
   let routine: Routine
-  /// What a call gives, with polymorphic types made actual.
+  /// The result type, with polymorphic types resolved.
   let result: SQLType
   let conflict: VariableConflict
   private(set) var variables: [PLpgSQLVariable]
   let argumentVariables: [Int]
   /// The variables of OUT and INOUT parameters, in order.
   let outputVariables: [Int]
-  /// NEW, OLD and what begins with TG_, by name.
+  /// The indices of NEW, OLD and the `TG_*` variables, keyed by name.
   let triggerVariables: [String: Int]
   private let body: any PLpgSQLStep
   private let name: String
@@ -34,7 +34,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     name = routine.id == 0 ? "inline_code_block" : session.routineCommands.signature(of: routine)
   }
 
-  /// The value of CASE has the type of its expression, which is known when that first runs.
+  /// Sets the type of a CASE selector variable, which is known only once its expression first runs.
   func setType(of variable: Int, to type: SQLType) { variables[variable].type = type }
 
   var returnsTrigger: Bool { result.id == .trigger }
@@ -49,7 +49,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     try run(frame)
     if let returned = frame.returned { return returned }
     if !outputVariables.isEmpty { return outputs(frame) }
-    // What returns void gives something that is not NULL and shows as nothing.
+    // A void result is not NULL, and prints as an empty string.
     return result.id == .void ? .text([]) : .null
   }
 
@@ -61,7 +61,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     return frame.rows
   }
 
-  /// Runs the body for a row of a trigger.
+  /// Runs the body as a trigger function.
   func fire(_ call: TriggerCall, _ session: SQLSession) throws(EngineError) -> SQLValue {
     let frame = PLpgSQLFrame(session, self, [], nil)
     frame.trigger = call
@@ -72,7 +72,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     return frame.returned ?? .null
   }
 
-  /// What the output parameters hold: a record if there are several.
+  /// The values of the output parameters, as a record if there are several.
   func outputs(_ frame: PLpgSQLFrame) -> SQLValue {
     if outputVariables.count == 1, routine.kind == .function {
       return frame[outputVariables[0]]
@@ -108,27 +108,27 @@ final class CompiledPLpgSQL: CompiledRoutine {
       && outputVariables.isEmpty
   }
 
-  /// `PL/pgSQL function f(integer) line 3 at RAISE`.
+  /// An error context line, such as `PL/pgSQL function f(integer) line 3 at RAISE`.
   func contextLine(_ frame: PLpgSQLFrame) -> String {
     let place = frame.line > 0 ? " line \(frame.line) at \(frame.activity)" : ""
     return "PL/pgSQL function \(name)\(place)"
   }
 }
 
-/// What a step has done to the flow of control.
+/// The control flow outcome of a step.
 enum PLpgSQLFlow: Equatable {
   case next
   case returned
-  /// EXIT or CONTINUE on its way to the loop or block of a number.
+  /// An EXIT or CONTINUE that is unwinding to the loop or block with this number.
   case leave(Int, isExit: Bool)
 }
 
-/// One statement of a function, ready to run. It holds no state of a run.
+/// An executable PL/pgSQL statement. It holds no execution state.
 protocol PLpgSQLStep: AnyObject {
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow
 }
 
-/// Statements in order.
+/// A list of statements that run in order.
 final class PLpgSQLSequence {
   private let steps: [(step: any PLpgSQLStep, line: Int, activity: String)]
 

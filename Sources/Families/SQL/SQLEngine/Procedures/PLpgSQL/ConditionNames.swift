@@ -1,8 +1,8 @@
-/// The names that PL/pgSQL has for SQLSTATEs.
+/// The PL/pgSQL condition names for SQLSTATE codes.
 ///
 /// **Source:** PostgreSQL 15, manual, appendix A.
 enum ConditionNames {
-  /// By name; a few names stand for several.
+  /// The SQLSTATE codes for each condition name. A few names have several.
   static let states: [String: [String]] = Dictionary(
     table.split(separator: "\n").flatMap { line -> [(String, [String])] in
       let words = line.split(separator: " ").map(String.init)
@@ -10,7 +10,7 @@ enum ConditionNames {
       return words.dropFirst().map { ($0, [state]) }
     }, uniquingKeysWith: +)
 
-  /// A state and its name, a line each.
+  /// One SQLSTATE code and its condition name per line.
   private static let table = """
     03000 sql_statement_not_yet_complete
     08000 connection_exception

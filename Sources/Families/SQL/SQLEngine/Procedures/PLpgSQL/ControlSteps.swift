@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// `NULL`.
+/// The `NULL` statement, which does nothing.
 final class NullStep: PLpgSQLStep {
   func run(_ frame: PLpgSQLFrame) -> PLpgSQLFlow { .next }
 }
 
-/// `target := value`.
+/// An assignment: `target := value`.
 final class AssignStep: PLpgSQLStep {
   private let target: PLpgSQLTargetCode
   private let value: PLpgSQLCode
@@ -23,7 +23,7 @@ final class AssignStep: PLpgSQLStep {
   }
 }
 
-/// IF, and CASE without a value.
+/// An IF statement or a searched CASE.
 final class ConditionalStep: PLpgSQLStep {
   private let branches: [(condition: PLpgSQLCode, body: PLpgSQLSequence)]
   private let otherwise: PLpgSQLSequence?
@@ -49,7 +49,7 @@ final class ConditionalStep: PLpgSQLStep {
   }
 }
 
-/// `CASE value WHEN …`: keeps the value where the branches find it.
+/// A simple CASE, which stores its value in a hidden variable for the branches to compare with.
 final class SelectorStep: PLpgSQLStep {
   private let value: PLpgSQLCode
   private let variable: Int
@@ -70,7 +70,7 @@ final class SelectorStep: PLpgSQLStep {
   }
 }
 
-/// EXIT and CONTINUE.
+/// An EXIT or CONTINUE statement.
 final class LeaveStep: PLpgSQLStep {
   private let destination: Int
   private let isExit: Bool
@@ -88,11 +88,10 @@ final class LeaveStep: PLpgSQLStep {
   }
 }
 
-/// RETURN.
 final class ReturnStep: PLpgSQLStep {
   private let value: PLpgSQLCode?
   private let isOutputs: Bool
-  /// nil for rows: what they hold is known only when they are there.
+  /// The result type; nil for a row, whose fields are known only at run time.
   private let type: SQLType?
 
   init(_ value: PLpgSQLCode?, isOutputs: Bool, type: SQLType?) {
@@ -110,7 +109,6 @@ final class ReturnStep: PLpgSQLStep {
   }
 }
 
-/// RETURN NEXT.
 final class ReturnNextStep: PLpgSQLStep {
   private let value: PLpgSQLCode?
   private let type: SQLType?
@@ -132,7 +130,7 @@ final class ReturnNextStep: PLpgSQLStep {
 }
 
 extension PLpgSQLFrame {
-  /// A row as the function gives it.
+  /// Converts a row to the function's result type.
   func row(_ value: SQLValue, as type: SQLType) throws(EngineError) -> SQLValue {
     if value.isNull || type.id == .trigger || type.id == .record {
       guard value.isNull || value.isRecord else {
@@ -148,7 +146,6 @@ extension PLpgSQLFrame {
   }
 }
 
-/// ASSERT.
 final class AssertStep: PLpgSQLStep {
   private let condition: PLpgSQLCode
   private let message: PLpgSQLCode?

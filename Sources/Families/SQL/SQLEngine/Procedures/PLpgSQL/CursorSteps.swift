@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 
 extension PLpgSQLCompiler {
-  /// The variable that names a cursor.
+  /// The index of a cursor variable. Throws unless its type is `refcursor`.
   func cursorVariable(_ target: PLpgSQLTarget) throws(EngineError) -> Int {
     let code = try self.target(target)
     guard code.fields.isEmpty, code.parts.isEmpty,
@@ -62,7 +62,7 @@ extension PLpgSQLCompiler {
   func fetchStep(_ fetch: PLpgSQLStatement.Fetch) throws(EngineError) -> any PLpgSQLStep {
     switch fetch.direction {
     case .forward(.some), .backward(.some), .all:
-      // Even a count of 1 is refused. MOVE, which has no targets, may take any count.
+      // Even a count of 1 is rejected. MOVE, which has no targets, accepts any count.
       guard fetch.targets.isEmpty else {
         throw .sql("0A000", "FETCH statement cannot return multiple rows")
       }
@@ -100,13 +100,13 @@ extension PLpgSQLCompiler {
   }
 }
 
-/// A declared cursor with the values of its parameters.
+/// A bound cursor's query and the arguments for its parameters.
 struct BoundOpening {
   var query: PLpgSQLCode
   var inputs: [(variable: Int, value: PLpgSQLCode)]
 }
 
-/// OPEN.
+/// An OPEN statement for a bound cursor or a query.
 final class OpenStep: PLpgSQLStep {
   enum Opening {
     case bound(BoundOpening)
@@ -115,7 +115,7 @@ final class OpenStep: PLpgSQLStep {
 
   private let variable: Int
   private let opening: Opening
-  /// SCROLL or NO SCROLL of OPEN; nil if neither was said.
+  /// True for SCROLL, false for NO SCROLL, and nil if neither is specified.
   private let isScrollable: Bool?
 
   init(_ variable: Int, _ opening: Opening, isScrollable: Bool? = nil) {
@@ -162,7 +162,7 @@ final class OpenStep: PLpgSQLStep {
 }
 
 extension PLpgSQLFrame {
-  /// The open cursor that a variable names.
+  /// The open cursor whose name is stored in a variable.
   func cursor(_ variable: Int) throws(EngineError) -> Cursor {
     guard case .text(let bytes) = self[variable] else {
       throw .sql(
@@ -176,7 +176,7 @@ extension PLpgSQLFrame {
   }
 }
 
-/// FETCH and MOVE.
+/// A FETCH or MOVE statement.
 final class FetchStep: PLpgSQLStep {
   enum Direction {
     case relative(PLpgSQLCode?, isBackward: Bool)
@@ -188,7 +188,7 @@ final class FetchStep: PLpgSQLStep {
 
   private let variable: Int
   private let direction: Direction
-  /// nil for MOVE.
+  /// The INTO targets; nil for MOVE.
   private let targets: [PLpgSQLTargetCode]?
 
   init(_ variable: Int, _ direction: Direction, targets: [PLpgSQLTargetCode]?) {
@@ -232,7 +232,6 @@ final class FetchStep: PLpgSQLStep {
   }
 }
 
-/// CLOSE.
 final class CloseStep: PLpgSQLStep {
   private let variable: Int
 
@@ -244,7 +243,7 @@ final class CloseStep: PLpgSQLStep {
   }
 }
 
-/// `FOR row IN cursor`.
+/// A `FOR row IN cursor` loop.
 final class CursorLoopStep: PLpgSQLStep {
   private let open: OpenStep
   private let variable: Int

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// GET DIAGNOSTICS.
+/// A GET DIAGNOSTICS statement.
 final class DiagnosticsStep: PLpgSQLStep {
   private let items: [(target: PLpgSQLTargetCode, item: String)]
   private let isStacked: Bool

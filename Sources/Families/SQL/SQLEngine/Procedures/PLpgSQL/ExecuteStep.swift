@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// EXECUTE.
+/// An EXECUTE statement, which runs dynamic SQL.
 final class ExecuteStep: PLpgSQLStep {
   private let text: PLpgSQLCode
   private let into: IntoCode?
@@ -25,7 +25,8 @@ final class ExecuteStep: PLpgSQLStep {
         continue
       }
       do throws(EngineError) { try run(statement, values, types, into, frame) } catch {
-        // An error with a position has the statement as its internal query instead.
+        // An error with a position reports the statement as its internal query, not as a context
+        // line.
         guard error.span == nil else { throw error.inInternalQuery(text) }
         if !error.isWait { frame.session.routines.note("SQL statement \"\(text)\"") }
         throw error

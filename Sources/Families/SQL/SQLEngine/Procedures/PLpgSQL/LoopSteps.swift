@@ -42,7 +42,7 @@ extension PLpgSQLCompiler {
   }
 }
 
-/// What a loop repeats, and its number.
+/// A loop's statements, and the number by which EXIT and CONTINUE identify the loop.
 struct LoopBody {
   private let number: Int
   private let body: PLpgSQLSequence
@@ -53,7 +53,7 @@ struct LoopBody {
   }
 
   /// Runs the body once.
-  /// - Returns: nil to go on; what the whole loop answers if it ends here.
+  /// - Returns: nil to continue looping; otherwise the outcome of the whole loop.
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow? {
     try frame.checkInterrupt()
     switch try body.run(frame) {
@@ -64,7 +64,7 @@ struct LoopBody {
   }
 }
 
-/// LOOP and WHILE.
+/// A LOOP or WHILE statement.
 final class WhileStep: PLpgSQLStep {
   private let condition: PLpgSQLCode?
   private let body: LoopBody
@@ -82,7 +82,7 @@ final class WhileStep: PLpgSQLStep {
   }
 }
 
-/// `FOR i IN a .. b BY c`.
+/// An integer loop: `FOR i IN a .. b BY c`.
 final class IntegerLoopStep: PLpgSQLStep {
   private let variable: Int
   private let lower: PLpgSQLCode
@@ -119,7 +119,7 @@ final class IntegerLoopStep: PLpgSQLStep {
       found = true
       frame[variable] = .int(value)
       if let end = try body.run(frame) { return end }
-      // Bounds are of 32 bits: there is no overflow here, but the variable's type ends there.
+      // The 64-bit counter cannot overflow, but the loop variable is limited to 32 bits.
       value += isReverse ? -distance : distance
       if value > Int64(Int32.max) || value < Int64(Int32.min) { break }
     }
@@ -136,7 +136,7 @@ final class IntegerLoopStep: PLpgSQLStep {
   }
 }
 
-/// `FOR row IN query`, and the same with EXECUTE.
+/// A `FOR row IN query` or `FOR row IN EXECUTE` loop.
 final class QueryLoopStep: PLpgSQLStep {
   private let source: QuerySource
   private let targets: [PLpgSQLTargetCode]
@@ -171,7 +171,7 @@ extension PLpgSQLFrame {
   }
 }
 
-/// `FOREACH x SLICE n IN ARRAY a`.
+/// A `FOREACH x SLICE n IN ARRAY a` loop.
 final class ArrayLoopStep: PLpgSQLStep {
   private let value: PLpgSQLCode
   private let targets: [PLpgSQLTargetCode]

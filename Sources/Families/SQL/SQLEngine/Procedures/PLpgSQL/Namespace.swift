@@ -1,31 +1,32 @@
 import EngineAPI
 
-/// A variable of a function: its place is its index among the variables.
+/// A PL/pgSQL variable, identified by its index in the function's variable list.
 struct PLpgSQLVariable {
   var name: String
-  /// ``TypeID/record`` for RECORD, whose fields are those of what it holds.
+  /// The declared type. A RECORD variable has ``TypeID/record`` and takes its fields from its
+  /// value.
   var type: SQLType
   var isComposite = false
   var isConstant = false
   var isNotNull = false
-  /// The query of a cursor that was declared with one.
+  /// The query of a bound cursor; nil for any other variable.
   var cursor: BoundCursor?
 
-  /// `name CURSOR (parameters) FOR query`.
+  /// A bound cursor declaration: `name CURSOR (parameters) FOR query`.
   struct BoundCursor {
     var query: PLpgSQLCode
     /// The variables that hold the parameters.
     var parameters: [(name: String, variable: Int)]
-    /// SCROLL or NO SCROLL; nil if neither was said.
+    /// True for SCROLL, false for NO SCROLL, and nil if neither is specified.
     var isScrollable: Bool?
   }
 }
 
-/// The names that a block makes, and those of the blocks around it.
+/// The names declared in a block, with a link to the enclosing block's names.
 final class Namespace {
   let parent: Namespace?
   let label: String?
-  /// Variables by name.
+  /// Variable indices, keyed by name.
   private(set) var variables: [String: Int] = [:]
 
   init(parent: Namespace?, label: String?) {
@@ -35,8 +36,8 @@ final class Namespace {
 
   func declare(_ name: String, _ variable: Int) { variables[name] = variable }
 
-  /// What a path means: a variable, and how many of the path's names said so. Inner blocks come
-  /// first; within one, its variables before its label.
+  /// Resolves a dotted path to a variable and the number of names consumed. Inner blocks take
+  /// precedence, and within a block, variables take precedence over the label.
   func find(_ path: [String]) -> (variable: Int, used: Int)? {
     guard let first = path.first else { return nil }
     var current: Namespace? = self
@@ -51,13 +52,13 @@ final class Namespace {
   }
 }
 
-/// The variables of a running function, as the binder asks for them.
+/// Resolves the variables of a running PL/pgSQL function for the binder.
 final class PLpgSQLScope: VariableScope {
   let conflict: VariableConflict
   private let namespace: Namespace
   private let frame: PLpgSQLFrame
-  /// Records whose fields were asked for, with the fields that they had: if they have others when
-  /// the expression runs again, it is bound anew.
+  /// The fields that each accessed record had at bind time. If they change, the expression is
+  /// rebound.
   private(set) var shapes: [(variable: Int, fields: [TypeInfo.Field])] = []
 
   init(_ namespace: Namespace, _ frame: PLpgSQLFrame) {

@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// An expression or query of a body: bound and planned when it first runs, and kept.
+/// An expression or query in a function body. It is bound and planned on first use, then cached.
 final class PLpgSQLCode {
   let syntax: PLpgSQLExpression
   let namespace: Namespace
   private var compiled: Compiled?
-  /// Its rows are wanted, not its value.
+  /// Whether the code is run for its rows rather than for a single value.
   private var isQuery = false
 
   init(_ syntax: PLpgSQLExpression, _ namespace: Namespace) {
@@ -14,7 +14,7 @@ final class PLpgSQLCode {
     self.namespace = namespace
   }
 
-  /// What was compiled, and under which conditions it holds.
+  /// The cached compilation, and the conditions under which it is valid.
   private struct Compiled {
     var body: Body
     var catalogVersion: Int
@@ -23,12 +23,13 @@ final class PLpgSQLCode {
   }
 
   enum Body {
-    /// Without queries in it: computed in place.
+    /// A simple expression without subqueries, which is evaluated directly without a plan.
     case expression(any Evaluator, SQLType, Appending?)
     case plan(PreparedPlan)
   }
 
-  /// - Parameter target: what the value is converted to, as an assignment does; nil leaves it.
+  /// - Parameter target: the type to convert the value to by assignment rules; nil for no
+  ///   conversion.
   func body(_ frame: PLpgSQLFrame, as target: SQLType?) throws(EngineError) -> Body {
     if let compiled, compiled.catalogVersion == frame.session.catalogVersion,
       compiled.target == target,
@@ -47,7 +48,7 @@ final class PLpgSQLCode {
     return body
   }
 
-  /// An expression is parsed with SELECT before it, which shifts its positions.
+  /// The length of the SELECT prefix that an expression is parsed with, which shifts its positions.
   private var prefixSizeBytes: Int {
     guard case .query(let query) = syntax.statement, query.span.end > syntax.text.utf8.count else {
       return 0
@@ -55,7 +56,7 @@ final class PLpgSQLCode {
     return "SELECT ".utf8.count
   }
 
-  /// A query as a plan, even if it is one expression only.
+  /// Compiles the code as a query plan, even if it is a simple expression.
   func plan(_ frame: PLpgSQLFrame) throws(EngineError) -> PreparedPlan {
     isQuery = true
     guard case .plan(let plan) = try body(frame, as: nil) else {
@@ -97,7 +98,8 @@ final class PLpgSQLCode {
     return .plan(plan)
   }
 
-  /// PERFORM and the queries of expressions are written without their SELECT.
+  /// The plan's SQL text, restoring the SELECT that PERFORM and similar queries are written
+  /// without.
   private func text(of plan: PreparedPlan) -> String {
     let first = syntax.text.prefix { $0.isLetter }.lowercased()
     let isWhole =
@@ -106,7 +108,7 @@ final class PLpgSQLCode {
     return isWhole || !isQuery ? syntax.text : "SELECT " + syntax.text
   }
 
-  /// A value as an assignment converts it: by a cast if there is one, else by way of its text.
+  /// Coerces a value with an assignment cast if there is one, and otherwise through its text form.
   private func converted(_ value: BoundExpression, to target: SQLType?, _ binder: Binder)
     throws(EngineError) -> BoundExpression
   {
@@ -124,7 +126,7 @@ final class PLpgSQLCode {
 }
 
 extension Statement {
-  /// The expression of `SELECT expression` and nothing else.
+  /// The expression of a bare `SELECT expression`; nil for any other statement.
   var soleExpression: Expression? {
     guard case .query(let query) = self, case .select(let core) = query.body,
       query.with == nil, query.orderBy.isEmpty, query.limit == nil, query.offset == nil,

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Blocks and their declarations.
+/// Compiles blocks and their declarations.
 extension PLpgSQLCompiler {
   func compile(_ block: PLpgSQLBlock) throws(EngineError) -> any PLpgSQLStep {
     try inNamespace(block.label?.text) { () throws(EngineError) in
@@ -48,7 +48,7 @@ extension PLpgSQLCompiler {
     return handlers
   }
 
-  /// The SQLSTATEs that a condition's name stands for.
+  /// The SQLSTATE codes for a condition name.
   static func states(named name: String) throws(EngineError) -> [String] {
     let found = ConditionNames.states[name] ?? []
     guard !found.isEmpty else {
@@ -77,7 +77,8 @@ extension PLpgSQLCompiler {
       return PLpgSQLBlockStep.Initial(variable: index, value: nil)
     case .variable(let variable):
       let type = try session.collations.declared(try type(variable.type), variable.collation)
-      // The value is computed before the name is there: it may be hidden by it.
+      // Compile the initializer before declaring the variable, whose name may shadow one that it
+      // uses.
       let initial = code(variable.initial)
       if variable.isNotNull, initial == nil {
         throw .sql(
@@ -119,21 +120,21 @@ extension PLpgSQLCompiler {
   }
 }
 
-/// `DECLARE … BEGIN … EXCEPTION … END`.
+/// A block: `DECLARE … BEGIN … EXCEPTION … END`.
 final class PLpgSQLBlockStep: PLpgSQLStep {
-  /// What a variable holds when the block begins.
+  /// A variable's initializer, which runs on entry to the block.
   struct Initial {
     var variable: Int
     var value: PLpgSQLCode?
   }
 
-  /// `WHEN … THEN …`.
+  /// An exception handler: `WHEN … THEN …`.
   struct Handler {
     var states: [String]
     var isOthers: Bool
     var body: PLpgSQLSequence
 
-    /// A state of class `xx000` stands for all of its class.
+    /// Whether the handler catches an error. A code of the form `xx000` matches its whole class.
     func handles(_ error: EngineError) -> Bool {
       if states.contains(where: { $0 == error.code || $0.isClass(of: error.code) }) { return true }
       return isOthers && error.code != "57014" && error.code != "P0004"
@@ -144,7 +145,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
   private let initials: [Initial]
   private let body: PLpgSQLSequence
   private let handlers: [Handler]
-  /// SQLSTATE and SQLERRM.
+  /// The variable indices of SQLSTATE and SQLERRM.
   private let names: (state: Int, message: Int)?
 
   init(
@@ -183,7 +184,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     try frame.assign(value, of: type, to: initial.variable)
   }
 
-  /// Runs the body as a part of the transaction that is rolled back if an error is handled.
+  /// Runs the body in a subtransaction, which is rolled back if an error is caught.
   private func runGuarded(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let session = frame.session
     let mark = try session.beginSubtransaction()
@@ -228,13 +229,13 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
 }
 
 extension String {
-  /// Whether this is an SQLSTATE that names a class, and another is of that class.
+  /// Whether this SQLSTATE is a class code and `state` belongs to that class.
   fileprivate func isClass(of state: String) -> Bool {
     hasSuffix("000") && state.utf8.count == 5 && hasPrefix(String(state.prefix(2)))
   }
 }
 
 extension EngineError {
-  /// Whether EXCEPTION may handle it at all: a wait is no failure, and a termination is final.
+  /// Whether an EXCEPTION clause can catch the error. Lock waits and terminations cannot be caught.
   var isCatchable: Bool { !isWait && !isTermination }
 }

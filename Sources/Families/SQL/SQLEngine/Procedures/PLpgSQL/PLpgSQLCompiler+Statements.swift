@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Statements become steps.
+/// Compiles statements into steps.
 extension PLpgSQLCompiler {
   func sequence(_ statements: [PLpgSQLStatement]) throws(EngineError) -> PLpgSQLSequence {
     var steps: [(step: any PLpgSQLStep, line: Int, activity: String)] = []
@@ -79,7 +79,7 @@ extension PLpgSQLCompiler {
       return ConditionalStep(try self.branches(branches), otherwise: rest, isCase: true)
     }
     let value = code(selector.value)
-    // The type of the value is that of the expression, known when it first runs.
+    // The selector's type is unknown until its expression first runs.
     let variable = add(PLpgSQLVariable(name: selector.variable, type: .unknown))
     return try inNamespace(nil) { () throws(EngineError) in
       namespace.declare(selector.variable, variable)
@@ -94,7 +94,7 @@ extension PLpgSQLCompiler {
     return IntoCode(targets: try targets(into.targets), isStrict: into.isStrict)
   }
 
-  /// The number of the loop or block that EXIT or CONTINUE means.
+  /// The number of the loop or block that an EXIT or CONTINUE targets.
   private func destination(of label: Identifier?, isExit: Bool) throws(EngineError) -> Int {
     let word = isExit ? "EXIT" : "CONTINUE"
     guard let label else {
@@ -117,7 +117,7 @@ extension PLpgSQLCompiler {
     return found.number
   }
 
-  // RETURN.
+  // MARK: - RETURN
 
   private func returnStep(_ value: PLpgSQLExpression?) throws(EngineError) -> any PLpgSQLStep {
     if routine.returnsSet {
@@ -165,7 +165,7 @@ extension PLpgSQLCompiler {
     return ReturnNextStep(code(value), type: isComposite(result) ? nil : result)
   }
 
-  // SQL.
+  // MARK: - SQL statements
 
   private func sqlStep(_ statement: PLpgSQLExpression, _ into: PLpgSQLStatement.Into?)
     throws(EngineError) -> any PLpgSQLStep
@@ -202,7 +202,7 @@ extension PLpgSQLCompiler {
 }
 
 extension PLpgSQLStatement.Kind {
-  /// What context lines call it.
+  /// The statement's name in error context lines.
   var activity: String {
     switch self {
     case .block: "statement block"

@@ -1,9 +1,9 @@
 import EngineAPI
 import SQLSyntax
 
-/// Looks up the names of a body and makes steps of its statements.
+/// Compiles a PL/pgSQL body: resolves its names and converts its statements to steps.
 ///
-/// **Source:** PostgreSQL 15, pl_comp.c: do_compile; pl_gram.y's actions.
+/// **Source:** PostgreSQL 15, do_compile in pl_comp.c and the actions in pl_gram.y.
 final class PLpgSQLCompiler {
   let session: SQLSession
   let routine: Routine
@@ -17,7 +17,7 @@ final class PLpgSQLCompiler {
   /// The collation of the call.
   let collation: Collation?
   var namespace: Namespace
-  /// Labels of loops and blocks around, innermost last; every loop and block has a number.
+  /// The enclosing loops and blocks, innermost last. Each has a number, even without a label.
   var labels: [(name: String?, number: Int, isLoop: Bool)] = []
   private var labelCount = 0
 
@@ -113,7 +113,7 @@ final class PLpgSQLCompiler {
     }
   }
 
-  // Scopes and labels.
+  // MARK: - Scopes and labels
 
   func inNamespace<T>(_ label: String?, _ work: () throws(EngineError) -> T)
     throws(EngineError) -> T
@@ -124,7 +124,7 @@ final class PLpgSQLCompiler {
     return try work()
   }
 
-  /// Compiles with a label around.
+  /// Runs `work` with a loop or block pushed on the label stack, and passes it the new number.
   func labelled<T>(
     _ label: Identifier?, isLoop: Bool, _ work: (Int) throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -142,7 +142,7 @@ final class PLpgSQLCompiler {
     expression.map { PLpgSQLCode($0, namespace) }
   }
 
-  // Targets.
+  // MARK: - Assignment targets
 
   func target(_ target: PLpgSQLTarget) throws(EngineError) -> PLpgSQLTargetCode {
     let path = target.path.map(\.text)
@@ -184,7 +184,7 @@ final class PLpgSQLCompiler {
     return codes
   }
 
-  // Types.
+  // MARK: - Types
 
   func type(_ type: PLpgSQLDeclaration.VariableType) throws(EngineError) -> SQLType {
     switch type {

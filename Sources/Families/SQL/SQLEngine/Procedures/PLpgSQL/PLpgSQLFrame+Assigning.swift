@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Putting values into variables.
+/// Assignment to variables.
 extension PLpgSQLFrame {
-  /// A value as one of another type, as an assignment converts it at run time.
+  /// Converts a value at run time by assignment rules.
   func converted(_ value: SQLValue, from source: SQLType, to target: SQLType)
     throws(EngineError) -> SQLValue
   {
     try session.converter.converted(value, from: source, to: target)
   }
 
-  /// Sets a whole variable.
+  /// Assigns to a whole variable, rather than a field or element.
   func assign(_ value: SQLValue, of type: SQLType, to index: Int) throws(EngineError) {
     let variable = code.variables[index]
     if variable.isComposite {
@@ -48,7 +48,7 @@ extension PLpgSQLFrame {
     return .record(try session.converter.record(record, as: variable.type))
   }
 
-  /// Sets variables to the columns of a row; nil stands for no row at all.
+  /// Assigns a row's columns to the targets. A nil `row` means that the query returned no row.
   func assign(
     _ row: [SQLValue]?, _ columns: [PlanColumn], to targets: [PLpgSQLTargetCode]
   ) throws(EngineError) {
@@ -82,7 +82,7 @@ extension PLpgSQLFrame {
       self[index] = .null
       return
     }
-    // One column that is a row itself is the row.
+    // A single composite column is assigned as the whole row.
     if columns.count == 1, row[0].isRecord || columns[0].type.id == variable.type.id {
       try assign(row[0], of: columns[0].type, to: index)
       return

@@ -1,36 +1,36 @@
 import EngineAPI
 
-/// One run of a function in PL/pgSQL: its variables and what it has put out so far.
+/// One invocation of a PL/pgSQL function: its variables and the results produced so far.
 final class PLpgSQLFrame {
   let session: SQLSession
   let code: CompiledPLpgSQL
-  /// What the caller sees, for a function that may not write.
+  /// The caller's snapshot, which a non-volatile function uses.
   let sharedVisibility: Visibility?
-  /// Expressions are computed in it; its parameters are the variables.
+  /// The context for evaluating expressions. Its parameters are the function's variables.
   private var context: ExecutionContext
   private var contextCommand: UInt32
   /// The value of RETURN.
   var returned: SQLValue?
-  /// What RETURN NEXT and RETURN QUERY have put out.
+  /// The rows produced by RETURN NEXT and RETURN QUERY.
   var rows: [SQLValue] = []
-  /// Of the last statement, for GET DIAGNOSTICS.
+  /// The last statement's row count, for GET DIAGNOSTICS.
   var rowCount = 0
   /// The errors that are being handled, innermost last.
   var handled: [HandledError] = []
-  /// Blocks with handlers that run: no COMMIT inside of them.
+  /// The number of active blocks with exception handlers. COMMIT is not allowed inside them.
   var subtransactionCount = 0
-  /// The row that a trigger is about; nil for other functions.
+  /// The event that fired the trigger; nil unless this is a trigger function.
   var trigger: TriggerCall?
-  /// The line of the statement that runs, and what it is called, for context lines.
+  /// The current statement's line, for error context. `activity` is the statement's name.
   var line = 0
   var activity = ""
 
-  /// An error in the hands of EXCEPTION.
+  /// An error that an EXCEPTION clause is handling.
   struct HandledError {
     var error: EngineError
-    /// The context lines of the statements and functions that this one had called.
+    /// The context lines from the statements and functions that this function had called.
     var innerContext: [String]
-    /// Where this function was when the error occurred.
+    /// The line and statement at which the error occurred in this function.
     var place: (line: Int, activity: String)
     var context: String
   }
@@ -60,22 +60,22 @@ final class PLpgSQLFrame {
 
   func setFound(_ flag: Bool) { self[CompiledPLpgSQL.foundVariable] = .bool(flag) }
 
-  /// Whether a record has these fields still.
+  /// Whether a record variable still has these fields.
   func hasShape(_ variable: Int, _ fields: [TypeInfo.Field]) -> Bool {
     self.fields(ofRecord: variable) == fields
   }
 
-  /// The fields of what a record holds; nil while it holds nothing. The OLD of an INSERT and the
-  /// NEW of a DELETE are NULL and still have the fields of the table.
+  /// The fields of a record variable's value; nil while it is unassigned. The OLD of an INSERT and
+  /// the NEW of a DELETE are NULL but still have the table's fields.
   func fields(ofRecord variable: Int) -> [TypeInfo.Field]? {
     if case .record(let record) = self[variable] { return record.fields }
     let isRow = ["old", "new"].contains { code.triggerVariables[$0] == variable }
     return isRow ? trigger?.fields : nil
   }
 
-  // Values of expressions.
+  // MARK: - Evaluating expressions
 
-  /// The value of an expression, converted to a type as an assignment does.
+  /// Evaluates an expression and converts it to `target` by assignment rules.
   func value(_ code: PLpgSQLCode, as target: SQLType? = nil) throws(EngineError) -> SQLValue {
     try typedValue(code, as: target).value
   }
@@ -112,8 +112,7 @@ final class PLpgSQLFrame {
     return false
   }
 
-  /// The context for an expression: what was the same for all rows of the one before is not so any
-  /// longer, as variables have changed.
+  /// The current context with its cached constants cleared, because variables may have changed.
   func changedContext() -> ExecutionContext {
     let context = currentContext()
     if !context.notes.constants.isEmpty { context.notes.constants = [:] }
@@ -121,7 +120,7 @@ final class PLpgSQLFrame {
     return context
   }
 
-  /// The context of now: after a statement has run, functions must see what it wrote.
+  /// The execution context, refreshed after each statement so that functions see its writes.
   func currentContext() -> ExecutionContext {
     let command = session.transaction?.commandID ?? 0
     guard command != contextCommand, sharedVisibility == nil else { return context }
@@ -133,16 +132,16 @@ final class PLpgSQLFrame {
     return context
   }
 
-  /// After COMMIT the next expression must see anew.
+  /// Forces a new context, so that the first expression after COMMIT takes a new snapshot.
   func forgetContext() { contextCommand = UInt32.max }
 
-  /// The value of an expression that was bound for this frame.
+  /// Evaluates an expression that was bound for this frame.
   func evaluate(_ bound: BoundExpression) throws(EngineError) -> SQLValue {
     let evaluator = try ExpressionCompiler([], session.plainPlanner()).compile(bound)
     return try evaluator.evaluate(.single, changedContext())[0]
   }
 
-  /// Runs a plan as a command of its own.
+  /// Runs a plan as a separate command.
   func run<T>(
     _ plan: PreparedPlan, isExpression: Bool = false,
     _ work: (PreparedPlan.Cursor) throws(EngineError) -> T
@@ -159,6 +158,6 @@ final class PLpgSQLFrame {
     }
   }
 
-  /// Polled by every loop.
+  /// Checks for cancellation. Every loop calls this on each iteration.
   func checkInterrupt() throws(EngineError) { try context.checkInterrupt() }
 }

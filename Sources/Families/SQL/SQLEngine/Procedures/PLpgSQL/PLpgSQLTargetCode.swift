@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// Where a value goes, with its names looked up.
+/// An assignment target with its variable resolved.
 struct PLpgSQLTargetCode {
   var variable: Int
-  /// Fields inside of a record, outermost first.
+  /// The path of field names into a record, outermost first.
   var fields: [String] = []
   var parts: [Part] = []
 
-  /// What follows a subscript.
+  /// A subscript, or a field selection that follows one.
   enum Part {
     case element(PLpgSQLCode)
     case slice(PLpgSQLCode?, PLpgSQLCode?)
     case field(String)
   }
 
-  /// One step into a value, with its subscripts computed.
+  /// One step of the path into a value, with its subscripts evaluated.
   private enum Step {
     case element(Int)
     /// A text subscript, which names a member of a jsonb object.
@@ -27,7 +27,7 @@ struct PLpgSQLTargetCode {
     fields.isEmpty && parts.isEmpty && frame.code.variables[variable].isComposite
   }
 
-  /// The type that a value is to have; nil if that is known only when it is there.
+  /// The type to convert the value to; nil if it is known only at assignment time.
   func type(_ frame: PLpgSQLFrame) -> SQLType? {
     guard fields.isEmpty, parts.isEmpty else { return nil }
     let declared = frame.code.variables[variable]
@@ -43,7 +43,7 @@ struct PLpgSQLTargetCode {
     for part in parts { steps.append(try step(part, frame)) }
     let declared = frame.code.variables[variable]
     if try assignElement(value, of: type, steps, declared.type, frame) { return }
-    // The variable lets go of the value while it changes, so that it is not copied.
+    // Clear the variable while its value is modified, to avoid a copy-on-write copy.
     let before = frame[variable]
     if before.isNull, declared.type.id == .record { throw .notAssigned(declared.name) }
     frame[variable] = .null
@@ -56,8 +56,8 @@ struct PLpgSQLTargetCode {
     }
   }
 
-  /// An element of an array, changed where it lies.
-  /// - Returns: false if the variable or the way into it is of another kind.
+  /// Assigns an array element in place.
+  /// - Returns: false if the variable is not an array or the path has steps other than subscripts.
   private func assignElement(
     _ value: SQLValue, of type: SQLType, _ steps: [Step], _ declared: SQLType,
     _ frame: PLpgSQLFrame
@@ -101,7 +101,7 @@ struct PLpgSQLTargetCode {
     return Int(number)
   }
 
-  /// A value with a part of it replaced.
+  /// Returns `base` with the part at the given path replaced.
   private static func changed(
     _ base: SQLValue, _ type: SQLType, _ steps: ArraySlice<Step>, _ value: SQLValue,
     _ valueType: SQLType, _ name: String, _ frame: PLpgSQLFrame
@@ -178,10 +178,10 @@ struct PLpgSQLTargetCode {
 }
 
 extension SQLArray {
-  /// How many elements an array may have.
+  /// The maximum number of elements in an array.
   static let elementCountMax = 134_217_727
 
-  /// Replaces one element; one dimension grows as needed, with NULLs between.
+  /// Replaces one element. A one-dimensional array grows as needed, padded with NULLs.
   mutating func replace(_ value: SQLValue, at indices: [Int], _ session: SQLSession)
     throws(EngineError)
   {
@@ -226,7 +226,7 @@ extension SQLArray {
     dimensions[0] = Dimension(lowerBound: first, count: last - first + 1)
   }
 
-  /// The array with a slice of its one dimension replaced.
+  /// Returns a one-dimensional array with a slice replaced.
   func replacingSlice(_ lower: Int?, _ upper: Int?, _ value: SQLValue, _ session: SQLSession)
     throws(EngineError)
     -> SQLArray

@@ -1,14 +1,14 @@
 import EngineAPI
 import SQLSyntax
 
-/// A query that stands in the body, or one that is made when it runs.
+/// A static query in the function body, or a dynamic one built at run time.
 enum QuerySource {
   case fixed(PLpgSQLCode)
   case dynamic(PLpgSQLCode, using: [PLpgSQLCode])
 }
 
 extension PLpgSQLFrame {
-  /// Begins to run a query that is read row by row while other statements run.
+  /// Opens a query whose rows are fetched one at a time while other statements run.
   func open(_ source: QuerySource) throws(EngineError) -> PreparedPlan.Cursor {
     let (plan, parameters) = try plan(of: source)
     return try open(plan, parameters)
@@ -23,7 +23,7 @@ extension PLpgSQLFrame {
     }
   }
 
-  /// Begins the query of a cursor, which may outlive the function.
+  /// Starts the query of a cursor, which may outlive the function.
   func cursorQuery(_ source: QuerySource) throws(EngineError) -> CursorQuery {
     let (plan, parameters) = try plan(of: source)
     let visibility = try visibility(for: plan)
@@ -56,7 +56,7 @@ extension PLpgSQLFrame {
     return try session.freshVisibility()
   }
 
-  /// The one statement of a text, with the values of USING.
+  /// Parses a dynamic query, which must be a single statement, and evaluates its USING values.
   func dynamic(_ text: PLpgSQLCode, _ using: [PLpgSQLCode]) throws(EngineError)
     -> (Statement, [SQLValue], [SQLType])
   {

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// `INTO STRICT a, b`.
+/// An INTO clause, such as `INTO STRICT a, b`.
 struct IntoCode {
   var targets: [PLpgSQLTargetCode]
   var isStrict: Bool
 
-  /// Takes the row of a statement; a query stops there, a change of rows goes on to its end.
-  /// - Returns: how many rows the statement is said to have had.
+  /// Assigns a statement's first row to the targets. A query stops there; DML runs to completion.
+  /// - Returns: the row count to report for the statement.
   func take(_ cursor: PreparedPlan.Cursor, _ frame: PLpgSQLFrame) throws(EngineError) -> Int {
     let row = try cursor.row()
     if row == nil, isStrict { throw .sql("P0002", "query returned no rows") }
@@ -27,7 +27,7 @@ extension EngineError {
   }
 }
 
-/// A query or change of rows that stands in the body.
+/// A static query or DML statement in the function body.
 final class QueryStep: PLpgSQLStep {
   private let code: PLpgSQLCode
   private let into: IntoCode?
@@ -57,7 +57,7 @@ final class QueryStep: PLpgSQLStep {
   }
 }
 
-/// PERFORM.
+/// A PERFORM statement, which runs a query and discards its rows.
 final class PerformStep: PLpgSQLStep {
   private let code: PLpgSQLCode
 

@@ -20,7 +20,7 @@ extension PLpgSQLCompiler {
   }
 }
 
-/// RAISE: a message, or an error.
+/// A RAISE statement, which reports a message or throws an error.
 final class RaiseStep: PLpgSQLStep {
   private let syntax: PLpgSQLStatement.Raise
   private let state: String?
@@ -86,7 +86,7 @@ final class RaiseStep: PLpgSQLStep {
     return .next
   }
 
-  /// ERRCODE is a state or a condition's name.
+  /// Resolves ERRCODE, which is either an SQLSTATE code or a condition name.
   private static func state(of text: String) throws(EngineError) -> (String, String) {
     let isState =
       text.utf8.count == 5
@@ -117,7 +117,7 @@ final class RaiseStep: PLpgSQLStep {
     session.notices.append(text)
   }
 
-  /// The format with each `%` replaced by an argument; `%%` is a `%`.
+  /// Replaces each `%` in the format with an argument, and `%%` with a literal `%`.
   private func filled(_ format: String, _ frame: PLpgSQLFrame) throws(EngineError) -> String {
     var result: [UInt8] = []
     var next = 0

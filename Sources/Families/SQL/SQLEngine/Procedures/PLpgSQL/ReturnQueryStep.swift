@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// RETURN QUERY.
+/// A RETURN QUERY statement, which appends a query's rows to the function's result.
 final class ReturnQueryStep: PLpgSQLStep {
   private let source: QuerySource
 
@@ -46,11 +46,11 @@ final class ReturnQueryStep: PLpgSQLStep {
   }
 }
 
-/// How rows of a query become values of a function.
+/// Converts a query's rows to values of the function's result type.
 private struct RowShape {
   private let sources: [SQLType]
   private let fields: [TypeInfo.Field]
-  /// nil: the one column is the value.
+  /// The record type to build; nil if the single column is the value.
   private let type: TypeID?
 
   init(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// COMMIT and ROLLBACK in a procedure.
+/// A COMMIT or ROLLBACK statement in a procedure.
 final class TransactionStep: PLpgSQLStep {
   private let isCommit: Bool
   private let andChain: Bool

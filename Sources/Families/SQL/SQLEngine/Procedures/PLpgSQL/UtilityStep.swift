@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Any other statement of SQL.
+/// A utility statement: any SQL statement that has no dedicated step.
 final class UtilityStep: PLpgSQLStep {
   private let statement: Statement
   private let into: IntoCode?
@@ -48,7 +48,7 @@ extension PLpgSQLFrame {
 }
 
 extension Outcome {
-  /// The number at the end of a command tag: `SELECT 3`.
+  /// The row count at the end of a command tag, as in `SELECT 3`.
   fileprivate var affectedCount: Int {
     guard case .tag(let tag, _) = self else { return 0 }
     return tag.split(separator: " ").last.flatMap { Int($0) } ?? 0

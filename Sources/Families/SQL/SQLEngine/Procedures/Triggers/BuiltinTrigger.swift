@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Functions for triggers that every database has.
+/// The built-in trigger functions.
 ///
 /// **Source:** PostgreSQL 15, manual, "Triggers for Automatic Updates" and "Trigger Functions".
 enum BuiltinTrigger: String, CaseIterable {
@@ -9,7 +9,7 @@ enum BuiltinTrigger: String, CaseIterable {
   case searchUpdateByColumn = "tsvector_update_trigger_column"
   case suppressRedundant = "suppress_redundant_updates_trigger"
 
-  /// Their numbers are PostgreSQL's.
+  /// The function's OID, which matches PostgreSQL's.
   private var id: ObjectID {
     switch self {
     case .searchUpdate: 3752
@@ -26,7 +26,7 @@ enum BuiltinTrigger: String, CaseIterable {
         source: trigger.rawValue))
   }
 
-  /// - Returns: the row as it is to be written; NULL for none.
+  /// - Returns: the row to write; NULL to skip the write.
   func fire(_ call: TriggerCall, _ session: SQLSession) throws(EngineError) -> SQLValue {
     let variables = Dictionary(call.variables) { first, _ in first }
     guard case .record(var new)? = variables["new"] else { return variables["old"] ?? .null }

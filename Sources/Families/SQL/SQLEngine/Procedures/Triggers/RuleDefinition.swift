@@ -1,19 +1,19 @@
 import EngineAPI
 import SQLSyntax
 
-/// CREATE RULE: statements that run in place of another, or beside it.
+/// CREATE RULE: statements that run instead of, or in addition to, another statement.
 ///
-/// A rule is kept as a trigger that runs its statements for each row, which does what rules on
-/// views and the usual ones on tables are made for:
+/// A rule is stored as a row-level trigger that runs its statements. This covers rules on views and
+/// the common uses of rules on tables:
 ///
 ///     ON INSERT TO view DO INSTEAD …      INSTEAD OF trigger
-///     ON DELETE TO table DO INSTEAD …     BEFORE trigger that lets the row be
+///     ON DELETE TO table DO INSTEAD …     BEFORE trigger that skips the row
 ///     … DO ALSO …                         AFTER trigger
 ///
 /// **Source:** PostgreSQL 15, manual, "Rules on INSERT, UPDATE, and DELETE". Differs: PostgreSQL
-/// rewrites the statement, and runs the rule's once for all rows.
+/// rewrites the statement, and runs the rule's actions once for all rows.
 enum RuleDefinition {
-  /// The function of a rule's trigger, which runs its statements.
+  /// Generates the trigger function that runs a rule's statements.
   static func routine(of trigger: Trigger) throws(EngineError) -> Routine {
     var lines: [String] = []
     for action in try SQLParser.parse(trigger.rule ?? "").map(\.statement) {
@@ -21,7 +21,7 @@ enum RuleDefinition {
       lines.append(action.isQuery ? "PERFORM * FROM (\(text)) AS \"rule\";" : text + ";")
     }
     let row = trigger.operations.first == .delete ? "OLD" : "NEW"
-    // No row: the statement leaves this one as it is.
+    // Returning NULL from a BEFORE trigger makes the statement skip the row.
     let result = trigger.timing == .before ? "NULL" : row
     let source = "BEGIN \(lines.joined(separator: " ")) RETURN \(result); END"
     return Routine(
@@ -30,7 +30,7 @@ enum RuleDefinition {
       body: try RoutineBuilder.body(.plpgsql, source), source: source)
   }
 
-  /// The statements behind DO, as they are kept; none for NOTHING.
+  /// The stored text of the statements after DO; empty for NOTHING.
   static func text(of actions: [Statement]) throws(EngineError) -> String {
     var texts: [String] = []
     for action in actions { texts.append(try text(of: action)) }
@@ -46,7 +46,7 @@ enum RuleDefinition {
 }
 
 extension Statement {
-  /// What a rule gives back is the row itself.
+  /// The statement without RETURNING, because the rule's trigger returns the row itself.
   fileprivate var withoutReturning: Statement {
     switch self {
     case .insert(var insert):

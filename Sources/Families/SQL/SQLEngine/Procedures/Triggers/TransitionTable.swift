@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// The rows that a statement has changed, under the name that a trigger gives them.
+/// A trigger's transition table: the rows that a statement changed, under the REFERENCING name.
 ///
-/// In plans it stands as a common table of a negative number, so that a kept plan finds the rows of
-/// whatever statement fires the trigger next.
+/// Plans refer to it as a CTE with a negative index, so that a cached plan reads the rows of
+/// whichever statement fires the trigger next.
 struct TransitionTable {
   var name: String
   var isNew: Bool
@@ -15,7 +15,7 @@ struct TransitionTable {
 }
 
 extension Binder {
-  /// The rows of the statement that fired the trigger, if the name means them.
+  /// Binds a table reference to a transition table; nil if none has that name.
   func bindTransitionTable(_ reference: TableReference) throws(EngineError) -> FromItem? {
     guard reference.name.schema == nil,
       let table = session.routines.transitionTables.first(where: {
@@ -37,7 +37,7 @@ extension Planner {
   }
 }
 
-/// Reads the rows of the statement that fired the trigger.
+/// Scans a transition table of the running trigger.
 private struct TransitionTableScan: PlanOperator {
   let number: Int
 

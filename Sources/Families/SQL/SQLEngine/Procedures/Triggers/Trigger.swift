@@ -1,6 +1,6 @@
 import SQLSyntax
 
-/// A trigger of a table or view: which function runs when.
+/// A trigger on a table or view: a function and the events that fire it.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE TRIGGER"; catalog pg_trigger.
 struct Trigger {
@@ -17,43 +17,43 @@ struct Trigger {
     case truncate = "TRUNCATE"
   }
 
-  /// `ALTER TABLE … ENABLE | DISABLE TRIGGER`.
+  /// The firing mode, set by `ALTER TABLE … ENABLE | DISABLE TRIGGER`.
   enum State: UInt8 { case enabled, disabled, replica, always }
 
   var id: ObjectID
   var name: String
   var timing: Timing
   var operations: [Operation]
-  /// UPDATE OF: attribute indices; empty for all.
+  /// The attribute indices of UPDATE OF; empty for all columns.
   var columns: [Int] = []
   var isForEachRow: Bool
   var condition: Expression?
   var routine: ObjectID
   var arguments: [String] = []
   var state = State.enabled
-  /// A constraint trigger, which may wait for the end of the transaction.
+  /// Whether this is a constraint trigger, which can be deferred to the end of the transaction.
   var isConstraint = false
-  /// FROM: the table whose removal also removes this constraint trigger.
+  /// A constraint trigger's FROM table. Dropping that table also drops the trigger.
   var referencedTable: ObjectID?
   var isDeferrable = false
   var isInitiallyDeferred = false
-  /// REFERENCING: under which names the rows of the whole statement are seen.
+  /// The names of the transition tables, from the REFERENCING clause.
   var oldTable: String?
   var newTable: String?
-  /// The trigger of the partitioned table from which it was copied.
+  /// The partitioned table's trigger from which this one was cloned.
   var parent: ObjectID?
   var comment: String?
-  /// The statements of a rule, for which it stands: it has no function then.
-  /// See ``RuleDefinition``.
+  /// The statements of the rule that this trigger implements instead of calling a function. See
+  /// ``RuleDefinition``.
   var rule: String?
-  /// What its condition and the statements of a rule name.
+  /// The objects that the WHEN condition and a rule's statements reference.
   var needs = DefinitionNeeds()
 
-  /// Whether the statement's rows are to be kept for it.
+  /// Whether the statement's rows must be collected for transition tables.
   var hasTransitionTables: Bool { oldTable != nil || newTable != nil }
 }
 
-/// What has happened to a row, for triggers that run later.
+/// A row change, recorded so that triggers can fire on it later.
 struct TriggerEvent {
   var operation: Trigger.Operation
   var relation: ObjectID
@@ -61,11 +61,11 @@ struct TriggerEvent {
   var new: [SQLValue]?
 }
 
-/// What a trigger's function is told of the event.
+/// The event data passed to a trigger function.
 struct TriggerCall {
-  /// What a row of the table is made of, also where there is no OLD or no NEW.
+  /// The table's row fields, which are needed even if OLD or NEW is absent.
   var fields: [TypeInfo.Field]
-  /// The values of NEW, OLD and what begins with TG_.
+  /// The values of NEW, OLD and the `TG_*` variables.
   var variables: [(String, SQLValue)]
 }
 

@@ -237,7 +237,7 @@ struct TriggerCommands {
     relation.parents.first.flatMap { session.catalog.relation($0)?.name } ?? ""
   }
 
-  /// The copies that partitions have of a trigger go with it.
+  /// Recursively drops a trigger's clones from the partitions of a table.
   private func dropCopies(of trigger: ObjectID, below id: ObjectID) {
     for child in session.catalog.children(of: id) {
       guard var relation = session.catalog.relation(child) else { continue }
@@ -254,7 +254,7 @@ struct TriggerCommands {
 }
 
 extension TableAlteration {
-  /// ENABLE and DISABLE TRIGGER.
+  /// Applies ENABLE TRIGGER or DISABLE TRIGGER.
   func setTriggers(
     _ scope: AlterTableAction.TriggerScope, _ state: AlterTableAction.TriggerState
   ) throws(EngineError) {
@@ -273,7 +273,8 @@ extension TableAlteration {
     }
   }
 
-  /// In PostgreSQL references are kept by triggers, too, which only a superuser may switch off.
+  /// Requires a superuser if the table has foreign keys, which PostgreSQL enforces with system
+  /// triggers.
   private func requireReferenceTriggers() throws(EngineError) {
     guard !session.roles.isSuperuser else { return }
     func refuse(_ letter: String, _ constraint: Constraint) -> EngineError {

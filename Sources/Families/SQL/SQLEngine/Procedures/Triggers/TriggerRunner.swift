@@ -6,7 +6,7 @@ struct TriggerRunner {
   let session: SQLSession
 
   /// Runs a trigger's function.
-  /// - Returns: what it returns: a record, or NULL.
+  /// - Returns: the function's result: a record or NULL.
   func fire(_ trigger: Trigger, _ event: TriggerEvent, _ relation: Relation)
     throws(EngineError) -> SQLValue
   {
@@ -47,7 +47,7 @@ struct TriggerRunner {
       ruleOwner: trigger.rule == nil ? nil : session.privileges.owner(of: relation.id))
   }
 
-  /// The condition of WHEN: OLD is the first row of columns, NEW the second.
+  /// Binds a WHEN condition over the columns of OLD followed by those of NEW.
   func bindCondition(_ condition: Expression, _ relation: Relation)
     throws(EngineError) -> BoundExpression
   {

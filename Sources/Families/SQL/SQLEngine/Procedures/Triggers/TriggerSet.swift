@@ -2,10 +2,10 @@ import EngineAPI
 
 /// The triggers of a table that one statement may fire.
 ///
-///     BEFORE STATEMENT ─► per row: BEFORE ROW ─► constraints ─► written ─► event noted
+///     BEFORE STATEMENT ─► per row: BEFORE ROW ─► constraints ─► written ─► event queued
 ///                                                    end of statement: AFTER ROW, AFTER STATEMENT
 ///
-/// Of several for one event, the names' order decides.
+/// Triggers for the same event fire in name order.
 ///
 /// **Source:** PostgreSQL 15, commands/trigger.c.
 final class TriggerSet {
@@ -56,10 +56,10 @@ final class TriggerSet {
     }
   }
 
-  // Before.
+  // MARK: - BEFORE triggers
 
-  /// Runs the BEFORE or INSTEAD OF triggers of a row, one on what the other made of it.
-  /// - Returns: the row to be written (for a deletion, the old one); nil if nothing is to be done.
+  /// Runs a row's BEFORE or INSTEAD OF triggers, passing each one the previous one's result.
+  /// - Returns: the row to write (the old row for a DELETE); nil to skip the operation.
   func fireRow(
     _ timing: Trigger.Timing, _ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?,
     changed: Set<Int> = []
@@ -75,7 +75,7 @@ final class TriggerSet {
     return operation == .delete ? old : row
   }
 
-  /// A record that a function has returned as a row of the table.
+  /// Converts a record returned by a trigger function to a row of the table.
   private func values(of record: SQLRecord) throws(EngineError) -> [SQLValue] {
     var row = [SQLValue](repeating: .null, count: relation.columns.count)
     let live = relation.liveColumns
@@ -104,7 +104,7 @@ final class TriggerSet {
     return try condition.evaluate(batch, context).isTrue(at: 0)
   }
 
-  /// Runs triggers for the statement as a whole.
+  /// Runs the statement-level triggers.
   func fireStatement(
     _ timing: Trigger.Timing, _ operation: Trigger.Operation, changed: Set<Int> = []
   ) throws(EngineError) {
@@ -115,7 +115,7 @@ final class TriggerSet {
     }
   }
 
-  // After.
+  // MARK: - AFTER triggers
 
   func note(_ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?) {
     guard keepsEvents else { return }
@@ -123,7 +123,7 @@ final class TriggerSet {
       TriggerEvent(operation: operation, relation: relation.id, old: old, new: new))
   }
 
-  /// Runs the AFTER triggers of all rows that the statement has written, or puts them off.
+  /// Runs or defers the AFTER triggers for all rows that the statement has written.
   func fireEvents(changed: Set<Int>) throws(EngineError) {
     let due = events
     for event in due {
@@ -167,14 +167,14 @@ final class TriggerSet {
 }
 
 extension Trigger {
-  /// Whether a change of some columns is one that the trigger waits for.
+  /// Whether the changed columns satisfy the trigger's UPDATE OF list.
   func concerns(_ operation: Operation, _ changed: Set<Int>) -> Bool {
     operation != .update || columns.isEmpty || columns.contains(where: changed.contains)
   }
 }
 
 extension Transaction {
-  /// Whether a constraint trigger waits for the end of the transaction.
+  /// Whether a constraint trigger is deferred to the end of the transaction.
   func defers(_ trigger: Trigger) -> Bool {
     guard trigger.isDeferrable else { return false }
     return constraintModes[trigger.id] ?? allConstraintsDeferred ?? trigger.isInitiallyDeferred
