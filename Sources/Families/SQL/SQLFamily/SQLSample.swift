@@ -1,6 +1,6 @@
 import Samples
 
-/// Tables with keys and references between them.
+/// Writes sample data as tables with primary and foreign keys.
 struct SQLSample: SampleWriter {
   private func script(_ statements: [String], _ contents: String, _ question: String)
     -> SampleScript
@@ -10,7 +10,7 @@ struct SQLSample: SampleWriter {
       contents: contents, question: question)
   }
 
-  /// One statement for all rows of a table.
+  /// Builds a single INSERT for all rows of a table.
   private func insert(_ rows: [[String]], into table: String) -> String {
     "INSERT INTO \(table) VALUES\n"
       + rows.map { "  (" + $0.joined(separator: ", ") + ")" }.joined(separator: ",\n") + ";"

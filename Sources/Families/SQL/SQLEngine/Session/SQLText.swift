@@ -1,12 +1,12 @@
 import EngineAPI
 import SQLSyntax
 
-/// A statement's text and parameters, as the engine takes them.
+/// Parses a client's SQL text and converts its parameters.
 enum SQLText {
-  /// Of the stack, for each level of a tree of syntax: as much as its release takes.
+  /// The stack space needed to deallocate one level of a syntax tree.
   private static let levelSizeBytes = 2 << 10
 
-  /// - Returns: nil for a text without a statement.
+  /// - Returns: nil if the text contains no statement.
   static func parse(_ text: Span<UInt8>, for session: SQLSession) throws(EngineError)
     -> ParsedStatement?
   {
@@ -17,7 +17,7 @@ enum SQLText {
     return statements.first
   }
 
-  /// All statements of a text.
+  /// Parses a text that may contain several statements.
   static func statements(_ text: Span<UInt8>, for session: SQLSession) throws(EngineError)
     -> [ParsedStatement]
   {
@@ -31,7 +31,7 @@ enum SQLText {
     return try statements(bytes.span, for: session)
   }
 
-  /// A text that is an expression and nothing else.
+  /// Parses a text that consists of a single expression.
   static func expression(_ text: String, for session: SQLSession) throws(EngineError)
     -> Expression
   {
@@ -43,7 +43,7 @@ enum SQLText {
     max(SQLParser.smallHeightMax, session.engine.environment.stackSizeBytes / levelSizeBytes)
   }
 
-  /// Parameters as text, to be read as the types of their places.
+  /// Converts parameters to text values, which are later parsed as each placeholder's type.
   static func values(_ parameters: Parameters) throws(EngineError) -> [SQLValue] {
     switch parameters {
     case .none: return []

@@ -17,11 +17,11 @@ import SQLSyntax
 struct SavedSession {
   let session: SQLSession
 
-  /// More rows of cursors and temporary tables than this are not saved.
+  /// The maximum number of cursor and temporary table rows that a saved session can hold.
   private static let savedRowCountMax = 10_000
   private static let savedVersion: UInt8 = 2
 
-  /// Nothing has to be typed: ``encoded`` holds it all.
+  /// Empty, because ``encoded`` holds all the state; nil if the session cannot be saved.
   var preamble: [String]? {
     guard session.transaction == nil, session.run == nil,
       session.database.locks.held(by: session.number).isEmpty,
@@ -89,7 +89,7 @@ struct SavedSession {
       throw reader.fault("an unknown version")
     }
     session.number = try reader.number()
-    // As whom it acts is among the settings.
+    // Skip the current user, which is restored with the settings.
     _ = try reader.text()
     var random = session.evaluation.random
     for place in 0..<MemoryLayout<SeededRandom>.size {
@@ -163,12 +163,11 @@ struct SavedSession {
   }
 }
 
-/// Tables, sequences and other things of a session's temporary schema, with their rows: how they
-/// look outside of the database's own files.
+/// Serializes the objects in a session's temporary schema, including table rows.
 ///
-/// Objects as ``ObjectCodec`` writes them, in the order in which they can be read; sequences with
-/// where they stand; heaps with their sizes (``VacuumMark``) and the versions that are there, each
-/// with its number, its maker and its values.
+/// The format has three parts: the objects in dependency order (``ObjectCodec``), the state of each
+/// sequence, and each heap's counters (``VacuumMark``) and visible row versions (index, xmin and
+/// values).
 struct TemporaryObjects {
   private let session: SQLSession
   private let objects: [CatalogObject]
@@ -222,7 +221,7 @@ struct TemporaryObjects {
 
   static func restore(to session: SQLSession, _ reader: inout RecordReader) throws(RecordFault) {
     let encoded = try reader.list { (reader) throws(RecordFault) in try reader.array() }
-    // Types first without the checks of domains, which may call what comes later.
+    // The first pass skips domain constraints, which may call functions that are restored later.
     for isSecondPass in [false, true] {
       for bytes in encoded where !isSecondPass || ObjectCodec.readingOrder(of: bytes) == 1 {
         session.catalogEditor.put(

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Answers to ``CatalogQuery``s.
+/// Evaluates each kind of ``CatalogQuery``.
 extension SessionAccess {
   func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue

@@ -1,10 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// What regproc and regprocedure read and print.
+/// Input and output for the `regproc` and `regprocedure` types.
 extension SessionAccess {
-  /// - Parameter text: a name, `f`, or one with types, `f(integer, text)`.
-  /// - Throws: 42883 if there is none, 42725 if a name alone means several.
+  /// - Parameter text: a function name (`f`) or signature (`f(integer, text)`).
+  /// - Throws: 42883 if no function matches, 42725 if a bare name is ambiguous.
   func routineID(of text: String, withTypes: Bool) throws(EngineError) -> UInt32 {
     let name = text.prefix { $0 != "(" }
     let parts = NameResolver.names(inList: String(name), separatedBy: ".")
@@ -38,7 +38,7 @@ extension SessionAccess {
     return (best ?? found.first)?.id
   }
 
-  /// The functions that a name can mean, those of the library among them.
+  /// The functions that a name can refer to, including built-in ones.
   private func routines(_ path: [String]) -> [(id: UInt32, types: [TypeID])] {
     guard let name = path.last else { return [] }
     let schemas =

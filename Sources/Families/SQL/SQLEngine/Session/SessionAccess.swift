@@ -1,16 +1,16 @@
 import EngineAPI
 import SQLSyntax
 
-/// What expressions of a session may ask of the catalog.
+/// Gives a session's expressions access to the catalog.
 final class SessionAccess: CatalogAccess {
-  /// It is a part of the session, which makes it and goes with it.
+  /// Unowned, because the session owns this object.
   unowned let session: SQLSession
 
   init(session: SQLSession) { self.session = session }
 
   private var catalog: Catalog { session.catalog }
-  /// Most databases have none, and every conversion asks: even that of a row that is read when its
-  /// session has ended. So they are looked up when something is bound.
+  /// User-defined casts, cached at bind time. Most databases have none, but every conversion checks
+  /// for them, even for a row that is read after its session has ended.
   private var casts: (catalogVersion: Int, database: String, byName: [String: UserCast]) = (
     -1, "", [:]
   )
@@ -66,11 +66,10 @@ final class SessionAccess: CatalogAccess {
       ? Deparser.quoted(object.name) : session.printer.qualifiedName(object)
   }
 
-  /// As PostgreSQL prints a type, with its modifier left out.
+  /// The type's name as PostgreSQL prints it, without the type modifier.
   func displayName(of type: SQLType) -> String { typeInfo(type.id)?.displayName ?? "???" }
 
-  /// What a column of the domain gets if nothing is given: the domain's, or that of what it is
-  /// made from.
+  /// The domain's default expression, or else that of its base domain.
   func domainDefault(_ id: TypeID) -> Expression? {
     guard let user = userType(id), let domain = user.domain else { return nil }
     if let value = domain.defaultValue { return value }
@@ -130,8 +129,8 @@ final class SessionAccess: CatalogAccess {
       ? Deparser.quoted(object.name) : session.printer.qualifiedName(object)
   }
 
-  /// Refuses a sequence to who has none of some privileges. That of an identity column is the
-  /// table's affair.
+  /// Throws unless the current role has at least one of the privileges on the sequence. Identity
+  /// sequences are exempt, because the table's privileges apply.
   private func require(_ privileges: AccessRules.Privilege..., on sequence: Relation)
     throws(EngineError)
   {

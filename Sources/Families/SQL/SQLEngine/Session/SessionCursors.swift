@@ -122,7 +122,7 @@ final class SessionCursors {
     return query
   }
 
-  /// A cursor belongs to the transaction, or to its part, in which it was opened.
+  /// Assigns the cursor to the current transaction or subtransaction.
   func adopt(_ cursor: Cursor) {
     cursor.transaction = session.transaction?.id
     cursor.liveCount = session.transaction?.liveIDs.count ?? 0
@@ -199,7 +199,7 @@ final class SessionCursors {
     }
   }
 
-  /// The condition that a row is the one that a cursor stands on.
+  /// The condition for WHERE CURRENT OF, which matches the cursor's current row.
   func currentRow(of name: Identifier, _ target: WriteTarget, _ version: ColumnID)
     throws(EngineError) -> BoundExpression
   {

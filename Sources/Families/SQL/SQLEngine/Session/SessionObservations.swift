@@ -1,7 +1,7 @@
 /// The state of other sessions as a statement has read it, in pg_stat_activity for example.
 ///
-/// A statement that runs again after a wait must read the same rows, or it would take another path
-/// than its ``StatementJournal`` records. Reads beyond the recorded ones get the current state.
+/// A statement that runs again after a wait must read the same rows, or it would diverge from its
+/// ``StatementJournal``. Reads beyond the recorded ones get the current state.
 struct SessionObservations {
   enum Source { case activity, locks, blockers }
 
@@ -22,7 +22,7 @@ struct SessionObservations {
 }
 
 extension SQLSession {
-  /// Reads the state of other sessions, or repeats what an earlier run of the statement read here.
+  /// Reads the state of other sessions, or replays what an earlier run of the statement read here.
   func observe(_ source: SessionObservations.Source, _ read: () -> [[SQLValue]]) -> [[SQLValue]] {
     if let earlier = run?.observations.next(source) { return earlier }
     let rows = read()

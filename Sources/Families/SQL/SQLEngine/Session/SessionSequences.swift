@@ -1,4 +1,4 @@
-/// The sequence values that a session drew last, for `currval` and `lastval`.
+/// The session's most recent sequence values, for `currval` and `lastval`.
 struct SessionSequences {
   var values: [ObjectID: Int64] = [:]
   var last: ObjectID?

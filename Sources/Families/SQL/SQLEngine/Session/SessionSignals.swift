@@ -45,7 +45,7 @@ struct SessionSignals {
     }
   }
 
-  /// `pg_blocking_pids`, where 0 stands for a prepared transaction.
+  /// Implements `pg_blocking_pids`. A process ID of 0 means a prepared transaction.
   func blockers(of process: Int) -> [Int] {
     var found: [Int] = []
     for edge in WaitGraph(engine: session.engine).edges[process] ?? []

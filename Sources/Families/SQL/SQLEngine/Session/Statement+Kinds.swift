@@ -3,7 +3,7 @@ import SQLSyntax
 extension Statement {
   var isQuery: Bool { if case .query = self { true } else { false } }
 
-  /// Whether what it answers is what a query gives, and nothing else is done with that.
+  /// Whether the statement only returns the rows of a query to the client.
   var givesRowsOfQuery: Bool {
     switch self {
     case .query, .execute: true
@@ -12,7 +12,7 @@ extension Statement {
     }
   }
 
-  /// The first word of its command tag.
+  /// The command tag without its row count.
   var tagWord: String {
     switch self {
     case .query: "SELECT"
@@ -24,7 +24,7 @@ extension Statement {
     }
   }
 
-  /// How the statement is called where it is refused.
+  /// The command's name in error messages.
   var words: String {
     switch self {
     case .query: "SELECT"
@@ -74,7 +74,7 @@ extension Statement {
     }
   }
 
-  /// Whether the statement looks at data, so that a transaction's view of it has to begin.
+  /// Whether the statement accesses data, and so needs a transaction snapshot.
   var looksAtData: Bool {
     switch self {
     case .transaction, .lock, .set, .show, .reset, .setConstraints, .discard, .deallocate, .fetch,

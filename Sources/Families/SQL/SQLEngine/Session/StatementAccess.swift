@@ -1,9 +1,10 @@
 import EngineAPI
 import SQLSyntax
 
-/// What a statement will use. It decides whether the statement can run beside a paused one.
+/// The resources that a statement will use, which determine whether it can run while another
+/// statement is paused.
 enum StatementAccess {
-  /// It uses no rows: it ends a transaction, changes a setting, or fails.
+  /// The statement accesses no rows: it ends a transaction, changes a setting, or fails.
   case ending
   /// - Parameter generatesRows: it has a table function or a recursion, so it may run for long even
   ///   if it reads no user table.

@@ -1,13 +1,13 @@
-/// Tells a program that asks in a loop from one that somebody may be watching. Counting the rows of
-/// each plan's nodes for `\why` is worth its time only for the second.
+/// Distinguishes a program that runs statements in a tight loop from an interactive user. Per-node
+/// row counts for `\why` are only worth collecting for the latter.
 struct StatementPace {
   private static let pauseMicrosecondsMin: Int64 = 10_000
   private static let hurriedCountMax = 1_000
 
   private var lastMicroseconds: Int64?
-  /// Statements since the last pause.
+  /// The number of statements since the last pause.
   private var hurriedCount = 0
-  /// Under a clock that stands still nothing is a hurry.
+  /// Whether the clock has advanced. Under a frozen clock, statements never count as a burst.
   private var hasTimePassed = false
 
   var isRelentless: Bool { hasTimePassed && hurriedCount > Self.hurriedCountMax }

@@ -3,7 +3,7 @@
 /// **Source:** PostgreSQL 15, manual, "Character Set Support"; the Unicode Consortium's mappings of
 /// ISO 8859, KOI8 and Microsoft's code pages.
 extension ClientEncoding {
-  /// Every encoding that PostgreSQL knows, at the index that is its number in the catalogs.
+  /// All PostgreSQL encodings, indexed by their encoding ID.
   static let names = """
     SQL_ASCII EUC_JP EUC_CN EUC_KR EUC_TW EUC_JIS_2004 UTF8 MULE_INTERNAL LATIN1 LATIN2 LATIN3
     LATIN4 LATIN5 LATIN6 LATIN7 LATIN8 LATIN9 LATIN10 WIN1256 WIN1258 WIN866 WIN874 KOI8R WIN1251
@@ -11,7 +11,7 @@ extension ClientEncoding {
     KOI8U SJIS BIG5 GBK UHC GB18030 JOHAB SHIFT_JIS_2004
     """.split(whereSeparator: \.isWhitespace).map(String.init)
 
-  /// The bytes of the longest character.
+  /// The maximum character length of each multibyte encoding, in bytes.
   static let multibyteLengthMax = [
     "EUC_JP": 3, "EUC_CN": 3, "EUC_KR": 3, "EUC_TW": 4, "EUC_JIS_2004": 3, "UTF8": 4,
     "MULE_INTERNAL": 4, "SJIS": 2, "BIG5": 2, "GBK": 2, "UHC": 2, "GB18030": 4, "JOHAB": 3,

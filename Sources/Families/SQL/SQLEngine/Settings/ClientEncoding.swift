@@ -106,8 +106,8 @@ package struct ClientEncoding: Sendable {
         + "encoding \"\(target)\"")
   }
 
-  /// Sees that a text is what UTF-8 allows.
-  /// - Throws: 22021 with the bytes that are not.
+  /// Checks that the text is valid UTF-8.
+  /// - Throws: 22021, listing the invalid bytes.
   static func requireUTF8(_ text: Span<UInt8>) throws(EngineError) {
     var index = 0
     while index < text.count {
@@ -125,7 +125,7 @@ package struct ClientEncoding: Sendable {
         continue
       }
       let count = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4
-      // Neither longer forms than needed, nor surrogates, nor what lies above U+10FFFF.
+      // Reject overlong encodings, surrogates and code points above U+10FFFF.
       let second: ClosedRange<UInt8> =
         switch first {
         case 0xE0: 0xA0...0xBF

@@ -167,7 +167,7 @@ struct SettingCommands {
     "session_authorization", "loupe.session_authorization", "role", "loupe.role", "is_superuser",
   ]
 
-  /// What SHOW answers for a mode of the running transaction; nil for any other setting.
+  /// The value of a `transaction_…` setting in the open transaction; nil for any other setting.
   func transactionMode(named name: String) -> String? {
     guard let transaction = session.transaction else { return nil }
     return switch name {
@@ -192,7 +192,8 @@ struct SettingCommands {
     }
   }
 
-  /// SET SESSION CHARACTERISTICS AS TRANSACTION: what later transactions begin with.
+  /// Runs SET SESSION CHARACTERISTICS AS TRANSACTION, which sets the defaults of later
+  /// transactions.
   private func setDefaults(_ modes: [TransactionMode]) {
     for mode in modes {
       let (name, value) =
@@ -214,7 +215,7 @@ extension SettingValue {
     }
   }
 
-  /// `-08:30` as a number of hours.
+  /// Converts an offset such as `-08:30` to a number of hours.
   private static func hours(_ text: String) -> String? {
     let parts = text.split(separator: ":").map { Int($0) }
     guard (1...3).contains(parts.count), let hours = parts[0], abs(hours) <= 168 else { return nil }
@@ -225,7 +226,7 @@ extension SettingValue {
 }
 
 extension SettingValue {
-  /// As it is kept: in a list of names each is quoted where it needs that.
+  /// The stored form of the value. Names in `search_path` are quoted where necessary.
   func text(of setting: String) -> String {
     guard setting == "search_path", self != .number(text) else { return text }
     return text.isEmpty ? "\"\"" : Deparser.quoted(text)

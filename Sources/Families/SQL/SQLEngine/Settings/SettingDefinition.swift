@@ -1,8 +1,8 @@
-/// A run-time parameter: its type, its default, and who may change it.
+/// A run-time parameter: its type, its default, and the context in which it can be changed.
 ///
 /// **Source:** PostgreSQL 15, manual, "Server Configuration".
 struct SettingDefinition: Sendable {
-  /// When the setting can be changed, as pg_settings calls it.
+  /// When the setting can be changed (`pg_settings.context`).
   enum Context: String {
     case `internal`, postmaster, sighup, superuser, user
   }
@@ -13,16 +13,16 @@ struct SettingDefinition: Sendable {
     case choice([String])
   }
 
-  /// As SHOW writes it. Lookups use the lowercase form.
+  /// The name as SHOW prints it. Lookups use the lowercase form.
   let name: String
   let category: String
-  /// As SHOW prints it.
+  /// The default value as SHOW prints it.
   let defaultValue: String
   /// These fields of ``table`` are parsed on use, because most settings are never changed.
   private let flags: Substring
   private let type: Substring
 
-  /// By lowercase name.
+  /// All settings, by lowercase name.
   static let all: [String: SettingDefinition] = {
     var all: [String: SettingDefinition] = [:]
     var category = ""
@@ -54,7 +54,7 @@ struct SettingDefinition: Sendable {
 
   private func has(_ flag: Substring) -> Bool { flags.split(separator: " ").contains(flag) }
 
-  /// pg_settings.vartype.
+  /// The value of `pg_settings.vartype`.
   var typeName: String { String(type.prefix { $0 != " " }) }
 
   var kind: Kind {

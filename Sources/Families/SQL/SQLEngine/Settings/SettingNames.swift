@@ -75,12 +75,12 @@ enum SettingNames {
     throw .sql("42501", "permission denied to set parameter \"\(key)\"")
   }
 
-  /// A name as SHOW writes it.
+  /// A setting's name as SHOW prints it.
   static func shown(_ name: String) -> String {
     SettingDefinition.all[name.lowercased()]?.name ?? name.lowercased()
   }
 
-  /// Whether EXPLAIN (SETTINGS) lists it.
+  /// Whether EXPLAIN (SETTINGS) lists the setting.
   static func isOfPlanner(_ key: String) -> Bool {
     let others = [
       "work_mem", "search_path", "hash_mem_multiplier", "temp_buffers", "force_parallel_mode",

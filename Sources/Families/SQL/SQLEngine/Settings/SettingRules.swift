@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// What SET may put into a setting, in the form in which SHOW prints it.
+/// Validates values for SET, and converts them to the canonical form that SHOW prints.
 ///
 /// **Source:** PostgreSQL 15, guc.c and variable.c.
 enum SettingRules {
   /// - Parameters:
-  ///   - parts: the values as SET has them, in order.
-  ///   - current: what the setting is now.
+  ///   - parts: the values listed in the SET statement, in order.
+  ///   - current: the setting's current value.
   /// - Throws: 22023.
   static func canonical(_ key: String, _ parts: [String], current: String?) throws(EngineError)
     -> String
@@ -77,7 +77,8 @@ enum SettingRules {
       "22023", "invalid value for parameter \"\(name)\": \"\(value)\"", hint: hint, detail: detail)
   }
 
-  /// `ISO, MDY`: a form and an order, each of which may be left as it is.
+  /// Parses a DateStyle such as `ISO, MDY`. An omitted output format or field order keeps its
+  /// current value.
   private static func dateStyle(_ text: String, current: String) throws(EngineError) -> String {
     var before = current.split(separator: ",").map { $0.trimmingBlanks }
     var form: String?
@@ -113,7 +114,7 @@ enum SettingRules {
 }
 
 extension SQLSettings {
-  /// The settings that change how values are read and written, from their texts.
+  /// Parses the settings that affect the text input and output of values.
   init(_ setting: (String) -> String?) {
     let style = (setting("datestyle") ?? "").split(separator: ",").map { $0.trimmingBlanks }
     switch style.first {

@@ -77,7 +77,7 @@ struct Settings: Equatable {
   /// The effective values of all layers.
   var values: [String: String] { box.values }
 
-  /// SET LOCAL has an effect.
+  /// Whether any SET LOCAL is in effect.
   var hasLocal: Bool { !box.layers.hidden.isEmpty }
   var slowLimits: SlowLimits { box.parsed.slowLimits }
   /// `statement_timeout`; 0 for none.
@@ -87,7 +87,7 @@ struct Settings: Equatable {
   var defaultModes: TransactionModes { box.parsed.defaultModes }
   /// The guarantee of COMMIT, from `durability` or else from `synchronous_commit`.
   var durability: Durability { box.parsed.durability }
-  /// Nil for UTF-8.
+  /// The client encoding; nil for UTF-8.
   var clientEncoding: ClientEncoding? { box.parsed.clientEncoding }
   /// `standard_conforming_strings`.
   var hasStandardStrings: Bool { box.parsed.hasStandardStrings }
@@ -105,7 +105,7 @@ struct Settings: Equatable {
       || levels.firstIndex(of: severity) ?? 0 >= levels.firstIndex(of: String(threshold)) ?? 0
   }
 
-  /// Whether a plan made under one is valid under the other.
+  /// Two settings are equal if a plan made under one is valid under the other.
   static func == (a: Settings, b: Settings) -> Bool {
     a.box === b.box || a.box.values == b.box.values
   }

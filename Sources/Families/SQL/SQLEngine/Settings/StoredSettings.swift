@@ -21,7 +21,7 @@ struct StoredSettings {
 
   let id: ObjectID
   let scope: Scope
-  /// In the order in which they were first set.
+  /// The settings, in the order in which they were first set.
   var items: [(name: String, value: String)] = []
 
   init(id: ObjectID, scope: Scope) {

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// The counters behind `pg_stat_statements`, by role, database and normalized statement.
+/// The counters of `pg_stat_statements`, by role, database and normalized statement.
 ///
 /// Statements are counted only while some database has the extension. The counters are in memory,
 /// so a restart clears them; an image of the undo journal keeps them through ``restoringCommand``.

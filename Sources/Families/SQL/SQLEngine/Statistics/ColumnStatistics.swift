@@ -1,29 +1,29 @@
 import Core
 
-/// What a sample told of a column: what pg_stats shows, and what estimates are made of.
+/// Sampled statistics of a column, shown in pg_stats and used for selectivity estimates.
 ///
-/// **Source:** PostgreSQL 15, `analyze.c`: which figures, and how the number of different values is
-/// extrapolated (Haas and Stokes, estimator Duj1).
+/// **Source:** PostgreSQL 15, `analyze.c`, for the choice of statistics and the estimate of
+/// distinct values (the Duj1 estimator of Haas and Stokes).
 struct ColumnStatistics: Sendable {
-  /// The share of NULLs.
+  /// The fraction of rows that are NULL.
   var nullFraction: Double
-  /// Bytes of a value, on average.
+  /// The average size of a value, in bytes.
   var averageWidth: Int
-  /// Different values in the whole table, NULL aside.
+  /// The estimated number of distinct non-null values in the whole table.
   var distinctCount: Double
-  /// Whether ``distinctCount`` was found to grow with the table.
+  /// Whether ``distinctCount`` scales with the table's size.
   var distinctGrows: Bool
-  /// Values that are more frequent than most, with their shares of all rows.
+  /// The most common values (MCVs), each with its fraction of all rows.
   var common: [(value: SQLValue, share: Double)] = []
-  /// Values that cut what is not common into parts of equal size, ascending.
+  /// The bounds of an equi-depth histogram of the values that are not MCVs, in ascending order.
   var bounds: [SQLValue] = []
-  /// How far the order of the values is that of the rows: −1…1.
+  /// The correlation between value order and physical row order, from −1 to 1.
   var correlation: Double?
   let type: TypeID
 
   var commonShare: Double { common.reduce(0) { $0 + $1.share } }
 
-  /// The share of rows that equal a value.
+  /// The selectivity of `column = value`.
   func share(equalTo value: SQLValue) -> Double {
     if value.isNull { return 0 }
     if let found = common.first(where: { ValueOrder.compare($0.value, value, as: type) == 0 }) {
@@ -33,10 +33,10 @@ struct ColumnStatistics: Sendable {
     return max(0, 1 - nullFraction - commonShare) / rest
   }
 
-  /// The share of rows that equal a value that is not known yet.
+  /// The selectivity of an equality with a value that is unknown at planning time.
   var equalShare: Double { (1 - nullFraction) / max(distinctCount, 1) }
 
-  /// The share of rows below a value.
+  /// The selectivity of `column < value`.
   func share(below value: SQLValue) -> Double {
     var result = 0.0
     for (item, share) in common where ValueOrder.compare(item, value, as: type) < 0 {
@@ -51,7 +51,7 @@ struct ColumnStatistics: Sendable {
     return result + rest * (Double(low - 1) + within) / Double(bounds.count - 1)
   }
 
-  /// Where a value is between two others, if they are numbers.
+  /// The relative position of a value between two bounds, from 0 to 1; 0.5 for non-numeric values.
   private static func fraction(of value: SQLValue, between low: SQLValue, and high: SQLValue)
     -> Double
   {
@@ -76,18 +76,19 @@ struct ColumnStatistics: Sendable {
   }
 }
 
-/// What a sample told of a table.
+/// Sampled statistics of a table.
 final class TableStatistics: Sendable {
   let heap: ObjectID
-  /// Rows that could be seen.
+  /// The number of visible rows.
   let rowCount: Double
-  /// Versions that the heap had then: when it has many more, the figures are no longer true.
+  /// The heap's number of row versions when it was sampled. The statistics are stale once it has
+  /// many more.
   let versionCount: Int
-  /// By attribute.
+  /// Column statistics, by attribute number.
   let columns: [Int: ColumnStatistics]
-  /// By ANALYZE and not by the planner itself.
+  /// Whether ANALYZE collected the statistics, rather than the planner on demand.
   let isRequested: Bool
-  /// When the sample was drawn, in microseconds since 2000.
+  /// When the sample was taken, in microseconds since 2000.
   let sampledMicroseconds: Int64
   let sampledRowCount: Int
 
@@ -104,7 +105,7 @@ final class TableStatistics: Sendable {
     self.sampledRowCount = sampledRowCount
   }
 
-  /// The same figures of the table with other figures of its columns.
+  /// A copy with different column statistics.
   func replacingColumns(by columns: [Int: ColumnStatistics]) -> TableStatistics {
     TableStatistics(
       heap: heap, rowCount: rowCount, versionCount: versionCount, columns: columns,
@@ -112,7 +113,7 @@ final class TableStatistics: Sendable {
       sampledRowCount: sampledRowCount)
   }
 
-  /// The same figures of rows that have gone to another heap.
+  /// A copy for a table whose rows have moved to another heap.
   func moved(to heap: Heap) -> TableStatistics {
     TableStatistics(
       heap: heap.id, rowCount: rowCount, versionCount: heap.versionCount, columns: columns,

@@ -1,9 +1,10 @@
 import EngineAPI
 
-/// The share of a column's texts that match a LIKE pattern.
+/// Estimates the selectivity of a LIKE pattern on a column.
 ///
-/// **Source:** PostgreSQL 15, `like_support.c`: the pattern is tried on the most common values and
-/// on the bounds of the histogram; where these are few, the guess from its characters counts, too.
+/// **Source:** PostgreSQL 15, `like_support.c`. The pattern is matched against the most common
+/// values and the histogram bounds. For a small histogram, a heuristic based on the pattern's
+/// characters is blended in.
 struct PatternSelectivity {
   private static let fixedCharacter = 0.20
   private static let anyCharacter = 0.9
@@ -13,7 +14,7 @@ struct PatternSelectivity {
   let pattern: [UInt8]
   let ignoresCase: Bool
 
-  /// nil for a pattern that is no pattern.
+  /// The estimated fraction of matching rows; nil for an invalid pattern.
   func share() -> Double? {
     var common = 0.0
     for (value, share) in statistics.common {
@@ -42,7 +43,7 @@ struct PatternSelectivity {
     return try? LikePattern.matches(text, pattern, ignoresCase: ignoresCase)
   }
 
-  /// What the pattern's characters say, and its beginning what the histogram does.
+  /// Estimates the fixed prefix from the histogram, and the remainder from its characters.
   private func guess() -> Double {
     var prefix: [UInt8] = []
     var place = 0

@@ -14,7 +14,7 @@ struct RelationSizes {
 
   let session: SQLSession
 
-  /// The size of a table, sequence or index itself; nil if the number names none.
+  /// The size of a table, sequence or index itself; nil if no relation has this ID.
   func size(of id: ObjectID) -> Int? {
     if let index = session.catalog.index(id) { return pageCount(of: index) * Self.pageSizeBytes }
     if session.access.userType(TypeID(id))?.relation == nil, isComposite(id) { return 0 }
@@ -39,7 +39,7 @@ struct RelationSizes {
     return Self.pageCount(items: heap.liveCount, width: width)
   }
 
-  /// A metapage, the leaves, and the levels above them.
+  /// Counts a metapage, the leaf pages and the internal pages.
   private func pageCount(of index: IndexDefinition) -> Int {
     guard let table = session.catalog.relation(index.relation), !table.isPartitioned,
       let heap = session.database.heaps[table.heap]
@@ -79,7 +79,8 @@ struct RelationSizes {
     let itemSizeBytes = (width + 7) / 8 * 8 + pointerSizeBytes
     let capacity = usableSizeBytes * fillPercent / 100
     guard itemSizeBytes <= capacity / 2 else {
-      // Such a value is stored out of line, and each index page still holds two entries.
+      // PostgreSQL stores such a wide value out of line, and still fits two entries on an index
+      // page.
       return fillPercent == 100
         ? (items * itemSizeBytes + capacity - 1) / capacity : (items + 1) / 2
     }

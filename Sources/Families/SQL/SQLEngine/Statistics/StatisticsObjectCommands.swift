@@ -120,7 +120,7 @@ struct StatisticsObjectCommands {
     entry.neededColumns.first.flatMap { session.catalog.relation($0.relation) }
   }
 
-  /// The columns, then the expressions.
+  /// The key list as SQL: the columns, then the expressions.
   func keysText(of entry: CatalogEntry) -> String {
     guard let table = table(of: entry) else { return "" }
     let expressions = entry.expressions.compactMap { stored -> String? in
@@ -133,7 +133,7 @@ struct StatisticsObjectCommands {
       .joined(separator: ", ")
   }
 
-  /// LIKE … INCLUDING STATISTICS.
+  /// Copies a table's statistics objects for LIKE … INCLUDING STATISTICS.
   func copy(from source: Relation, to table: Relation) throws(EngineError) {
     for entry in session.catalog.entries(of: .statistics)
     where self.table(of: entry)?.id == source.id {

@@ -1,28 +1,28 @@
-/// The statistics of all tables, by the heap that they were drawn from.
+/// The planner statistics of all tables, by heap ID.
 ///
-/// What ANALYZE finds is logged and kept in checkpoints. Where it has not been, or a table has
-/// changed a lot since, the planner has a small sample drawn: in memory that is cheaper than a bad
-/// plan. Samples are nowhere but in memory.
+/// The results of ANALYZE are logged and checkpointed. If a table was never analyzed or has changed
+/// a lot since, the planner takes a small sample, which in memory costs less than a bad plan. These
+/// samples are not persisted.
 final class StatisticsStore {
   private var requested: [ObjectID: TableStatistics] = [:]
   private var samples: [ObjectID: TableStatistics] = [:]
-  /// Looking at the engine must not change what later statements are planned by.
+  /// Set during inspection, which must not change the statistics that later plans use.
   private var isLooking = false
 
-  /// Draws samples for a view that are not kept.
+  /// Runs an inspection without caching the samples that it takes.
   func looking<Result, Failure>(_ look: () throws(Failure) -> Result) throws(Failure) -> Result {
     isLooking = true
     defer { isLooking = false }
     return try look()
   }
 
-  /// What is known of a table, without looking at it.
+  /// The cached statistics of a table, without sampling it.
   func known(_ heap: ObjectID) -> TableStatistics? { samples[heap] ?? requested[heap] }
 
-  /// What ANALYZE found.
+  /// The results of the table's last ANALYZE.
   func requested(_ heap: ObjectID) -> TableStatistics? { requested[heap] }
 
-  /// Takes over what ANALYZE found.
+  /// Stores the results of an ANALYZE.
   func put(_ statistics: TableStatistics) {
     requested[statistics.heap] = statistics
     samples[statistics.heap] = nil
@@ -35,7 +35,7 @@ final class StatisticsStore {
 
   func forgetSamples() { samples = [:] }
 
-  /// What is known of a table, by a look at it if what is known is old.
+  /// The statistics of a table, which is sampled first if they are missing or stale.
   func current(
     _ relation: Relation, _ heap: Heap, _ visibility: Visibility, now: Int64
   ) -> TableStatistics {
@@ -49,10 +49,10 @@ final class StatisticsStore {
     return fresh
   }
 
-  /// Whether the next plan goes by what is known of a table, without a new look at it.
+  /// Whether the next plan will use the cached statistics instead of sampling the table.
   func isFresh(_ heap: Heap) -> Bool { known(heap.id).map { !Self.isOld($0, heap) } ?? false }
 
-  /// Grown or changed by a half since.
+  /// Whether the heap has shrunk, or grown by about half, since it was sampled.
   private static func isOld(_ statistics: TableStatistics, _ heap: Heap) -> Bool {
     heap.versionCount > statistics.versionCount + statistics.versionCount / 2 + 50
       || heap.versionCount < statistics.versionCount

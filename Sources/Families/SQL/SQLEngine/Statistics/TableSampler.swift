@@ -1,19 +1,19 @@
-/// Reads a sample of a table and works out its statistics.
+/// Samples a table and computes its statistics.
 ///
-/// The sample is drawn evenly over the pages, so that the same table always gives the same figures.
+/// The sample is spread evenly over the pages, so the same table always gives the same statistics.
 struct TableSampler {
-  /// Rows that ANALYZE reads, 300 for each of a hundred parts of a histogram, as PostgreSQL.
+  /// The sample size of ANALYZE: 300 rows for each of 100 histogram buckets, as in PostgreSQL.
   static let rowCountMax = 30_000
-  /// Rows that the planner reads when it finds no statistics.
+  /// The sample size when the planner finds no statistics.
   static let quickRowCountMax = 3_000
   private static let partCount = 100
-  /// Larger values are never kept among the common ones nor as bounds, as in PostgreSQL.
+  /// Larger values never become most common values or histogram bounds, as in PostgreSQL.
   private static let valueSizeBytesMax = 1024
 
   let relation: Relation
   let heap: Heap
   let visibility: Visibility
-  /// In microseconds since 2000.
+  /// The current time, in microseconds since 2000.
   let now: Int64
 
   func statistics(rowCountMax: Int, isRequested: Bool) -> TableStatistics {
@@ -31,10 +31,10 @@ struct TableSampler {
   private func sample(_ wanted: Int) -> (Batch, rowCount: Double) {
     let attributes = relation.liveColumns.map(\.index)
     var batch = Batch.empty(columnCount: attributes.count)
-    // Pages that show nothing say nothing of the others: most are what VACUUM has emptied.
+    // Pages without visible rows, mostly emptied by VACUUM, would skew the sample.
     let pages = heap.pages.filter { $0.visiblePlaces(visibility)?.isEmpty != true }
     let pageCount = pages.count
-    // Every page gives as many rows as it takes to fill the sample.
+    // Take the same number of rows from each page.
     let perPage = max(1, wanted / max(pageCount, 1))
     let step = max(1, pageCount * perPage / max(wanted, 1))
     var seen = 0
@@ -79,7 +79,7 @@ struct TableSampler {
     return result
   }
 
-  /// Equal values in order: where they begin, and how many there are.
+  /// The runs of equal values in sorted order, each with its start and length.
   private static func runs(_ values: ColumnVector, _ order: [Int], _ type: TypeID)
     -> [(start: Int, count: Int)]
   {
@@ -107,7 +107,7 @@ struct TableSampler {
     if once == 0 || sampled >= total {
       result.distinctCount = found
     } else {
-      // n·d / (n − f₁ + f₁·n/N)
+      // The Haas-Stokes estimator: n·d / (n − f₁ + f₁·n/N).
       result.distinctCount = min(
         total, max(found, sampled * found / (sampled - once + once * sampled / max(total, 1))))
     }
@@ -156,14 +156,14 @@ struct TableSampler {
     result.bounds = bounds(of: rest.filter { !isLarge(values[$0]) }, values)
   }
 
-  /// Values that cut the places of a column, which are in order, into parts of equal size.
+  /// The bounds of an equi-depth histogram, given the rows in value order.
   private static func bounds(of places: [Int], _ values: ColumnVector) -> [SQLValue] {
     guard places.count > 1 else { return [] }
     let partCount = min(partCount, places.count - 1)
     return (0...partCount).map { values[places[$0 * (places.count - 1) / partCount]] }
   }
 
-  /// Of the rows' numbers and the places of their values.
+  /// The correlation between the rows' physical positions and their ranks in value order.
   private static func correlation(_ order: [Int]) -> Double? {
     guard order.count > 1 else { return nil }
     let count = Double(order.count)
@@ -177,7 +177,7 @@ struct TableSampler {
     return square == 0 ? nil : product / square
   }
 
-  /// Bytes of a value of a type of which nothing else is known.
+  /// The default width estimate for a type without statistics, in bytes.
   static func usualWidth(of type: SQLType) -> Int {
     if let width = fixedWidth(type.id) { return width }
     let limit = type.modifier >= 4 ? Int(type.modifier - 4) : 0

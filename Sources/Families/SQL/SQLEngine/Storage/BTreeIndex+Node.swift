@@ -1,8 +1,8 @@
 extension BTreeIndex {
   /// A page of the tree. A leaf holds its entries either in ``keys`` or in ``packed``.
   final class Node {
-    /// Of a leaf: its entries, unless they are packed. Of an inner node: the first entry of every
-    /// child but the first.
+    /// A leaf's entries, unless they are packed. In an internal node, the separator keys: the first
+    /// entry of every child except the first.
     var keys: [TreeKey]
     var children: [Node]
     private(set) var packed = PackedKeys()
@@ -12,7 +12,7 @@ extension BTreeIndex {
       self.children = children
     }
 
-    /// A leaf that is packed if its entries allow it.
+    /// Creates a leaf, which is packed if its entries allow it.
     convenience init(packing entries: ArraySlice<TreeKey>) {
       let packed = entries.withUnsafeBufferPointer { PackedKeys($0) }
       self.init(packed == nil ? Array(entries) : [])
@@ -31,7 +31,7 @@ extension BTreeIndex {
       @inline(__always) get { keys.isEmpty ? packed[place] : keys[place] }
     }
 
-    /// The position of the first entry that is not below a key.
+    /// The position of the first entry that is not less than the key.
     @inline(__always)
     func lowerBound(_ key: TreeKey) -> Int {
       isPacked ? packed.lowerBound(key) : BTreeIndex.lowerBound(keys, key)

@@ -1,14 +1,15 @@
-/// Looking up and going along.
+/// Point lookups and range scans.
 extension BTreeIndex {
-  /// The versions with a key that begins with these values.
+  /// The row versions whose keys start with these column values.
   func versions(equalTo prefix: [SQLValue]) -> [Int] {
     let bytes = KeyEncoding.encode(prefix, order)
     return versions(from: .below(bytes), to: .above(bytes))
   }
 
-  /// The versions with a whole key.
+  /// The row versions that match a complete key.
   func versions(of key: TreeKey) -> [Int] {
-    // No key is the beginning of another, so the words decide on one that fits in them.
+    // No key is a prefix of another, so comparing the inline words is enough for a key that fits in
+    // them.
     if key.rest.isEmpty {
       var found: [Int] = []
       found.reserveCapacity(3)
@@ -25,7 +26,7 @@ extension BTreeIndex {
     return versions(from: from, to: to)
   }
 
-  /// Whether all entries are below a key, whatever their versions.
+  /// Whether all entries are less than the key, ignoring row versions.
   func isBelow(_ key: TreeKey) -> Bool {
     var node = root
     while let child = node.children.last { node = child }
@@ -33,7 +34,7 @@ extension BTreeIndex {
     return last < key.sameVersion(as: last)
   }
 
-  /// The versions within bounds, in the order of the index. A nil bound is open.
+  /// The row versions in a key range, in index order. A nil bound means unbounded.
   func versions(
     from lower: [SQLValue]?, isLowerInclusive: Bool, to upper: [SQLValue]?, isUpperInclusive: Bool
   ) -> [Int] {
@@ -59,28 +60,28 @@ extension BTreeIndex {
     return found
   }
 
-  /// Adds versions in ascending order of their keys, at most a leaf's worth or so.
-  /// - Returns: from where to go on; nil at the end.
+  /// Appends row versions from a single leaf, in ascending key order.
+  /// - Returns: the key at which to resume; nil at the end of the range.
   func collect(from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [Int])
     -> TreeKey?
   {
     collect(from: lower, to: upper, limit: limit, into: &found) { $0.version }
   }
 
-  /// The same with the keys.
+  /// Appends entries from a single leaf in ascending order, and returns the key at which to resume.
   func collect(from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [TreeKey])
     -> TreeKey?
   {
     collect(from: lower, to: upper, limit: limit, into: &found) { $0 }
   }
 
-  /// Adds all versions within bounds.
+  /// Appends all row versions in a key range.
   func collectAll(from lower: TreeKey, to upper: TreeKey, into found: inout [Int]) {
     var from = lower
     while let next = collect(from: from, to: upper, limit: Int.max, into: &found) { from = next }
   }
 
-  /// Adds all versions whose keys begin with some bytes.
+  /// Appends all row versions whose encoded keys start with the prefix.
   func collectAll(beginningWith prefix: [UInt8], into found: inout [Int]) {
     guard prefix.count <= TreeKey.wordsLength else {
       return collectAll(from: .below(prefix), to: .above(prefix), into: &found)
@@ -90,7 +91,7 @@ extension BTreeIndex {
     collect(from: lower, to: TreeKey(prefix, version: 0, padding: 0xFF), below: root, into: &found)
   }
 
-  /// The same for bounds that the words of a key decide on.
+  /// Appends a subtree's row versions in a key range, comparing only the keys' inline words.
   private func collect(
     from lower: TreeKey, to upper: TreeKey, below node: Node,
     within separators: UnsafePointer<TreeKey>? = nil, into found: inout [Int]
@@ -102,7 +103,7 @@ extension BTreeIndex {
       return
     }
     node.keys.withUnsafeBufferPointer { entries in
-      // An inner node that has given back all children but one has no entry.
+      // An internal node with only one child left has no separators.
       var (first, end) = (0, 0)
       if let base = entries.baseAddress {
         first = Self.firstPlace(in: entries, near: lower, within: separators) {
@@ -116,7 +117,7 @@ extension BTreeIndex {
         (lastLeaf, lastPlace) = (node, end)
         return
       }
-      // An inner node's entry is the first of the child behind it.
+      // Each separator is the first entry of the child to its right.
       for child in first...end {
         let around =
           child > 0 && child < entries.count ? entries.baseAddress?.advanced(by: child - 1) : nil
@@ -135,7 +136,7 @@ extension BTreeIndex {
     var node = root
     while !node.isLeaf {
       let place = Self.upperBound(node.keys, lower)
-      // The next leaf begins with the nearest separator to the right.
+      // The next leaf starts at the nearest separator to the right.
       if place < node.keys.count { next = node.keys[place] }
       node = node.children[place]
     }
@@ -149,15 +150,16 @@ extension BTreeIndex {
     return next
   }
 
-  /// Adds versions in descending order of their keys: those below `upper` and not below `lower`.
-  /// - Returns: below what to go on; nil at the end.
+  /// Appends row versions from a single leaf in descending key order, from `upper` (exclusive) down
+  /// to `lower` (inclusive).
+  /// - Returns: the upper bound with which to resume; nil at the end of the range.
   func collectDescending(
     below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [Int]
   ) -> TreeKey? {
     collectDescending(below: upper, downTo: lower, limit: limit, into: &found) { $0.version }
   }
 
-  /// The same with the keys.
+  /// Appends entries from a single leaf in descending order, and returns the next upper bound.
   func collectDescending(
     below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [TreeKey]
   ) -> TreeKey? {
@@ -174,7 +176,7 @@ extension BTreeIndex {
     var node = root
     while !node.isLeaf {
       let place = Self.lowerBound(node.keys, upper)
-      // What is left of this child is below its separator.
+      // All entries to the left of this child are less than its separator.
       if place > 0 { next = node.keys[place - 1] }
       node = node.children[place]
     }
@@ -190,7 +192,7 @@ extension BTreeIndex {
     return next
   }
 
-  /// The children to follow from the root to the leaf where a key is or would be.
+  /// The child indexes on the path from the root to the leaf where the key belongs.
   func path(to key: TreeKey) -> [Int] {
     var path: [Int] = []
     var node = root
@@ -208,8 +210,8 @@ extension BTreeIndex {
     return place < entries.count && entries[place] == key ? place + 1 : place
   }
 
-  /// What must hold between two calls; for tests.
-  /// - Returns: what does not, nil if all does.
+  /// Checks the tree's invariants, for tests.
+  /// - Returns: the first violation; nil if there is none.
   func checkInvariants() -> String? {
     var last: TreeKey?
     var count = 0

@@ -1,46 +1,47 @@
-/// The entries of an index in the order of their keys: a B+tree.
+/// A B+tree index, which maps keys to row versions in key order.
 ///
 ///                      [ m… ]
 ///              ┌─────────┴─────────┐
-///         [ d… │ g… ]           [ s… ]            inner: the first entry of each child but one
+///         [ d… │ g… ]           [ s… ]            internal: separator keys
 ///      ┌──────┼──────┐        ┌────┴────┐
-///     a b c  d e f  g h      m n p    s t z       leaves: encoded keys and versions
+///     a b c  d e f  g h      m n p    s t z       leaves: encoded keys and row versions
 ///
-/// An entry stays until its version is removed for good; whether its row is visible is asked of
-/// the heap.
+/// An entry stays until VACUUM removes its row version. Entries carry no visibility information, so
+/// scans check the heap.
 ///
 /// Invariants:
-/// 1. Entries ascend by key, those with equal keys by version.
-/// 2. All leaves are equally deep, and none is empty but that of an empty tree. Nodes are split in
-///    halves, except at the right edge, where rows of growing keys fill them; they are given back
-///    when they become empty and not merged before.
+/// 1. Entries are sorted by key, and then by row version.
+/// 2. All leaves are at the same depth, and only an empty tree has an empty leaf. A full node
+///    splits in half, except at the right edge, where ascending inserts leave the nodes full. Nodes
+///    are never merged; they are removed once they are empty.
 final class BTreeIndex {
-  /// A leaf holds as many entries, an inner node as many children.
+  /// The maximum number of entries in a leaf, and of children in an internal node.
   static let fanOut = 128
   /// From this size on, the leaves that a build or ascending inserts fill are packed
   /// (``PackedKeys``). An insert unpacks its leaf.
   static let packedEntryCountMin = 1 << 16
 
-  /// Compares keys by the order of the index.
+  /// The sort order of the index's key columns.
   let order: KeyOrder
   private(set) var root = Node([])
   private(set) var entryCount = 0
   private(set) var splitCount = 0
-  /// Levels from the root to the leaves.
+  /// The number of levels, including the root and the leaves.
   private(set) var height = 1
   var usage = UsageCounts()
-  /// For `\view sql.btree`.
+  /// The most recent operation, for `\view sql.btree`.
   var lastTouch: Touch?
-  /// For `\view sql.split`.
+  /// The most recent page split, for `\view sql.split`.
   private(set) var lastSplit: PageSplit?
-  /// Where the last search has ended: UPDATE puts the new version beside the one that it found.
+  /// The leaf where the last search ended. It is an insertion hint: UPDATE adds the new version's
+  /// entry next to the one that it found.
   var lastLeaf: Node?
-  /// The place in ``lastLeaf`` behind the entries that were found.
+  /// The position in ``lastLeaf`` just after the matching entries.
   var lastPlace = 0
-  /// Of a vector index that has been searched.
+  /// Nil unless this is a vector index that has been searched.
   var vectorCache: VectorIndexCache?
 
-  /// What was done last.
+  /// A record of the tree's most recent operation.
   struct Touch {
     enum Kind: String { case insert, search, removal }
 
@@ -56,7 +57,7 @@ final class BTreeIndex {
     return TreeKey(KeyEncoding.encode(values, order), version: version)
   }
 
-  /// The key of an index with one part.
+  /// Encodes the key of a single-column index.
   func key(_ value: SQLValue, version: Int = 0) -> TreeKey {
     if case .int(let number) = value, !order.terms[0].isDescending {
       return TreeKey(number, version: version)
@@ -87,11 +88,11 @@ final class BTreeIndex {
     lastTouch = Touch(kind: .insert, key: key, splitCount: splitCount - splitsBefore)
   }
 
-  /// Has the entries fetched from memory that an entry at ``lastPlace`` would move.
+  /// Prefetches the entries that an insert at ``lastPosition`` would shift.
   func prefetchForInsert() { lastLeaf?.keys.prefetch(from: lastPlace) }
 
-  /// - Returns: false unless the key belongs at ``lastPlace``, between two entries of a leaf that
-  ///   has room.
+  /// - Returns: false unless the key belongs at ``lastPosition``, between two entries of a leaf
+  ///   that has room.
   private func insertInLastLeaf(_ key: TreeKey) -> Bool {
     guard let leaf = lastLeaf.take(), leaf.keys.count < Self.fanOut, lastPlace > 0,
       lastPlace < leaf.keys.count, leaf.keys[lastPlace - 1] < key,
@@ -101,7 +102,7 @@ final class BTreeIndex {
     return true
   }
 
-  /// - Returns: false unless the key is above all, and the last leaf of the tree has room.
+  /// - Returns: false unless the key is greater than all entries and the rightmost leaf has room.
   private func appendAtEdge(_ key: TreeKey) -> Bool {
     var edge = root
     while let child = edge.children.last { edge = child }
@@ -112,7 +113,7 @@ final class BTreeIndex {
     return true
   }
 
-  /// - Returns: the new right neighbour if the node was split.
+  /// - Returns: the new right sibling if the node was split.
   private func insert(_ key: TreeKey, into node: Node, isRightmost: Bool) -> Node? {
     if node.isLeaf { node.unpack() }
     let place = Self.lowerBound(node.keys, key)
@@ -130,7 +131,7 @@ final class BTreeIndex {
       if isAtEnd, entryCount >= Self.packedEntryCountMin { node.pack() }
       return right
     }
-    // Equal entries don't exist, so what equals a separator is below its right child.
+    // Entries are unique, and a key equal to a separator belongs in the separator's right child.
     let child = place < node.keys.count && node.keys[place] == key ? place + 1 : place
     let isLast = child == node.children.count - 1
     guard
@@ -158,8 +159,9 @@ final class BTreeIndex {
       ))
   }
 
-  /// Splits a full leaf before the key is put in: with one entry more it would take twice the room.
-  /// - Returns: its new right neighbour.
+  /// Splits a full leaf and then inserts the key. Inserting first would double the array's
+  /// capacity.
+  /// - Returns: the new right sibling.
   private static func split(_ leaf: Node, for key: TreeKey, at place: Int, isAtEnd: Bool) -> Node {
     let middle = isAtEnd ? fanOut : fanOut / 2
     let cut = place < middle ? middle - 1 : middle
@@ -181,8 +183,8 @@ final class BTreeIndex {
     return node[0]
   }
 
-  /// Takes an entry out.
-  /// - Returns: whether it was there.
+  /// Removes an entry.
+  /// - Returns: whether the entry existed.
   @discardableResult
   func remove(_ values: [SQLValue], version: Int) -> Bool {
     let key = key(values, version: version)
@@ -206,7 +208,7 @@ final class BTreeIndex {
     return true
   }
 
-  /// Takes out the entries of versions that are gone, whatever their keys are.
+  /// Scans the whole index and removes the entries of dead row versions, like `btbulkdelete`.
   /// - Complexity: O(entries).
   func removeEntries(where isGone: (_ version: Int) -> Bool) {
     removeEntries(below: root, isGone)
@@ -227,7 +229,7 @@ final class BTreeIndex {
     }
   }
 
-  /// Takes a child out if nothing is left in it.
+  /// Unlinks an empty child from its parent.
   private static func giveBack(_ child: Int, of node: Node) {
     guard node.children[child].isLeaf, node.children[child].count == 0 else { return }
     node.children.remove(at: child)
@@ -241,7 +243,7 @@ final class BTreeIndex {
     }
   }
 
-  /// All entries, ascending.
+  /// All entries, in ascending order.
   var entries: [TreeKey] {
     var found: [TreeKey] = []
     found.reserveCapacity(entryCount)
@@ -260,10 +262,10 @@ final class BTreeIndex {
     (lastTouch, lastLeaf, lastSplit, vectorCache) = (nil, nil, nil, nil)
   }
 
-  /// Replaces what is in the tree by entries in ascending order, at once.
+  /// Bulk-loads the tree from sorted entries, replacing its contents.
   func build(sorted: [TreeKey]) {
     (entryCount, lastLeaf, lastSplit, vectorCache) = (sorted.count, nil, nil, nil)
-    // Nine tenths full, so that the first insertions do not split every node.
+    // Use a fill factor of 90%, so that the first inserts do not split every node.
     let fill = Self.fanOut * 9 / 10
     var level = stride(from: 0, to: sorted.count, by: fill).map { start in
       let leaf = sorted[start..<min(start + fill, sorted.count)]
@@ -276,7 +278,7 @@ final class BTreeIndex {
         let children = Array(level[start..<min(start + fill, level.count)])
         return Node(children.dropFirst().map { Self.first(of: $0) }, children)
       }
-      // A last node with a single child is no node: it goes to its neighbour.
+      // If the last node has only one child, merge it into its left sibling.
       if level.count > 1, let last = level.last, last.children.count == 1 {
         level.removeLast()
         let neighbour = level[level.count - 1]
@@ -294,12 +296,13 @@ final class BTreeIndex {
     }
   }
 
-  /// The first of some entries for which something holds that holds for all later ones, too.
+  /// The index of the first entry that satisfies a predicate, which must also hold for all later
+  /// entries.
   ///
-  /// Keys of a node mostly lie evenly, so the search begins where a key would then be: each step of
-  /// a plain binary search waits for memory.
-  /// - Parameter separators: the two around the node in its parent, if it has both. They have just
-  ///   been read, and the node's own last entry has not.
+  /// The keys in a node are usually evenly distributed, so the search starts at an interpolated
+  /// position. A plain binary search would incur a cache miss at each step.
+  /// - Parameter separators: the node's two bounding separators in its parent, if it has both. They
+  ///   are already in the CPU cache, unlike the node's own last entry.
   ///
   /// **Source:** Graefe, "B-tree indexes, interpolation search, and skew", 2006.
   @inline(__always)
@@ -315,7 +318,7 @@ final class BTreeIndex {
     return firstPlace(count: entries.count, guess: guess, where: holds)
   }
 
-  /// A binary search that first looks around a likely position, which is below `count`.
+  /// A binary search that first probes around `guess`, which must be less than `count`.
   @inline(__always)
   static func firstPlace(count: Int, guess: Int?, where holds: (Int) -> Bool) -> Int {
     var (low, high) = (0, count)

@@ -1,27 +1,28 @@
-/// What VACUUM remembers of a heap. It is logged and kept in checkpoints: what is due, and what the
-/// planner takes for the table's size, must be the same when the database is opened again.
+/// A heap's counters as of its last VACUUM. They are logged and checkpointed, so that a restart
+/// changes neither when autovacuum runs nor the planner's size estimate.
 struct VacuumMark: Equatable, Sendable {
-  /// ``Heap/endedCount`` at that time.
+  /// ``Heap/deletedCount`` at the last VACUUM.
   var endedCount = 0
-  /// ``Heap/versionCount`` at that time.
+  /// ``Heap/versionCount`` at the last VACUUM.
   var versionCount = 0
-  /// Versions that were removed by then, all in all.
+  /// The total number of versions removed up to and including the last VACUUM.
   var removedCount = 0
 }
 
 extension Heap {
-  /// Dead versions that are let be, and how many more for each hundred of the table's rows.
+  /// Autovacuum runs once the dead versions exceed this threshold plus a percentage of the table's
+  /// rows.
   ///
   /// **Source:** PostgreSQL 15, autovacuum_vacuum_threshold and autovacuum_vacuum_scale_factor.
   static let vacuumThreshold = 50
   private static let vacuumPercent = 20
 
-  /// Whether it is worth the time to look for so many dead versions.
+  /// Whether this many dead versions exceed the autovacuum threshold.
   func isVacuumWorthwhile(for deadCount: Int) -> Bool {
     deadCount > Self.vacuumThreshold + liveCount * Self.vacuumPercent / 100
   }
 
-  /// VACUUM has gone over all pages.
+  /// Records that VACUUM has processed all pages.
   func noteVacuumed() {
     restore(
       endedCount: endedCount,
@@ -30,8 +31,9 @@ extension Heap {
         removedCount: pages.reduce(0) { $0 + $1.removedCount }))
   }
 
-  /// Gives versions of rolled back transactions a writer that needs not be remembered.
-  /// - Parameter horizon: transactions below it have ended.
+  /// Clears aborted transaction IDs from xmin and xmax, so that their commit status can be
+  /// discarded.
+  /// - Parameter horizon: all transactions with lower IDs have finished.
   func forgetRolledBack(below horizon: TransactionID, _ transactions: TransactionManager) {
     for (number, page) in pages.enumerated() {
       if page.removedCount == page.count || page.isSettled(transactions) { continue }

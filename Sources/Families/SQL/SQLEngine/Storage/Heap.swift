@@ -1,9 +1,9 @@
-/// The versions of a table's rows, in the order in which they were written, in pages of columns.
+/// A table's row versions (heap tuples) in insertion order, stored in columnar pages.
 ///
 /// Invariants:
-/// 1. The index of a version names it for the life of the heap; what is removed leaves its number
-///    behind. So every page but the last is full, and an index says where its version lies.
-/// 2. ``RowVersion/next`` points forward only, so following it ends.
+/// 1. A version's index never changes and is never reused, even after the version is removed. So
+///    every page but the last is full, and the index determines the page and the slot.
+/// 2. ``RowVersion/next`` only points forward, so update chains have no cycles.
 final class Heap {
   /// The versions from this index on are packed, in their pages and in the WAL. A smaller table
   /// fits in the processor's cache, where unpacking would only add work.
@@ -12,32 +12,32 @@ final class Heap {
   let id: ObjectID
   private(set) var pages: [HeapPage] = []
   private(set) var versionCount = 0
-  /// Versions that have been ended since the heap was made; what VACUUM may find.
+  /// The number of versions ever deleted or superseded by an update, and so candidates for VACUUM.
   private(set) var endedCount = 0
-  /// What VACUUM found and left when it last was through.
+  /// The heap's counters at the end of the last VACUUM.
   private(set) var vacuumMark = VacuumMark()
-  /// Stands for every page of which nothing is left.
+  /// A shared placeholder for every page whose versions have all been removed.
   private lazy var vacantPage = HeapPage.vacant()
 
-  /// An image was taken while it had versions. A copy that begins there is without the dead ones,
-  /// and builds its indexes anew, on other pages.
+  /// Whether the heap had versions when an image was taken. A copy restored from the image omits
+  /// dead versions and rebuilds the indexes, so its index pages may differ.
   private(set) var isOtherwiseInCopies = false
 
-  /// By scans of the whole table.
+  /// The table's usage counters. Only sequential scans count as scans here.
   var usage = UsageCounts()
 
-  /// Versions that VACUUM has left or not seen yet. Recovery leaves out more than VACUUM, and that
-  /// may not change what the planner thinks of a table.
+  /// The number of versions that VACUUM has not removed. Those that recovery drops still count, so
+  /// that a restart does not change the planner's size estimate.
   var liveCount: Int { versionCount - vacuumMark.removedCount }
-  /// Where changes are logged; nil for temporary tables, and while the log itself is read.
+  /// Writes changes to the WAL; nil for temporary tables and during WAL replay.
   var changes: HeapLog?
 
   init(id: ObjectID) { self.id = id }
 
   func noteImage() { isOtherwiseInCopies = versionCount > 0 }
 
-  /// Adds a version that nothing replaces yet.
-  /// - Returns: its index.
+  /// Appends a new row version.
+  /// - Returns: the version's index.
   @discardableResult
   func insert(_ row: [SQLValue], by writer: TransactionID, command: UInt32) -> Int {
     let index = versionCount
@@ -47,8 +47,8 @@ final class Heap {
     return index
   }
 
-  /// Adds rows that are there column by column.
-  /// - Returns: the indices that they got.
+  /// Appends a batch of rows given as columns.
+  /// - Returns: the indexes of the new versions.
   @discardableResult
   func insert(_ columns: [ColumnVector], count: Int, by writer: TransactionID, command: UInt32)
     -> Range<Int>
@@ -68,7 +68,8 @@ final class Heap {
     return first..<versionCount
   }
 
-  /// Adds numbers of versions that are gone: recovery keeps the others' numbers by it.
+  /// Pads the heap with removed slots, so that recovery preserves the indexes of the surviving
+  /// versions.
   func skip(to count: Int) {
     while versionCount < count {
       if versionCount % HeapPage.rowCountMax == 0, count - versionCount >= HeapPage.rowCountMax {
@@ -97,12 +98,12 @@ final class Heap {
   @inline(__always)
   private func page(of index: Int) -> HeapPage { pages[index / HeapPage.rowCountMax] }
 
-  /// Who made and who ended a version.
+  /// The header of a row version, with its xmin and xmax.
   func version(_ index: Int) -> RowVersion {
     page(of: index).versions[index % HeapPage.rowCountMax]
   }
 
-  /// Whether a version that an index has found is there for a statement.
+  /// Whether a row version found through an index is visible to the statement.
   func shows(_ index: Int, to visibility: Visibility) -> Bool {
     guard index < versionCount else { return false }
     let page = page(of: index)
@@ -110,21 +111,21 @@ final class Heap {
       || visibility.sees(page.versions[index % HeapPage.rowCountMax])
   }
 
-  /// What a version says; columns that were added after it may be missing at the end.
+  /// The column values of a version. Trailing columns that were added later may be missing.
   func row(_ index: Int) -> [SQLValue] { page(of: index).row(index % HeapPage.rowCountMax) }
 
-  /// One value of a version; NULL for a column that was added after it.
+  /// One column value of a version; NULL if the column was added later.
   func value(_ index: Int, _ attribute: Int) -> SQLValue {
     page(of: index).value(index % HeapPage.rowCountMax, attribute)
   }
 
-  /// Has a version and some of its values fetched from memory side by side: each lies elsewhere.
+  /// Prefetches a version's header and some of its values, so that their cache misses overlap.
   func prefetch(_ index: Int, _ attributes: [Int]) {
     if index < versionCount { page(of: index).prefetch(index % HeapPage.rowCountMax, attributes) }
   }
 
-  /// Marks a version as ended.
-  /// - Parameter next: what replaces it, for recovery; nil for a deletion.
+  /// Marks a version as deleted by setting its xmax.
+  /// - Parameter next: the version that replaces it, for recovery; nil for a plain deletion.
   func end(_ index: Int, by writer: TransactionID, command: UInt32, next: Int? = nil) {
     endedCount += 1
     page(of: index).end(
@@ -132,9 +133,9 @@ final class Heap {
     changes?.end(index, of: self, by: writer)
   }
 
-  /// Ends a version and adds the one that takes its place.
-  /// - Parameter before: what the old version says.
-  /// - Returns: the index of the new one.
+  /// Updates a row: sets the old version's xmax and appends the new version.
+  /// - Parameter before: the old version's values.
+  /// - Returns: the index of the new version.
   func supersede(
     _ old: Int, _ before: [SQLValue], with row: [SQLValue], by writer: TransactionID,
     command: UInt32
@@ -148,7 +149,7 @@ final class Heap {
     return index
   }
 
-  /// Marks a version as ended whose row goes on in another heap.
+  /// Marks a version as deleted because its row has moved to another partition.
   func endElsewhere(_ index: Int, by writer: TransactionID, command: UInt32) {
     end(index, by: writer, command: command)
     var version = version(index)
@@ -156,25 +157,26 @@ final class Heap {
     page(of: index).replace(index % HeapPage.rowCountMax, version)
   }
 
-  /// Sets who made and who ended a version: for recovery, and for what VACUUM freezes.
+  /// Overwrites a version's header, for recovery and for freezing by VACUUM.
   func replace(_ index: Int, _ version: RowVersion) {
     page(of: index).replace(index % HeapPage.rowCountMax, version)
   }
 
-  /// Replaces what a version says: for a change of the table's columns, under an exclusive lock.
+  /// Overwrites a version's values in place. ALTER TABLE does this under an exclusive lock.
   func rewrite(_ index: Int, _ row: [SQLValue]) {
     changes?.rewrite(index, row, of: self)
     page(of: index).rewrite(index % HeapPage.rowCountMax, row)
   }
 
-  /// Gives all versions one value in a column: for ADD COLUMN with a constant default, and NULL for
-  /// DROP COLUMN.
+  /// Sets a column in all versions: to the constant default for ADD COLUMN, or to NULL for DROP
+  /// COLUMN.
   func fill(_ attribute: Int, with value: SQLValue) {
     changes?.log.fill(heap: id, attribute: attribute, value: value)
     for page in pages { page.fill(attribute, with: value) }
   }
 
-  /// Takes a version out for good: nobody may see it any more, and no index may name it.
+  /// Physically removes a version. It must not be visible to any snapshot or referenced by any
+  /// index.
   func remove(_ index: Int) {
     let page = page(of: index)
     page.remove(index % HeapPage.rowCountMax)
@@ -183,7 +185,7 @@ final class Heap {
     }
   }
 
-  /// Sets what can't be counted from the versions that are there.
+  /// Restores the counters that cannot be derived from the remaining versions.
   func restore(endedCount: Int, _ mark: VacuumMark) {
     self.endedCount = endedCount
     vacuumMark = mark
@@ -197,8 +199,8 @@ final class Heap {
     vacuumMark = VacuumMark()
   }
 
-  /// What must hold between two calls; for tests.
-  /// - Returns: what does not, nil if all does.
+  /// Checks the heap's invariants, for tests.
+  /// - Returns: the first violation; nil if there is none.
   func checkInvariants() -> String? {
     var count = 0
     for (number, page) in pages.enumerated() {

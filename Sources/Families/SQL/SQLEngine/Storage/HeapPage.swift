@@ -1,11 +1,11 @@
-/// Up to ``rowCountMax`` versions of rows, column by column, with who made and who ended each.
+/// A heap page: up to ``rowCountMax`` row versions, stored as columns, with their MVCC headers.
 ///
 ///     versions   xmin 3 3 5 …   xmax 0 5 0 …   next 0 2 2 …
 ///     columns    0: ints [1, 2, 2 …]   1: texts "ab", "cd", "ce" …   2: nil, all NULL so far
 ///
-/// A column has the storage that suits the values it has met, whatever its type is called; a value
-/// that does not fit turns it into ``ColumnVector/Storage/values(_:)``. Columns of a page may be
-/// fewer than those of the table: what was added later is NULL here.
+/// A column's storage is chosen by its values, not by its declared type. A value that does not fit
+/// converts the column to ``ColumnVector/Storage/values(_:)``. A page may have fewer columns than
+/// its table; columns that were added later read as NULL.
 ///
 /// A full page can be packed: see ``PackedColumn`` and ``PageVersions``. A column is then in
 /// ``columns`` or in ``packed``, never in both.
@@ -19,22 +19,22 @@ final class HeapPage {
   private var columns: [ColumnVector?] = []
   /// Empty unless the page has been packed.
   private var packed: [PackedColumn?] = []
-  /// All versions are there for every view that includes all transactions below this number; 0 if
-  /// that is not known, or not so. Worked out by a scan, forgotten with the next change.
+  /// A cached all-visible hint: every version is visible to any snapshot that sees all transactions
+  /// below this ID. Scans compute it, and any change resets it to 0 (unknown or not all-visible).
   private var settledBelow: TransactionID = 0
-  /// Versions that have been removed for good.
+  /// The number of versions that have been physically removed.
   private(set) var removedCount = 0
 
   var count: Int { versions.endIndex }
 
-  /// A full page of which nothing is left.
+  /// A full page whose versions have all been removed.
   static func vacant() -> HeapPage {
     let page = HeapPage()
     for _ in 0..<rowCountMax { page.appendRemoved(next: RowVersion.elsewhere) }
     return page
   }
 
-  /// How many columns it keeps.
+  /// The number of columns that the page stores.
   var width: Int { columns.count }
 
   func append(_ row: [SQLValue], _ version: RowVersion) {
@@ -52,7 +52,7 @@ final class HeapPage {
     settledBelow = 0
   }
 
-  /// Adds the place of a version that is gone.
+  /// Appends an empty slot for a removed version.
   func appendRemoved(next: Int) {
     for index in columns.indices where columns[index] != nil { columns[index]?.append(.null) }
     versions.append(RowVersion(xmin: TransactionManager.none, cmin: 0, next: next))
@@ -60,8 +60,8 @@ final class HeapPage {
     settledBelow = 0
   }
 
-  /// Adds rows that one statement made, column by column.
-  /// - Parameter rows: places in the batch.
+  /// Appends a columnar batch of rows written by one statement.
+  /// - Parameter rows: the range of the batch's rows to append.
   func append(_ batch: [ColumnVector], rows: Range<Int>, _ make: (Int) -> RowVersion) {
     let place = count
     while columns.count < batch.count { columns.append(nil) }
@@ -129,7 +129,7 @@ final class HeapPage {
     settledBelow = 0
   }
 
-  /// Sets who made and who ended a version: for recovery, and for what VACUUM freezes.
+  /// Overwrites a version's header, for recovery and for freezing by VACUUM.
   func replace(_ place: Int, _ version: RowVersion) {
     versions[place] = version
     settledBelow = 0
@@ -180,7 +180,7 @@ final class HeapPage {
     }
   }
 
-  /// A column as a whole, NULLs where the page has none.
+  /// An entire column; all NULLs if the page does not store it.
   func column(_ attribute: Int) -> ColumnVector {
     guard attribute < columns.count, let column = columns[attribute] else {
       return packedColumn(attribute)?.unpacked ?? ColumnVector(nullCount: count)
@@ -188,12 +188,12 @@ final class HeapPage {
     return column
   }
 
-  /// Some rows of a column.
+  /// The values of a column in the given slots.
   func column(_ attribute: Int, at places: [Int]) -> ColumnVector {
     packedColumn(attribute)?.gathering(places) ?? column(attribute).gathering(places)
   }
 
-  /// Adds some rows of a column to a vector.
+  /// Appends the values of a column in the given slots to a vector.
   func append(_ attribute: Int, at places: [Int], to target: inout ColumnVector) {
     if let column = packedColumn(attribute) { return column.append(places, to: &target) }
     target.append(column(attribute), at: places)
@@ -225,9 +225,9 @@ final class HeapPage {
     }
   }
 
-  /// Gives every version the same value in a column.
+  /// Sets a column to the same value in every version.
   func fill(_ attribute: Int, with value: SQLValue) {
-    // Nothing reads what is gone, and a vacant page is there more than once.
+    // Removed versions are never read, and the vacant page is shared.
     guard removedCount < count else { return }
     while columns.count <= attribute { columns.append(nil) }
     clear(attribute)
@@ -237,7 +237,7 @@ final class HeapPage {
     columns[attribute] = column
   }
 
-  /// Takes a version out for good.
+  /// Physically removes a version.
   func remove(_ place: Int) {
     guard !versions[place].isRemoved else { return }
     versions[place] = RowVersion(xmin: TransactionManager.none, cmin: 0, next: versions[place].next)
@@ -246,7 +246,7 @@ final class HeapPage {
     if removedCount == count { (columns, packed) = ([], []) }
   }
 
-  /// The places of the versions that a statement may see; nil for all of them.
+  /// The slots of the versions visible to a statement; nil if all are visible.
   func visiblePlaces(_ visibility: Visibility) -> [Int]? {
     if removedCount == count { return [] }
     if settledBelow == 0 { settle(visibility.manager) }
@@ -257,15 +257,15 @@ final class HeapPage {
     return found.count == count ? nil : found
   }
 
-  /// A page as one statement sees it. Later changes to the page leave it as it is.
+  /// An immutable copy of a page as one statement sees it.
   struct Content: Sendable {
     fileprivate let columns: [ColumnVector?]
     fileprivate let packed: [PackedColumn?]
     fileprivate let count: Int
-    /// Nil for all.
+    /// Nil if all slots are visible.
     let visiblePlaces: [Int]?
 
-    /// Some columns of the visible rows.
+    /// The given columns of the visible rows.
     func batch(of attributes: [Int]) -> PageBatch {
       let chosen: [PackedColumn?] =
         packed.isEmpty ? [] : attributes.map { $0 < packed.count ? packed[$0] : nil }
@@ -285,12 +285,12 @@ final class HeapPage {
       columns: columns, packed: packed, count: count, visiblePlaces: visiblePlaces(visibility))
   }
 
-  /// Whether a scan has found that all versions are there, and that holds for a statement, too.
+  /// Whether the cached all-visible hint applies to the statement's snapshot.
   func isKnownWhole(to visibility: Visibility) -> Bool {
     settledBelow != 0 && settledBelow <= visibility.oldestUnsettled
   }
 
-  /// Whether all versions were made by transactions that have committed, and nobody has ended one.
+  /// Whether every version has a committed xmin and no xmax.
   func isSettled(_ manager: TransactionManager) -> Bool {
     if settledBelow == 0 { settle(manager) }
     return settledBelow != 0
@@ -309,7 +309,7 @@ final class HeapPage {
     settledBelow = newest + 1
   }
 
-  /// What must hold between two calls; for tests.
+  /// Checks the page's invariants for tests, and returns the first violation.
   func checkInvariants(firstIndex: Int) -> String? {
     for (index, plain) in columns.enumerated() {
       if plain != nil, packedColumn(index) != nil { return "column \(index) is stored twice" }

@@ -1,7 +1,7 @@
-/// Values back from the bytes of their keys, for types whose values have just one form: what
-/// index-only scans live on.
+/// Decodes index keys back into values, for index-only scans.
 ///
-/// Decimals (1.0 and 1.00 are one key), padded texts and the rest are not among them.
+/// This works only for types whose encoding is lossless, which excludes numerics (1.0 and 1.00 have
+/// the same key) and blank-padded text, among others.
 enum KeyDecoding {
   static func canDecode(_ type: TypeID) -> Bool {
     switch type {
@@ -12,7 +12,7 @@ enum KeyDecoding {
     }
   }
 
-  /// The values of an entry's key, as many as there are terms.
+  /// The column values of an entry's key, one for each term of the order.
   static func values(of key: TreeKey, _ order: KeyOrder) -> [SQLValue] {
     var bytes = key.bytes[...]
     return order.terms.map { take($0, from: &bytes) }
@@ -32,7 +32,7 @@ enum KeyDecoding {
     }
   }
 
-  /// A zero byte is followed by ff, the end marked by 00 01.
+  /// A zero byte is escaped as 00 ff, and 00 01 terminates the text.
   private static func takeText(from bytes: inout ArraySlice<UInt8>, _ flip: UInt8) -> [UInt8] {
     var text: [UInt8] = []
     while let raw = bytes.popFirst() {

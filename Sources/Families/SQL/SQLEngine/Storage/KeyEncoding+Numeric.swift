@@ -1,11 +1,12 @@
 import EngineAPI
 
-/// Numbers of any precision as bytes in their order.
+/// An order-preserving encoding of arbitrary-precision numbers.
 ///
 ///     −∞ 10   negative 30 …   0 50   positive 70 …   ∞ 90   NaN b0
 ///
-/// What follows the mark is the weight of the first digit and the digits themselves, in base 10000
-/// as ``BigDecimal`` has them, each one more than it is, and a zero; all inverted if negative.
+/// The marker byte is followed by the weight of the first digit, then the base-10000 digits of
+/// ``BigDecimal``, each incremented by one, and a terminating zero. These bytes are inverted for a
+/// negative number.
 extension KeyEncoding {
   static func append(_ number: Numeric, to bytes: inout [UInt8]) {
     switch number {
@@ -20,7 +21,7 @@ extension KeyEncoding {
   }
 
   static func append(coefficient: Int64, scale: Int, to bytes: inout [UInt8]) {
-    // At most five groups before the point and five behind it.
+    // There are at most five base-10000 digits on each side of the decimal point.
     var power: UInt64 = 1
     for _ in 0..<scale { power *= 10 }
     var whole = coefficient.magnitude / power

@@ -1,12 +1,14 @@
 import EngineAPI
 
-/// Keys as bytes that compare, byte by byte, as the values do: for indexes, sorting, grouping.
+/// An order-preserving key encoding for indexes, sorting and grouping: keys compare bytewise as
+/// their values do.
 ///
 ///     (7, 'ab')  →  01 80 00 00 00 00 00 00 07   01 61 62 00 01
 ///     NULL       →  00 where NULLs come first, ff where they come last
 ///
-/// Equal values have equal bytes, whatever they look like (1.0 and 1.00), and no key is the
-/// beginning of another with as many parts. A descending part has its bytes inverted.
+/// Equal values have equal encodings, even if they print differently (1.0 and 1.00). No key is a
+/// prefix of another with the same number of columns. The bytes of a descending column are
+/// inverted.
 enum KeyEncoding {
   static func encode(_ values: some Sequence<SQLValue>, _ order: KeyOrder) -> [UInt8] {
     var bytes: [UInt8] = []
@@ -26,7 +28,7 @@ enum KeyEncoding {
     if term.isDescending { invert(&bytes, from: start) }
   }
 
-  /// For equality alone: NULLs are equal to each other.
+  /// Encodes a value for equality comparison only. NULLs are equal to each other.
   static func append(_ value: SQLValue, orNullAs type: TypeID, to bytes: inout [UInt8]) {
     bytes.append(value.isNull ? 0xFF : 1)
     if !value.isNull { append(value, as: type, to: &bytes) }
@@ -58,13 +60,13 @@ enum KeyEncoding {
     withUnsafeBytes(of: &word) { bytes.append(contentsOf: $0) }
   }
 
-  /// NaN is above everything, and −0 is 0.
+  /// NaN sorts above all other values, and −0 equals 0.
   static func append(_ number: Double, to bytes: inout [UInt8]) {
     OrderedEncoding.append(number == 0 ? 0 : number.isNaN ? Double.nan : number, to: &bytes)
   }
 
-  /// A zero byte is followed by ff, the end marked by 00 01: so a text sorts before its own
-  /// continuations.
+  /// A zero byte is escaped as 00 ff, and 00 01 terminates the text, so a prefix sorts before any
+  /// longer text.
   static func append(_ text: ArraySlice<UInt8>, isPadded: Bool, to bytes: inout [UInt8]) {
     var end = text.endIndex
     if isPadded { while end > text.startIndex, text[end - 1] == 0x20 { end -= 1 } }
@@ -117,7 +119,8 @@ enum KeyEncoding {
     append(Int64(bitPattern: number ^ (1 << 63)), to: &bytes)
   }
 
-  /// The elements, each behind a 1, and a 0: NULL elements last, a shorter array first.
+  /// Each element follows a marker byte, and a zero ends the list, so NULL elements sort last and
+  /// shorter arrays first.
   private static func append(_ array: SQLArray, of type: TypeID, to bytes: inout [UInt8]) {
     for element in array.elements {
       bytes.append(element.isNull ? 0xFF : 1)

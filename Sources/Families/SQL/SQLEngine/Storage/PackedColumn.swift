@@ -18,10 +18,10 @@ struct PackedColumn: Sendable {
   }
 
   let encoding: Encoding
-  /// Little-endian.
+  /// The codes, in little-endian byte order.
   let codes: [UInt8]
   let codeSizeBytes: Int
-  /// As ``ColumnVector/nulls``.
+  /// The null flags, in the format of ``ColumnVector/nulls``.
   var nulls: [Bool] = []
 
   var count: Int { codes.count / codeSizeBytes }
@@ -138,7 +138,7 @@ extension PackedColumn {
     }
   }
 
-  /// Unpacks only some rows.
+  /// Unpacks only the given rows.
   /// - Precondition: no row is negative.
   func gathering(_ rows: [Int]) -> ColumnVector {
     var marks = nulls.isEmpty ? [] : rows.map { nulls[$0] }
@@ -155,13 +155,13 @@ extension PackedColumn {
     }
   }
 
-  /// Adds some rows to a vector.
+  /// Appends the given rows to a vector.
   /// - Precondition: no row is negative.
   func append(_ rows: [Int], to column: inout ColumnVector) {
     guard case .offsets(let base, let scale) = encoding, nulls.isEmpty, !column.hasNulls,
       var values = column.storage.numbers(scale: scale)
     else { return column.append(gathering(rows)) }
-    // The storage is taken out and put back, so that its array has one owner and is not copied.
+    // Move the array out of the storage so that it is uniquely referenced and not copied.
     column.storage = .values([])
     let start = values.count
     values += repeatElement(0, count: rows.count)
@@ -193,7 +193,7 @@ extension PackedColumn {
 // MARK: - Filtering
 
 extension PackedColumn {
-  /// Those of some rows whose code passes a test; nil stands for all rows. NULLs have codes too.
+  /// Filters `rows` (all rows if nil) by a test on their codes. NULLs have codes too.
   /// - Precondition: all rows are in the column.
   @inline(__always)
   func rows(among rows: [Int]?, whereCode passes: (Int64) -> Bool) -> [Int] {
@@ -217,7 +217,7 @@ extension PackedColumn {
     }
   }
 
-  /// Those of some rows that are not NULL.
+  /// Filters out the rows that are NULL.
   func withoutNulls(_ rows: [Int]) -> [Int] {
     nulls.isEmpty ? rows : SelectionVector.rows(among: rows) { !nulls[$0] }
   }

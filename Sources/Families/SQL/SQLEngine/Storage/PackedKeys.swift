@@ -9,12 +9,12 @@
 /// 1. Codes compare as their entries do.
 /// 2. A code has at most 63 bits, so that a bound above all codes fits in a word.
 struct PackedKeys {
-  /// One part of a code, which stands for the word `base + offset << shift`.
+  /// A bit field of a code, which represents the word `base + offset << shift`.
   private struct Field {
     var base: UInt64 = 0
     var shift: UInt8 = 0
     var bitCount: UInt8 = 0
-    /// Of its lowest bit in a code.
+    /// The position of the field's lowest bit in a code.
     var position: UInt8 = 0
 
     var end: UInt8 { position &+ bitCount }
@@ -45,7 +45,8 @@ struct PackedKeys {
     }
 
     /// Raises a bound past the codes that match it so far and have a lower word here.
-    /// - Returns: whether a code can have this very word, so that the next field decides.
+    /// - Returns: whether a code can have exactly this word, in which case the next field breaks
+    ///   the tie.
     @inline(__always)
     func raise(_ bound: inout UInt64, to word: UInt64) -> Bool {
       guard word >= base else { return false }
@@ -100,14 +101,14 @@ struct PackedKeys {
   @inline(__always)
   func version(at place: Int) -> Int { Int(truncatingIfNeeded: version.word(in: codes[place])) }
 
-  /// The position of the first entry that is not below a key.
+  /// The position of the first entry that is not less than the key.
   func lowerBound(_ key: TreeKey) -> Int {
     let bound = bound(key, version: key.rest.isEmpty ? UInt64(max(key.version, 0)) : .max)
     return BTreeIndex.firstPlace(count: count, guess: nil) { codes[$0] >= bound }
   }
 
   /// The positions of the entries whose words are between those of two keys, inclusive.
-  /// - Parameter separators: as for ``BTreeIndex/firstPlace(in:near:within:where:)``.
+  /// - Parameter separators: as for ``BTreeIndex/partitionPoint(in:near:within:where:)``.
   @inline(__always)
   func places(from lower: TreeKey, to upper: TreeKey, within separators: UnsafePointer<TreeKey>?)
     -> Range<Int>
@@ -120,7 +121,8 @@ struct PackedKeys {
     return first..<end
   }
 
-  /// Codes below the result are those of the entries below a key's words and a version.
+  /// Converts a key's words and a version to a bound: exactly the smaller entries have smaller
+  /// codes.
   @inline(__always)
   private func bound(_ key: TreeKey, version number: UInt64) -> UInt64 {
     var bound: UInt64 = 0

@@ -1,11 +1,11 @@
 /// The record of an insert that split B+tree pages. It identifies keys by their row versions.
 struct PageSplit {
-  /// A page at one moment.
+  /// A summary of a page before or after the split.
   struct Page {
-    /// Its lowest and highest key; nil for an inner page with a single child.
+    /// The page's lowest and highest key; nil for an internal page with a single child.
     var first: Int?
     var last: Int?
-    /// The entries of a leaf, or the children of an inner page.
+    /// The number of entries in a leaf, or of children in an internal page.
     var usedCount: Int
 
     init(_ node: BTreeIndex.Node) {
@@ -28,7 +28,7 @@ struct PageSplit {
     var full: Page
     var left: Page
     var right: Page
-    /// The lowest key below the new page.
+    /// The lowest key in the new page's subtree.
     var separator: Int
     /// Nil if the page was the root.
     var parent: Parent?
@@ -36,7 +36,7 @@ struct PageSplit {
 
   /// The inserted key.
   var version: Int
-  /// From the leaf up.
+  /// One element for each level that split, from the leaf up.
   var levels: [Level] = []
 
   /// Records the parent of the page that was split last.

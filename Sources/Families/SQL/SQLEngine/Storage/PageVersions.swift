@@ -5,7 +5,7 @@
 struct PageVersions: RandomAccessCollection {
   /// Empty while the headers are packed.
   private var stored: [RowVersion] = []
-  /// Of packed headers: the first one.
+  /// The first header, from which the others are derived while the page is packed.
   private var shared = RowVersion(xmin: TransactionManager.none, cmin: 0, next: 0)
   private(set) var endIndex = 0
 
@@ -35,7 +35,7 @@ struct PageVersions: RandomAccessCollection {
 
   func prefetch(_ place: Int) { if !stored.isEmpty { stored.prefetch(place) } }
 
-  /// Does nothing unless all headers follow from the first.
+  /// Packs the headers if they can all be derived from the first.
   mutating func pack() {
     guard let first = stored.first else { return }
     var expected = first

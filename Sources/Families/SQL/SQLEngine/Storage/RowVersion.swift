@@ -1,21 +1,22 @@
-/// One version of a row: who made it, and who ended it. What it says is in the columns of its page.
-/// ``Transaction`` tells what follows from that.
+/// The MVCC header of a row version, like PostgreSQL's tuple header. The values are stored in the
+/// page's columns. See ``Transaction`` for the visibility rules.
 struct RowVersion: Equatable, Sendable {
-  /// Who made it; 0 once it has been removed for good.
+  /// The inserting transaction; 0 once the version has been physically removed.
   var xmin: TransactionID
-  /// Who deleted or replaced it; 0 for nobody. A number that was rolled back counts as nobody.
+  /// The deleting or updating transaction; 0 if there is none. An aborted transaction counts as
+  /// none.
   var xmax: TransactionID = 0
-  /// The statement of `xmin` that made it.
+  /// The command ID of the inserting statement within `xmin`.
   var cmin: UInt32
-  /// The statement of `xmax` that ended it.
+  /// The command ID of the deleting or updating statement within `xmax`.
   var cmax: UInt32 = 0
-  /// The version that replaced it; its own index if none did, ``elsewhere`` if the row goes on in
-  /// another heap.
+  /// The next version in the update chain, like `t_ctid`: the version's own index if there is none,
+  /// or ``movedPartitions`` if the row has moved to another heap.
   var next: Int
 
-  /// For ``next``: an UPDATE has moved the row to another partition.
+  /// The value of ``next`` after an UPDATE has moved the row to another partition.
   static let elsewhere = Int.max
 
-  /// Nothing is left of it but its number.
+  /// Whether the version has been physically removed, leaving an empty slot.
   var isRemoved: Bool { xmin == TransactionManager.none }
 }

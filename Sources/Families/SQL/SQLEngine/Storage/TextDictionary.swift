@@ -31,7 +31,7 @@ struct TextDictionary: Sendable {
 
   subscript(code: Int) -> [UInt8] { Array(bytes[Int(starts[code])..<Int(starts[code + 1])]) }
 
-  /// One row for each code.
+  /// The dictionary as a vector with one row for each code.
   var column: ColumnVector {
     let texts = Array(bytes.dropLast(Self.blockSizeBytes))
     return ColumnVector(.texts(ColumnVector.TextArena(bytes: texts, ends: Array(starts[1...]))))

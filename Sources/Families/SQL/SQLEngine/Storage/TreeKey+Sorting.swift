@@ -1,10 +1,10 @@
 import EngineAPI
 
 extension [TreeKey] {
-  /// Sorts entries whose versions ascend.
+  /// Sorts entries by key. They must already be in ascending order of row version.
   ///
-  /// Keys of numbers and days differ in a few bytes only. Those are packed into one word, and the
-  /// words are sorted by counting, a byte a pass.
+  /// Integer and date keys differ in only a few bytes. These bytes are packed into one word, and
+  /// the words are radix-sorted, one byte per pass.
   ///
   /// **Source:** Knuth, The Art of Computer Programming 3, section 5.2.5.
   mutating func sortEntries(polling budget: StatementBudget) throws(EngineError) {
@@ -34,7 +34,7 @@ extension [TreeKey] {
     }
   }
 
-  /// Which of the words' bytes are not the same in all; nil if one word can't hold what differs.
+  /// The offsets of the key bytes that vary among the entries; nil if they do not fit in one word.
   private var differingBytes: [Int]? {
     guard let first else { return [] }
     var marks = TreeKey.Words.zero

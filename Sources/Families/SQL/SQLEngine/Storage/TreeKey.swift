@@ -1,15 +1,15 @@
-/// An encoded key and the version that has it, or a bound to look from.
+/// A B+tree entry, made of an encoded key and a row version. It also serves as a search bound.
 ///
-/// The first bytes lie in three words, so that most keys need no memory of their own and most
-/// comparisons look no further.
+/// The first 24 bytes are stored inline in three words, so most keys need no allocation and most
+/// comparisons read only these words.
 struct TreeKey: Comparable {
-  /// As many bytes as the words have.
+  /// The number of key bytes stored inline.
   static let wordsLength = 24
 
   private(set) var high: UInt64
   private(set) var middle: UInt64
   private(set) var low: UInt64
-  /// What does not fit in the words.
+  /// The key bytes that do not fit in the inline words.
   var rest: [UInt8]
   var version: Int
 
@@ -29,7 +29,7 @@ struct TreeKey: Comparable {
     self.version = version
   }
 
-  /// The encoded key, and perhaps zeros behind it.
+  /// The encoded key, possibly padded with trailing zeros.
   var bytes: [UInt8] {
     var result: [UInt8] = []
     result.reserveCapacity(Self.wordsLength + rest.count)
@@ -41,7 +41,8 @@ struct TreeKey: Comparable {
     return result + rest
   }
 
-  /// An integer as ``KeyEncoding`` has it: a 1, and the number with its sign turned.
+  /// Encodes an integer as ``KeyEncoding`` does: a 1 byte, then the number with its sign bit
+  /// flipped.
   init(_ number: Int64, version: Int) {
     let word = UInt64(bitPattern: number) ^ (1 << 63)
     high = 1 << 56 | word >> 8
@@ -57,18 +58,19 @@ struct TreeKey: Comparable {
     self.version = version
   }
 
-  /// More ff than a key has behind any of its parts: a NULL is one, and 32 parts are the most.
+  /// More ff bytes than can follow any column of a key: a NULL takes one, and a key has at most 32
+  /// columns.
   private static let top = [UInt8](repeating: 0xFF, count: 40)
 
-  /// Below all entries whose keys begin with some bytes.
+  /// A bound less than all entries whose keys start with the prefix.
   static func below(_ prefix: [UInt8]) -> TreeKey { TreeKey(prefix, version: -1) }
 
-  /// Above all entries whose keys begin with some bytes.
+  /// A bound greater than all entries whose keys start with the prefix.
   static func above(_ prefix: [UInt8]) -> TreeKey {
     TreeKey(prefix, version: Int.max, padding: 0xFF)
   }
 
-  /// The key alone, with the version of another.
+  /// A copy of this key with the other entry's row version.
   func sameVersion(as other: TreeKey) -> TreeKey {
     var key = self
     key.version = other.version
@@ -80,13 +82,14 @@ struct TreeKey: Comparable {
     a.version == b.version && a.hasKey(of: b)
   }
 
-  /// Whether two entries have one key, each for a version of its own.
+  /// Whether two entries have the same key, ignoring their row versions.
   @inline(__always)
   func hasKey(of other: TreeKey) -> Bool {
     high == other.high && middle == other.middle && low == other.low && rest == other.rest
   }
 
-  /// Where it would be among so many keys that lie evenly, by their first two words.
+  /// Estimates the key's index among `count` evenly distributed keys, by interpolating on the first
+  /// two words.
   @inline(__always)
   func place(from first: UnsafePointer<TreeKey>, to last: UnsafePointer<TreeKey>, count: Int) -> Int
   {
@@ -101,7 +104,7 @@ struct TreeKey: Comparable {
     return Int(UInt64(part) &* UInt64(truncatingIfNeeded: count &- 1) / UInt64(whole))
   }
 
-  /// Compares the words alone.
+  /// Compares only the inline words.
   @inline(__always)
   static func wordsAreBelow(_ a: UnsafePointer<TreeKey>, _ b: TreeKey) -> Bool {
     if a.pointee.high != b.high { return a.pointee.high < b.high }

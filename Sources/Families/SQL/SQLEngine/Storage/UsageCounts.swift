@@ -4,7 +4,7 @@ struct UsageCounts: Equatable, Sendable {
   /// How often a maintenance task has run, and when it last did.
   struct Runs: Equatable, Sendable {
     private(set) var count = 0
-    /// Since 2000.
+    /// The time of the last run, in microseconds since 2000.
     private(set) var lastMicroseconds: Int64?
 
     mutating func add(at microseconds: Int64) {
@@ -25,6 +25,6 @@ struct UsageCounts: Equatable, Sendable {
   var vacuums = Runs()
   var autovacuums = Runs()
   var analyzeCount = 0
-  /// Samples that the planner drew by itself, in place of an automatic ANALYZE.
+  /// The number of samples that the planner took on demand, which replace auto-analyze.
   var sampleCount = 0
 }

@@ -1,24 +1,24 @@
-/// What one statement of one transaction may see.
+/// Decides which row versions are visible to a statement, like `HeapTupleSatisfiesMVCC`.
 struct Visibility {
   let manager: TransactionManager
   let view: ReadView
-  /// The transaction's own number.
+  /// The ID of the statement's top-level transaction.
   let own: TransactionID
-  /// What statements before this one wrote is seen.
+  /// The statement's command ID. Writes by earlier commands of the same transaction are visible.
   let command: UInt32
 
-  /// Whether a version is there for the statement.
+  /// Whether a row version is visible to the statement.
   func sees(_ version: RowVersion) -> Bool {
     !version.isRemoved && isPast(version.xmin, version.cmin)
       && (version.xmax == 0 || !isPast(version.xmax, version.cmax))
   }
 
-  /// The first transaction whose work the statement might not see, though it has committed.
+  /// The snapshot's xmin: the lowest transaction ID whose commit the statement might not see.
   var oldestUnsettled: TransactionID { view.running.first.map { min($0, view.end) } ?? view.end }
 
-  /// Adds the places of the versions that are there for the statement.
+  /// Appends the slots of the versions that are visible to the statement.
   func collect(_ versions: PageVersions, into places: inout [Int]) {
-    // Neighbours are mostly of one writer: what was found out about it holds for them, too.
+    // Adjacent versions usually have the same xmin, so cache the last result.
     var lastMin: TransactionID = 0
     var lastCommand: UInt32 = 0
     var isLastMinPast = false
@@ -35,7 +35,7 @@ struct Visibility {
     }
   }
 
-  /// Whether what a transaction's statement did has happened for this one.
+  /// Whether the writes of a given transaction and command are visible to this statement.
   @inline(__always)
   private func isPast(_ id: TransactionID, _ command: UInt32) -> Bool {
     switch manager.status(of: id) {
@@ -46,24 +46,24 @@ struct Visibility {
   }
 }
 
-/// What stands in the way of writing to a version.
+/// The state of a row version as a writer sees it, similar to PostgreSQL's `TM_Result`.
 enum VersionState: Equatable {
-  /// Nobody ended it.
+  /// The version has not been deleted or updated.
   case live
-  /// Made by a transaction that was rolled back, or not seen at all.
+  /// The version was inserted by an aborted transaction, or has been removed.
   case dead
-  /// Another running transaction made or ended it.
+  /// Another transaction that is still in progress inserted, deleted or updated the version.
   case inDoubt(TransactionID)
-  /// A committed transaction deleted it.
+  /// A committed transaction, or an earlier command of this one, deleted the version.
   case deleted(by: TransactionID)
-  /// A committed transaction, or this one, replaced it.
+  /// A committed transaction, or an earlier command of this one, updated the version.
   case replaced(by: TransactionID, next: Int)
-  /// This very statement has ended it already.
+  /// The current statement has already deleted or updated the version (`TM_SelfModified`).
   case endedBySelf
 }
 
 extension Visibility {
-  /// What has become of a version by now, whatever the view is.
+  /// The current state of a row version, regardless of the snapshot.
   func state(of version: RowVersion, index: Int) -> VersionState {
     if version.isRemoved { return .dead }
     switch manager.status(of: version.xmin) {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Which parts of a JSON document become lexemes, and the lexemes.
+/// Selects the parts of a JSON document to index for text search, and extracts their lexemes.
 ///
 /// **Source:** PostgreSQL 15, manual, "Text Search Functions"; jsonfuncs.c
 /// (parse_jsonb_index_flags), to_tsany.c.
@@ -15,7 +15,7 @@ struct JSONWords: OptionSet {
 
   init(rawValue: Int) { self.rawValue = rawValue }
 
-  /// Reads `"all"` or `["string", "numeric"]`.
+  /// Parses a filter such as `"all"` or `["string", "numeric"]`.
   /// - Throws: 22023 for anything else.
   init(parsing filter: JSONNode) throws(EngineError) {
     let flags: [JSONNode]
@@ -43,7 +43,7 @@ struct JSONWords: OptionSet {
     self = result
   }
 
-  /// The lexemes of a document, with a gap behind each part that has some.
+  /// The document's lexemes. One position is skipped after each key or value that yields any.
   func vector(of node: JSONNode, _ configuration: SearchConfiguration) -> TextVector {
     var position = 0
     var lexemes: [SearchConfiguration.Lexeme] = []

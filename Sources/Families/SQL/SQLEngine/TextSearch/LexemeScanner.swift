@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Reads the words of a tsvector's or tsquery's text: bare, or in quotes that are doubled within.
+/// Scans the lexemes in the text of a tsvector or tsquery. A lexeme is bare or quoted, and a
+/// doubled quote escapes a quote.
 struct LexemeScanner {
   private let text: [UInt8]
   private let isQuery: Bool
@@ -24,7 +25,7 @@ struct LexemeScanner {
 
   mutating func skipBlanks() { while let byte = current, ASCII.isSpace(byte) { index += 1 } }
 
-  /// - Returns: nil at the end.
+  /// - Returns: nil at the end of the input.
   mutating func next() throws(EngineError) -> [UInt8]? {
     skipBlanks()
     guard let first = current else { return nil }
@@ -65,7 +66,7 @@ struct LexemeScanner {
     return word
   }
 
-  /// `:1A,5` behind a word.
+  /// Parses the positions and weights after a lexeme, such as `:1A,5`.
   mutating func positions() throws(EngineError) -> [TextVector.Position] {
     guard current == UInt8(ascii: ":") else { return [] }
     var positions: [TextVector.Position] = []

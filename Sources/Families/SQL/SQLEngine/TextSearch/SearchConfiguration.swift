@@ -1,12 +1,12 @@
 import EngineAPI
 import TextAnalysis
 
-/// How the words of a language become what is looked for: `english`, `simple`, …
+/// A text search configuration, such as `english` or `simple`, which normalizes words into lexemes.
 ///
-/// **Source:** PostgreSQL 15, manual, "Dictionaries". Differs: which words are too common is
-/// PostgreSQL's list for English, and ``StopWords`` for other languages.
+/// **Source:** PostgreSQL 15, manual, "Dictionaries".
+/// **Differs:** only English uses PostgreSQL's stop words. Other languages use ``StopWords``.
 final class SearchConfiguration {
-  /// A word as it is looked for, and where it stands: from 1, counting common words, too.
+  /// A normalized word and its position in the document. Positions start at 1 and count stop words.
   struct Lexeme {
     var bytes: [UInt8]
     var position: Int
@@ -19,7 +19,7 @@ final class SearchConfiguration {
   private let stopWords: Set<[UInt8]>
   private let removesAccents: Bool
 
-  /// The names of the configurations that are always there.
+  /// The names of the built-in configurations.
   static let names = [
     "simple", "arabic", "armenian", "basque", "catalan", "danish", "dutch", "english", "finnish",
     "french", "german", "greek", "hindi", "hungarian", "indonesian", "irish", "italian",
@@ -27,7 +27,7 @@ final class SearchConfiguration {
     "spanish", "swedish", "tamil", "turkish", "yiddish",
   ]
 
-  /// - Parameter removesAccents: words go through `unaccent` first.
+  /// - Parameter removesAccents: whether words are passed through `unaccent` first.
   init(named name: String, removesAccents: Bool = false) {
     self.name = name
     self.removesAccents = removesAccents
@@ -39,7 +39,7 @@ final class SearchConfiguration {
     }
   }
 
-  /// The usual list with what PostgreSQL has otherwise.
+  /// The standard English stop words, adjusted to match PostgreSQL's list.
   private static let english: Set<[UInt8]> = {
     let usual = StopWords.of(.english).filter { !$0.contains(UInt8(ascii: "'")) }
     let others = ["would", "could", "ought", "cannot"].map { Array($0.utf8) }
@@ -47,7 +47,7 @@ final class SearchConfiguration {
     return usual.subtracting(others).union(more)
   }()
 
-  /// - Returns: nil for a word that is too common.
+  /// - Returns: nil for a stop word.
   func lexeme(for word: [UInt8], isPlain: Bool = false) -> [UInt8]? {
     var word = Folding.lowercased(word)
     if removesAccents { word = Folding.withoutDiacritics(word) }
@@ -55,8 +55,8 @@ final class SearchConfiguration {
     return stopWords.contains(word) ? nil : stemmer?.stem(of: word) ?? word
   }
 
-  /// The words of a document.
-  /// - Parameter position: the last one that was given; counts on.
+  /// The lexemes of a document.
+  /// - Parameter position: the last position assigned so far. It advances with each word.
   func lexemes(in text: [UInt8], after position: inout Int) -> [Lexeme] {
     let scalars = UTF8Text.scalars(text)
     var found: [Lexeme] = []
@@ -71,13 +71,13 @@ final class SearchConfiguration {
   }
 }
 
-/// The configurations and queries that a session has used.
+/// A session's cache of text search configurations and parsed queries.
 struct SearchCache {
   private var configurations: [String: SearchConfiguration] = [:]
   private var queries: [[UInt8]: TextQuery] = [:]
   private static let queryCountMax = 64
 
-  /// A configuration by the name that a regconfig has.
+  /// Looks up a configuration by the name in a `regconfig` value.
   mutating func configuration(_ name: String, removesAccents: Bool = false) -> SearchConfiguration {
     let key = removesAccents ? name + " unaccent" : name
     if let known = configurations[key] { return known }

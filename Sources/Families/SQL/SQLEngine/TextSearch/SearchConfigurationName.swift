@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// regconfig: the name of a configuration that is there, as it is shown.
+/// A `regconfig` value: the display name of an existing text search configuration.
 struct SearchConfigurationName {
-  /// What stands in the value.
+  /// The name stored in the value.
   var text: String
-  /// Of the built-in configuration that does the work.
+  /// The name of the underlying built-in configuration.
   var language: String
   var removesAccents = false
 
@@ -24,7 +24,7 @@ struct SearchConfigurationName {
     self = found
   }
 
-  /// The configurations by their rows in pg_ts_config.
+  /// The ID and name of each configuration in pg_ts_config.
   private static func all(_ catalog: any CatalogAccess) -> [(id: ObjectID, name: String)] {
     let builtins = SearchConfiguration.names.enumerated().map {
       (id: ObjectID(SystemTables.firstConfiguration + $0), name: $1)

@@ -7,7 +7,7 @@ struct SearchTokenType {
   var alias: String
   var description: String
 
-  /// In the order of their numbers, which start at 1.
+  /// All token types, ordered by token ID, starting at 1.
   static let all = [
     ("asciiword", "Word, all ASCII"), ("word", "Word, all letters"),
     ("numword", "Word, letters and digits"), ("email", "Email address"), ("url", "URL"),

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Cuts a document into words, numbers, addresses and what lies between them.
+/// Splits a document into tokens: words, numbers, addresses and separators.
 ///
 ///     up-to-date foo@bar.com 3.14 → up-to-date · up · to · date · foo@bar.com · 3.14
 ///
@@ -9,13 +9,13 @@ import EngineAPI
 struct SearchParser {
   struct Token {
     enum Kind {
-      /// A word: it has a stem, and may be too common.
+      /// A word, which is stemmed and may be a stop word.
       case word
-      /// A word with digits, a number, an address: looked for as it is.
+      /// A word with digits, a number or an address, which is indexed without stemming.
       case literal
-      /// Blanks, marks, tags, entities: never looked for.
+      /// White space, punctuation, tags and entities, which are never indexed.
       case between
-      /// A part of a word with hyphens, which stands before its parts.
+      /// A part of a hyphenated word. The parts follow the token for the whole word.
       case part
     }
 
@@ -97,7 +97,7 @@ struct SearchParser {
     return end + 3
   }
 
-  // Addresses.
+  // MARK: - Addresses
 
   private func endOfLabel(from start: Int) -> Int {
     end(from: start) { $0.isASCII && Self.isAlphanumeric($0) }
@@ -145,7 +145,8 @@ struct SearchParser {
     return true
   }
 
-  /// Names with slashes or dots between them: `/usr/lib/x.so`, `one/two`, `a.b.c`.
+  /// Scans a file path, made of names separated by slashes or dots: `/usr/lib/x.so`, `one/two`,
+  /// `a.b.c`.
   private func endOfFile() -> Int? {
     func isPart(_ scalar: Unicode.Scalar) -> Bool {
       scalar.isASCII && (Self.isAlphanumeric(scalar) || scalar == "_" || scalar == "-")
@@ -162,9 +163,10 @@ struct SearchParser {
     return place > start ? place : nil
   }
 
-  // Numbers and words.
+  // MARK: - Numbers and words
 
-  /// `-5`, `3.14`, `1e5`, `10.2.3`. Plain digits before a letter are the start of a word instead.
+  /// Scans a number such as `-5`, `3.14`, `1e5` or `10.2.3`. Plain digits before a letter start a
+  /// word instead.
   private func endOfNumber() -> Int? {
     var place = index
     let hasSign = at(place) == "-" || at(place) == "+"

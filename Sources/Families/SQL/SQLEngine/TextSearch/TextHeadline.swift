@@ -12,15 +12,15 @@ struct TextHeadline {
       case word, space, tag
       /// A number, an XML entity or a protocol: it counts as a word, but should not end an excerpt.
       case symbol
-      /// A hyphenated word or a URL. It is followed by its parts, which are shown in its place.
+      /// A hyphenated word or a URL. It is followed by its parts, which are shown instead of it.
       case compound
     }
 
     var kind: Kind
     var text: [UInt8]
-    /// The position that it has in the document's tsvector.
+    /// The token's position in the document's tsvector.
     var position: Int
-    /// The words of the query that it matches.
+    /// The query words that the token matches.
     var matches: [TextQuery.Word] = []
 
     var isMatch: Bool { !matches.isEmpty }

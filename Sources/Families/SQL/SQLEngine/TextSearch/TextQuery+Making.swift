@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Queries from what people write.
+/// Builds queries from user input: `to_tsquery` and its variants.
 extension TextQuery {
-  /// How the words of one text hang together.
+  /// How a text's lexemes are combined: with AND, or as a phrase.
   enum Joining { case all, phrase }
 
-  /// The words of a text.
+  /// Normalizes a text and combines its lexemes into a subquery.
   static func part(
     _ text: [UInt8], _ configuration: SearchConfiguration, _ joining: Joining,
     isPrefix: Bool = false, weights: Int = 0
@@ -32,7 +32,7 @@ extension TextQuery {
     return phrase
   }
 
-  /// to_tsquery: operators are written, and each word goes through the configuration.
+  /// Implements `to_tsquery`: parses the operators and normalizes each word with the configuration.
   static func normalized(_ text: [UInt8], _ configuration: SearchConfiguration)
     throws(EngineError) -> TextQuery
   {
@@ -42,7 +42,8 @@ extension TextQuery {
     }
   }
 
-  /// websearch_to_tsquery: quotes, `or` and `-` as in search engines. No text is a syntax error.
+  /// Implements `websearch_to_tsquery`: quotes, `or` and `-` work as in search engines. It never
+  /// raises a syntax error.
   static func web(_ text: [UInt8], _ configuration: SearchConfiguration) throws(EngineError)
     -> TextQuery
   {

@@ -1,12 +1,12 @@
-/// Whether a document has what a query asks for.
+/// Evaluates a query against a document (the `@@` operator).
 ///
 /// **Source:** PostgreSQL 15, tsvector_op.c (TS_execute, TS_phrase_execute).
 extension TextQuery {
-  /// Places at which a part of a phrase ends; all but those, if it is negated.
+  /// The positions at which a subphrase ends or, if it is negated, does not end.
   private struct Places {
     var places: Set<Int>
     var isNegated = false
-    /// How far before its end the part begins.
+    /// The distance from the subphrase's start to its end.
     var width = 0
   }
 
@@ -39,7 +39,7 @@ extension TextQuery {
     }
   }
 
-  /// The words of a document that a word of a query means.
+  /// The document's words that match a query word.
   static func matching(_ word: Word, _ vector: TextVector) -> [TextVector.Word] {
     vector.find(word.lexeme, isPrefix: word.isPrefix).filter { found in
       word.weights == 0 || found.positions.contains { word.weights >> $0.weight & 1 == 1 }
@@ -71,7 +71,7 @@ extension TextQuery {
       width: places.width)
   }
 
-  /// Sides of different widths end at the same place.
+  /// Aligns operands of different widths, and then combines their positions.
   private static func aligned(
     _ a: Places, _ b: Places, _ combine: (Places, Places) -> Places
   ) -> Places {

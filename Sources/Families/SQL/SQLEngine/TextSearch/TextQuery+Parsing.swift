@@ -1,26 +1,28 @@
 import EngineAPI
 
-/// Operators between words, whatever a word becomes.
+/// Parses the operator syntax of `tsquery`. The caller decides how each word is normalized.
 extension TextQuery {
   /// - Throws: 42601.
   init(parsing text: [UInt8]) throws(EngineError) {
     try self.init(parsing: text) { (word) in Part(node: .word(word)) }
   }
 
-  /// A part of a query after common words have gone: those leave distances behind.
+  /// A subquery after stop word removal. Removed words leave gaps before and after it, which add to
+  /// phrase distances.
   struct Part {
     var node: Node?
     var before = 0
     var after = 0
-    /// How many operators lie in each other.
+    /// The nesting depth of its operators.
     var depth = 0
   }
 
-  /// - Parameter make: what a word of the text becomes.
+  /// - Parameter make: converts each word of the text to a subquery.
   init(parsing text: [UInt8], _ make: @escaping (Word) throws(EngineError) -> Part)
     throws(EngineError)
   {
-    // Quotes, operators and weights stand between them.
+    // The text may exceed the limit on its words, because it also has quotes, operators and
+    // weights.
     guard text.count <= 16 * Self.textSizeMaxBytes else { throw Self.tooLarge }
     var parser = Parser(scanner: LexemeScanner(text, isQuery: true), text: text, make: make)
     parser.scanner.skipBlanks()
@@ -35,7 +37,7 @@ extension TextQuery {
   }
 
   private struct Parser {
-    /// Deeper queries are no queries of people.
+    /// The parser's recursion limit, far above any realistic query.
     private static let depthMax = 1000
 
     var scanner: LexemeScanner
@@ -106,7 +108,7 @@ extension TextQuery {
       return true
     }
 
-    /// `<->` and `<N>`.
+    /// Parses `<->` or `<N>`, and returns the distance.
     private mutating func phraseOperator() throws(EngineError) -> Int? {
       guard take("<") else { return nil }
       var digits: [UInt8] = []
@@ -130,9 +132,10 @@ extension TextQuery {
     }
   }
 
-  // Common words that have gone.
+  // MARK: - Stop word removal
 
-  /// Joins parts in pairs, so that even a million do not lie deep in each other.
+  /// Combines subqueries pairwise into a balanced tree, which stays shallow even for a million of
+  /// them.
   static func combined(_ parts: [Part], _ make: (Node, Node) -> Node) -> Part {
     var parts = parts
     while parts.count > 1 {

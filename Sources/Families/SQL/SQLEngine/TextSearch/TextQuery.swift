@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// tsquery: which words a document must have, and which must follow each other.
+/// A `tsquery`: lexemes combined with Boolean and phrase operators.
 ///
 ///     'fat' & ( 'rat' | !'cat' ) <-> 'dog':*AB
 ///
-/// It is kept as this text.
+/// Values are stored in this text form.
 ///
 /// **Source:** PostgreSQL 15, manual, "Text Search Types"; tsquery.c, tsvector_op.c.
 struct TextQuery {
   struct Word: Hashable {
     var lexeme: [UInt8]
-    /// `:*`.
+    /// Whether the word is a prefix match (`:*`).
     var isPrefix = false
-    /// Bits of the weights that count, A the highest; 0 for all.
+    /// A bit mask of the weights to match, with A as the highest bit; 0 matches any weight.
     var weights = 0
   }
 
@@ -21,24 +21,24 @@ struct TextQuery {
     case not(Node)
     case and(Node, Node)
     case or(Node, Node)
-    /// The right side stands so many places behind the left one.
+    /// The right operand must follow the left one at exactly `distance` positions.
     case phrase(Node, Node, distance: Int)
   }
 
-  /// nil for the empty query, which nothing matches.
+  /// Nil for the empty query, which matches nothing.
   var root: Node?
 
   init(_ root: Node?) { self.root = root }
 
   static let distanceMax = 16384
-  /// How deep parts may lie in each other: as deep as a phrase has words.
+  /// The maximum nesting depth. A phrase nests one level for each word.
   static let depthMax = 8192
-  /// Of the words of a query; PostgreSQL has the same limit.
+  /// The maximum total size of a query's words, as in PostgreSQL.
   static let textSizeMaxBytes = 1 << 20
 
   static let tooLarge = EngineError.sql("54000", "tsquery is too large")
 
-  // Text.
+  // MARK: - Text output
 
   var text: [UInt8] { root.map { Self.text(of: $0, within: 0, isRightOfPhrase: false) } ?? [] }
 
@@ -87,9 +87,9 @@ struct TextQuery {
     return result
   }
 
-  // Parts.
+  // MARK: - Traversal
 
-  /// Words and operators.
+  /// The number of lexemes and operators.
   var nodeCount: Int { root.map(Self.count) ?? 0 }
 
   private static func count(_ node: Node) -> Int {
@@ -100,7 +100,7 @@ struct TextQuery {
     }
   }
 
-  /// Its words, each once, in their order.
+  /// The query's distinct words, in order of appearance.
   var words: [Word] {
     var found: [Word] = []
     var known: Set<Word> = []
@@ -117,7 +117,7 @@ struct TextQuery {
     return found
   }
 
-  /// What an index could look for: all but what is negated.
+  /// The indexable part of the query, which omits negated terms.
   var positivePart: TextQuery {
     func kept(_ node: Node) -> Node? {
       switch node {

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// How well a document answers a query.
+/// Ranks a document's relevance to a query.
 ///
 /// **Source:** PostgreSQL 15, tsrank.c; Clarke, Cormack and Tudhope, *Relevance ranking for one to
 /// three term queries* (1999), for ts_rank_cd.
 struct TextRank {
-  /// Of D, C, B, A.
+  /// The weights of the labels D, C, B and A.
   var weights: [Float] = [0.1, 0.2, 0.4, 1]
-  /// What the rank is divided by: bits, as the manual has them.
+  /// The normalization bit mask from PostgreSQL's manual, which selects the rank's divisors.
   var normalization = 0
 
   private static let positionMissing = SearchConfiguration.positionMax - 1
 
-  /// - Parameter given: of D, C, B, A; negative ones are the usual.
+  /// - Parameter given: the weights of D, C, B and A. A negative weight keeps the default.
   /// - Throws: 2202E, 22023.
   mutating func setWeights(_ given: [SQLValue]) throws(EngineError) {
     guard given.count >= 4 else { throw .sql("2202E", "array of weight is too short") }
@@ -25,7 +25,7 @@ struct TextRank {
     }
   }
 
-  // ts_rank.
+  // MARK: - ts_rank
 
   func rank(_ vector: TextVector, _ query: TextQuery) -> Float {
     guard !vector.words.isEmpty, let root = query.root else { return 0 }
@@ -37,7 +37,7 @@ struct TextRank {
     return normalized(rank < 0 ? 1e-20 : rank, vector, logarithmBase: 2)
   }
 
-  /// Words that stand close to each other count more.
+  /// Ranks by proximity, like `calc_rank_and`: words that are close together score higher.
   private func together(_ words: [TextQuery.Word], _ vector: TextVector) -> Float {
     var result: Float = -1
     var before: [(positions: [TextVector.Position], isMissing: Bool)] = []
@@ -112,9 +112,9 @@ struct TextRank {
     return Float(rank)
   }
 
-  // ts_rank_cd.
+  // MARK: - ts_rank_cd
 
-  /// A word of the query where the document has it.
+  /// An occurrence of a query word in the document.
   private struct Occurrence {
     var word: Int
     var position: TextVector.Position
@@ -155,7 +155,7 @@ struct TextRank {
     return sum == 0 ? 0 : normalized(Float(sum), vector, logarithmBase: Math.exp(1))
   }
 
-  /// The next shortest run of occurrences that answers the query by itself.
+  /// The next cover: a minimal run of occurrences that satisfies the query.
   private func cover(
     _ occurrences: [Occurrence], from start: Int, _ root: TextQuery.Node, _ words: [TextQuery.Word]
   ) -> Range<Int>? {

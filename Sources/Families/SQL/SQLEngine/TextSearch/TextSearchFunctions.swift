@@ -1,9 +1,10 @@
 import EngineAPI
 
-/// Functions and operators of tsvector and tsquery.
+/// Functions and operators for `tsvector` and `tsquery`.
 ///
-/// **Source:** PostgreSQL 15, manual, "Text Search Functions and Operators". Differs: ts_stat,
-/// ts_rewrite and ts_debug are not there; an index of method gin is looked through as a whole.
+/// **Source:** PostgreSQL 15, manual, "Text Search Functions and Operators".
+/// **Differs:** `ts_stat`, `ts_rewrite` and `ts_debug` are not implemented, and a GIN index is
+/// scanned in full.
 enum TextSearchFunctions {
   static var functions: [FunctionDefinition] {
     documents + queries + changes + ranks + headlines + sets
@@ -24,7 +25,7 @@ enum TextSearchFunctions {
     return context.searches.configuration(found.language, removesAccents: found.removesAccents)
   }
 
-  /// A function with a configuration before its arguments, and the same without.
+  /// Defines two overloads of a function: with and without a leading `regconfig` argument.
   private static func both(
     _ name: String, _ rest: String, _ result: String, volatility: Volatility = .stable,
     _ body:

@@ -1,23 +1,23 @@
 import EngineAPI
 
-/// tsvector: the words of a document in the order of their bytes, and where they stand.
+/// A `tsvector`: a document's lexemes in byte order, with their positions.
 ///
 ///     'bear':2 'danc':1A
 ///
-/// It is kept as this text.
+/// Values are stored in this text form.
 ///
 /// **Source:** PostgreSQL 15, manual, "Text Search Types"; tsvector.c, tsvector_parser.c.
 struct TextVector {
   struct Position: Equatable {
-    /// From 1.
+    /// The word's position in the document, starting at 1.
     var place: Int
-    /// 3 for A, 0 for D.
+    /// The weight label, from 3 for A down to 0 for D.
     var weight: Int
   }
 
   struct Word {
     var lexeme: [UInt8]
-    /// Empty for a word of which nobody knows where it stands.
+    /// Empty if the lexeme has no position information.
     var positions: [Position]
   }
 
@@ -25,7 +25,7 @@ struct TextVector {
 
   private(set) var words: [Word]
 
-  /// Puts equal words together.
+  /// Sorts the words and merges duplicate lexemes.
   init(_ words: [Word]) {
     var merged: [Word] = []
     let sorted = words.enumerated().sorted { a, b in
@@ -44,7 +44,7 @@ struct TextVector {
     }
   }
 
-  /// Each place once, with the highest weight that it was given.
+  /// Sorts the positions and removes duplicates, keeping the highest weight of each.
   private static func settled(_ positions: [Position]) -> [Position] {
     guard positions.count > 1 else { return positions }
     var result: [Position] = []
@@ -95,7 +95,7 @@ struct TextVector {
     return result + [39]
   }
 
-  /// The word, or those that begin so.
+  /// Finds a lexeme, or all lexemes with that prefix.
   func find(_ lexeme: [UInt8], isPrefix: Bool) -> ArraySlice<Word> {
     let low = words.partitionPoint { $0.lexeme.lexicographicallyPrecedes(lexeme) }
     var end = low
@@ -107,10 +107,10 @@ struct TextVector {
     return words[low..<end]
   }
 
-  /// How many words the document had that are looked for.
+  /// The document length for ranking: the total number of lexeme occurrences.
   var length: Int { words.reduce(0) { $0 + max($1.positions.count, 1) } }
 
-  /// The other document behind this one.
+  /// Concatenates two vectors, shifting the other's positions past the last one of this vector.
   func appending(_ other: TextVector) -> TextVector {
     let last = words.flatMap(\.positions).map(\.place).max() ?? 0
     let moved = other.words.map { word in
@@ -123,7 +123,7 @@ struct TextVector {
     return TextVector(words + moved)
   }
 
-  /// - Parameter lexemes: nil for all.
+  /// - Parameter lexemes: the lexemes to label; nil for all.
   func weighted(_ weight: Int, only lexemes: Set<[UInt8]>? = nil) -> TextVector {
     TextVector(
       words.map { word in
@@ -136,7 +136,8 @@ struct TextVector {
 
   func filtered(_ holds: (Word) -> Word?) -> TextVector { TextVector(words.compactMap(holds)) }
 
-  /// 3 for `A` to 0 for `D`. - Throws: 22P02.
+  /// Converts a weight label to a number, from 3 for `A` down to 0 for `D`.
+  /// - Throws: XX000 for any other letter.
   static func weight(_ letter: UInt8) throws(EngineError) -> Int {
     let upper = ASCII.uppercased(letter)
     guard (65...68).contains(upper) else {

@@ -23,7 +23,7 @@ struct ExportedSnapshots {
     let view = session.visibility().view
     transaction.exportedViews[name] = view
     transaction.heldViews.append(view)
-    // Otherwise a later transaction could get the same number, and so the same identifier.
+    // Otherwise a later transaction could reuse this ID, and so get the same snapshot identifier.
     transaction.isNumberKnown = true
     return name
   }

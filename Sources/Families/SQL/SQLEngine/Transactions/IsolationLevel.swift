@@ -1,10 +1,10 @@
-/// How far a transaction is kept apart from others.
+/// The SQL transaction isolation levels.
 enum IsolationLevel: String, Sendable {
   case readUncommitted = "read uncommitted"
   case readCommitted = "read committed"
   case repeatableRead = "repeatable read"
   case serializable = "serializable"
 
-  /// One view of the data for the whole transaction.
+  /// Whether one snapshot is used for the whole transaction, like `IsolationUsesXactSnapshot`.
   var keepsReadView: Bool { self == .repeatableRead || self == .serializable }
 }

@@ -1,47 +1,47 @@
-/// Who holds which lock on tables and advisory keys, and who stands in line for one.
+/// Tracks the holders and wait queues of table locks and advisory locks.
 ///
 ///     target t1    holders  1: AccessShareLock   2: RowExclusiveLock
-///                  line     3: AccessExclusiveLock ← 4: AccessShareLock
+///                  queue    3: AccessExclusiveLock ← 4: AccessShareLock
 ///
-/// An owner is a session, by its number: it never stands in its own way. A request that can't be
-/// granted joins the line, and is granted when a release lets it pass; the statement that asked
-/// finds it so when it runs again.
+/// An owner is a session, identified by its number, and never conflicts with its own locks. A
+/// request that cannot be granted joins the wait queue until a release unblocks it. The waiting
+/// statement then runs again and finds the lock granted.
 ///
 /// Invariants:
-/// 1. Holders of a target that belong to different owners don't conflict with each other.
-/// 2. Nobody in line could be granted, unless somebody ahead waits for a conflicting mode.
-/// 3. An owner stands in one line at most.
-/// 4. The fast path is empty unless the table is.
+/// 1. Different owners never hold conflicting modes on the same target.
+/// 2. Every queued request conflicts with a holder or with a request ahead of it.
+/// 3. An owner waits in at most one queue.
+/// 4. The fast path is used only while the main lock table is empty.
 ///
 /// **Source:** PostgreSQL 15, `src/backend/storage/lmgr/README`, also for the fast path.
 final class LockManager {
-  /// One lock of one session.
+  /// A lock granted to a session.
   struct Holder: Equatable, Sendable {
     var owner: Int
     var mode: LockMode
-    /// How often it was taken: advisory locks are let go of one by one.
+    /// The number of acquisitions. An advisory lock must be released once for each.
     var count = 1
-    /// The part of the transaction that took it; 0 for a lock of the session.
+    /// The (sub)transaction that acquired the lock; 0 for a session-level lock.
     var part: TransactionID
-    /// It was granted while its owner waited, and the owner has not run since.
+    /// Whether the lock was granted to a waiting owner that has not resumed yet.
     var isUnclaimed = false
 
     var isOfSession: Bool { part == TransactionManager.none }
   }
 
-  /// A request that waits.
+  /// A lock request in a wait queue.
   struct Request: Equatable, Sendable {
     var owner: Int
     var mode: LockMode
     var part: TransactionID
   }
 
-  /// All about one target.
+  /// The holders and the wait queue of one lock target.
   struct State: Equatable, Sendable {
     var holders: [Holder] = []
     var line: [Request] = []
 
-    /// Owners other than one that hold the target in a conflicting mode.
+    /// The other owners that hold the target in a conflicting mode.
     func blockers(of mode: LockMode, owner: Int) -> [Int] {
       var found: [Int] = []
       for holder in holders
@@ -54,16 +54,16 @@ final class LockManager {
     }
   }
 
-  /// More locks than these go into the table.
+  /// The fast path's capacity. Further locks go into the main lock table.
   static let fastPathCountMax = 32
 
   private var table: [LockTarget: State] = [:]
-  /// The locks of readers and writers, oldest first, as long as there are no others: none of them
-  /// is in another's way. Whatever else is asked enters them in the table first.
+  /// Weak locks (up to RowExclusiveLock), oldest first, which never conflict with each other. Any
+  /// stronger request or lock lookup first moves them into the main table.
   private var fastPath: [(target: LockTarget, holder: Holder)] = []
-  /// Targets by owner, in the order in which they were first taken.
+  /// The targets that each owner has locked, in acquisition order.
   private var targets: [Int: [LockTarget]] = [:]
-  /// The target in whose line an owner stands.
+  /// The target that each blocked owner is waiting for.
   private(set) var waiting: [Int: LockTarget] = [:]
 
   var states: [LockTarget: State] {
@@ -71,9 +71,9 @@ final class LockManager {
     return table
   }
 
-  /// Takes a lock if nobody stands in the way.
-  /// - Parameter part: the transaction's part; 0 for a lock of the session.
-  /// - Returns: whether it is held now.
+  /// Acquires a lock if it can be granted immediately.
+  /// - Parameter subtransaction: the acquiring (sub)transaction; 0 for a session-level lock.
+  /// - Returns: whether the owner now holds the lock.
   func take(_ target: LockTarget, _ mode: LockMode, owner: Int, part: TransactionID) -> Bool {
     if mode <= .rowExclusive, table.isEmpty, fastPath.count < Self.fastPathCountMax {
       takeOnFastPath(target, Holder(owner: owner, mode: mode, part: part))
@@ -124,8 +124,8 @@ final class LockManager {
     return .granted
   }
 
-  /// Where in line a request of an owner belongs: ahead of those that wait for what it holds, so
-  /// that a session can strengthen a lock in spite of them.
+  /// The queue position for a new request: ahead of any waiter that the owner already blocks, so
+  /// that a lock upgrade does not wait for those waiters.
   private static func place(in state: State, _ owner: Int) -> Int {
     let held = state.holders.filter { $0.owner == owner }.map(\.mode)
     guard !held.isEmpty else { return state.line.count }
@@ -134,7 +134,7 @@ final class LockManager {
     } ?? state.line.count
   }
 
-  /// Puts a request in line.
+  /// Adds a request to the target's wait queue.
   func enqueue(_ target: LockTarget, _ mode: LockMode, owner: Int, part: TransactionID) {
     precondition(waiting[owner] == nil, "a session stands in one line at most")
     leaveFastPath()
@@ -145,15 +145,14 @@ final class LockManager {
     waiting[owner] = target
   }
 
-  /// Takes a request out of its line.
+  /// Removes the owner's request from its wait queue.
   func leave(owner: Int) {
     guard let target = waiting.removeValue(forKey: owner) else { return }
     table[target]?.line.removeAll { $0.owner == owner }
     grant(target)
   }
 
-  /// Moves a request ahead of another in the same line: how a deadlock that is none but for the
-  /// line's order is resolved.
+  /// Moves a request ahead of another in the same wait queue, to resolve a soft deadlock.
   func move(_ owner: Int, aheadOf other: Int, in target: LockTarget) {
     guard var line = table[target]?.line,
       let from = line.firstIndex(where: { $0.owner == owner })
@@ -164,14 +163,14 @@ final class LockManager {
     table[target]?.line = line
   }
 
-  /// Puts a line back in an order that it had.
+  /// Restores an earlier order of a wait queue.
   func arrange(_ target: LockTarget, _ owners: [Int]) {
     guard let line = table[target]?.line else { return }
     table[target]?.line = owners.compactMap { owner in line.first { $0.owner == owner } }
   }
 
-  /// Lets go of one lock once.
-  /// - Returns: whether it was held.
+  /// Releases one acquisition of a lock.
+  /// - Returns: whether the lock was held.
   func release(_ target: LockTarget, _ mode: LockMode, owner: Int, isOfSession: Bool) -> Bool {
     leaveFastPath()
     guard
@@ -188,7 +187,7 @@ final class LockManager {
     return true
   }
 
-  /// Lets go of an owner's locks that fulfil a condition.
+  /// Releases those of the owner's locks that satisfy a predicate.
   func releaseAll(owner: Int, where isReleased: (LockTarget, Holder) -> Bool) {
     fastPath.removeAll { $0.holder.owner == owner && isReleased($0.target, $0.holder) }
     guard !table.isEmpty, let held = targets.removeValue(forKey: owner) else { return }
@@ -208,13 +207,13 @@ final class LockManager {
     if !kept.isEmpty { targets[owner] = kept }
   }
 
-  /// Lets go of what a transaction of an owner holds, not of what its session does.
+  /// Releases the owner's transaction-level locks, and keeps its session-level locks.
   func releaseTransaction(owner: Int) {
     releaseAll(owner: owner) { _, holder in !holder.isOfSession }
   }
 
-  /// Gives what a transaction of an owner holds to another owner; nobody comes between.
-  /// - Parameter part: to which the locks belong from now on.
+  /// Atomically transfers the owner's transaction-level locks to another owner.
+  /// - Parameter subtransaction: the transaction ID that the locks now belong to.
   func handOver(from owner: Int, to other: Int, part: TransactionID) {
     leaveFastPath()
     var kept: [LockTarget] = []
@@ -224,7 +223,7 @@ final class LockManager {
       where state.holders[place].owner == owner && !state.holders[place].isOfSession {
         state.holders[place].owner = other
         state.holders[place].part = part
-        // Nobody lets go of them one by one.
+        // Transferred locks are only released all at once.
         state.holders[place].count = 1
       }
       table[target] = state
@@ -234,7 +233,7 @@ final class LockManager {
     targets[owner] = kept.isEmpty ? nil : kept
   }
 
-  /// Grants what can be granted, in the order of the line.
+  /// Grants waiting requests in queue order, skipping those that are still blocked.
   func grant(_ target: LockTarget) {
     guard var state = table[target] else { return }
     var ahead: [LockMode] = []
@@ -262,7 +261,7 @@ final class LockManager {
     Self.add(target, to: &targets[owner, default: []])
   }
 
-  /// A long list is not searched, and may have a target twice.
+  /// A long list is not checked for duplicates, so it may contain a target twice.
   private static func add(_ target: LockTarget, to list: inout [LockTarget]) {
     if list.count > 16 || !list.contains(target) { list.append(target) }
   }
@@ -276,7 +275,7 @@ final class LockManager {
     }
   }
 
-  /// What an owner holds, in the order in which it was first taken.
+  /// The owner's locks, in acquisition order.
   func held(by owner: Int) -> [(target: LockTarget, holder: Holder)] {
     leaveFastPath()
     var seen: Set<LockTarget> = []

@@ -1,13 +1,13 @@
-/// What a lock of the lock manager is on.
+/// The object that a table lock or an advisory lock protects.
 enum LockTarget: Hashable, Sendable {
   case relation(ObjectID)
-  /// One key of 64 bits. Each database has its own keys.
+  /// An advisory lock on one 64-bit key. Each database has its own keys.
   case advisory(Int64, database: ObjectID)
-  /// Two keys of 32 bits: a space of its own.
+  /// An advisory lock on two 32-bit keys, which form a separate key space.
   case advisoryPair(Int32, Int32, database: ObjectID)
 }
 
-/// How strong a lock is. Raw values order them as PostgreSQL's manual does.
+/// The table-level lock modes. Raw values follow the order in PostgreSQL's manual.
 enum LockMode: Int, Comparable, Sendable, CaseIterable {
   case accessShare, rowShare, rowExclusive, shareUpdateExclusive, share, shareRowExclusive
   case exclusive, accessExclusive
@@ -23,7 +23,7 @@ enum LockMode: Int, Comparable, Sendable, CaseIterable {
     Self.conflictMasks[rawValue] & (1 << other.rawValue) != 0
   }
 
-  /// As LOCK TABLE writes it: `access share`.
+  /// Parses a mode as LOCK TABLE spells it, such as `access share`.
   init?(words: String) {
     guard let found = Self.allCases.first(where: { $0.words == words.lowercased() }) else {
       return nil
@@ -38,7 +38,7 @@ enum LockMode: Int, Comparable, Sendable, CaseIterable {
     ][rawValue]
   }
 
-  /// As pg_locks shows it: `AccessShareLock`.
+  /// The mode's name in pg_locks, such as `AccessShareLock`.
   var catalogName: String {
     [
       "AccessShareLock", "RowShareLock", "RowExclusiveLock", "ShareUpdateExclusiveLock",
@@ -47,7 +47,7 @@ enum LockMode: Int, Comparable, Sendable, CaseIterable {
   }
 }
 
-/// The strength of a row lock, as FOR … writes it. Raw values ascend with strength.
+/// The row-level lock modes, from FOR KEY SHARE to FOR UPDATE. Raw values increase with strength.
 ///
 /// **Source:** PostgreSQL 15, table 13.3.
 enum RowLockStrength: Int, Comparable, Sendable {

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// Says that a plan changes or locks rows of a relation that is not temporary.
+/// Records that a plan modifies or locks rows of a non-temporary relation.
 ///
 /// Every run of a plan checks this before it starts. So a read-only transaction refuses a cached
 /// plan too, and refuses a statement before its triggers fire and whether or not it finds rows.

@@ -1,38 +1,38 @@
 import SQLSyntax
 
-/// A transaction between PREPARE TRANSACTION and its COMMIT or ROLLBACK PREPARED.
+/// A transaction between PREPARE TRANSACTION and COMMIT PREPARED or ROLLBACK PREPARED.
 ///
-///     session ──PREPARE──► holder: transaction, locks ──► anybody's COMMIT PREPARED
+///     session ──PREPARE──► holder: transaction, locks ──► COMMIT PREPARED from any session
 ///        │                     ▲
-///        └─ goes on            └─ recovery, from the log's record or the checkpoint
+///        └─ continues          └─ recovery, from the WAL record or the checkpoint
 ///
-/// Whoever has prepared it has nothing to do with it any more. A session that no client has stands
-/// for it: so what it has defined, written and locked is in the way of others as ever, and is
-/// committed or rolled back by the same code.
+/// PREPARE detaches the transaction from its session and gives it to a holder session without a
+/// client, like PostgreSQL's dummy `PGPROC`. Its catalog changes, writes and locks keep blocking
+/// other transactions, and the usual code commits it or rolls it back.
 ///
 /// Invariants:
-/// 1. Nothing but the disk can keep it from being committed: all that COMMIT looks at has been
-///    looked at.
-/// 2. It is here exactly as long as a power cut would leave it prepared.
+/// 1. Only a disk error can make its commit fail, because all commit-time checks have already
+///    passed.
+/// 2. It exists in memory exactly as long as crash recovery would find it prepared.
 struct PreparedTransaction {
-  /// As `max_prepared_transactions` says.
+  /// The value of `max_prepared_transactions`.
   static let countMax = 64
-  /// As PostgreSQL's `GIDSIZE` allows.
+  /// The maximum length of a global identifier, from PostgreSQL's `GIDSIZE`.
   static let nameLengthMax = 199
 
   let state: State
   let holder: SQLSession
 
-  /// What must be known of it besides its changes, on the disk too.
+  /// The state that is persisted along with the transaction's changes.
   struct State: Equatable {
-    /// The identifier that the client has chosen.
+    /// The global transaction identifier (GID), chosen by the client.
     var name: String
-    /// The role that has prepared it.
+    /// The role that prepared the transaction.
     var owner: ObjectID
-    /// 0 for the first one.
+    /// The transaction's database; 0 for the initial database.
     var database: ObjectID
     var isSerializable: Bool
-    /// In the order in which they were taken.
+    /// The transaction's locks, in acquisition order.
     var locks: [Lock]
     var rowLocks: [RowLock]
   }
@@ -47,17 +47,17 @@ struct PreparedTransaction {
     var strength: RowLockStrength
   }
 
-  /// Puts a transaction that no session has any more into the hands of a holder.
+  /// Attaches a detached transaction to a new holder session.
   init(_ state: State, _ transaction: Transaction, preparedAt time: Int64, _ engine: SQLEngine) {
     self.state = state
     transaction.startMicroseconds = time
     transaction.isNumberKnown = true
-    // It reads nothing any more, and there is no way back to a part of it.
+    // A prepared transaction reads nothing more and cannot roll back to a savepoint.
     transaction.readView = nil
     transaction.heldViews = []
     transaction.savepoints = []
     transaction.heldLock = nil
-    // Below all numbers of sessions, and the same after every opening.
+    // A negative number cannot collide with a client session, and is stable across restarts.
     holder = SQLSession(
       name: "PREPARED " + Deparser.literal(state.name), number: -Int(transaction.id),
       engine: engine)
@@ -70,16 +70,16 @@ struct PreparedTransaction {
 }
 
 extension SQLEngine {
-  /// All that may have a transaction: sessions, and the holders of prepared transactions and of
-  /// commits that wait for standbys.
+  /// Every session that can own a transaction: client sessions, and the holders of prepared
+  /// transactions and of commits that wait for standbys.
   var holders: [SQLSession] {
     let own = prepared.isEmpty ? sessions : sessions + prepared.map(\.holder)
     guard let held = replication?.heldCommits, !held.isEmpty else { return own }
     return own + held.map(\.holder)
   }
 
-  /// After an opening nobody knows what a serializable transaction that is prepared has read, and
-  /// whom it came before. What goes on beside an image must not know more.
+  /// Discards the read sets and conflicts of prepared serializable transactions, as a restart does,
+  /// so that the engine behaves like a copy restored from an image.
   func forgetPreparedReads() {
     guard !prepared.isEmpty else { return }
     database.serializable.forgetAll()

@@ -1,35 +1,35 @@
 import EngineAPI
 import SQLSyntax
 
-/// What has become of a row that a statement wants for itself.
+/// The result of locking a row that a statement wants to modify or lock.
 enum RowClaim: Equatable {
-  /// It is as the statement saw it.
+  /// The version that the statement saw is still the newest.
   case current
-  /// Others have changed it since, and committed; this is its newest version, which is locked now.
-  /// READ COMMITTED looks at it again.
+  /// A committed transaction has updated the row. This is its newest version, now locked, which
+  /// READ COMMITTED must recheck.
   case changed(Int)
-  /// It was deleted, or changed by this very statement, or is passed over.
+  /// The row was deleted, already modified by this statement, or skipped by SKIP LOCKED.
   case gone
 }
 
-/// Gets hold of rows of one table: to lock them, to change them, to delete them.
+/// Locks the rows of one table for SELECT … FOR UPDATE, UPDATE and DELETE.
 ///
-/// Whoever wants a version follows the row from there to its newest version:
+/// A claim follows the update chain from the version that the statement saw to the newest one:
 ///
-///     seen v1 ──xmax 7 committed──► v2 ──xmax 9 running──► wait for 9, if it is in the way
+///     seen v1 ──xmax 7 committed──► v2 ──xmax 9 running──► wait for 9 if its lock conflicts
 ///
-/// Under READ COMMITTED the newest version is then looked at again; a transaction that keeps one
-/// view of the data can't do that, and fails with 40001 where the change would have mattered.
+/// READ COMMITTED then rechecks the newest version (EvalPlanQual). REPEATABLE READ and SERIALIZABLE
+/// cannot see that version, so they fail with 40001 if the change conflicts with the requested
+/// lock.
 ///
-/// **Source:** PostgreSQL 15, `heap_lock_tuple`, `README.tuplock`. **Differs from the source:**
-/// those that wait for a row stand in no line of their own; they are tried in the order in which
-/// they came.
+/// **Source:** PostgreSQL 15, `heap_lock_tuple`, `README.tuplock`.
+/// **Differs:** rows have no wait queues. Waiting statements are retried in arrival order.
 struct RowClaims {
-  /// What has to be known of a table.
+  /// The table metadata that row locking needs.
   final class Table {
     let name: String
     let types: [TypeID]
-    /// Columns by which other tables may refer to a row: changing them needs the strongest lock.
+    /// The columns that a foreign key can reference. Updating one takes the strongest row lock.
     let keyColumns: [Int]
 
     init(_ relation: Relation, _ session: SQLSession) {
@@ -70,10 +70,11 @@ struct RowClaims {
     self.transaction = transaction
   }
 
-  /// How strong a lock a change of a row needs.
+  /// The row lock that an update needs: FOR UPDATE if it changes a key column, else FOR NO KEY
+  /// UPDATE.
   func strength(of old: [SQLValue], _ new: [SQLValue]) -> RowLockStrength {
     let keepsKeys = table.keyColumns.allSatisfy { column in
-      // Columns that were added after a row may be missing at its end.
+      // An older row may lack trailing columns that were added later.
       let before = column < old.count ? old[column] : .null
       let after = column < new.count ? new[column] : .null
       if before.isNull || after.isNull { return before.isNull && after.isNull }
@@ -82,9 +83,9 @@ struct RowClaims {
     return keepsKeys ? .noKeyUpdate : .update
   }
 
-  /// Gets hold of a row, waiting for those who have it.
-  /// - Parameter keeps: whether a lock stays behind even if the row is as it was seen. A writer
-  ///   needs none.
+  /// Locks a row, waiting for conflicting transactions.
+  /// - Parameter keepsLock: whether to record a row lock even if the row is unchanged. A writer
+  ///   needs none, because its xmax serves as the lock.
   /// - Throws: 40001, 55P03, `mustWait`.
   func claim(
     _ version: Int, _ strength: RowLockStrength, wait: LockingClause.Wait = .block,
@@ -108,9 +109,9 @@ struct RowClaims {
     _ start: Int, _ strength: RowLockStrength, _ wait: LockingClause.Wait, _ keeps: Bool
   ) throws(EngineError) -> RowClaim {
     var index = start
-    /// The version to which the lock belongs: the last one that the claim had to move on to.
+    /// The version to lock: the successor of the last conflicting update in the chain.
     var wanted = start
-    // Most rows have neither been ended nor locked.
+    // Fast path: most rows have no xmax and no lock.
     if !keeps, locks.isEmpty, case let version = heap.version(start), !version.isRemoved,
       version.xmax == TransactionManager.none, manager.status(of: version.xmin) != .aborted
     {
@@ -136,7 +137,7 @@ struct RowClaims {
       passed.append(index)
       switch change {
       case .none: break
-      // This very statement was there before, by another way of its plan.
+      // This statement has already modified the row, through another path in its plan.
       case .bySelf: return .gone
       case .running(_, _):
         guard version.next != index else { break }
@@ -166,14 +167,14 @@ struct RowClaims {
     }
   }
 
-  /// A transaction with one view can't go on from a change that it does not see.
+  /// Under a transaction-level snapshot, a concurrent update or delete is a serialization failure.
   private func refuseIfViewed(isDeletion: Bool) throws(EngineError) {
     guard transaction.isolation.keepsReadView else { return }
     throw .serialization(
       "could not serialize access due to concurrent \(isDeletion ? "delete" : "update")")
   }
 
-  /// Who has ended a version, and how strong a lock that takes.
+  /// The status of a version's xmax transaction, and the row lock that its change implies.
   private enum Change {
     case none, bySelf
     case running(TransactionID, RowLockStrength)

@@ -1,33 +1,34 @@
-/// Locks on rows that FOR UPDATE and its kin, foreign keys and rechecked updates have taken.
+/// The explicit row locks taken by SELECT … FOR UPDATE/SHARE, foreign key checks and rechecked
+/// updates.
 ///
-/// A row that was merely changed needs no entry: its version says by whom. A lock belongs to a
-/// version; when the row is changed beside it (FOR KEY SHARE allows that), the new version gets a
-/// copy, so whoever wants the row meets the lock on its newest version.
+/// An updated or deleted row needs no entry, because its xmax serves as the lock. A lock belongs to
+/// one row version. If the row is updated while it is locked, which FOR KEY SHARE allows, the lock
+/// is copied to the new version, so the newest version always carries it.
 ///
-/// Invariant: holders of a version that belong to different transactions don't conflict.
+/// Invariant: different transactions never hold conflicting locks on the same version.
 final class RowLocks {
-  /// One lock of one transaction.
+  /// A row lock held by a transaction.
   struct Holder: Equatable, Sendable {
-    /// The transaction.
+    /// The top-level transaction.
     var owner: TransactionID
-    /// Its part that took it.
+    /// The (sub)transaction that acquired the lock.
     var part: TransactionID
     var strength: RowLockStrength
   }
 
-  /// Names a version.
+  /// Identifies a row version.
   struct Row: Hashable, Sendable {
     var heap: ObjectID
     var version: Int
   }
 
   private(set) var holders: [Row: [Holder]] = [:]
-  /// By owner, in the order in which they were taken.
+  /// The rows that each transaction has locked, in acquisition order.
   private var rows: [TransactionID: [Row]] = [:]
 
   var isEmpty: Bool { holders.isEmpty }
 
-  /// The parts of other transactions that stand in the way of a lock.
+  /// The (sub)transactions of other owners that hold a conflicting lock on the row.
   func blockers(of strength: RowLockStrength, on row: Row, owner: TransactionID)
     -> [TransactionID]
   {
@@ -36,7 +37,7 @@ final class RowLocks {
       .map(\.part)
   }
 
-  /// Takes a lock that nobody stands in the way of.
+  /// Records a lock. The caller must have checked for conflicts.
   func take(
     _ strength: RowLockStrength, on row: Row, owner: TransactionID, part: TransactionID
   ) {
@@ -49,7 +50,7 @@ final class RowLocks {
     rows[owner, default: []].append(row)
   }
 
-  /// The locks of a version hold for the one that replaces it.
+  /// Copies the locks of a row version to the version that replaces it.
   func copy(from old: Row, to new: Row) {
     guard !holders.isEmpty, let holding = holders[old] else { return }
     for holder in holding {
@@ -58,14 +59,14 @@ final class RowLocks {
     }
   }
 
-  /// Lets go of all that a transaction holds.
+  /// Releases all row locks of a transaction.
   func releaseAll(owner: TransactionID) {
     for row in rows.removeValue(forKey: owner) ?? [] {
       remove(from: row) { $0.owner == owner }
     }
   }
 
-  /// Lets go of what parts of a transaction hold that are rolled back.
+  /// Releases the row locks of aborted subtransactions.
   func release(parts: [TransactionID], owner: TransactionID) {
     guard let held = rows[owner] else { return }
     for row in held { remove(from: row) { $0.owner == owner && parts.contains($0.part) } }
@@ -79,6 +80,6 @@ final class RowLocks {
     holders[row] = holding.isEmpty ? nil : holding
   }
 
-  /// Rows that a transaction has locked.
+  /// The rows that a transaction has locked.
   func rows(of owner: TransactionID) -> [Row] { rows[owner] ?? [] }
 }

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// How transactions, and parts of them, begin and end.
+/// Begins, commits and rolls back transactions and subtransactions.
 extension SQLSession {
-  /// After an error: what was done since the last savepoint is gone, and others need not wait for
-  /// it; only ROLLBACK is heard.
+  /// After an error, rolls back to the last savepoint at once, so that other sessions need not
+  /// wait. The transaction block then accepts only ROLLBACK.
   func failTransaction() {
     guard let transaction, transaction.isExplicit else { return }
     transaction.isFailed = true
@@ -15,14 +15,14 @@ extension SQLSession {
     }
   }
 
-  /// Rows that a rollback leaves dead are for VACUUM to find, in tables that were locked for them.
+  /// Considers the write-locked tables for autovacuum, because a rollback leaves dead row versions.
   private func noteRollback() {
     for lock in database.locks.held(by: number) where lock.holder.mode >= .rowExclusive {
       if case .relation(let id) = lock.target { database.noteRollback(of: id) }
     }
   }
 
-  /// Undoes what a transaction did since a mark.
+  /// Rolls a transaction back to an earlier point.
   func rollBack(to undo: Undo, _ transaction: Transaction) {
     if transaction.hasWritten { noteRollback() }
     let ended = Array(transaction.liveIDs[min(undo.liveCount, transaction.liveIDs.count)...])
@@ -38,7 +38,7 @@ extension SQLSession {
     if let earlier = undo.settings { settings.rollBack(to: earlier) }
   }
 
-  /// A point of a transaction to come back to.
+  /// A point in a transaction that it can roll back to.
   struct Undo {
     var liveCount = 0
     var catalogCount = 0
@@ -57,7 +57,7 @@ extension SQLSession {
 
     private init() {}
 
-    /// The transaction's beginning.
+    /// The start of the transaction.
     static let everything = Undo()
   }
 
@@ -98,8 +98,9 @@ extension SQLSession {
     engine.checkpointIfDue(self)
   }
 
-  /// Commits a transaction in whose way nothing stands but the disk.
-  /// - Parameter mayHold: it stays invisible while it waits for synchronous standbys.
+  /// Commits a transaction that has passed all checks, so only a disk error can make it fail.
+  /// - Parameter mayHold: whether the commit may stay invisible while it waits for synchronous
+  ///   standbys.
   func complete(_ transaction: Transaction, mayHold: Bool = false) throws(EngineError) {
     let isReplicated =
       replication != nil && !isHolder
@@ -136,43 +137,44 @@ extension SQLSession {
     finish(transaction)
   }
 
-  /// Nobody waits for the transaction any longer.
+  /// Releases the locks and resources of a finished transaction.
   private func finish(_ transaction: Transaction) {
     database.rowLocks.releaseAll(owner: transaction.id)
     database.locks.releaseTransaction(owner: number)
     if !transaction.storages.isEmpty { database.release(transaction.storages) }
     self.transaction = nil
-    // Who waits for it finds out that it has ended by its number.
+    // The ID cannot be reused if anything may refer to it. Waiters, for example, check its status.
     guard !transaction.hasWritten, !transaction.isNumberKnown, transaction.serializable == nil,
       engine.waiting.isEmpty
     else { return }
     database.transactions.giveBack(transaction.id)
   }
 
-  /// Checks what was put off until now.
+  /// Runs the deferred constraint checks and triggers.
   func runDeferredChecks(_ transaction: Transaction) throws(EngineError) {
-    // What a trigger writes may itself put something off.
+    // A trigger's writes may queue more deferred checks.
     while !transaction.deferredChecks.isEmpty {
       let due = transaction.deferredChecks
       transaction.deferredChecks = []
       do throws(EngineError) {
         try References.run(due, plainContext(), isAtCommit: true)
       } catch {
-        // After a wait all of it is due again.
+        // After a wait, all of these checks must run again.
         if error.isWait { transaction.deferredChecks = due + transaction.deferredChecks }
         throw error
       }
     }
   }
 
-  /// Checks what was put off but is to be checked at once from now on.
+  /// Runs the pending checks of constraints that have become IMMEDIATE.
   func runImmediateChecks(_ transaction: Transaction) throws(EngineError) {
     let due = transaction.deferredChecks.filter { !$0.check.isDeferred(in: transaction) }
     try References.run(due, plainContext(), isAtCommit: true)
     transaction.deferredChecks.removeAll { !$0.check.isDeferred(in: transaction) }
   }
 
-  /// Ends the transaction that the session stands for. It stays prepared if the disk refuses.
+  /// Commits or rolls back a holder session's transaction. It stays prepared if the disk write
+  /// fails.
   func endHeld(isCommitted: Bool) throws(EngineError) {
     guard let transaction else { return }
     if isCommitted { return try complete(transaction) }
@@ -180,7 +182,8 @@ extension SQLSession {
     rollBack()
   }
 
-  /// The transaction is gone, and the database that it was of; a block waits for its ROLLBACK.
+  /// Drops a transaction whose database state is gone. An explicit block stays aborted until
+  /// ROLLBACK.
   func loseTransaction() {
     let isExplicit = transaction?.isExplicit == true
     transaction = nil
@@ -192,6 +195,6 @@ extension SQLSession {
     transaction = empty
   }
 
-  /// A commit failed, and its transaction is over.
+  /// Drops the transaction after a failed commit.
   func forgetTransaction() { transaction = nil }
 }

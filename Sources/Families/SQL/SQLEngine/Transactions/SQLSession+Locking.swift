@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Taking locks, and waiting where they are not free.
+/// Lock acquisition and waiting.
 extension SQLSession {
-  /// Does something that must not be done again when the statement is run again after a wait.
+  /// Performs a side effect only once, even if the statement runs again after a wait.
   @inline(__always)
   func once(_ effect: () throws(EngineError) -> StatementJournal.Entry) throws(EngineError)
     -> StatementJournal.Entry
@@ -11,8 +11,8 @@ extension SQLSession {
     return try run.journal.once(effect)
   }
 
-  /// Stops the statement until something is over.
-  /// - Returns: what is to be thrown.
+  /// Suspends the statement until the wait is over.
+  /// - Returns: the error that the caller must throw.
   func wait(for wait: Wait) -> EngineError {
     guard let run else { return .internalError("nothing runs that could wait") }
     do throws(EngineError) { try journal.repeatLockTimeout() } catch { return error }
@@ -20,13 +20,13 @@ extension SQLSession {
     return .mustWait
   }
 
-  /// The part of the transaction to which locks belong that are taken now.
+  /// The (sub)transaction that owns newly acquired locks.
   var lockPart: TransactionID { transaction?.writerID ?? TransactionManager.none }
 
-  /// Locks a table until the end of the transaction, waiting for its turn.
-  /// - Throws: `mustWait`; 55P03 if it may not wait.
+  /// Locks a table until the end of the transaction, waiting if necessary.
+  /// - Throws: `mustWait`, or 55P03 under NOWAIT.
   func lock(_ relation: ObjectID, _ mode: LockMode, noWait: Bool = false) throws(EngineError) {
-    // Nothing changes the tables of the system beside a reader.
+    // System tables need no lock, because they never change while they are being read.
     guard relation >= Catalog.firstUserID, run != nil, let transaction else { return }
     try journal.repeatLockTimeout(on: relation)
     if let held = transaction.heldLock, held.relation == relation, held.mode == mode { return }
@@ -41,28 +41,28 @@ extension SQLSession {
     throw wait(for: .lock(target, mode))
   }
 
-  /// Waits for parts of other transactions to end.
+  /// Waits for other (sub)transactions to commit or abort.
   func wait(forParts parts: [TransactionID]) -> EngineError {
     var distinct: [TransactionID] = []
     for part in parts where !distinct.contains(part) { distinct.append(part) }
     return wait(for: .parts(distinct))
   }
 
-  /// A view of what is committed now, for a query of its own within a statement: a foreign key's
-  /// check, a query of a volatile function.
+  /// Takes a new snapshot for a query nested in a statement, such as a foreign key check or a query
+  /// in a volatile function.
   func freshView() throws(EngineError) -> ReadView {
     let entry = try once { () throws(EngineError) in .view(database.transactions.readView()) }
     guard case .view(let view) = entry else { throw .internalError("the journal is out of step") }
     return view
   }
 
-  /// To which part of the transaction the lock belongs that the session stands in line for.
+  /// The (sub)transaction that will own the lock that the session is waiting for.
   var lockRequestPart: TransactionID {
     run?.isSessionLock == true
       ? TransactionManager.none : run?.start?.writer ?? transaction?.id ?? TransactionManager.none
   }
 
-  /// Waits for parts of other transactions that stand between it and a row.
+  /// Waits for the (sub)transactions that hold conflicting locks on a row.
   func wait(forParts parts: [TransactionID], of row: RowLocks.Row) -> EngineError {
     run?.awaitedRow = row
     return wait(forParts: parts)

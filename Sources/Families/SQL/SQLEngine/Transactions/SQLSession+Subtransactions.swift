@@ -1,9 +1,8 @@
 import EngineAPI
 
-/// Parts of a transaction that can be rolled back by themselves: the blocks of PL/pgSQL that handle
-/// errors.
+/// Subtransactions for PL/pgSQL blocks with exception handlers.
 extension SQLSession {
-  /// Where a part began.
+  /// The state at the start of a subtransaction.
   struct SubtransactionMark {
     fileprivate var transaction: Transaction
     fileprivate var undo: Undo
@@ -11,7 +10,7 @@ extension SQLSession {
     fileprivate var isReadOnly: Bool
   }
 
-  /// What is written from here on can be rolled back to here.
+  /// Starts a subtransaction, whose writes can be rolled back separately.
   func beginSubtransaction() throws(EngineError) -> SubtransactionMark? {
     guard let transaction else { return nil }
     var undo = Undo(transaction, settings: settings)
@@ -25,7 +24,7 @@ extension SQLSession {
       throw .internalError("the journal is out of step")
     }
     let id = TransactionID(truncatingIfNeeded: number)
-    // A run after a wait finds the parts that the one before it began.
+    // A rerun after a wait reuses the subtransactions that the previous run started.
     undo.liveCount = transaction.liveIDs.lastIndex(of: id) ?? undo.liveCount
     transaction.writerID = id
     return SubtransactionMark(
@@ -58,8 +57,8 @@ extension SQLSession {
     endSubtransaction(mark)
   }
 
-  /// What a statement inside of a routine sees, and the end of its command.
-  /// - Parameter shared: what the caller sees, if the routine may not write.
+  /// Runs a statement inside a routine, with its own snapshot and command ID.
+  /// - Parameter shared: the caller's visibility, which a read-only routine uses instead.
   func nested<T>(
     _ shared: Visibility?, _ work: (Visibility) throws(EngineError) -> T
   ) throws(EngineError) -> T {
@@ -70,8 +69,8 @@ extension SQLSession {
     return result
   }
 
-  /// What a query of a volatile function sees: all that is committed by now, unless the transaction
-  /// keeps one view.
+  /// The visibility for a query in a volatile function. It uses a new snapshot, unless the
+  /// transaction has its own.
   func freshVisibility() throws(EngineError) -> Visibility {
     let seen = visibility()
     guard transaction?.readView == nil else { return seen }

@@ -1,14 +1,14 @@
 import EngineAPI
 import SQLSyntax
 
-/// BEGIN, COMMIT, ROLLBACK, savepoints.
+/// Transaction control statements: BEGIN, COMMIT, ROLLBACK and savepoints.
 extension SQLSession {
   func runControl(_ control: TransactionStatement) throws(EngineError) -> Outcome {
     switch control {
     case .begin(let modes):
       if transaction?.isFailed == true { throw .failedTransaction() }
       if let transaction, !transaction.isExplicit {
-        // What a driver's group has done before belongs to the block.
+        // Earlier statements in the driver's implicit transaction become part of the block.
         transaction.isExplicit = true
         try apply(modes)
         return .tag("BEGIN", notices: [])
@@ -49,7 +49,7 @@ extension SQLSession {
     return tag(commits ? "COMMIT" : "ROLLBACK")
   }
 
-  /// AND CHAIN: begins a transaction with the modes of the one before.
+  /// Implements AND CHAIN: starts a transaction with the same modes as the previous one.
   func begin(like before: Transaction) throws(EngineError) {
     try begin(isExplicit: before.isExplicit)
     transaction?.isolation = before.isolation
@@ -57,8 +57,8 @@ extension SQLSession {
     transaction?.isDeferrable = before.isDeferrable
   }
 
-  /// Sets the modes of the running transaction.
-  /// - Throws: 25001 when it is too late for them.
+  /// Sets the isolation level and other modes of the current transaction.
+  /// - Throws: 25001 if a mode can no longer be changed.
   func apply(_ modes: [TransactionMode]) throws(EngineError) {
     guard let transaction else { return }
     for mode in modes {
@@ -157,7 +157,7 @@ extension SQLSession {
     .sql("3B001", "savepoint \"\(name.text)\" does not exist", at: name.span)
   }
 
-  /// SET CONSTRAINTS.
+  /// Runs SET CONSTRAINTS.
   func setConstraints(_ statement: SetConstraintsStatement) throws(EngineError) -> Outcome {
     warnUnlessInBlock("SET CONSTRAINTS")
     guard let transaction else { return tag("SET CONSTRAINTS") }
@@ -200,7 +200,7 @@ extension SQLSession {
     notices.append("WARNING:  \(command) can only be used in transaction blocks")
   }
 
-  /// Refuses a statement that is a transaction by itself.
+  /// Rejects a command inside a transaction block or a function, like `PreventInTransactionBlock`.
   func refuseBlock(_ what: String) throws(EngineError) {
     if isGrouping || transaction?.isExplicit == true {
       throw .sql("25001", "\(what) cannot run inside a transaction block")

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Advisory locks and sleep, for the functions of these names.
+/// Backs the advisory lock functions, and those that return the session and transaction IDs.
 extension SessionAccess {
   func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool {
     let mode: LockMode = lock.isShared ? .share : .exclusive

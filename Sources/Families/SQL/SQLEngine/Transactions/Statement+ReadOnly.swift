@@ -20,7 +20,7 @@ extension Statement {
       nil
     // Maintenance changes how data is stored, but not the data.
     case .vacuum, .analyze, .reindex, .cluster, .checkpoint: nil
-    // It changes a configuration file, not the database.
+    // ALTER SYSTEM changes a configuration file, not the database.
     case .alterSystem: nil
     case .truncate: "TRUNCATE TABLE"
     case .createTable: "CREATE TABLE"
@@ -56,7 +56,7 @@ extension Statement {
 }
 
 extension ObjectKind {
-  /// The kind as a command tag names it.
+  /// The object kind as it appears in a command tag.
   fileprivate var tagWords: String {
     switch self {
     case .user, .group: "ROLE"

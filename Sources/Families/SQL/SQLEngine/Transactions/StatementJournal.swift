@@ -1,48 +1,48 @@
 import EngineAPI
 
-/// What a statement has done that must not be done again when it is run again after a wait.
+/// Records a statement's side effects, so that they are not repeated when it runs again after a
+/// wait.
 ///
-/// A statement that has to wait is stopped where it stands by an error and later run again from
-/// its beginning. All that it reads is as it was: it keeps its view of the data, its settings, its
-/// generator, the number of its command. So it comes by the same places in the same order, and at
-/// each of its effects finds here what the effect gave:
+/// A statement that must wait throws an error, and later runs again from the start. It keeps its
+/// snapshot, settings, random number generator and command ID, so it reads the same data and
+/// reaches the same side effects in the same order. For each one, the journal supplies the recorded
+/// result:
 ///
 ///     first run   row 7 → version 12   row 8 → version 13   row 9: locked by session 2, wait
 ///     journal     version 12           version 13
 ///     second run  row 7 = 12           row 8 = 13           row 9 → version 15
 ///
-/// Its effects stay in place all the while: rows that it changed are locked by it, numbers that it
-/// drew from a sequence are gone. That is what PostgreSQL does, where a process sleeps in the
-/// middle of its work; here nothing is kept of a stack, so waits cost no thread, can be cut off
-/// at any time, and replay.
+/// The effects remain during the wait: modified rows stay locked, and sequence values stay
+/// consumed. PostgreSQL behaves the same way, but its backend sleeps mid-statement. Here no stack
+/// is kept, so a wait needs no thread, can be canceled at any time, and can be replayed.
 ///
-/// Every effect of a statement must pass ``SQLSession/once(_:)``: writing a version, drawing from a
-/// sequence, beginning a part, taking a view.
+/// Every side effect must go through ``SQLSession/once(_:)``: writing a row version, advancing a
+/// sequence, starting a subtransaction, taking a snapshot.
 ///
-/// Invariant: up to ``next``, the statement has come by the entries in their order.
+/// Invariant: the current run has consumed the entries before ``next``, in order.
 final class StatementJournal {
-  /// What an effect gave.
+  /// The result of a side effect.
   enum Entry: Equatable, Sendable {
-    /// Nothing that the statement would ask about.
+    /// The effect succeeded and has no result.
     case done
-    /// The statement did without: a row that is gone or was skipped, a lock that was not free.
+    /// The effect did not happen: a row was deleted or skipped, or a lock was unavailable.
     case refused
-    /// A row's version.
+    /// The index of a row version.
     case version(Int)
-    /// A number of a sequence, or of a transaction's part.
+    /// A sequence value or a subtransaction ID.
     case number(Int64)
     case view(ReadView)
-    /// A wait that `lock_timeout` has ended, with the table if it was for a table lock.
+    /// A wait that `lock_timeout` ended, with the table if it was for a table lock.
     case lockTimeout(relation: ObjectID?)
   }
 
-  /// More than this is not kept for the next statement.
+  /// The maximum array capacity retained for the next statement.
   private static let keptCapacityMax = 1024
 
   private var entries: [Entry] = []
   private var next = 0
 
-  /// Whether the statement is at a place that it has come by before.
+  /// Whether the current run is still replaying the effects of an earlier run.
   var isReplaying: Bool { next < entries.count }
 
   var hasEntries: Bool { !entries.isEmpty }
@@ -50,8 +50,8 @@ final class StatementJournal {
   /// Makes later runs fail where this one has stopped to wait, so that a handler gets the error.
   func noteLockTimeout(on relation: ObjectID?) { entries.append(.lockTimeout(relation: relation)) }
 
-  /// Repeats a lock timeout that an earlier run had here, even if the lock is free by now.
-  /// - Parameter relation: repeats it only if it was for this table.
+  /// Replays a lock timeout that an earlier run hit at this point, even if the lock is now free.
+  /// - Parameter relation: replays the timeout only if it was for this table.
   func repeatLockTimeout(on relation: ObjectID? = nil) throws(EngineError) {
     guard isReplaying, case .lockTimeout(let awaited) = entries[next],
       relation == nil || relation == awaited
@@ -60,10 +60,10 @@ final class StatementJournal {
     throw .lockTimeout
   }
 
-  /// Goes back to the statement's beginning.
+  /// Restarts the replay at the first entry.
   func rewind() { next = 0 }
 
-  /// Forgets everything: the effects have been rolled back, or another statement begins.
+  /// Discards all entries, after a rollback of the effects or at the start of the next statement.
   func clear() {
     guard hasEntries else { return }
     entries.removeAll(keepingCapacity: entries.capacity <= Self.keptCapacityMax)
@@ -78,7 +78,7 @@ final class StatementJournal {
     return try work()
   }
 
-  /// Does something once: a later run gets what it gave then.
+  /// Performs a side effect on the first run, and returns the recorded result on later runs.
   @inline(__always)
   func once(_ effect: () throws(EngineError) -> Entry) throws(EngineError) -> Entry {
     if next < entries.count {

@@ -13,7 +13,7 @@ struct StatementLocks {
     case .lock(let lock): try lockTables(lock)
     case .truncate(let truncate):
       for table in truncate.tables {
-        // Who may not need not wait.
+        // Check privileges first, so that an unauthorized user does not wait for the lock.
         if case .relation(let relation)? = session.names.findRelation(table.name) {
           try session.privileges.require(.truncate, on: .relation(relation))
         }
@@ -70,7 +70,7 @@ struct StatementLocks {
         try lock(object, drop.isConcurrent ? .shareUpdateExclusive : .accessExclusive)
       default: break
       }
-      // A table takes its foreign keys with it, and the checks on the tables that they refer to.
+      // Dropping a table also drops its foreign keys, and their checks on the referenced tables.
       guard drop.kind == .table, case .name(let name) = object,
         case .relation(let relation)? = session.names.findRelation(name)
       else { continue }
@@ -123,7 +123,7 @@ struct StatementLocks {
     }
   }
 
-  // LOCK TABLE.
+  // MARK: - LOCK TABLE
 
   private func lockTables(_ statement: LockStatement) throws(EngineError) {
     _ = try session.requireBlock("LOCK TABLE")

@@ -1,16 +1,16 @@
 import EngineAPI
 import SQLSyntax
 
-/// One statement of a session from its start to its answer, over all the runs that its waits make
-/// necessary. See ``StatementJournal``.
+/// The state of one statement from start to finish, kept across its reruns after waits. See
+/// ``StatementJournal``.
 final class StatementRun {
   let statement: Statement
   let values: [SQLValue]
-  /// Of a statement that was planned before; ``values`` are those of its literals.
+  /// The cached plan, if there is one. ``values`` then holds the statement's literals.
   let plan: StatementPlan?
-  /// Of a statement that a driver has sent with its parameters.
+  /// Set if a driver sent the statement with its parameters.
   let driven: DriverStatement?
-  /// Of a statement that was planned before and waits.
+  /// The text of a statement with a cached plan, saved when it has to wait.
   var text: [UInt8]?
   /// The text of a PREPARE or DECLARE, which the catalogs show.
   private(set) var source: String?
@@ -24,42 +24,42 @@ final class StatementRun {
   var waitsInGuardedBlock = false
   /// Nil unless `pg_stat_statements` counts the statement.
   var sample: StatementSample?
-  /// The plan that it runs, if it is a query without effects outside its session.
+  /// The statement's plan, if it is a query without effects outside its session.
   private(set) var readingPlan: StatementPlan?
   /// Orders the runs of all sessions by their start.
   var number = 0
-  /// Whether it has taken the view that its transaction keeps.
+  /// Whether this statement took the transaction's snapshot.
   var hasTakenView = false
-  /// Its wait is over, and the host has yet to continue it.
+  /// Whether the wait is over and the host has yet to resume the statement.
   var isUnblocked = false
   private let queuedMilliseconds: Int64
-  /// It has been stopped by a wait, and is run anew.
+  /// Whether the statement is running again after a wait.
   var isRepeated = false
-  /// What the statement sees, if its transaction does not keep one view for all.
+  /// The statement's own snapshot, if the transaction does not have one.
   var readView: ReadView?
-  /// Parts of the transaction that the statement has rolled back itself, a list for each time.
+  /// The subtransactions that the statement has aborted, with one list for each rollback.
   var abortedParts: [[TransactionID]] = []
-  /// Those of them that a run after a wait has not come by yet: until then it sees what they wrote,
-  /// as it did before.
+  /// The aborted subtransactions whose rollback the current rerun has not reached yet. Until it
+  /// does, it sees their writes, as the first run did.
   var revivedParts: [[TransactionID]] = []
-  /// What it waits for; nil while it runs.
+  /// The condition that the statement is waiting for; nil while it runs.
   var wait: Wait?
-  /// The row that it waits for; nil if it waits for something else.
+  /// The row that the statement is waiting for; nil for any other wait.
   var awaitedRow: RowLocks.Row?
-  /// When the wait began, by the environment's clock.
+  /// When the wait began, on the environment's clock.
   var waitStartMilliseconds: Int64 = 0
-  /// The lock that it waits for is its session's, not its transaction's.
+  /// Whether the awaited lock is session-level rather than transaction-level.
   var isSessionLock = false
-  /// What its transaction was before it; nil until it has begun.
+  /// The transaction's state before the statement; nil until the statement starts.
   var start: Start?
-  /// The session's state when it began, in which each run begins.
+  /// The session's state at the start of the statement, which is restored before each rerun.
   let memory: SessionMemory
 
-  /// Where the statement's part of its transaction begins.
+  /// The transaction's state at the start of a statement.
   struct Start {
     var transaction: Transaction
     var undo: SQLSession.Undo
-    /// The number under which the statement writes.
+    /// The (sub)transaction ID with which the statement writes.
     var writer: TransactionID
     var outerWriter: TransactionID
     var commandID: UInt32
@@ -94,13 +94,13 @@ final class StatementRun {
     }
   }
 
-  /// When it came, by the environment's clock.
+  /// When the statement arrived, on the environment's clock.
   var startMilliseconds: Int64 {
     (memory.statementTime + SQLSession.epochMicroseconds) / 1000 - queuedMilliseconds
   }
 }
 
-/// What a session remembers that a statement may change on its way.
+/// The session state that a statement can change while it runs.
 struct SessionMemory {
   private let random: SeededRandom
   fileprivate let statementTime: Int64

@@ -1,10 +1,10 @@
-/// A running transaction of a session. How transactions are kept apart, from a row's version to
-/// VACUUM:
+/// A session's open transaction. This is an overview of multiversion concurrency control (MVCC) in
+/// the engine.
 ///
-/// **Versions.** A row is never changed where it stands: UPDATE adds a version and ends the old
-/// one, DELETE only ends one. A ``RowVersion`` is stamped with the transaction that made it
-/// (`xmin`) and the one that ended it (`xmax`), and names the version that took its place (`next`).
-/// So both are there, and a reader finds the one that is meant for it without waiting for anybody.
+/// **Row versions.** Rows are never updated in place. UPDATE appends a new version and marks the
+/// old one as deleted, and DELETE only marks it. A ``RowVersion`` records the transaction that
+/// inserted it (`xmin`), the one that deleted or updated it (`xmax`), and its successor in the
+/// update chain (`next`). Old and new versions coexist, so readers never wait for writers.
 ///
 ///     session A                         session B        version  xmin  xmax  next   n
 ///     INSERT INTO t VALUES (1, 10)                             0     5     ·     ·  10
@@ -13,110 +13,113 @@
 ///                                       SELECT n ─► 10
 ///     SAVEPOINT s; UPDATE t SET n = 12                         1     6     7     2  11
 ///                                                              2     7     ·     ·  12
-///     ROLLBACK TO s                     SELECT n ─► 10   7 has ended nothing and made nothing
-///     COMMIT                            SELECT n ─► 11   6 is past: version 0 has ended
+///     ROLLBACK TO s                     SELECT n ─► 10   7 aborted: its changes are ignored
+///     COMMIT                            SELECT n ─► 11   6 committed: version 0 is dead
 ///     VACUUM                                             removes versions 0 and 2
 ///
-/// **Numbers.** ``TransactionManager`` gives each transaction a number, and alone knows what became
-/// of it. What may be rolled back by itself is a part with a number of its own: what follows a
-/// savepoint, a block of PL/pgSQL that handles errors, a statement that may define objects.
-/// Versions are stamped with the innermost part (``writerID``). Within the transaction its
-/// statements are counted (``commandID``; `cmin` and `cmax` of a version): a statement sees what
-/// those before it wrote, and not what it writes itself.
+/// **Transaction IDs.** ``TransactionManager`` assigns each transaction an ID (XID) and records its
+/// commit status. Work that can be rolled back separately runs in a subtransaction with its own ID:
+/// everything after a savepoint, a PL/pgSQL block with exception handlers, or a statement that may
+/// change the catalog. Versions are stamped with the innermost subtransaction (``writerID``). Each
+/// statement also has a command ID (``commandID``, stored in `cmin` and `cmax`), so it sees the
+/// writes of earlier statements but not its own.
 ///
-/// **Views.** A ``ReadView`` is a moment: which transactions ran, and which had not begun. A
-/// statement sees a version if its maker is past and its ender is not (``Visibility``); past is
-/// what had committed at that moment, and what earlier statements of the own transaction did. READ
-/// COMMITTED takes a view for each statement. REPEATABLE READ and SERIALIZABLE take one with the
-/// first query and keep it.
+/// **Snapshots.** An ``MVCCSnapshot`` records which transactions were in progress or had not
+/// started when it was taken. A version is visible if the statement sees the writes of its `xmin`
+/// but not those of its `xmax` (``Visibility``). A statement sees the writes of transactions that
+/// committed before its snapshot, and of earlier statements in its own transaction. READ COMMITTED
+/// takes a snapshot for each statement. REPEATABLE READ and SERIALIZABLE take one at the first
+/// query and keep it.
 ///
-/// **The end.** COMMIT writes one record to the log, with the parts that were not rolled back
-/// (``liveIDs``), and then marks their numbers as committed. ROLLBACK marks them as rolled back,
-/// ROLLBACK TO only those since the savepoint. An error in a transaction block goes back to the
-/// last savepoint at once. None of these touches a version.
+/// **Commit and rollback.** COMMIT writes one WAL record that lists the transaction and its
+/// surviving subtransactions (``liveIDs``), and then marks these IDs as committed. ROLLBACK marks
+/// them as aborted, and ROLLBACK TO only those since the savepoint. An error in a transaction block
+/// immediately rolls back to the last savepoint. None of these modifies a row version.
 ///
-/// **Writers.** An `xmax` that still runs is a lock on the row. A second writer waits for its end
-/// and follows `next` to the newest version (``RowClaims``). READ COMMITTED looks whether that one
-/// still fulfils the conditions (``RowRecheck``) and goes on from it; a transaction that keeps one
-/// view fails with 40001. Locks that change nothing are in ``RowLocks``, those on tables and
-/// advisory keys in ``LockManager``. A statement that has to wait stops and is run again later
-/// (``StatementJournal``); ``WaitGraph`` breaks deadlocks.
+/// **Write conflicts.** An `xmax` that is still in progress acts as a row lock. A second writer
+/// waits for that transaction, and then follows `next` to the newest version (``RowClaims``). READ
+/// COMMITTED rechecks the statement's conditions against that version (``RowRecheck``) and
+/// continues with it; the higher isolation levels fail with 40001. Explicit row locks are in
+/// ``RowLocks``, and table and advisory locks in ``LockManager``. A statement that must wait stops
+/// and runs again later (``StatementJournal``). ``WaitGraph`` detects deadlocks.
 ///
-/// **SERIALIZABLE** notes besides what was read. If A read what B has overwritten, A comes before B
-/// in any serial order; where two such steps in a row could close a circle, one transaction fails
-/// with 40001 (``SerializableTransactions``).
+/// **SERIALIZABLE** also tracks reads. If A read data that B overwrote (an rw-conflict), A must
+/// precede B in any equivalent serial order. When two consecutive rw-conflicts could form a cycle,
+/// one transaction fails with 40001 (``SerializableTransactions``).
 ///
-/// **VACUUM** removes versions that no view in use can show: their maker was rolled back, or their
-/// ender is past for every view (``Vacuum``). It runs when it is asked for, and by itself after a
-/// statement that has ended enough of them.
+/// **VACUUM** removes dead versions, which no active snapshot can see: their `xmin` aborted, or
+/// every snapshot sees their `xmax` as committed (``Vacuum``). It runs on request, and as
+/// autovacuum after a statement once a table has enough dead versions.
 final class Transaction {
-  /// What ROLLBACK TO returns to.
+  /// A named point that ROLLBACK TO can return to.
   struct Savepoint {
     var name: String
-    /// The number under which what follows it is written.
+    /// The ID of the subtransaction that the savepoint starts.
     var id: TransactionID
     var undo: SQLSession.Undo
-    /// The access mode when it was set. RELEASE restores this too.
+    /// The access mode when the savepoint was set. RELEASE restores this too.
     var isReadOnly: Bool
   }
 
   let id: TransactionID
   var isolation: IsolationLevel
   var isReadOnly = false
-  /// It began on a standby. Its ID may occur in the WAL, so it stays read-only after a promotion.
+  /// Whether the transaction began on a standby. Its ID may occur in the WAL, so it stays read-only
+  /// after a promotion.
   var beganInRecovery = false
   var isDeferrable = false
-  /// The view of a deferrable transaction can't show an anomaly.
+  /// Whether a DEFERRABLE transaction has obtained a safe snapshot, which cannot show an anomaly.
   var isViewSafe = false
-  /// A query ran: its isolation is decided.
+  /// Whether a query has run, after which the isolation level cannot change.
   var hasQueried = false
-  /// Opened by BEGIN, so that it stays open after a statement.
+  /// Whether BEGIN opened the transaction, so that it stays open between statements.
   var isExplicit: Bool
-  /// A statement failed: only ROLLBACK is heard.
+  /// Whether a statement has failed, so that the transaction accepts only ROLLBACK.
   var isFailed = false
   var savepoints: [Savepoint] = []
-  /// Numbers of the transaction that have not been rolled back: its own, then its savepoints'.
+  /// The transaction's own ID, followed by those of its subtransactions that have not aborted.
   var liveIDs: [TransactionID]
-  /// The number that new row versions get.
+  /// The ID of the innermost subtransaction, which new row versions get as their xmin.
   var writerID: TransactionID
-  /// Counts the statements, so that one does not see its own changes.
+  /// The command counter, which keeps a statement from seeing its own changes.
   var commandID: UInt32 = 0
-  /// For ``IsolationLevel/keepsReadView``.
+  /// The transaction-level snapshot under REPEATABLE READ and SERIALIZABLE.
   var readView: ReadView?
-  /// Views of open cursors, which VACUUM has to respect.
+  /// Snapshots that hold back VACUUM: those of open cursors and large objects, and exported ones.
   var heldViews: [ReadView] = []
-  /// The views of `pg_export_snapshot()`, by their identifiers.
+  /// The snapshots exported by `pg_export_snapshot()`, by identifier.
   var exportedViews: [String: ReadView] = [:]
   /// Open large objects by descriptor number.
   var largeObjects: [LargeObjectDescriptor?] = []
-  /// What is known of its place in a serial order; nil unless it is serializable.
+  /// The transaction's SSI conflict tracking state; nil unless it is serializable.
   var serializable: SerializableTransaction?
-  /// The catalog as the transaction sees it; nil as long as it has changed nothing of it.
+  /// The transaction's private copy of the catalog; nil until it changes the catalog.
   var catalog: Catalog?
-  /// What it has changed of the catalog, oldest first.
+  /// The transaction's catalog changes, oldest first.
   var catalogChanges: [CatalogChange] = []
-  /// Heaps and indexes of the objects that it has changed, with those objects.
+  /// Maps the heaps and indexes of the objects that the transaction has changed to those objects.
   var storages: [ObjectID: ObjectID] = [:]
   var deferredChecks: [DeferredCheck] = []
-  /// Constraints set to be checked at the end by SET CONSTRAINTS; nil key for ALL.
+  /// Whether SET CONSTRAINTS has deferred each named constraint, by constraint ID.
   var constraintModes: [ObjectID: Bool] = [:]
   var allConstraintsDeferred: Bool?
   /// The state before each SET CONSTRAINTS, oldest first.
   private(set) var earlierDeferrals:
     [(modes: [ObjectID: Bool], all: Bool?, checks: [DeferredCheck])] = []
-  /// What it will say to those who listen.
+  /// The NOTIFY messages to deliver at commit.
   var notifications: [Notification] = []
-  /// LISTEN, UNLISTEN or NOTIFY was in it.
+  /// Whether the transaction has run LISTEN, UNLISTEN or NOTIFY.
   var hasNotified = false
-  /// Something was written: COMMIT has something to make durable.
+  /// Whether the transaction has writes that COMMIT must make durable.
   var hasWritten = false
-  /// It has called nextval or setval, which are logged even if it writes nothing else.
+  /// Whether the transaction has called nextval or setval, which are logged even if it writes
+  /// nothing else.
   var hasMovedSequence = false
-  /// Somebody asked for its number: no other transaction may get the same.
+  /// Whether the transaction's ID has been exposed, so that it must not be reused.
   var isNumberKnown = false
-  /// The table lock that was taken last and is still held: most statements want it again.
+  /// Caches the most recently acquired table lock, which most statements request again.
   var heldLock: (relation: ObjectID, mode: LockMode)?
-  /// Of statement_timestamp() and now().
+  /// The transaction's start time, as returned by `now()`.
   var startMicroseconds: Int64
 
   init(id: TransactionID, isolation: IsolationLevel, isExplicit: Bool, startMicroseconds: Int64) {
@@ -151,7 +154,7 @@ final class Transaction {
     }
   }
 
-  /// Whether a constraint is checked at the end.
+  /// Whether a constraint's check is deferred until commit.
   func defers(_ constraint: Constraint) -> Bool {
     guard constraint.isDeferrable else { return false }
     return constraintModes[constraint.id] ?? allConstraintsDeferred

@@ -1,51 +1,54 @@
-/// A transaction's number. Numbers only grow; a savepoint gets one of its own.
+/// A transaction ID (XID). IDs are assigned in increasing order, and each subtransaction has its
+/// own.
 typealias TransactionID = UInt32
 
-/// Which transactions run, which have committed, which have been rolled back.
+/// Assigns transaction IDs and records their commit status, like PostgreSQL's `pg_xact` and
+/// `pg_subtrans`.
 ///
 ///     id      3         4         5 (savepoint of 4)   6
 ///     status  committed running   running              aborted
 ///     top     3         4         4                    6
 ///
-/// Of old transactions nothing is remembered but that they have committed: versions of those that
-/// were rolled back get the writer ``lost`` before (``SQLEngine/vacuumWhereDue()``).
+/// The status of old transactions is discarded, and they then count as committed. Before that,
+/// versions written by aborted transactions get the xmin ``frozenAborted``
+/// (``SQLEngine/autovacuum()``).
 ///
 /// Invariants:
-/// 1. Numbers below ``first`` are reserved: 0 is no transaction, 1 was rolled back, 2 wrote what
-///    recovery loaded.
-/// 2. A number changes its status at most once, from `running` to one of the others; but for the
-///    parts that ``TransactionManager/revive(_:)`` takes back for a while in which nobody else
-///    runs.
-/// 3. A number under which something was written is never given again.
+/// 1. IDs below ``first`` are reserved: 0 is invalid, 1 counts as aborted, and 2 marks the rows
+///    that recovery loaded.
+/// 2. An ID changes its status at most once, from `running` to `committed` or `aborted`. The
+///    exception is ``TransactionManager/revive(_:)``, which reopens subtransactions temporarily,
+///    while no other statement runs.
+/// 3. An ID that has written anything is never reused.
 final class TransactionManager {
-  /// What became of a transaction.
+  /// The commit status of a transaction.
   enum Status: UInt8 { case running, committed, aborted }
 
   static let none: TransactionID = 0
-  /// The writer of rows whose writer was rolled back so long ago that its number is forgotten.
+  /// The xmin of rows whose inserting transaction aborted and no longer has a status entry.
   static let lost: TransactionID = 1
-  /// The writer of rows that were there before any transaction that is still remembered.
+  /// The xmin of rows that are older than every tracked transaction, like `FrozenTransactionId`.
   static let frozen: TransactionID = 2
   static let first: TransactionID = 3
 
-  /// How many ended transactions are remembered before it is looked which may be forgotten.
+  /// The number of status entries that can accumulate before truncation is attempted.
   static let rememberedCountMax = 1 << 16
 
-  /// All below have ended and are forgotten.
+  /// The oldest tracked ID. All earlier transactions have finished, and their status is discarded.
   private var base = first
-  /// From ``base`` on.
+  /// The status of each transaction, indexed by its offset from ``base``.
   private var statuses: [Status] = []
   private var tops: [TransactionID] = []
-  /// When there are so many, it is looked which may be forgotten.
+  /// The number of status entries at which the next truncation is attempted.
   private var forgettingCount = rememberedCountMax
-  /// Running transactions in ascending order; what is true of one is true of its parts.
+  /// The top-level transactions in progress, in ascending order. Subtransactions are not listed.
   private(set) var running: [TransactionID] = []
 
-  /// The number that the next transaction gets.
+  /// The next transaction ID to assign.
   var nextID: TransactionID { base + TransactionID(statuses.count) }
 
-  /// Begins a transaction, or a part of one.
-  /// - Parameter top: the transaction that it is a part of; nil for a transaction.
+  /// Starts a transaction or a subtransaction, and returns its ID.
+  /// - Parameter top: the top-level transaction of a subtransaction; nil for a new transaction.
   func begin(under top: TransactionID? = nil) -> TransactionID {
     let id = nextID
     statuses.append(.running)
@@ -60,14 +63,14 @@ final class TransactionManager {
     return index < statuses.count ? statuses[index] : .aborted
   }
 
-  /// The transaction that a number belongs to.
+  /// The top-level transaction that an ID belongs to.
   func top(of id: TransactionID) -> TransactionID {
     guard id >= base else { return id }
     let index = Int(id - base)
     return index < tops.count ? tops[index] : id
   }
 
-  /// - Parameter ids: ascending.
+  /// - Parameter ids: the IDs to mark as committed or aborted, in ascending order.
   func end(_ ids: [TransactionID], as status: Status) {
     for id in ids where id >= base {
       statuses[Int(id - base)] = status
@@ -75,14 +78,15 @@ final class TransactionManager {
     }
   }
 
-  /// Makes parts count as running again that a statement has rolled back which is now run again
-  /// from its beginning: until it comes to that place, it sees what they wrote.
+  /// Marks aborted subtransactions as running again while their statement reruns after a wait. The
+  /// statement must see their writes until it reaches the rollback again.
   func revive(_ ids: [TransactionID]) {
     for id in ids where id >= base { statuses[Int(id - base)] = .running }
   }
 
-  /// Remembers what recovery found out: all numbers below one have ended.
-  /// - Parameter prepared: but for these transactions, with their parts.
+  /// Restores the state found by recovery, in which all transactions below `nextID` have finished.
+  /// - Parameter prepared: the prepared transactions and their subtransactions, which stay in
+  ///   progress.
   func restore(
     nextID: TransactionID, aborted: [TransactionID],
     running prepared: [(id: TransactionID, parts: [TransactionID])]
@@ -102,7 +106,7 @@ final class TransactionManager {
     }
   }
 
-  /// Uses up the IDs below one, without a transaction.
+  /// Advances the next ID to `id` without starting a transaction.
   func skip(to id: TransactionID) {
     while nextID < id {
       tops.append(nextID)
@@ -110,18 +114,17 @@ final class TransactionManager {
     }
   }
 
-  // What need not be remembered.
+  // MARK: - Recycling and truncation
 
-  /// Gives the number of a transaction again that has ended and wrote nothing, if no other was
-  /// given since: so reading uses no numbers up. Views that name it were taken while it ran, and
-  /// will not show who gets it next.
+  /// Recycles the ID of a finished read-only transaction if it is the newest, so that reads consume
+  /// no IDs. Snapshots that list the ID as running will not see its next owner's writes either.
   func giveBack(_ id: TransactionID) {
     guard id >= base, id + 1 == nextID else { return }
     statuses.removeLast()
     tops.removeLast()
   }
 
-  /// How many are remembered, running or not.
+  /// The number of status entries, including those of running transactions.
   var rememberedCount: Int { statuses.count }
 
   var isForgettingDue: Bool { statuses.count >= forgettingCount }
@@ -130,8 +133,9 @@ final class TransactionManager {
     id > base && statuses[..<Int(id - base)].contains(.aborted)
   }
 
-  /// Forgets transactions that have ended; versions name none of them that was rolled back.
-  /// - Parameter id: every view shows those below it.
+  /// Discards the status of finished transactions. No row version may still refer to an aborted
+  /// one.
+  /// - Parameter id: a horizon below which every snapshot sees all committed transactions.
   func forget(below id: TransactionID) {
     if id > base {
       statuses.removeFirst(Int(id - base))
@@ -141,21 +145,23 @@ final class TransactionManager {
     forgettingCount = 2 * statuses.count + Self.rememberedCountMax
   }
 
-  /// What a statement that begins now may see.
+  /// Takes a snapshot of the transactions in progress, like `GetSnapshotData`.
   func readView() -> ReadView {
     ReadView(end: nextID, running: running)
   }
 }
 
-/// The moment at which a statement or a transaction looks at the data.
+/// An MVCC snapshot, which determines whose committed writes a statement or a transaction sees.
 struct ReadView: Equatable, Sendable {
-  /// Transactions from here on had not begun.
+  /// The first ID that was unassigned when the snapshot was taken. It and all later IDs are
+  /// invisible.
   var end: TransactionID
-  /// Those that ran at the moment, ascending.
+  /// The transactions in progress when the snapshot was taken, in ascending order (PostgreSQL's
+  /// `xip`).
   var running: [TransactionID]
 
-  /// Whether a transaction, if it has committed, had done so at the moment. Of a part of a
-  /// transaction its top is to be asked.
+  /// Whether a transaction had finished when the snapshot was taken. For a subtransaction, pass its
+  /// top-level ID.
   func includes(_ id: TransactionID) -> Bool {
     guard id < end else { return false }
     guard let oldest = running.first, id >= oldest else { return true }

@@ -6,7 +6,7 @@ import EngineAPI
 struct TwoPhaseCommit {
   let session: SQLSession
 
-  /// What fails here rolls the transaction back, as the manual says.
+  /// Runs PREPARE TRANSACTION. As in PostgreSQL, any failure rolls the transaction back.
   func prepareTransaction(_ name: String) throws(EngineError) -> Outcome {
     guard let transaction = session.transaction else {
       return .tag("ROLLBACK", notices: ["there is no transaction in progress"])
@@ -61,7 +61,7 @@ struct TwoPhaseCommit {
       })
   }
 
-  /// What ends with the session can't outlast it.
+  /// Rejects a transaction that uses session-level state, which a prepared transaction cannot keep.
   private func refusePreparing(_ transaction: Transaction) throws(EngineError) {
     func refusal(_ what: String) -> EngineError { .sql("0A000", "cannot PREPARE " + what) }
     if transaction.hasNotified {
@@ -105,7 +105,7 @@ struct TwoPhaseCommit {
     }
   }
 
-  /// COMMIT PREPARED and ROLLBACK PREPARED.
+  /// Runs COMMIT PREPARED or ROLLBACK PREPARED.
   func endPrepared(_ name: String, isCommitted: Bool) throws(EngineError) -> Outcome {
     let words = isCommitted ? "COMMIT PREPARED" : "ROLLBACK PREPARED"
     if session.transaction?.isFailed == true { throw .failedTransaction() }

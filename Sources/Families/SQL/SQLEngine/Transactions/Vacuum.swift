@@ -1,40 +1,41 @@
-/// Removes versions that nobody can see any more, from the indexes and from the heap.
+/// Removes dead row versions, which no snapshot can see, from a table's indexes and heap.
 ///
-///     before   v1 (ended by 5)  v2 (ended by 9)  v3          oldest snapshot shows all below 8
+///     before   v1 (xmax 5)      v2 (xmax 9)      v3          oldest snapshot sees all below 8
 ///     after    ·                v2               v3
 ///
-/// It computes nothing: an entry under columns is found by the values that the version still has,
-/// or its index is gone through for entries whose version is gone. So it needs no
-/// session, and a function that fails, or gives something else by now, is not in its way.
+/// VACUUM evaluates no expressions. It finds an entry in a column index by the version's stored
+/// values, or else scans the whole index for entries of removed versions. So it needs no session,
+/// and an index function that fails or has changed its results cannot affect it.
 ///
 /// Invariants:
-/// 1. A version is removed only if its maker was rolled back, or if who ended it has committed and
-///    every snapshot in use shows that.
-/// 2. When a call is over, no index has an entry for a version that the heap has not.
-/// 3. What it removed is logged, so that it does not come back when the database is opened again.
+/// 1. A version is removed only if its xmin aborted, or if every active snapshot sees its xmax as
+///    committed.
+/// 2. Between calls, no index has an entry for a removed version.
+/// 3. Removals are logged, so removed versions do not reappear after a restart.
 struct Vacuum {
-  /// What has been done.
+  /// The counts of one VACUUM run.
   struct Report: Equatable, Sendable {
     var table: String
     var pageCount = 0
     var removedCount = 0
-    /// Ended versions that a snapshot may still show.
+    /// The number of deleted versions that cannot be removed yet, because a snapshot may still see
+    /// them.
     var heldCount = 0
     var keptCount = 0
   }
 
   private let heap: Heap
   private let indexes: [IndexDefinition]
-  /// Of the catalog that names ``indexes``: under another one it has to begin anew.
+  /// The catalog version that ``indexes`` came from. If it changes, VACUUM must start over.
   private let catalogVersion: Int
   private var nextPage = 0
-  /// So many versions go that all indexes are gone through, and none is searched for each.
+  /// Whether so many versions are dead that scanning each index once beats a lookup per version.
   private var sweeps = false
-  /// What has been removed and is not logged yet, ascending.
+  /// The versions that have been removed but not yet logged, in ascending order.
   private var removed: [Range<Int>] = []
   private(set) var report: Report
 
-  /// - Returns: nil for what has no rows of its own.
+  /// - Returns: nil for a relation without a heap.
   init?(_ relation: Relation, _ database: Database) {
     guard relation.heap != 0, let heap = database.heaps[relation.heap] else { return nil }
     self.heap = heap
@@ -45,12 +46,12 @@ struct Vacuum {
 
   var isDone: Bool { nextPage >= heap.pages.count }
 
-  /// Whether the table and its indexes are what they were when it began.
+  /// Whether the table and its indexes are unchanged since this VACUUM began.
   func isCurrent(in database: Database) -> Bool {
     catalogVersion == database.catalog.version && database.heaps[heap.id] === heap
   }
 
-  /// Goes over all that is left.
+  /// Vacuums all remaining pages.
   mutating func run(_ engine: SQLEngine, isAutomatic: Bool = false) {
     let limits = engine.vacuumLimits
     let endedCount = heap.endedCount - heap.vacuumMark.endedCount
@@ -65,7 +66,7 @@ struct Vacuum {
     heap.usage.insertCountAtVacuum = heap.usage.insertCount
   }
 
-  /// Goes over one page.
+  /// Vacuums the next page.
   mutating func step(_ engine: SQLEngine) {
     guard !isDone else { return }
     goOver(engine.database, engine.vacuumLimits)
@@ -98,7 +99,7 @@ struct Vacuum {
   private mutating func remove(_ version: Int, _ database: Database) {
     for index in sweeps ? [] : indexes {
       guard let attributes = index.attributes else { continue }
-      // A partial index may not have it, which does no harm.
+      // A partial index may have no entry for the version, which is harmless.
       database.indexes[index.storage]?.remove(
         attributes.map { heap.value(version, $0) }, version: version)
     }
@@ -111,7 +112,7 @@ struct Vacuum {
     }
   }
 
-  /// Takes the removed versions out of indexes over expressions, and logs them.
+  /// Removes dead entries from the indexes that need a full scan, and logs the removed versions.
   private mutating func settle(_ database: Database) {
     if !removed.isEmpty {
       for index in indexes where sweeps || index.attributes == nil {
@@ -124,11 +125,12 @@ struct Vacuum {
   }
 }
 
-/// What VACUUM has to leave in place.
+/// The snapshots and subtransactions whose row versions VACUUM must keep.
 struct VacuumLimits {
-  /// Snapshots that are in use.
+  /// The snapshots in use.
   var views: [ReadView]
-  /// Rolled back parts of statements that wait: run again, they see what those parts wrote.
+  /// Aborted subtransactions of waiting statements, which will see those writes again when they
+  /// rerun.
   var revivable: Set<TransactionID>
 
   func allowRemoval(of version: RowVersion, _ transactions: TransactionManager) -> Bool {
@@ -145,7 +147,7 @@ struct VacuumLimits {
 }
 
 extension SQLEngine {
-  /// Snapshots that are in use.
+  /// The snapshots in use by any statement, transaction or cursor.
   var views: [ReadView] {
     [pulledRows?.view].compactMap { $0 }
       + sessions.flatMap { session -> [ReadView] in
@@ -159,7 +161,7 @@ extension SQLEngine {
       views: views, revivable: Set(sessions.flatMap { $0.run?.abortedParts.flatMap { $0 } ?? [] }))
   }
 
-  /// The first transaction that some snapshot in use may not show.
+  /// The xmin horizon: the lowest transaction ID that an active snapshot might not see.
   var horizon: TransactionID {
     let next = database.transactions.nextID
     return views.map { view in min(view.running.first ?? view.end, view.end) }.min() ?? next
@@ -169,11 +171,11 @@ extension SQLEngine {
     vacuumLimits.allowRemoval(of: version, database.transactions)
   }
 
-  // Housekeeping by itself.
+  // MARK: - Autovacuum
 
-  /// Vacuums the tables in which enough has been ended since the last time. Tables that an open
-  /// transaction has written to wait for its end: only then is it known what is dead. Where several
-  /// write at once that end may never come, so such a table waits for twice as many only.
+  /// Vacuums the tables that have enough dead versions. A table with an open writer is postponed,
+  /// because its dead versions are only known once the writer finishes. With several writers the
+  /// table may never be idle, so it is postponed only until it has twice the threshold.
   func vacuumWhereDue() {
     guard pausedRuns.isEmpty else { return }
     forgetOldTransactions()
@@ -199,13 +201,13 @@ extension SQLEngine {
       && !isLocked(id, for: .shareUpdateExclusive)
   }
 
-  /// Whether somebody holds a lock that a mode would have to wait for.
+  /// Whether any session holds a lock on the table that conflicts with the mode.
   func isLocked(_ id: ObjectID, for mode: LockMode) -> Bool {
     let state = database.locks.states[.relation(id)]
     return state?.blockers(of: mode, owner: 0).isEmpty == false
   }
 
-  /// Lets go of what is known of transactions that all snapshots show, when there are many.
+  /// Once many status entries have accumulated, discards those below the xmin horizon.
   private func forgetOldTransactions() {
     let transactions = database.transactions
     guard transactions.isForgettingDue else { return }
@@ -219,7 +221,7 @@ extension SQLEngine {
 }
 
 extension Database {
-  /// Notes a table for VACUUM when enough of its versions have been ended.
+  /// Schedules a table for autovacuum if enough of its versions have been deleted or updated.
   func noteEnds(in heap: Heap, of relation: ObjectID) {
     let ended = heap.endedCount - heap.vacuumMark.endedCount
     if ended > Heap.vacuumThreshold, heap.isVacuumWorthwhile(for: ended) {
@@ -227,7 +229,8 @@ extension Database {
     }
   }
 
-  /// Notes a table for VACUUM that has grown while transactions were rolled back that wrote to it.
+  /// After a rollback, schedules a table for autovacuum if it has grown enough since its last
+  /// VACUUM.
   func noteRollback(of relation: ObjectID) {
     guard let heap = catalog.relation(relation).flatMap({ heaps[$0.heap] }) else { return }
     if heap.isVacuumWorthwhile(for: heap.versionCount - heap.vacuumMark.versionCount) {

@@ -1,19 +1,20 @@
 import EngineAPI
 
-/// What a statement waits for.
+/// A condition that a statement waits for.
 enum Wait: Equatable, Sendable {
-  /// A lock of the lock manager, in whose line the session stands.
+  /// A table lock or an advisory lock, for which the session is queued.
   case lock(LockTarget, LockMode)
-  /// The ends of parts of other transactions, all of them.
+  /// The commit or abort of all of these (sub)transactions.
   case parts([TransactionID])
-  /// The ends of the serializable transactions that a deferrable one must not run beside.
+  /// The end of the serializable transactions that could make a DEFERRABLE transaction's snapshot
+  /// unsafe.
   case safeSnapshot([TransactionID])
-  /// A moment, by the environment's clock.
+  /// A point in time on the environment's clock.
   case time(milliseconds: Int64)
-  /// The other sessions of a database to disconnect, but no longer than until a moment.
+  /// The disconnection of a database's other sessions, with a deadline.
   case departure(database: ObjectID, untilMilliseconds: Int64)
 
-  /// When it is over at the latest; nil for a wait that only `lock_timeout` limits.
+  /// The wait's deadline; nil if only `lock_timeout` limits it.
   var endMilliseconds: Int64? {
     switch self {
     case .time(let end), .departure(_, let end): end
@@ -23,9 +24,9 @@ enum Wait: Equatable, Sendable {
 }
 
 extension EngineError {
-  /// Not a failure: the statement that throws it stops here, and is run again when what its
-  /// session's ``StatementRun/wait`` names is over. Whoever catches errors on behalf of a user
-  /// (EXCEPTION blocks) must let it pass.
+  /// A control-flow signal, not a failure: the statement stops, and runs again once its
+  /// ``StatementRun/wait`` is over. Code that catches errors for the user, such as an EXCEPTION
+  /// block, must rethrow it.
   static let mustWait = EngineError("wait", .conflict, "the statement waits")
 
   var isWait: Bool { category == .conflict && code == "wait" }

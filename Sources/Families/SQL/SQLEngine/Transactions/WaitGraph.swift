@@ -1,16 +1,17 @@
 import EngineAPI
 
-/// Who waits for whom at one moment, and whether somebody waits for itself.
+/// The waits-for graph of all sessions, for deadlock detection.
 ///
-/// An edge leads from a session that waits to one that stands in its way. An edge is *soft* if the
-/// other only stands ahead of it in the line for a lock: such a deadlock is resolved by changing
-/// places. A cycle of hard edges is a deadlock for good, and one of its sessions has to give up.
+/// An edge leads from a waiting session to a session that blocks it. An edge is *soft* if the
+/// blocker is merely ahead in a lock's wait queue; reordering the queue can break such a cycle. A
+/// cycle of hard edges is a true deadlock, and one of its statements must be aborted.
 ///
 /// **Source:** PostgreSQL 15, `src/backend/storage/lmgr/README`, "The Deadlock Detection
-/// Algorithm". **Differs from the source:** the search runs when a wait begins and not a
-/// `deadlock_timeout` later; a soft edge is tried one at a time.
+/// Algorithm".
+/// **Differs:** the check runs when a wait begins, not after `deadlock_timeout`, and soft edges are
+/// reversed only one at a time.
 struct WaitGraph {
-  /// One session standing in another's way.
+  /// An edge from a waiting session to a session that blocks it.
   struct Edge: Equatable {
     var waiter: Int
     var blocker: Int
@@ -32,7 +33,7 @@ struct WaitGraph {
   private static func edges(of waiter: Int, _ wait: Wait, _ engine: SQLEngine) -> [Edge] {
     switch wait {
     case .lock(let target, let mode):
-      // It may have been granted already, and its session not have run since.
+      // The lock may already have been granted to a session that has not resumed yet.
       guard engine.database.locks.waiting[waiter] == target,
         let state = engine.database.locks.states[target]
       else { return [] }
@@ -57,7 +58,7 @@ struct WaitGraph {
     }
   }
 
-  /// A way from a session back to itself; nil if there is none.
+  /// A cycle that contains the session; nil if there is none.
   func cycle(through start: Int) -> [Edge]? {
     var visited: Set<Int> = []
     var path: [Edge] = []
@@ -75,19 +76,19 @@ struct WaitGraph {
 }
 
 extension SQLEngine {
-  /// Who stands in the way of a session; nil if nobody does.
+  /// The first session that blocks this one; nil if it is not blocked.
   func blocker(of session: SQLSession) -> SQLSession? {
     guard let edge = WaitGraph(engine: self).edges[session.number]?.first else { return nil }
     return holders.first { $0.number == edge.blocker }
   }
 
-  /// Breaks the deadlock that a wait has closed, if it has.
-  /// - Returns: the error of the session that closed it, if that is the one to give up.
+  /// Resolves any deadlock that the session's new wait has created.
+  /// - Returns: the deadlock error if this session is the victim.
   func breakDeadlock(closedBy session: SQLSession) -> EngineError? {
     while let cycle = WaitGraph(engine: self).cycle(through: session.number) {
       if reorder(cycle) { continue }
-      // The one that would have noticed first, had it looked after its deadlock_timeout; the one
-      // that closed the cycle if there is no difference.
+      // The victim is the session whose `deadlock_timeout` would expire first or, in a tie, the one
+      // that closed the cycle.
       let victim = cycle.compactMap { edge in sessions.first { $0.number == edge.waiter } }
         .min { patience(of: $0) < patience(of: $1) }
       guard let victim else { return nil }
@@ -107,7 +108,7 @@ extension SQLEngine {
     session.settings.milliseconds(of: "deadlock_timeout")
   }
 
-  /// Tries to do without a victim: lets one of the cycle pass another in line.
+  /// Tries to break the cycle without a victim, by reordering a wait queue.
   private func reorder(_ cycle: [WaitGraph.Edge]) -> Bool {
     for edge in cycle where edge.isSoft {
       guard case .lock(let target, _) = edge.wait else { continue }
@@ -132,7 +133,7 @@ extension SQLEngine {
     return .deadlock(detail: lines.joined(separator: "\n"))
   }
 
-  /// As PostgreSQL names what a process waits for: `ShareLock on transaction 742`.
+  /// Describes a wait as PostgreSQL does, such as `ShareLock on transaction 742`.
   func description(of wait: Wait) -> String {
     switch wait {
     case .lock(.relation(let id), let mode):

@@ -27,7 +27,7 @@ enum ArrayText {
     UInt8(ascii: context.catalog.baseType(of: SQLType(element)).id == .box ? ";" : ",")
   }
 
-  /// A domain may refuse nulls.
+  /// Checks a NULL element, which a domain may reject.
   static func nullValue(_ type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
@@ -99,13 +99,13 @@ enum ArrayText {
   }
 }
 
-/// Cuts an array's text into the texts of its elements.
+/// Splits an array literal into the texts of its elements.
 private struct ArrayParser {
   let text: [UInt8]
   let delimiter: UInt8
   private var offset = 0
   private var items: [[UInt8]?] = []
-  /// The length of each dimension, once one of its lists has ended.
+  /// The length of each dimension; nil until its first list has been parsed.
   private var counts: [Int?] = []
   private var leafDepth: Int?
 
@@ -153,7 +153,7 @@ private struct ArrayParser {
       detail: detail)
   }
 
-  /// `[1:2][0:3]=`.
+  /// Parses explicit bounds, such as `[1:2][0:3]=`.
   private mutating func parseBounds() throws(EngineError) -> [SQLArray.Dimension] {
     var bounds: [SQLArray.Dimension] = []
     while peek == UInt8(ascii: "[") {

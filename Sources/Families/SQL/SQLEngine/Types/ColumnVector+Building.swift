@@ -1,5 +1,5 @@
 extension ColumnVector {
-  /// Null where either is.
+  /// Combines two null masks: a row is NULL if it is NULL in either.
   static func union(_ a: [Bool], _ b: [Bool]) -> [Bool] {
     if a.isEmpty { return b }
     if b.isEmpty { return a }
@@ -13,7 +13,7 @@ extension ColumnVector {
     return false
   }
 
-  /// An empty column in the storage that suits a type.
+  /// Creates an empty column with the appropriate storage for a type.
   init(emptyFor type: TypeID) {
     switch type {
     case .bool: self.init(.bools([]))
@@ -26,7 +26,7 @@ extension ColumnVector {
     }
   }
 
-  /// Adds a value at the end; a storage that can't hold it becomes ``Storage/values(_:)``.
+  /// Appends a value, converting the storage to ``Storage/values(_:)`` if it cannot hold the value.
   mutating func append(_ value: SQLValue) {
     if value.isNull, nulls.isEmpty { markNulls() }
     let marksNulls = value.isNull || !nulls.isEmpty
@@ -38,9 +38,9 @@ extension ColumnVector {
     if marksNulls { nulls.append(value.isNull) }
   }
 
-  /// - Returns: false if the storage can't hold the value; then nothing has happened.
+  /// - Returns: false, leaving the column unchanged, if the storage cannot hold the value.
   private mutating func appendTyped(_ value: SQLValue) -> Bool {
-    // Each storage is taken out and put back, so that its array has one owner and is not copied.
+    // Move the array out of the storage so that it is uniquely referenced and not copied.
     if case .values(var values) = storage {
       storage = .values([])
       values.append(value)
@@ -81,7 +81,7 @@ extension ColumnVector {
     return true
   }
 
-  /// Adds a place whose content does not matter.
+  /// Appends a placeholder element for a NULL.
   private mutating func appendBlank() {
     if case .ints(var values) = storage {
       storage = .values([])

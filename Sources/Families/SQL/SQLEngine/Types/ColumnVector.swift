@@ -1,22 +1,22 @@
-/// One column of a batch: up to about 1,024 values of one type, in the storage that suits it.
+/// One column of a batch: up to about 1,024 values of one type, in type-specific storage.
 ///
 /// Invariants:
-/// 1. Every storage has exactly `count` places, those of nulls included (their content is any).
-/// 2. `nulls` is empty if no value is null; otherwise it has `count` places.
+/// 1. The storage has exactly `count` elements, including arbitrary placeholders for NULLs.
+/// 2. `nulls` is empty if no value is NULL; otherwise it has `count` elements.
 struct ColumnVector: Sendable {
-  /// How many rows a batch has at most.
+  /// The maximum number of rows in a batch.
   static let batchRowCountMax = 1024
 
   enum Storage: Sendable {
     case bools([Bool])
-    /// All types that ``SQLValue/int(_:)`` holds.
+    /// Values of any type represented by ``SQLValue/int(_:)``.
     case ints([Int64])
     case doubles([Double])
-    /// numeric, all with one scale: `coefficient / 10^scale`.
+    /// Numerics that share one scale. Each value is `coefficient / 10^scale`.
     case decimals([Int64], scale: Int16)
-    /// text and its kin: one arena.
+    /// Values of text and similar types, stored in one arena.
     case texts(TextArena)
-    /// Everything else, or a mixture.
+    /// Values of any other type, or of mixed representations.
     case values([SQLValue])
   }
 
@@ -36,7 +36,7 @@ struct ColumnVector: Sendable {
       ends.append(Int32(bytes.count))
     }
 
-    /// Adds an integer as its digits.
+    /// Appends an integer as decimal text.
     mutating func append(decimal value: Int64) {
       var rest = value.magnitude
       var length = value < 0 ? 2 : 1
@@ -59,7 +59,7 @@ struct ColumnVector: Sendable {
   }
 
   var storage: Storage
-  /// True where a value is null; empty if none is.
+  /// A flag for each value that is true for NULL; empty if there are no NULLs.
   var nulls: [Bool]
 
   init(_ storage: Storage, nulls: [Bool] = []) {
@@ -86,7 +86,7 @@ struct ColumnVector: Sendable {
     return false
   }
 
-  /// The value at a place, made as needed; for what has no typed path.
+  /// Materializes one value. This is the slow path for code that is not specialized by type.
   subscript(index: Int) -> SQLValue {
     if !nulls.isEmpty, nulls[index] { return .null }
     switch storage {

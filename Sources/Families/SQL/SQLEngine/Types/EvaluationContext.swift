@@ -1,30 +1,31 @@
 import EngineAPI
 import RegularExpressions
 
-/// What an expression may ask of the world outside its arguments: the time, settings, randomness,
-/// the catalog, sequences. One per session; the executor passes it down `inout`.
+/// The session state that expressions can use: the clock, settings, random numbers, the catalog and
+/// sequences. Each session has one, which the executor passes down `inout`.
 struct EvaluationContext {
-  /// When the transaction began: `now()`. Microseconds since 2000-01-01 UTC.
+  /// The transaction's start time (`now()`), in microseconds since 2000-01-01 UTC.
   var transactionTime: Int64 = 0
-  /// When the statement began: `statement_timestamp()`.
+  /// The statement's start time (`statement_timestamp()`).
   var statementTime: Int64 = 0
   /// The clock, which does not move within a statement. See also ``readClock()``.
   var time: (any TimeSource)?
   var settings = SQLSettings()
   /// The encoding of text within binary values; nil for UTF-8.
   var binaryEncoding: ClientEncoding?
-  /// What `random()` draws from; `setseed()` puts another.
+  /// The generator for `random()`, which `setseed()` replaces.
   var random: SeededRandom
   var catalog: any CatalogAccess
-  /// Notices that functions raise, in order; the session takes them.
+  /// The notices that functions have raised, in order, until the session collects them.
   var notices: [String] = []
-  /// The regular expressions used last.
+  /// A cache of recently used regular expressions.
   var regularExpressions = RegularExpressionCache()
-  /// The paths of SQL/JSON used last.
+  /// A cache of recently used SQL/JSON paths.
   var jsonPaths = JSONPathCache()
-  /// The languages and queries of text search used last.
+  /// A cache of recently used text search configurations and queries.
   var searches = SearchCache()
-  /// Polled by functions that may take long, or much memory at once.
+  /// The statement's time and memory limits, polled by functions that may run long or allocate a
+  /// lot.
   var budget: StatementBudget
 
   init(
@@ -37,7 +38,7 @@ struct EvaluationContext {
   }
 }
 
-/// The settings that change how values are read and written.
+/// The settings that affect the text input and output of values.
 struct SQLSettings: Sendable {
   enum DateStyle: Sendable { case iso, sql, postgres, german }
   enum DateOrder: Sendable { case dayMonthYear, monthDayYear, yearMonthDay }
@@ -47,22 +48,23 @@ struct SQLSettings: Sendable {
   var dateOrder = DateOrder.monthDayYear
   var intervalStyle = IntervalStyle.postgres
   var timeZone = SQLTimeZone.utc
-  /// Above 0, doubles print as the shortest text that reads back; else with 15 + n digits.
+  /// `extra_float_digits`. If positive, doubles print as the shortest text that round-trips;
+  /// otherwise with 15 + n digits.
   var extraFloatDigits = 1
   /// Whether bytea prints in the old `escape` form instead of `hex`.
   var byteaOutputIsEscape = false
 }
 
-/// What functions need of the catalog. The catalog partner implements it; ``BuiltinCatalog``
-/// knows only what every database has.
+/// The catalog and session services that SQL functions need. ``BuiltinCatalog`` provides only the
+/// built-in objects.
 protocol CatalogAccess: AnyObject {
   func typeInfo(_ id: TypeID) -> TypeInfo?
-  /// A type's name, with its schema where it would not be found without.
+  /// A type's name, schema-qualified if it is not on the search path.
   func shownName(of type: TypeInfo) -> String
-  /// - Parameter schema: nil searches the search path.
+  /// - Parameter schema: nil to use the search path.
   func typeID(named name: String, schema: String?) -> TypeID?
 
-  /// CREATE CAST: nil if nobody has made one from one type to another.
+  /// The cast that CREATE CAST defined between two types; nil if there is none.
   func userCast(from source: TypeID, to target: TypeID) -> UserCast?
 
   /// The value of an enum's label; nil if the type has no such label.
@@ -76,53 +78,54 @@ protocol CatalogAccess: AnyObject {
   func checkDomain(_ value: SQLValue, type: TypeID, _ context: inout EvaluationContext)
     throws(EngineError)
 
-  /// The relation that a name means for regclass.
+  /// Resolves a relation name for `regclass`.
   func relationID(named name: String) throws(EngineError) -> UInt32?
   /// The name of a relation, qualified if it is not on the search path.
   func relationName(_ id: UInt32) -> String?
 
-  /// `nextval`, `currval`, `setval`, `lastval`.
+  /// Implements `nextval`. The next three methods implement `currval`, `lastval` and `setval`.
   func nextSequenceValue(_ id: UInt32) throws(EngineError) -> Int64
   func currentSequenceValue(_ id: UInt32) throws(EngineError) -> Int64
   func lastSequenceValue() throws(EngineError) -> Int64
   func setSequenceValue(_ id: UInt32, to value: Int64, isCalled: Bool) throws(EngineError)
 
-  /// Takes an advisory lock.
-  /// - Returns: whether it was free; always true if the statement may wait.
+  /// Acquires an advisory lock.
+  /// - Returns: whether the lock was acquired; always true if `waits` is set.
   func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool
-  /// Lets go of an advisory lock of the session once; false if it was not held.
+  /// Releases one acquisition of a session-level advisory lock, and returns false if it was not
+  /// held.
   func releaseLock(_ lock: AdvisoryLock) throws(EngineError) -> Bool
   func releaseAllLocks() throws(EngineError)
-  /// NOTIFY, and the channels of LISTEN.
+  /// Implements NOTIFY.
   func notify(_ channel: String, payload: String) throws(EngineError)
   var channels: [String] { get }
-  /// Waits for time to pass.
-  /// - Returns: false if that is not the statement's to do.
+  /// Implements `pg_sleep`.
+  /// - Returns: false if the statement does not wait, because no driver sent it.
   func sleep(milliseconds: Int64) throws(EngineError) -> Bool
 
-  /// Does something with a place in the log that others follow.
-  /// - Returns: rows, in the order of the function's columns.
+  /// Runs an operation on a replication slot.
+  /// - Returns: the result rows, with values in the order of the function's columns.
   func use(_ request: SlotRequest, _ context: inout EvaluationContext) throws(EngineError)
     -> [[SQLValue]]
-  /// Where the log ends.
+  /// The current end of the WAL.
   var logEndLSN: UInt64 { get }
 
-  /// What stands for a process number.
+  /// The session's number, which serves as its backend process ID.
   var sessionNumber: Int { get }
   var transactionNumber: Int64 { get }
 
-  /// A configuration of text search that users made, by its name and perhaps its schema's.
+  /// Looks up a user-defined text search configuration by its optionally schema-qualified name.
   func searchConfiguration(named path: [String]) -> SearchConfigurationName?
   func schemaName(_ id: UInt32) -> String?
-  /// What the catalog says about itself.
+  /// Evaluates a system catalog information function.
   func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
 
-  /// A session fact: `current_user`, `session_user`, `current_database`, `current_schema`.
+  /// The value of `current_user`, `session_user`, `current_database` or `current_schema`.
   func sessionFact(_ name: String) -> String?
   /// A setting's value as SHOW prints it; nil if there is no such setting.
   func setting(_ name: String) -> String?
-  /// Changes a setting; the answer is what then holds for reading and writing values.
+  /// Changes a setting, and returns the resulting input and output settings.
   func changeSetting(_ name: String, to value: String?, isLocal: Bool) throws(EngineError)
     -> SQLSettings
 }
@@ -131,7 +134,7 @@ extension CatalogAccess {
   func shownName(of type: TypeInfo) -> String { type.displayName }
 }
 
-/// The catalog of a database in which nothing was created.
+/// A catalog that contains only the built-in objects.
 final class BuiltinCatalog: CatalogAccess {
   func typeInfo(_ id: TypeID) -> TypeInfo? { BuiltinTypes.byID[id] }
   func typeID(named name: String, schema: String?) -> TypeID? {

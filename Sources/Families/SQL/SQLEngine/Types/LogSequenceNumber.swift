@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `pg_lsn`: a place in the log, as `16/B374D848`.
+/// The `pg_lsn` type: a position in the WAL, such as `16/B374D848`.
 ///
 /// **Source:** PostgreSQL 15, pg_lsn.c.
 enum LogSequenceNumber {

@@ -77,7 +77,7 @@ enum Money {
     return text + [UInt8(ascii: "."), 48 + fraction / 10, 48 + fraction % 10]
   }
 
-  /// The cast from an integer or a `numeric`.
+  /// Casts an integer or a `numeric` to cents.
   static func cents(of value: SQLValue) throws(EngineError) -> Int64 {
     let dollars: Numeric
     if case .numeric(let number) = value {
@@ -88,6 +88,6 @@ enum Money {
     return try Casts.integer(try Numeric.multiply(dollars, Numeric(Int64(100))), "bigint")
   }
 
-  /// The cast to `numeric`.
+  /// Casts cents to `numeric`.
   static func dollars(of cents: Int64) -> Numeric { Numeric(BigDecimal(cents, scale: 2)) }
 }

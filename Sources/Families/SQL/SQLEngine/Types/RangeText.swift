@@ -94,7 +94,7 @@ enum RangeText {
     return SQLRange.merged(ranges)
   }
 
-  /// The index after the range with which a text begins.
+  /// The index just after the range at the start of the text.
   private static func endOfRange(in text: ArraySlice<UInt8>, _ malformed: (String) -> EngineError)
     throws(EngineError) -> Int
   {
@@ -119,7 +119,7 @@ enum RangeText {
 }
 
 extension RecordText {
-  /// As for a row's field, with brackets quoted too.
+  /// Quotes a range bound like a record field, and also if it contains brackets.
   static func appendRangeBound(_ text: [UInt8], to result: inout [UInt8]) {
     if text.contains(UInt8(ascii: "[")) || text.contains(UInt8(ascii: "]")) {
       result.append(UInt8(ascii: "\""))

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What the values of a range type need to know about it.
+/// The type information needed to construct and compare range values.
 struct RangeType {
   let id: TypeID
   let subtype: SQLType

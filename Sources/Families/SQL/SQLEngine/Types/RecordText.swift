@@ -35,7 +35,7 @@ enum RecordText {
   }
 
   /// - Parameter isBound: the item is a bound of a range, which `]` also ends.
-  /// - Returns: nil for nothing at all, which is null.
+  /// - Returns: nil for an empty item, which means NULL.
   static func item(
     _ body: ArraySlice<UInt8>, _ index: inout Int, isBound: Bool = false,
     _ malformed: (String) -> EngineError
@@ -78,7 +78,7 @@ enum RecordText {
       if value.isNull { continue }
       let type = index < record.fields.count ? record.fields[index].type : .text
       appendQuoted(try TextForm.printed(value, as: type, &context), to: &result)
-      // Each level of rows in rows doubles the quotes.
+      // Each level of nesting doubles the quotes, so the text can grow exponentially.
       guard result.count < sizeMaxBytes else { throw outOfMemory(result.count) }
       try context.budget.check(taking: result.count)
     }
@@ -86,7 +86,7 @@ enum RecordText {
     return result
   }
 
-  /// What PostgreSQL gives a text at most.
+  /// PostgreSQL's maximum size of a text (`MaxAllocSize`).
   private static let sizeMaxBytes = 0x3FFF_FFFF
 
   private static func outOfMemory(_ count: Int) -> EngineError {
@@ -96,7 +96,7 @@ enum RecordText {
         + "\(count - sizeMaxBytes + 1) more bytes.")
   }
 
-  /// Quotes what could be misread, with quotes and backslashes doubled.
+  /// Appends a field, quoted if necessary, with its quotes and backslashes doubled.
   static func appendQuoted(_ text: [UInt8], to result: inout [UInt8]) {
     let needsQuotes =
       text.isEmpty || text.contains { Blanks.contains($0) || "\"\\(),".utf8.contains($0) }

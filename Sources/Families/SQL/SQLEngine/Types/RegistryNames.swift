@@ -1,7 +1,8 @@
 import EngineAPI
 import SQLSyntax
 
-/// The texts of regclass, regtype and their kin: a name, or a number.
+/// Text input and output for the OID alias types, such as `regclass` and `regtype`: a name or an
+/// OID.
 enum RegistryNames {
   static func parse(_ text: [UInt8], as type: TypeID, _ context: inout EvaluationContext)
     throws(EngineError) -> Int64
@@ -76,7 +77,7 @@ enum RegistryNames {
     return String(decoding: name, as: UTF8.self)
   }
 
-  /// A type by the SQL name or the catalog's.
+  /// Looks up a type by its SQL name or its name in pg_type.
   static func typeID(_ name: String, _ catalog: any CatalogAccess) -> TypeID? {
     guard let parsed = try? SQLParser.parseTypeName(name), !parsed.isSetOf,
       let id = catalog.typeID(named: parsed.name.name.text, schema: parsed.name.schema?.text)
@@ -108,7 +109,7 @@ enum RegistryNames {
 }
 
 extension Substring {
-  /// Without blanks at both ends.
+  /// The string without leading and trailing white space.
   var trimmingBlanks: String {
     String(decoding: Blanks.trimmed(Array(utf8)), as: UTF8.self)
   }

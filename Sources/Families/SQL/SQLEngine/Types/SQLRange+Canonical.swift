@@ -4,7 +4,8 @@ extension SQLRange {
   static let empty = SQLRange(
     isEmpty: true, lower: nil, upper: nil, lowerIsInclusive: false, upperIsInclusive: false)
 
-  /// The one form of equal ranges: discrete ones are closed below and open above.
+  /// The canonical form of the range. Discrete ranges get an inclusive lower and an exclusive upper
+  /// bound.
   /// - Throws: 22000 if the bounds are in the wrong order.
   func canonical(discreteSubtype: TypeID?) throws(EngineError) -> SQLRange {
     if isEmpty { return .empty }
@@ -69,8 +70,8 @@ extension SQLRange {
     return (a.upperIsInclusive ? 1 : 0) - (b.upperIsInclusive ? 1 : 0)
   }
 
-  /// Where the first range ends against where the second begins: negative if there is a gap or
-  /// they only touch, 0 if they share just that point, positive if they overlap there.
+  /// Compares the upper bound of `a` with the lower bound of `b`: negative if they share no point,
+  /// 0 if they share exactly that point, and positive if `a` extends past it.
   static func compareUpperToLower(_ a: SQLRange, _ b: SQLRange) -> Int {
     guard let x = a.upper, let y = b.lower else { return 1 }
     let order = ValueOrder.compare(x, y, as: a.boundOrder)
@@ -83,7 +84,7 @@ extension SQLRange {
       && compareUpperToLower(b, a) >= 0
   }
 
-  /// Whether the second begins where the first ends, with nothing between and nothing shared.
+  /// Whether `b` starts exactly where `a` ends, with no gap and no overlap.
   static func isAdjacentBefore(_ a: SQLRange, _ b: SQLRange) -> Bool {
     guard !a.isEmpty, !b.isEmpty, let x = a.upper, let y = b.lower else { return false }
     return ValueOrder.compare(x, y, as: a.boundOrder) == 0
@@ -96,7 +97,8 @@ extension SQLRange {
     return order != 0 ? order : compareUpper(a, b)
   }
 
-  /// Sorted, without empty ones, with those that touch joined: a multirange.
+  /// Normalizes ranges into a multirange: sorts them, drops empty ones, and merges those that
+  /// overlap or are adjacent.
   static func merged(_ ranges: [SQLRange]) -> [SQLRange] {
     let sorted = ranges.filter { !$0.isEmpty }.sorted { compare($0, $1) < 0 }
     var result: [SQLRange] = []

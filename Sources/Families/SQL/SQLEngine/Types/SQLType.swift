@@ -1,11 +1,11 @@
-/// A type as a column or an expression has it: which one, and its modifier.
+/// The type of a column or an expression: a type ID and a type modifier (typmod).
 ///
-/// The modifier is PostgreSQL's number: `varchar(n)` and `char(n)` n + 4; `numeric(p, s)`
-/// `(p << 16 | s & 0x7ff) + 4`; `time(p)` and `timestamp(p)` p; `interval` fields `<< 16 | p`;
-/// `bit(n)` n.
+/// Modifiers are encoded as in PostgreSQL: n + 4 for `varchar(n)` and `char(n)`; `(p << 16 | s &
+/// 0x7ff) + 4` for `numeric(p, s)`; p for `time(p)` and `timestamp(p)`; `fields << 16 | p` for
+/// `interval`; n for `bit(n)`.
 struct SQLType: Hashable, Sendable {
   var id: TypeID
-  /// ``noModifier`` if there is none.
+  /// The type modifier; ``noModifier`` if there is none.
   var modifier: Int32
   /// nil for the default. Types that differ only in their collation are equal.
   var collation: Collation?
@@ -39,10 +39,10 @@ struct SQLType: Hashable, Sendable {
   static let jsonb = SQLType(.jsonb)
   static let json = SQLType(.json)
   static let record = SQLType(.record)
-  /// The type of a quoted literal whose context has not decided it.
+  /// The type of a string literal until its context determines one.
   static let unknown = SQLType(.unknown)
 
-  /// `numeric(precision, scale)`.
+  /// The type `numeric(precision, scale)`.
   static func numeric(precision: Int, scale: Int) -> SQLType {
     SQLType(.numeric, modifier: Int32((precision << 16) | (scale & 0x7ff)) + 4)
   }

@@ -1,5 +1,5 @@
-/// What a function finds in an argument. The binder has coerced arguments to the declared types, so
-/// another payload cannot be there.
+/// Typed accessors for function arguments. The binder has coerced the arguments to the declared
+/// types, so the payload always matches.
 extension SQLValue {
   var boolean: Bool {
     guard case .bool(let value) = self else { preconditionFailure("a boolean was promised") }
@@ -11,7 +11,7 @@ extension SQLValue {
     return value
   }
 
-  /// The integer as a count or position.
+  /// The integer as an `Int`, for use as a count or position.
   var position: Int { Int(integer) }
 
   var double: Double {

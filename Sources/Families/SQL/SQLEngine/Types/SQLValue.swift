@@ -1,23 +1,25 @@
-/// One value, without its type: whoever holds it knows the type from the catalog or the binder.
+/// A value without its SQL type, like PostgreSQL's `Datum`. The type comes from the catalog or the
+/// binder.
 ///
-/// Dates and times are ints on PostgreSQL's scale: `date` in days since 2000-01-01, `timestamp`
-/// and `timestamptz` in microseconds since 2000-01-01 00:00 (UTC), `time` in microseconds since
-/// midnight; `Int64.max` and `.min` are `infinity` and `-infinity` of timestamps, `Int32.max` and
-/// `.min` those of dates. An enum's value is an int that the catalog gave to the label, in the
-/// order of the labels.
+/// Dates and times are integers, as in PostgreSQL: `date` in days since 2000-01-01, `timestamp` and
+/// `timestamptz` in microseconds since 2000-01-01 00:00 (UTC), and `time` in microseconds since
+/// midnight. `Int64.max` and `.min` represent `infinity` and `-infinity` for timestamps, and
+/// `Int32.max` and `.min` for dates. An enum value is an integer that the catalog assigns to each
+/// label, in label order.
 enum SQLValue: Sendable {
   case null
   case bool(Bool)
-  /// smallint, integer, bigint, oid and its kin, date, time, timestamp, timestamptz, enums.
+  /// Holds smallint, integer, bigint, oid and its aliases, date, time, timestamp, timestamptz and
+  /// enums.
   case int(Int64)
-  /// double precision; real, already rounded to 24 bits.
+  /// Holds double precision, and real already rounded to single precision.
   case double(Double)
   case numeric(Numeric)
-  /// text, varchar, char(n) (padded), name, json, bytea, "char", jsonpath, refcursor; in UTF-8
-  /// except bytea.
+  /// Holds text, varchar, char(n) (padded), name, json, bytea, "char", jsonpath and refcursor. All
+  /// but bytea are in UTF-8.
   case text([UInt8])
   case interval(Interval)
-  /// time with time zone.
+  /// Holds `time with time zone`.
   case timetz(TimeTZ)
   case uuid(UUIDValue)
   case bits(BitString)
@@ -33,25 +35,26 @@ enum SQLValue: Sendable {
   var isNull: Bool { if case .null = self { true } else { false } }
 }
 
-/// time with time zone: microseconds since midnight there, and seconds west of Greenwich.
+/// A `time with time zone`: microseconds since local midnight, and the UTC offset in seconds west.
 struct TimeTZ: Sendable, Equatable {
   var microseconds: Int64
   var zoneSecondsWest: Int32
 }
 
-/// 128 bits, in the order of their text.
+/// A 128-bit UUID, with the bits in the same order as in its text form.
 struct UUIDValue: Sendable, Equatable {
   var high: UInt64
   var low: UInt64
 }
 
-/// `bit(n)` and `bit varying`: bits from the left in bytes, the last one filled up with zeros.
+/// A `bit(n)` or `bit varying` value, packed most significant bit first. The last byte is padded
+/// with zeros.
 struct BitString: Sendable, Equatable {
   var bytes: [UInt8]
   var count: Int
 }
 
-/// A span of time in three parts that don't convert into each other by themselves.
+/// An interval. Months, days and microseconds are stored separately, because their ratios vary.
 struct Interval: Sendable, Equatable {
   var months: Int32
   var days: Int32
@@ -64,20 +67,20 @@ struct Interval: Sendable, Equatable {
   }
 }
 
-/// An array of any number of dimensions, row by row.
+/// An array with any number of dimensions, in row-major order.
 struct SQLArray: Sendable {
-  /// One dimension: its first subscript and how many there are.
+  /// The lower bound and the length of one dimension.
   struct Dimension: Sendable, Equatable {
     var lowerBound: Int
     var count: Int
   }
 
-  /// Empty for the empty array.
+  /// An empty array has no dimensions.
   var dimensions: [Dimension]
   var elements: [SQLValue]
   var elementType: TypeID
 
-  /// One dimension with subscripts from 1; the empty array if there are no elements.
+  /// Creates a one-dimensional array with subscripts from 1, or the empty array.
   init(_ elements: [SQLValue], of elementType: TypeID) {
     dimensions = elements.isEmpty ? [] : [Dimension(lowerBound: 1, count: elements.count)]
     self.elements = elements
@@ -91,9 +94,9 @@ struct SQLArray: Sendable {
   }
 }
 
-/// A row as a value: of a composite type, a table's row, or of `ROW(…)`.
+/// A row value: a composite type's value, a table row, or the result of `ROW(…)`.
 struct SQLRecord: Sendable {
-  /// ``TypeID/record`` for `ROW(…)`.
+  /// The composite type; ``TypeID/record`` for `ROW(…)`.
   var type: TypeID
   var fields: [TypeInfo.Field]
   var values: [SQLValue]

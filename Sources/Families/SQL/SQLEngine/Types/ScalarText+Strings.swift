@@ -2,7 +2,8 @@ import DataFormats
 import EngineAPI
 
 extension ScalarText {
-  /// Fits a text to `varchar(n)`; a cast cuts, an assignment refuses all but blanks.
+  /// Coerces a text to `varchar(n)`. An explicit cast truncates it; an assignment may drop only
+  /// spaces.
   /// - Throws: 22001.
   static func fitVarchar(_ text: [UInt8], modifier: Int32, isExplicit: Bool) throws(EngineError)
     -> [UInt8]
@@ -17,7 +18,7 @@ extension ScalarText {
     return Array(text[..<end])
   }
 
-  /// Fits a text to `char(n)`: padded with blanks.
+  /// Coerces a text to `char(n)`, padding it with spaces.
   static func fitCharacter(_ text: [UInt8], modifier: Int32, isExplicit: Bool)
     throws(EngineError) -> [UInt8]
   {
@@ -34,7 +35,7 @@ extension ScalarText {
     return Array(text[..<end])
   }
 
-  /// name holds 63 bytes.
+  /// Truncates a text to the 63 bytes of a `name`, at a character boundary.
   static func fitName(_ text: [UInt8]) -> [UInt8] {
     guard text.count > 63 else { return text }
     var end = 63
@@ -60,7 +61,7 @@ extension ScalarText {
     UUIDText.utf8(UInt128(value.high) << 64 | UInt128(value.low))
   }
 
-  /// `\x…` in hexadecimal, or the escape form.
+  /// Parses a `bytea` in hex format (`\x…`) or in escape format.
   static func parseBytea(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
     if text.starts(with: "\\x".utf8) { return try HexadecimalText.decode(text[2...]) }
     var result: [UInt8] = []
@@ -101,7 +102,8 @@ extension ScalarText {
     return result
   }
 
-  /// `B'0101'` and `X'1F'` contents. - Throws: 22P02, 22001, 22026.
+  /// Parses the contents of a bit string literal, such as `B'0101'` or `X'1F'`.
+  /// - Throws: 22P02, 22001, 22026.
   static func parseBits(_ text: [UInt8], modifier: Int32, isVarying: Bool)
     throws(EngineError) -> BitString
   {
@@ -157,7 +159,7 @@ extension BitString {
   var text: [UInt8] { (0..<count).map { self[$0] ? 49 : 48 } }
 }
 
-/// Hexadecimal digits as PostgreSQL reads them, with blanks between bytes.
+/// Decodes hexadecimal text as PostgreSQL does, allowing white space between bytes.
 enum HexadecimalText {
   /// - Throws: 22023.
   static func decode(_ text: ArraySlice<UInt8>) throws(EngineError) -> [UInt8] {
@@ -189,7 +191,7 @@ enum HexadecimalText {
   }
 }
 
-/// Characters of UTF-8 texts: what PostgreSQL counts, a code point each.
+/// Character operations on UTF-8 text. As in PostgreSQL, each code point is one character.
 enum UTF8Text {
   static func characterCount(_ text: [UInt8]) -> Int {
     var count = 0
@@ -197,7 +199,8 @@ enum UTF8Text {
     return count
   }
 
-  /// Where a character starts, counted from 0; the end if there are fewer.
+  /// The byte offset of a character, given its zero-based index; the text's length if it is out of
+  /// range.
   static func offset(ofCharacter index: Int, in text: [UInt8]) -> Int {
     if index <= 0 { return 0 }
     var seen = 0

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The text forms of numbers, booleans, strings, uuid, bytea and bits.
 enum ScalarText {
-  /// - Parameter typeName: as format_type prints it, for the error.
+  /// - Parameter typeName: the type's name for error messages, as `format_type` prints it.
   static func parseInteger(
     _ text: [UInt8], _ range: ClosedRange<Int64>, typeName: String
   ) throws(EngineError) -> Int64 {
@@ -37,13 +37,13 @@ enum ScalarText {
       "value \"\(String(decoding: text, as: UTF8.self))\" is out of range for type \(typeName)")
   }
 
-  /// oid and its kin: 32 bits without sign, though a sign is read.
+  /// Parses an OID, which is an unsigned 32-bit number. Negative input wraps around.
   static func parseOID(_ text: [UInt8]) throws(EngineError) -> Int64 {
     let value = try parseInteger(text, -0x8000_0000...0xffff_ffff, typeName: "oid")
     return value < 0 ? value + 0x1_0000_0000 : value
   }
 
-  /// Any unique prefix of true, false, yes, no, and on, off, 1, 0.
+  /// Accepts any unique prefix of true, false, yes, no, on or off, as well as 1 and 0.
   static func parseBoolean(_ text: [UInt8]) throws(EngineError) -> Bool {
     let word = String(decoding: Blanks.trimmed(text), as: UTF8.self).lowercased()
     if !word.isEmpty {
@@ -121,7 +121,7 @@ enum ScalarText {
     return 128 - odd.leadingZeroBitCount == (isReal ? 25 : 54)
   }
 
-  /// Turns Swift's shortest text into C's `%g` layout.
+  /// Reformats Swift's shortest round-trip text in the style of C's `%g`.
   private static func arrange(_ shortest: [UInt8], fixedDigitsMax: Int) -> [UInt8] {
     var digits: [UInt8] = []
     var pointAt: Int?

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The text form of values: what literals are read from and results printed as.
+/// The text input and output of values, used to parse literals and print results.
 enum TextForm {
-  /// Reads a value from its text form; a literal without a type, COPY, casts from text.
+  /// Parses a value from its text form, for untyped literals, COPY and casts from text.
   /// - Throws: 22P02, 22003, 22007, 22008 and others, as PostgreSQL's input functions do.
   static func parse(_ text: [UInt8], as type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
@@ -97,7 +97,7 @@ enum TextForm {
     }
   }
 
-  /// Types that are kept as their text in one form.
+  /// Parses the types that are stored as canonical text.
   private static func parseWritten(
     _ text: [UInt8], _ type: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue? {
@@ -133,7 +133,7 @@ enum TextForm {
     throws(EngineError) -> Int64
   { try ScalarText.parseInteger(text, range, typeName: name) }
 
-  /// Prints a value that is not null as PostgreSQL's output functions do.
+  /// Prints a non-null value as PostgreSQL's output functions do.
   static func printed(_ value: SQLValue, as type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> [UInt8]
   {
@@ -178,7 +178,7 @@ enum TextForm {
     }
   }
 
-  /// The type under all domains.
+  /// The base type of a domain, resolved through any nested domains.
   static func baseType(_ id: TypeID, _ context: inout EvaluationContext) throws(EngineError)
     -> TypeID
   {
@@ -231,7 +231,7 @@ extension TypeID {
 }
 
 extension SQLArray {
-  /// The subscripts of `int2vector` and `oidvector` begin with 0.
+  /// Creates an `int2vector` or `oidvector`, whose subscripts start at 0.
   init(vector numbers: [SQLValue], of element: TypeID) {
     self.init(
       numbers,
@@ -241,7 +241,7 @@ extension SQLArray {
 }
 
 extension CatalogAccess {
-  /// The type under all domains, with the innermost modifier.
+  /// The base type of a domain, resolved through any nested domains, with the innermost modifier.
   func baseType(of type: SQLType) -> SQLType {
     var type = type
     while type.id >= TypeID.firstBundled, case .domain(let base) = typeInfo(type.id)?.kind {

@@ -1,13 +1,12 @@
 import EngineAPI
 
-/// `tid`: where a row's version lies, as `(page,place)`.
+/// The `tid` type: the physical location of a row version, as `(page,offset)`.
 ///
-/// The value is one integer, the page above the place, so that it compares as PostgreSQL compares
-/// it.
+/// It is stored as one integer with the page number in the high bits, so it sorts as in PostgreSQL.
 enum TupleID {
   private static let placeBitCount: Int64 = 16
 
-  /// Of a version of a heap, by its index.
+  /// The `tid` of the row version at a heap index.
   static func value(ofVersion index: Int) -> Int64 {
     Int64(index / HeapPage.rowCountMax) << placeBitCount
       | Int64(index % HeapPage.rowCountMax + 1)

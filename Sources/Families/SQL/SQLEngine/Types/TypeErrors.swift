@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension EngineError {
-  /// An error with an SQLSTATE; its class decides the category.
+  /// An error with a SQLSTATE, whose class determines the error's category.
   static func sql(
     _ code: String, _ message: String, hint: String? = nil, detail: String? = nil
   ) -> EngineError {
@@ -14,7 +14,8 @@ extension EngineError {
     case "40": .conflict
     case "42": code == "42601" ? .syntax : .reference
     case "0A": .unsupported
-    // What ends a statement from outside would not end it so another time.
+    // Operator intervention comes from outside the statement, so a rerun would not fail the same
+    // way.
     case "57": .interrupted
     case "53": code == "53200" ? .interrupted : .limit
     case "54": .limit
@@ -23,7 +24,7 @@ extension EngineError {
     }
   }
 
-  /// The statement was asked to stop, or wants more memory than there is.
+  /// The error for a statement that was canceled, timed out or ran out of memory.
   static func stopped(_ stop: StatementBudget.Stop) -> EngineError {
     switch stop {
     case .interrupted(.request): .sql("57014", "canceling statement due to user request")
@@ -40,7 +41,7 @@ extension EngineError {
     .sql("42P01", "relation with OID \(id) does not exist")
   }
 
-  /// 22P02: a text that is no value of the type.
+  /// 22P02: the text is not valid input for the type.
   static func invalidText(_ text: [UInt8], for typeName: String) -> EngineError {
     let shown = String(decoding: text, as: UTF8.self)
     return .sql("22P02", "invalid input syntax for type \(typeName): \"\(shown)\"")
@@ -53,8 +54,8 @@ extension EngineError {
 
   static let divisionByZero = EngineError.sql("22012", "division by zero")
 
-  /// 22023: invalid_parameter_value.
-  /// - Parameter bytes: the first that are no character.
+  /// 22021: the text is not valid UTF-8.
+  /// - Parameter bytes: the first invalid byte sequence.
   static func invalidUTF8(_ bytes: [UInt8]) -> EngineError {
     let shown = bytes.map { "0x" + Hexadecimal.text(of: $0) }
     return .sql(
@@ -67,8 +68,9 @@ extension EngineError {
 }
 
 extension StatementBudget {
-  /// Polled once a batch, and before anything that takes much memory at once.
-  /// - Parameter sizeBytes: what is going to be taken.
+  /// Checks for cancellation and the memory limit. Call it once per batch and before any large
+  /// allocation.
+  /// - Parameter sizeBytes: the size of the upcoming allocation.
   /// - Throws: 57014, 53200.
   func check(taking sizeBytes: Int = batchSizeBytes) throws(EngineError) {
     if let stop = poll(taking: sizeBytes) { throw .stopped(stop) }

@@ -1,14 +1,14 @@
-/// Which type: PostgreSQL's object identifier of it in pg_type.
+/// A type's object identifier (OID) in pg_type.
 ///
-/// Built-in types have PostgreSQL's own numbers; the catalog gives numbers from
-/// ``firstUserDefined`` to the types that users make, and to the array type of each.
+/// Built-in types have the same OIDs as in PostgreSQL. The catalog assigns IDs from
+/// ``firstUserDefined`` upward to user-defined types and their array types.
 struct TypeID: RawRepresentable, Hashable, Comparable, Sendable {
   var rawValue: UInt32
 
   init(rawValue: UInt32) { self.rawValue = rawValue }
   init(_ rawValue: UInt32) { self.rawValue = rawValue }
 
-  /// The lowest number the catalog may give away.
+  /// The lowest ID that the catalog can assign.
   static let firstUserDefined = TypeID(16384)
   /// The lowest number of an extension's type. No type below it is a domain.
   static let firstBundled = TypeID(14000)
@@ -38,7 +38,7 @@ extension TypeID {
   static let name = TypeID(19)
   static let int8 = TypeID(20)
   static let int2 = TypeID(21)
-  /// Numbers with blanks between them, in the system's tables only.
+  /// A space-separated list of integers, used only in the system catalogs.
   static let int2vector = TypeID(22)
   static let int4 = TypeID(23)
   static let regproc = TypeID(24)
@@ -92,7 +92,7 @@ extension TypeID {
   static let datemultirange = TypeID(4535)
   static let int8multirange = TypeID(4536)
 
-  // Types of extensions, which PostgreSQL numbers when they are made.
+  // Extension types. These IDs are fixed, whereas PostgreSQL assigns them at CREATE EXTENSION.
   static let citext = TypeID(14001)
   static let hstore = TypeID(14003)
   static let ltree = TypeID(14005)
@@ -101,7 +101,7 @@ extension TypeID {
   static let vector = TypeID(14011)
   static let largeObject = TypeID(14041)
 
-  // Pseudo-types: they stand in signatures, never for a stored value.
+  // Pseudo-types, which appear in function signatures but are never stored.
   static let record = TypeID(2249)
   static let recordArray = TypeID(2287)
   static let cstring = TypeID(2275)
@@ -122,15 +122,16 @@ extension TypeID {
 
   static let textArray = TypeID(1009)
 
-  /// Whether the type stands for another that a call decides.
+  /// Whether this is a polymorphic pseudo-type, which each call resolves to an actual type.
   var isPolymorphic: Bool { isElementPolymorphic || isCompatiblePolymorphic }
 
-  /// The family in which all arguments must be of one type.
+  /// Whether the type is in the `anyelement` family, whose arguments must all have the same type.
   var isElementPolymorphic: Bool {
     [.anyElement, .anyArray, .anyNonArray, .anyEnum, .anyRange, .anyMultirange].contains(self)
   }
 
-  /// The family whose arguments are brought to a common type.
+  /// Whether the type is in the `anycompatible` family, whose arguments are coerced to a common
+  /// type.
   var isCompatiblePolymorphic: Bool {
     [
       .anyCompatible, .anyCompatibleArray, .anyCompatibleNonArray, .anyCompatibleRange,

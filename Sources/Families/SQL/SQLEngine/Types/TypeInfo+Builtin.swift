@@ -1,8 +1,8 @@
-/// The rows of pg_type that Loupe has, with PostgreSQL 15's numbers.
+/// The built-in rows of pg_type, with PostgreSQL 15's OIDs.
 ///
 /// **Source:** PostgreSQL 15, src/include/catalog/pg_type.dat.
 enum BuiltinTypes {
-  /// Every built-in type, arrays included, by number.
+  /// All built-in types, including array types, by OID.
   static let byID: [TypeID: TypeInfo] = {
     var result: [TypeID: TypeInfo] = [:]
     for type in base + pseudo + ranges + written + bundled {
@@ -12,14 +12,14 @@ enum BuiltinTypes {
     return result
   }()
 
-  /// Every built-in type's number, by its name in pg_type.
+  /// The OID of each built-in type, by its name in pg_type.
   static let byName: [String: TypeID] = {
     var result: [String: TypeID] = [:]
     for (id, type) in byID { result[type.name] = id }
     return result
   }()
 
-  /// The array type that goes with a type.
+  /// The array type for an element type.
   static func array(of type: TypeInfo) -> TypeInfo {
     TypeInfo(
       id: type.arrayID, name: "_" + type.name, displayName: type.displayName + "[]",

@@ -1,4 +1,4 @@
-/// Types whose values are kept as their text in one form, and those that extensions bring.
+/// The types that are stored as canonical text, and the types of bundled extensions.
 ///
 /// **Source:** PostgreSQL 15, src/include/catalog/pg_type.dat.
 extension BuiltinTypes {
@@ -23,7 +23,8 @@ extension BuiltinTypes {
     type(3769, "regdictionary", "regdictionary", .numeric, length: 4, array: 3770),
   ]
 
-  /// They have a name only where their extension has been created: see ``ExtensionLibrary``.
+  /// Extension types, which are visible by name only after CREATE EXTENSION. See
+  /// ``ExtensionLibrary``.
   static let bundled: [TypeInfo] =
     indexKeys + [
       type(14001, "citext", "citext", .string, length: -1, array: 14002),

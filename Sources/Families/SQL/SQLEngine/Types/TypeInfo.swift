@@ -1,6 +1,6 @@
-/// What the catalog knows of one type: a row of pg_type.
+/// The catalog's description of a type: a row of pg_type.
 struct TypeInfo: Sendable {
-  /// pg_type.typcategory: decides what is coerced to what.
+  /// `pg_type.typcategory`, which guides implicit coercion.
   enum Category: Character, Sendable {
     case array = "A"
     case boolean = "B"
@@ -20,7 +20,7 @@ struct TypeInfo: Sendable {
     case internalUse = "Z"
   }
 
-  /// How values of the type are made up.
+  /// The structure of the type's values.
   enum Kind: Sendable {
     case base
     case pseudo
@@ -39,18 +39,19 @@ struct TypeInfo: Sendable {
   }
 
   var id: TypeID
-  /// pg_type.typname, as in `int4`.
+  /// `pg_type.typname`, such as `int4`.
   var name: String
-  /// As format_type prints it, as in `integer`; for a user's type with its schema if that is not
-  /// on the search path.
+  /// The name as `format_type` prints it, such as `integer`. A user-defined type is
+  /// schema-qualified if it is not on the search path.
   var displayName: String
   var category: Category
-  /// Wins over others of its category when a call is ambiguous.
+  /// Whether the type is preferred within its category when a call is ambiguous.
   var isPreferred: Bool
   var kind: Kind
-  /// The type of arrays of it; ``TypeID/none`` if there is none.
+  /// The corresponding array type; ``TypeID/none`` if there is none.
   var arrayID: TypeID
-  /// pg_type.typlen: -1 for varying, -2 for null-terminated.
+  /// `pg_type.typlen`: the size in bytes, -1 for variable length, or -2 for a null-terminated
+  /// string.
   var length: Int
 
   var isArray: Bool { if case .array = kind { true } else { false } }
@@ -58,6 +59,6 @@ struct TypeInfo: Sendable {
   var isComposite: Bool { if case .composite = kind { true } else { id == .record } }
   var isEnumeration: Bool { if case .enumeration = kind { true } else { false } }
 
-  /// The type of an array's elements; nil for what is no array.
+  /// The element type of an array; nil for other types.
   var elementID: TypeID? { if case .array(let element) = kind { element } else { nil } }
 }

@@ -3,7 +3,7 @@
 ///
 /// **Source:** PostgreSQL 15, the contents of pg_type.
 struct TypeLayout {
-  /// The stages of conversion, by the suffix of their functions' names.
+  /// The kinds of I/O function. The raw value is the suffix of the function's name.
   enum Conversion: String, CaseIterable {
     case input = "in"
     case output = "out"
@@ -36,7 +36,7 @@ struct TypeLayout {
 
   private var isContainer: Bool { !info.id.isVector && !info.isDomain && inner != nil }
 
-  /// In bytes; negative if it varies.
+  /// The size of a value in bytes; negative for variable-length types.
   var length: Int { base.info.isEnumeration ? 4 : base.info.length }
 
   var isPassedByValue: Bool { [1, 2, 4, 8].contains(length) && base.info.id != .macaddr8 }
@@ -60,13 +60,13 @@ struct TypeLayout {
     return [.numeric, .inet, .cidr].contains(id) ? "m" : "x"
   }
 
-  /// Separates the elements of an array.
+  /// The character that separates array elements in text form.
   var delimiter: String {
     if info.isDomain || info.isArray, let inner { return inner.delimiter }
     return info.id == .box ? ";" : ","
   }
 
-  /// What a subscript yields. Some types of fixed size count as arrays for this purpose.
+  /// The type that subscripting returns. Some fixed-size types count as arrays for this purpose.
   var element: TypeID {
     switch info.id {
     case .name: .internalChar

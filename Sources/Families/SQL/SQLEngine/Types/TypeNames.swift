@@ -1,4 +1,4 @@
-/// Types' names with their modifiers, as format_type prints them.
+/// Formats type names with their modifiers, as `format_type` does.
 enum TypeNames {
   static func display(_ type: SQLType, _ catalog: any CatalogAccess) -> String {
     guard let info = catalog.typeInfo(type.id) else { return type.id == .none ? "-" : "???" }
@@ -6,7 +6,6 @@ enum TypeNames {
       return display(SQLType(element, modifier: type.modifier), catalog) + "[]"
     }
     guard type.modifier >= 0 else {
-      // format_type says `"char"` and bpchar for char without a length, when a modifier was given.
       return catalog.shownName(of: info)
     }
     return withModifier(type, catalog.shownName(of: info))
@@ -35,7 +34,7 @@ enum TypeNames {
   }
 }
 
-/// The fields an interval's modifier may keep: bits as in PostgreSQL's INTERVAL_MASK.
+/// The field mask in an interval's type modifier, with the bits of PostgreSQL's `INTERVAL_MASK`.
 enum IntervalFields {
   static let month: Int32 = 1 << 1
   static let year: Int32 = 1 << 2
@@ -55,6 +54,6 @@ enum IntervalFields {
 
   static func name(ofMask mask: Int32) -> String? { names.first { $0.mask == mask }?.name }
 
-  /// The mask of `year to month` and the like, in lower case; nil for what is no such name.
+  /// The mask for a lowercase field name such as `year to month`; nil if the name is unknown.
   static func mask(named name: String) -> Int32? { names.first { $0.name == name }?.mask }
 }

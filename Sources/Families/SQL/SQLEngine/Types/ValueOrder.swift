@@ -9,8 +9,8 @@ enum ValueOrder {
     return a.count - b.count
   }
 
-  /// Three-way comparison in the type's default B-tree order; neither may be null, though elements
-  /// within them may be: those come last.
+  /// Three-way comparison in the type's default B-tree order. Neither value may be NULL, but nested
+  /// elements may be, and they sort last.
   /// - Returns: negative, 0 or positive.
   static func compare(_ a: SQLValue, _ b: SQLValue, as type: TypeID) -> Int {
     switch (a, b) {
@@ -27,7 +27,7 @@ enum ValueOrder {
     }
   }
 
-  /// NaN is equal to itself and above everything.
+  /// NaN equals itself and sorts above all other values.
   static func compareDoubles(_ x: Double, _ y: Double) -> Int {
     if x < y { return -1 }
     if x > y { return 1 }
@@ -42,7 +42,7 @@ enum ValueOrder {
     return Array(text[..<end])
   }
 
-  /// The bytes that equal texts of a type have in common.
+  /// Normalizes a text so that equal values of the type have identical bytes.
   static func comparable(_ text: [UInt8], as type: TypeID) -> [UInt8] {
     let type = type.forEquality
     return type.hasSortKeys ? type.sortKey(of: text) : type == .bpchar ? withoutPadding(text) : text
@@ -78,7 +78,7 @@ enum ValueOrder {
     }
   }
 
-  /// Nulls are equal to each other and last.
+  /// NULLs equal each other and sort last.
   static func compareNullable(_ a: SQLValue, _ b: SQLValue, as type: TypeID) -> Int {
     if a.isNull || b.isNull { return (a.isNull ? 1 : 0) - (b.isNull ? 1 : 0) }
     return compare(a, b, as: type)
@@ -107,7 +107,7 @@ enum ValueOrder {
     return a.values.count - b.values.count
   }
 
-  /// Equal values hash equally; for hash joins, aggregation, DISTINCT.
+  /// Hashes a value for hash joins, aggregation and DISTINCT. Equal values have equal hashes.
   static func hash(_ value: SQLValue, as type: TypeID, into hash: inout UInt64) {
     func mix(_ word: UInt64) { hash = StableHash.hash(word, seed: hash) }
     func mix(_ bytes: [UInt8]) { hash = StableHash.hash(bytes, seed: hash) }
@@ -166,14 +166,15 @@ extension JSONNode {
     }
   }
 
-  /// Object > array > boolean > number > string > null; containers by how many they have first.
+  /// Orders by type (object > array > boolean > number > string > null), and containers by size
+  /// first.
   static func compare(_ a: JSONNode, _ b: JSONNode) -> Int {
     switch (a, b) {
     case (.bool(let x), .bool(let y)): return (x ? 1 : 0) - (y ? 1 : 0)
     case (.number(let x), .number(let y)): return Numeric.compare(x, y)
     case (.string(let x), .string(let y)): return ValueOrder.compareBytes(x, y)
     case (.array(let x), .array(let y)):
-      // An empty array sorts below everything, a quirk of PostgreSQL's that is kept.
+      // Shorter arrays sort first. As in PostgreSQL, an empty array even sorts below all scalars.
       if x.count != y.count { return x.count - y.count }
       for (left, right) in zip(x, y) {
         let order = compare(left, right)

@@ -6,7 +6,7 @@ import SQLSyntax
 struct DriverExecutor {
   let session: SQLSession
 
-  /// What is known of a driver's statement, without running it.
+  /// Parses and analyzes a driver's statement without running it.
   func describe(_ text: Span<UInt8>, _ types: [UInt32]) throws(EngineError) -> DriverStatement {
     if let found = text.withUnsafeBufferPointer({ session.drivers.find($0, types, session) }) {
       try requireUsableTransaction(for: found.statement)
@@ -48,7 +48,7 @@ struct DriverExecutor {
     }
   }
 
-  /// The columns that a statement gives; nil if it gives no rows.
+  /// The statement's result columns; nil if it returns no rows.
   private func outputs(of statement: Statement, _ binder: Binder) throws(EngineError) -> [Column]? {
     if case .update(let update) = statement, let query = CatalogUpdate(update)?.query {
       _ = try binder.bindQuery(query, parent: nil)
@@ -94,10 +94,11 @@ struct DriverExecutor {
     }
   }
 
-  // Running.
+  // MARK: - Execution
 
-  /// A statement with typed parameters: `$1::23` is the first one, of the type with that number.
-  /// - Returns: nil for a text without a statement.
+  /// Binds typed parameters to a statement. The name `$1::23` means the first parameter, with type
+  /// OID 23.
+  /// - Returns: nil if the text contains no statement.
   func bind(_ text: Span<UInt8>, _ parameters: [JSON.Member]) throws(EngineError) -> StatementRun? {
     var types: [UInt32] = []
     types.reserveCapacity(parameters.count)
@@ -146,7 +147,8 @@ struct DriverExecutor {
     return try TextForm.parse(text, as: type, &evaluation)
   }
 
-  /// The 23 of `$1::23`; nil for a name of another form, or with another number.
+  /// The type OID in a name such as `$1::23`; nil if the name is malformed or is for another
+  /// parameter.
   private static func type(in name: String, number: Int) -> UInt32? {
     var (numbers, colonCount) = ((0, 0), 0)
     guard name.utf8.first == UInt8(ascii: "$"), name.utf8.count <= 19,
@@ -163,7 +165,7 @@ struct DriverExecutor {
     return colonCount == 2 && numbers.0 == number ? UInt32(exactly: numbers.1) : nil
   }
 
-  /// Runs a statement whose plan is kept.
+  /// Runs a statement with its cached plan, replanning it if necessary.
   func run(_ known: DriverStatement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     guard let statement = known.statement else { throw .internalError("no statement") }
     if let plan = known.plan {
@@ -180,7 +182,7 @@ struct DriverExecutor {
 }
 
 extension LogicalPlan {
-  /// The column below that a column gives as it is.
+  /// Traces a column through plain projections to its source column.
   fileprivate func source(of id: ColumnID) -> ColumnID {
     if case .project(let input, let items) = self,
       case .column(let inner, _)? = items.first(where: { $0.id == id })?.expression

@@ -3,18 +3,19 @@ import EngineAPI
 /// A driver's request that is not a statement. It changes the effect of later statements, so the
 /// undo journal stores it.
 package enum DriverRequest: Request {
-  /// The session is as a new one in a database. It has what clients have and people don't: time
-  /// passes while it sleeps.
+  /// Starts the session afresh in a database, as a driver's session. Unlike at the prompt,
+  /// `pg_sleep` then waits for the clock.
   case connect(database: String, user: String, settings: [(name: String, value: String)])
   case prepare(name: String, text: [UInt8], types: [UInt32])
-  /// Unlike DEALLOCATE it asks nobody whether the statement was there.
+  /// Unlike DEALLOCATE, this succeeds even if the prepared statement does not exist.
   case deallocate(name: String)
   /// Unlike CLOSE, it also works for a missing cursor and in a failed transaction.
   case closeCursor(name: String)
-  /// Statements from here on are one transaction, if none is open: up to ``end``.
+  /// Runs the following statements, up to ``end``, in one implicit transaction, unless a
+  /// transaction is already open.
   case group
   case end(commits: Bool)
-  /// The driver has made a mistake that no statement made: an open transaction fails by it.
+  /// Reports a protocol error outside any statement, which aborts an open transaction.
   case fail
 
   /// The name under which the settings of ``connect`` carry the client's address.

@@ -1,17 +1,16 @@
 import EngineAPI
 import SQLSyntax
 
-/// A statement that a driver has sent, with the types of its parameters: what Parse finds out, and
-/// what each Execute uses again.
+/// A driver's statement and its parameter types, as analyzed by Parse and reused by each Execute.
 final class DriverStatement {
-  /// Nil for a text without one.
+  /// Nil for an empty query.
   let statement: Statement?
-  /// All known: those that the driver told, and those that the statement tells.
+  /// The types of all parameters, whether declared by the driver or inferred from the statement.
   let types: [SQLType]
   let outline: StatementOutline
-  /// Of its last run.
+  /// The cached plan from the last execution.
   var plan: StatementPlan?
-  /// Under which it was bound.
+  /// The catalog version under which the statement was bound.
   private let catalogVersion: Int
   private let settings: Settings
 
@@ -33,9 +32,10 @@ final class DriverStatement {
   }
 }
 
-/// The statements that drivers of a session have sent last, by their texts.
+/// A session's cache of recent driver statements, keyed by text and parameter types.
 final class DriverStatements {
-  /// When there are so many, all are forgotten: a session repeats few statements.
+  /// The cache is cleared when it reaches this size, because a session repeats only a few
+  /// statements.
   private static let countMax = 256
 
   private struct Entry {
@@ -44,10 +44,10 @@ final class DriverStatements {
     var statement: DriverStatement
   }
 
-  /// By a hash of text and types. Of two that have the same, the later one is kept.
+  /// The entries by a hash of their text and types. On a collision, the newer entry wins.
   private var known: [UInt64: Entry] = [:]
 
-  /// - Parameter text: as it was sent.
+  /// - Parameter text: the statement exactly as the driver sent it.
   func find(_ text: UnsafeBufferPointer<UInt8>, _ types: [UInt32], _ session: SQLSession)
     -> DriverStatement?
   {
@@ -58,7 +58,7 @@ final class DriverStatements {
     return found.statement
   }
 
-  /// Keeps a statement for its text: as the driver wrote its types, and with all of them known.
+  /// Caches a statement under both the declared and the resolved parameter types.
   func keep(_ statement: DriverStatement, _ text: UnsafeBufferPointer<UInt8>, _ types: [UInt32]) {
     if known.count >= Self.countMax { known.removeAll() }
     let bytes = Array(text)
@@ -74,7 +74,7 @@ final class DriverStatements {
 }
 
 extension Statement {
-  /// A query or a change of rows: it has a plan that can be kept.
+  /// Whether the statement is a query or DML whose plan can be cached.
   var hasKeptPlan: Bool {
     switch self {
     case .query(let query): query.intoClause == nil
@@ -84,7 +84,7 @@ extension Statement {
     }
   }
 
-  /// It begins or ends a transaction, and names nothing.
+  /// Whether the statement is a plain BEGIN, COMMIT or ROLLBACK.
   var isPlainControl: Bool {
     switch self {
     case .transaction(.begin), .transaction(.commit), .transaction(.rollback): true
@@ -92,7 +92,7 @@ extension Statement {
     }
   }
 
-  /// It is heard in a transaction that has failed.
+  /// Whether the statement is a COMMIT or a ROLLBACK, which an aborted transaction still accepts.
   var endsTransaction: Bool {
     switch self {
     case .transaction(.commit), .transaction(.rollback), .transaction(.rollbackTo): true

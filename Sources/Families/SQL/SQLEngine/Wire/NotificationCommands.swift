@@ -30,7 +30,7 @@ struct NotificationCommands {
     return session.tag("LISTEN")
   }
 
-  /// - Parameter channel: nil for all.
+  /// - Parameter channel: nil for all channels.
   func unlisten(_ channel: Identifier?) -> Outcome {
     listen(on: channel.map { gone in channels.filter { $0 != gone.text } } ?? [])
     return session.tag("UNLISTEN")
@@ -46,7 +46,7 @@ struct NotificationCommands {
     }
     guard let transaction = session.transaction else { return }
     transaction.hasNotified = true
-    // What is said twice in a transaction is heard once, as in PostgreSQL.
+    // As in PostgreSQL, duplicate notifications within a transaction are delivered once.
     let isKnown = transaction.notifications.contains {
       $0.channel == channel && $0.payload == payload && transaction.liveIDs.contains($0.part)
     }
@@ -55,7 +55,7 @@ struct NotificationCommands {
       Notification(channel: channel, payload: payload, part: transaction.writerID))
   }
 
-  /// The transaction has committed: whoever listens hears what it said.
+  /// Delivers a committed transaction's notifications to all listening sessions.
   func deliver(of transaction: Transaction, from process: Int) {
     for notification in transaction.notifications
     where transaction.liveIDs.contains(notification.part) {
@@ -73,11 +73,11 @@ struct NotificationCommands {
   }
 }
 
-/// What NOTIFY sends, kept by its transaction until that commits.
+/// A NOTIFY message, held by its transaction until commit.
 struct Notification: Equatable {
   var channel: String
   var payload: String
-  /// The part of the transaction that sent it: if that is rolled back, so is this.
+  /// The (sub)transaction that sent the notification. If it aborts, the notification is dropped.
   var part: TransactionID
 }
 
@@ -88,7 +88,7 @@ extension SessionAccess {
 
   var channels: [String] { session.notifications.channels }
 
-  /// Time passes for a driver's statement only: a person moves it himself.
+  /// Only a driver's statement sleeps. At the prompt, the user advances the clock.
   func sleep(milliseconds: Int64) throws(EngineError) -> Bool {
     guard session.settings.values[SettingNames.client] != nil, let run = session.run else {
       return false
@@ -116,7 +116,7 @@ extension CatalogAccess {
   func sleep(milliseconds: Int64) throws(EngineError) -> Bool { false }
 }
 
-/// Functions that say and hear the same.
+/// The SQL functions for LISTEN and NOTIFY.
 enum NotificationFunctions {
   static let functions: [FunctionDefinition] = [
     function("pg_notify(text, text) void", strict: false, .volatile) {

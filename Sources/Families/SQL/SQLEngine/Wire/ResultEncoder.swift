@@ -5,10 +5,10 @@ import EngineAPI
 struct ResultEncoder {
   let session: SQLSession
 
-  // Results.
+  // MARK: - Results
 
-  /// A column of a result, as people and as drivers are told of it.
-  /// - Parameter source: the column of a table that it shows.
+  /// Describes a result column, both for display and for drivers.
+  /// - Parameter source: the table column that it comes from.
   func column(_ name: String, _ type: SQLType, of source: (ObjectID, Int)? = nil) -> Column {
     var base = session.access.baseType(of: type)
     if base.id == .unknown { base = .text }

@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// What drivers ask beside their statements.
+/// The services that drivers need besides running statements.
 extension SQLSession: Preparing {
   func statements(in text: Span<UInt8>) throws(EngineError) -> [Range<Int>] {
     if settings.hasStandardStrings { return try ranges(ofStatementsIn: text) }
@@ -10,7 +10,7 @@ extension SQLSession: Preparing {
   }
 
   private func ranges(ofStatementsIn text: Span<UInt8>) throws(EngineError) -> [Range<Int>] {
-    // One statement is parsed when it runs, which is not even needed if it came before.
+    // A single statement is parsed only when it runs, and not at all if it is cached.
     switch SQLStatementScanner.extent(of: text, isAtEnd: true) {
     case .statement(let end), .statementUnlessContinued(let end):
       let rest = text.extracting(end..<text.count)
@@ -56,7 +56,7 @@ extension SQLSession: Preparing {
       return String(decoding: bytes, as: UTF8.self)
     }
     var context = evaluation
-    // In a form that all settings read alike.
+    // Use the default output format, which parses the same under all settings.
     context.settings = SQLSettings()
     context.binaryEncoding = settings.clientEncoding
     let type = SQLType(access.type(withOID: type))
@@ -68,14 +68,15 @@ extension SQLSession: Preparing {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// A text of the client's in UTF-8.
+  /// Converts a client's text to UTF-8.
   private func decoded(_ text: Span<UInt8>) throws(EngineError) -> [UInt8] {
     if let clientEncoding = settings.clientEncoding { return try clientEncoding.decoded(text) }
     try ClientEncoding.requireUTF8(text)
     return text.withUnsafeBufferPointer { Array($0) }
   }
 
-  /// A statement in UTF-8. A driver's is converted already, and COPY converts its own data.
+  /// Converts a statement to UTF-8. A driver's statement is already converted, and COPY converts
+  /// its own data.
   func decoded(statement text: Span<UInt8>) throws(EngineError) -> [UInt8] {
     let dataStart = CopyExtent.split(text)?.dataStart ?? text.count
     let data = text.extracting(dataStart..<text.count).withUnsafeBufferPointer { Array($0) }
@@ -101,7 +102,7 @@ extension SQLSession: Preparing {
 }
 
 extension Column {
-  /// A column of texts that a statement makes by itself.
+  /// A text column for the result of a utility statement.
   init(ofTexts name: String) {
     self.init(
       name, type: "text", kind: .text,

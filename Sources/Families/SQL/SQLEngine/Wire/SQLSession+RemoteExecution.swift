@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A real PostgreSQL gets the statement as it was typed, and as a second word the data of a COPY.
+/// Sends a statement verbatim to a real PostgreSQL server, with any COPY data as a second word.
 extension SQLSession: RemoteExecution {
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome

@@ -6,14 +6,14 @@ import EngineAPI
 ///
 ///     UPDATE customers …; COMMIT ─► log ─► slot `flow_1` ─► stream
 ///
-/// A row of `flow_positions` says how far it is:
+/// A row of `flow_positions` records the capture's phase:
 ///
-///     emptying:   last = []              a truncation, where targets have an earlier snapshot
-///     reading:    last = ["70"]          all rows, in the order of the primary key's index
-///     following:  last is null           what has been committed since reading began
+///     emptying:   last = []              truncate targets that have an earlier snapshot
+///     reading:    last = ["70"]          copy all rows, in primary key order
+///     following:  last is null           stream the changes committed since reading began
 ///
-/// A row that changes while all are read comes twice, the newer one last. The slot keeps the log
-/// from its place on, through checkpoints and power cuts.
+/// A row that changes during the initial snapshot is delivered twice, with the newer version last.
+/// The slot retains the WAL from its position onward, across checkpoints and crashes.
 struct LogSource: ChangeSource {
   static let positions = "flow_positions"
 
@@ -24,12 +24,12 @@ struct LogSource: ChangeSource {
 
   private var entity: String { SQLTable.literal(table) }
 
-  /// How far it has come.
+  /// The capture's progress, as stored in `flow_positions`.
   private struct Position {
     var slot: String
-    /// The table's number in the catalog.
+    /// The table's OID.
     var relation: String
-    /// Of the last change that was told.
+    /// The sequence number of the last delivered change.
     var number: Int
     /// The key of the last row that was read, as an array of its columns' texts; nil when all have
     /// been. Reading starts at the first row if this is an object: `{}`, or the key that an earlier
@@ -82,10 +82,10 @@ struct LogSource: ChangeSource {
     ).isEmpty
     if try hasSlot(position, databases) {
       if isSame { return }
-      // The table was dropped, and another one has its name.
+      // The table was dropped and recreated with the same name.
       try drop(position, databases)
     }
-    // Said first: if the power fails before there is a slot, all of this is done again.
+    // Record this first, so that a crash before the slot exists repeats the whole setup.
     let number = max(position.number, try SQLTable.lastNumber(databases))
     _ = try databases.run(
       "UPDATE \(Self.positions) SET relation = \(relation), number = \(number),"
@@ -109,7 +109,7 @@ struct LogSource: ChangeSource {
     return try logged(countMax, position, databases)
   }
 
-  /// The next rows in the order of their keys.
+  /// The next rows of the initial snapshot, in primary key order.
   private func rows(
     behind last: String, _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
@@ -145,11 +145,11 @@ struct LogSource: ChangeSource {
     return changes
   }
 
-  /// What has been committed since.
+  /// The changes committed since the slot's position.
   private func logged(
     _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
-    // More at once: each reading goes through all that waits.
+    // Read a larger batch, because each call decodes all pending WAL.
     let lines = try databases.rows(
       "SELECT pg_current_wal_lsn(), NULL UNION ALL SELECT lsn, data FROM "
         + changes("peek", 10 * countMax, position), in: family)
@@ -168,7 +168,7 @@ struct LogSource: ChangeSource {
       add(operation, key, change["row"] == nil ? nil : try Self.members(change["row"]))
     }
     if let end = lines.first?.first ?? nil, changes.isEmpty {
-      // Others have written: the log need not be kept for that.
+      // Only other tables have changed, so advance the slot to release their WAL.
       _ = try databases.run(
         "SELECT pg_replication_slot_advance('\(position.slot)', '\(end)')", in: family)
     }
@@ -186,12 +186,13 @@ struct LogSource: ChangeSource {
     guard let last = changes.last, let position = try position(databases) else { return }
     let lineCount = Int(last.place)
     let place = lineCount == nil ? ", " + last.place : ""
-    // First the number: what a power cut lets come again then has a higher one, as it comes later.
+    // Save the number first. Changes redelivered after a crash then get higher numbers, matching
+    // their later delivery.
     _ = try databases.run(
       "UPDATE \(Self.positions) SET number = \(last.number)\(place) WHERE entity = \(entity)",
       in: family)
     guard let lineCount else { return }
-    // By their count, as places in the log may be others when all of this is done again by \undo.
+    // Consume by count, because LSNs may differ when `\undo` replays these statements.
     _ = try databases.run(
       "SELECT count(*) FROM " + self.changes("get", lineCount, position), in: family)
   }
@@ -218,7 +219,7 @@ struct LogSource: ChangeSource {
         + " WHERE slot_name = '\(position.slot)'", in: family)
   }
 
-  // JSON.
+  // MARK: - JSON
 
   private static func parsed(_ text: String?) throws(EngineError) -> JSON {
     guard let found = try? JSON(parsing: text ?? "") else { throw unreadable(text) }

@@ -3,7 +3,7 @@ import EngineAPI
 
 /// The catalog queries and quoting that both kinds of change source need.
 struct SQLTable {
-  /// As it was typed.
+  /// The table's name as the user typed it.
   let name: String
 
   static func quoted(_ name: String) -> String {
@@ -14,7 +14,7 @@ struct SQLTable {
     QuotedText.quoted(text, with: UInt8(ascii: "'"))
   }
 
-  /// The key of a row, as an object of jsonb.
+  /// The SQL expression that builds a row's key as a jsonb object.
   static func key(_ columns: [String], of row: String) -> String {
     let pairs = columns.map { "\(literal($0)), \(row).\(quoted($0))" }.joined(separator: ", ")
     return "jsonb_build_object(\(pairs))"
@@ -73,8 +73,8 @@ struct SQLTable {
     return FlowShape(table: name, columns: columns, version: version)
   }
 
-  /// The highest number that a change of a table has had, however it was captured: who comes next
-  /// goes on above it, or families that know better would refuse its changes as old.
+  /// The highest change number that any capture method has assigned. A new capture must continue
+  /// above it, or its targets would reject its changes as stale.
   static func lastNumber(_ databases: any Databases) throws(EngineError) -> Int {
     var last = 0
     for (table, question) in [

@@ -6,8 +6,8 @@ import EngineAPI
 ///     UPDATE customers …  ─┬─► customers
 ///                          └─► flow_outbox     both or none
 ///
-/// Numbers are given before a transaction ends. So a change with a lower number may come later, and
-/// what has been taken is deleted row by row, never "all up to here".
+/// Change numbers are assigned before commit, so a change with a lower number can become visible
+/// later. Consumed changes are therefore deleted one by one, never by range.
 struct TriggerSource: ChangeSource {
   static let outbox = "flow_outbox"
 
@@ -46,7 +46,7 @@ struct TriggerSource: ChangeSource {
     }
   }
 
-  /// The statements that begin it, all in one transaction.
+  /// The statements that set up the capture, to be run in one transaction.
   private func opening(_ shape: FlowShape, behind number: Int, isAgain: Bool) -> [String] {
     let keys = shape.columns.filter(\.isKey).map(\.name)
     func key(of row: String) -> String { SQLTable.key(keys, of: row) }
@@ -77,7 +77,7 @@ struct TriggerSource: ChangeSource {
         operation text NOT NULL, key jsonb NOT NULL, row jsonb)
       """,
       "SELECT setval('\(Self.outbox)_number_seq', \(max(1, number)), \(number > 0))",
-      // Whoever may change the table may have its changes noted.
+      // SECURITY DEFINER lets any role that can write to the table also write to the outbox.
       """
       CREATE OR REPLACE FUNCTION \(trigger)() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
       AS \(SQLTable.literal(body))

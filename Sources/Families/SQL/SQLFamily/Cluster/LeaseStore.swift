@@ -89,7 +89,8 @@ final class LeaseStore {
     standbyNames = names
   }
 
-  /// Records that the current synchronous standbys have all commits from before their setting.
+  /// Records that the current synchronous standbys have all commits from before the setting last
+  /// changed.
   func forgetEarlierStandbys(of node: Int) throws(EngineError) {
     guard !earlierNames.isEmpty, holder == node, isReachable(from: node) else { return }
     earlierNames = []

@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 import Topologies
 
-/// The file `node.json` beside a node's WAL. It stands for PostgreSQL's `standby.signal`, timeline
+/// The file `node.json` next to a node's WAL. It replaces PostgreSQL's `standby.signal`, timeline
 /// history files and `postgresql.auto.conf`:
 ///
 ///     {"version":1,"standby":true,"timelines":[[2,4711,"n2@31000"]],
@@ -16,7 +16,7 @@ struct NodeFile {
 
   var isStandby = false
   var history = TimelineHistory()
-  /// What `ALTER SYSTEM` has set.
+  /// The settings changed by `ALTER SYSTEM`.
   var settings: [String: String] = [:]
 
   init() {}

@@ -18,7 +18,7 @@ struct ReplicationSnapshot: Snapshot {
     var sent = ""
     var flushed = ""
     var replayed = ""
-    /// How far replay is behind the primary's WAL.
+    /// The replay lag relative to the end of the primary's WAL.
     var lagBytes: Int?
     var syncState = ""
   }

@@ -3,7 +3,7 @@ import SQLEngine
 import Simulation
 import Topologies
 
-/// `\nodes`.
+/// The output of `\nodes`.
 extension StreamingCluster {
   var status: ClusterStatus {
     var nodes: [Int: ClusterStatus.Node] = [:]

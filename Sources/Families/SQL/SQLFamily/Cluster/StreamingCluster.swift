@@ -9,15 +9,15 @@ import Topologies
 ///                  ▲◄── StandbyStatus ────┘
 ///                  └── lease ── LeaseStore          only with failover=auto
 ///
-/// No majority takes part in a commit. A primary waits only for the standbys that its
-/// `synchronous_standby_names` asks for.
+/// A commit needs no majority. A primary waits only for the standbys that its
+/// `synchronous_standby_names` requires.
 ///
 /// **Source:** PostgreSQL 15, manual, chapter 27 "High Availability, Load Balancing, and
 /// Replication".
 final class StreamingCluster: ClusterModel {
   static let port = 5432
 
-  /// What a node lost when it rejoined.
+  /// The transactions that a node discarded when it rejoined.
   struct Rewind {
     var node: Int
     var fork: TimelineHistory.Position
@@ -87,7 +87,7 @@ final class StreamingCluster: ClusterModel {
   func load(_ standalone: DiskImage) throws(EngineError) {
     var image = standalone
     if !image.files.isEmpty {
-      // The checkpoint leaves out transactions that earlier crashes left without an end record.
+      // The checkpoint omits transactions that earlier crashes left without an end record.
       let disk = MemoryDisk(image)
       _ = try sqlEngineFamily.open(cluster.environment(of: 0, disk: disk)).perform(.checkpoint)
       do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }

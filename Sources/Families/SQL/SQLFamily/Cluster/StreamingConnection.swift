@@ -3,8 +3,8 @@ import SQLEngine
 import Simulation
 import Topologies
 
-/// A client of a ``StreamingCluster``. Without a node of its own, it connects to the primary, as
-/// libpq does with `target_session_attrs=read-write`, and waits out an automatic failover.
+/// A client of a ``StreamingCluster``. Unless it is pinned to a node, it connects to the primary,
+/// as libpq does with `target_session_attrs=read-write`, and waits out an automatic failover.
 final class StreamingConnection: ClusterConnection {
   private static let retryInterval = 250 * Ticks.millisecond
   private static let cancelWarning =
@@ -76,7 +76,7 @@ final class StreamingConnection: ClusterConnection {
     }
   }
 
-  /// A statement that fails with its node does not tell its connection.
+  /// Poll, because the connection is not notified when a statement fails along with its node.
   private func watchQueue() {
     cluster.network.after(Self.retryInterval, on: nil) { [self] in
       startNext()

@@ -26,8 +26,8 @@ struct StreamingOptions {
 
   var summary: String { "\(mode.rawValue), \(leaseTime == nil ? "manual" : "auto") failover" }
 
-  /// The default of `synchronous_standby_names`. It lists all nodes, so that it holds on whichever
-  /// one is the primary.
+  /// The default of `synchronous_standby_names`. It lists all nodes, so that it stays valid
+  /// whichever one is the primary.
   func standbyNames(among names: [String]) -> String {
     let count =
       switch mode {
@@ -50,7 +50,7 @@ extension ClusterSupport {
     support.servesReplicas = true
     support.settings = ["failover=auto", "failover=manual", "ttl=10s"]
     support.workloadSettings = ["synchronous_commit=local"]
-    // No client of the workload promotes a standby.
+    // The workload's clients never promote a standby, so failover must be automatic.
     support.workloadDefaults = ["failover=auto"]
     support.makeWorkload = { (settings) throws(EngineError) in try .postgres(settings) }
     return support

@@ -36,8 +36,9 @@ extension StreamingServer {
     try demote(because: "it has lost the lease")
   }
 
-  /// Runs each second. A primary renews its lease after a third of its time, and gives up after
-  /// two thirds, as with Patroni's default `loop_wait` and `retry_timeout`.
+  /// Runs each second. A primary renews its lease after a third of the lease time, and demotes
+  /// itself after two thirds without a renewal, as with Patroni's default `loop_wait` and
+  /// `retry_timeout`.
   func manageFailover() throws(EngineError) {
     guard let store = model.store else { return }
     guard isStandby else { return try keepLease(in: store) }

@@ -8,7 +8,7 @@ struct WALReceiver {
   /// The node that `primary_conninfo` names.
   var upstream: Int?
   var applicationName = ""
-  /// Messages of other connections are ignored.
+  /// The ID of the current connection. Messages from other connections are ignored.
   var connection = 0
   var isStreaming = false
   /// When a message last arrived, or the last attempt to connect began.
@@ -16,9 +16,9 @@ struct WALReceiver {
   var receiptMilliseconds: Int64 = 0
   var start = TimelineHistory.Position(timeline: 1, lsn: 0)
   var latestEndLSN: UInt64 = 0
-  /// Why the upstream node's WAL cannot continue this one; nil if that is not known.
+  /// The reason why this node cannot stream from its upstream node; nil if none is known.
   var obstacle: String?
-  /// Since when replay has waited for a read-only transaction.
+  /// When replay began waiting for a conflicting read-only transaction.
   var conflictStart: Tick?
 }
 
@@ -35,7 +35,7 @@ extension StreamingServer {
       replayLSN: database.replayLSN)
   }
 
-  /// Streams from another node from now on, or from none.
+  /// Switches to another upstream node, or stops streaming if `node` is nil.
   func follow(_ node: Int?, as applicationName: String) {
     let node = node == id ? nil : node
     guard node != receiver.upstream || applicationName != receiver.applicationName else { return }
@@ -155,7 +155,7 @@ extension StreamingServer {
     if isAlive, database.replayLSN != before { report() }
   }
 
-  /// Runs each second.
+  /// Checks the replication connection once per second.
   func checkReceiver() throws(EngineError) {
     guard isAlive else { return }
     if receiver.isStreaming, network.now - receiver.lastContact >= Self.connectionTimeout {
@@ -163,7 +163,7 @@ extension StreamingServer {
       disconnect()
     }
     guard network.now - receiver.lastContact >= Self.retryInterval else { return }
-    // A status update also finds out whether the other end still has the connection.
+    // A status update also detects whether the other end has dropped the connection.
     if receiver.isStreaming {
       if network.now - receiver.lastContact >= 3 * Self.retryInterval { report(isRoutine: true) }
     } else {

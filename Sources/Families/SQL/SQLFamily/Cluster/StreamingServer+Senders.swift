@@ -30,7 +30,7 @@ struct WALMessage {
   var records: [WALRecord] = []
   /// The end of the sender's flushed WAL.
   var endLSN: UInt64
-  /// Some node may still need the WAL from here on.
+  /// The oldest LSN that any node may still need.
   var retainedLSN: UInt64
 }
 
@@ -50,8 +50,8 @@ extension StreamingServer {
   static let connectionTimeout = 60 * Ticks.second
   private static let sendTimeCountMax = 256
 
-  /// Answers `START_REPLICATION`.
-  /// - Parameter wantsBackup: the standby asks for a base backup if it cannot stream.
+  /// Handles `START_REPLICATION`.
+  /// - Parameter wantsBackup: whether the standby requests a base backup if it cannot stream.
   func accept(
     _ status: StandbyStatus, named name: String, history theirs: TimelineHistory, wantsBackup: Bool
   ) throws(EngineError) {
@@ -59,7 +59,7 @@ extension StreamingServer {
     senders[status.node] = nil
     let (history, connection) = (self.history, status.connection)
     let fork = theirs.divergence(from: history, endingAt: status.flushLSN)
-    // An upstream standby can be behind. The request is repeated later.
+    // An upstream standby may lag behind the requesting one, which will retry later.
     guard fork != nil || status.flushLSN <= database.flushLSN else { return }
     guard fork == nil, let records = database.records(from: status.flushLSN) else {
       let backup = wantsBackup ? try baseBackup() : nil
@@ -143,7 +143,7 @@ extension StreamingServer {
     didRunStatement()
   }
 
-  /// Asks the standbys that are behind for their status, in case a message was lost.
+  /// Requests a status update from lagging standbys, in case a message was lost.
   func probeSenders() {
     for (node, sender) in senders.sorted(by: { $0.key < $1.key })
     where sender.replayLSN < sender.sentLSN {

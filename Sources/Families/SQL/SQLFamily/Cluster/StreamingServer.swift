@@ -6,7 +6,7 @@ import Topologies
 /// The PostgreSQL server on one node, from its start until it stops. Its extensions are the WAL
 /// senders, the WAL receiver, and the failover manager that runs beside it.
 final class StreamingServer {
-  /// Work that a statement has asked for, which runs when the statement has ended.
+  /// Work that a statement has requested, which runs after the statement ends.
   enum Deferred {
     case reloadConfiguration, replay, promote
     case rewind(source: Int)
@@ -24,7 +24,7 @@ final class StreamingServer {
   private var loadedSettings: [String: String]
   private(set) var synchronous = SynchronousStandbys()
 
-  /// By standby.
+  /// The WAL senders, by standby node.
   var senders: [Int: WALSender] = [:]
   /// How far each standby has flushed, even if it is not connected, as a replication slot records.
   var slots: [Int: UInt64] = [:]
@@ -33,7 +33,7 @@ final class StreamingServer {
   /// Clients whose commits wait for standbys.
   var commitWaits: [(wait: CommitWait, done: () -> Void)] = []
   var receiver = WALReceiver()
-  /// The node that the failover manager has told this one to follow.
+  /// The upstream node that the failover manager has chosen for this one.
   var leader: Int?
   var lastRenewal: Tick = 0
   /// The end of the WAL when the settings were last loaded.
@@ -79,7 +79,7 @@ final class StreamingServer {
     }
   }
 
-  /// Runs the server's own work. It crashes if that fails.
+  /// Runs background work, and crashes the server if it fails.
   func run(_ work: () throws(EngineError) -> Void) {
     if isAlive { cluster.attempt(on: id, work) }
   }
@@ -101,7 +101,7 @@ final class StreamingServer {
     if isStandby { try checkReceiver() }
   }
 
-  /// Does at once what timers would do later, after a change of the links or of the members.
+  /// Runs the timer-driven work immediately, after a change in connectivity or membership.
   func retry() throws(EngineError) {
     if let store = model.store, isStandby, store.isReachable(from: id) {
       let holder = store.currentHolder()
@@ -142,7 +142,7 @@ final class StreamingServer {
 
   // MARK: - After statements
 
-  /// Carries out a statement's requests and streams its WAL.
+  /// Performs a statement's deferred requests and streams its WAL.
   func didRunStatement() {
     while isAlive, !requests.isEmpty {
       cluster.changes += 1

@@ -10,7 +10,7 @@ struct SynchronousStandbys {
   private(set) var count = 0
   /// `ANY`: any of the listed standbys count. Otherwise, the first connected ones do.
   private(set) var isQuorum = false
-  /// In lowercase. `*` matches every standby.
+  /// The standby names in lowercase. `*` matches every standby.
   private var names: [String] = []
 
   init() {}

@@ -8,7 +8,7 @@ struct TimelineHistory: Equatable {
   struct Entry: Equatable {
     var id: Int
     var startLSN: UInt64
-    /// Tells apart two promotions that chose the same ID and LSN.
+    /// Distinguishes two promotions that chose the same ID and LSN.
     var origin: String
   }
 
@@ -30,12 +30,13 @@ struct TimelineHistory: Equatable {
     Position(timeline: forks.last { $0.startLSN < lsn }?.id ?? 1, lsn: lsn)
   }
 
-  /// Starts a timeline. A standby may know of timelines that its WAL has not reached.
+  /// Starts a timeline. A standby's history may list timelines that its WAL has not reached.
   mutating func fork(_ entry: Entry) {
     forks = forks.filter { $0.startLSN < entry.startLSN } + [entry]
   }
 
-  /// Where a WAL with this history leaves another history; nil if it is a prefix of that one.
+  /// The point where a WAL with this history diverges from another history; nil if it is a prefix
+  /// of that one.
   func divergence(from other: TimelineHistory, endingAt lsn: UInt64) -> Position? {
     let commonCount = zip(forks, other.forks).prefix { $0.0 == $0.1 }.count
     let starts = [forks, other.forks].compactMap { $0.dropFirst(commonCount).first?.startLSN }

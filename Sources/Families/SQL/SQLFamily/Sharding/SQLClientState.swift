@@ -7,15 +7,15 @@ import Topologies
 /// ran the last statement.
 ///
 /// To a driver, this is the session: it reports the router's prepared statements and transaction,
-/// and passes questions about the catalog to the home shard.
+/// and forwards catalog lookups to the home shard.
 final class SQLClientState {
   var prepared: [String: PreparedText] = [:]
   /// True while a driver's statements form one implicit transaction: up to Sync, or to the end of
   /// a Query message.
   var isGrouping = false
-  /// The open transaction was begun for such a group, without BEGIN.
+  /// Whether the open transaction is such an implicit one, started without BEGIN.
   var isImplicit = false
-  /// A transaction was open after the last request.
+  /// Whether a transaction was open after the last request.
   var wasInTransaction = false
   /// The shards whose rows of distributed tables the open transaction has read.
   var readNodes = NodeSet()

@@ -1,13 +1,13 @@
 import EngineAPI
 import SQLSyntax
 
-/// An INSERT whose rows are known one by one.
+/// An INSERT with an explicit list of rows, which can be split across shards.
 struct SQLInsertion {
   private var insert: InsertStatement
-  /// Of each value of a row; nil for one that the table does not have.
+  /// The target column of each value in a row; nil if the table has no such column.
   private(set) var columns: [SQLTables.Column?]
   var rows: [[Expression]] = [[]]
-  /// The rows are not any more what the statement says.
+  /// Whether the rows differ from those in the original statement.
   var isChanged = false
 
   init(_ insert: InsertStatement, into table: SQLTables.Table) {
@@ -18,7 +18,8 @@ struct SQLInsertion {
       : insert.columns.map { target in table.columns.first { $0.name == target.column.text } }
   }
 
-  /// OVERRIDING USER VALUE: identity columns draw their numbers whatever is said.
+  /// Applies OVERRIDING USER VALUE, which replaces the values given for identity columns with
+  /// DEFAULT.
   mutating func overrideValues() {
     guard insert.overriding == .user else { return }
     for place in columns.indices where columns[place]?.isIdentity == true {
@@ -32,7 +33,7 @@ struct SQLInsertion {
     columns.firstIndex { $0?.number == column.number }
   }
 
-  /// What a row has for a column; nil if that is its default.
+  /// A row's explicit value for a column; nil if the row uses the default.
   func given(_ column: SQLTables.Column, in row: Int) -> Expression? {
     guard let place = place(of: column), place < rows[row].count,
       rows[row][place].kind != .defaultValue
@@ -49,10 +50,10 @@ struct SQLInsertion {
     rows[row][place] = value
   }
 
-  /// The statement with some of the rows.
+  /// The statement restricted to the given rows.
   func statement(with rows: [[Expression]]) throws(EngineError) -> Statement {
     var insert = insert
-    // What has no value in one of them has its default there.
+    // Pad shorter rows with DEFAULT.
     let width = rows.map(\.count).max() ?? 0
     let values = rows.map { row in
       row + Array(repeating: Expression(.defaultValue), count: width - row.count)
@@ -74,7 +75,7 @@ struct SQLInsertion {
 }
 
 extension InsertStatement {
-  /// What is worked out when a row is there: in ON CONFLICT and RETURNING.
+  /// The expressions in ON CONFLICT and RETURNING, which are evaluated for each inserted row.
   var laterExpressions: [Expression] {
     var found = returning.map(\.expression)
     guard case .update(let assignments, let filter)? = onConflict?.action else { return found }

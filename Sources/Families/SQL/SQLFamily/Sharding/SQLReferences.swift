@@ -1,20 +1,20 @@
 import SQLSyntax
 
-/// The tables that a statement reads, wherever in it they stand.
+/// The tables and functions that a statement refers to, in any of its clauses.
 struct SQLReferences {
-  /// Each time that a table is named.
+  /// One element for each reference to a table.
   private(set) var tables: [SQLTables.Table] = []
-  /// A view, or a function that somebody wrote: it may read anything.
+  /// Whether the statement uses a view or a user-defined function, which may read any table.
   private(set) var isOpaque = false
-  /// A sequence gives it a number.
+  /// Whether the statement takes a value from a sequence.
   private(set) var drawsNumbers = false
-  /// It sets a sequence.
+  /// Whether the statement sets a sequence.
   private(set) var setsNumbers = false
   /// The names of the functions that it calls.
   private(set) var functions: Set<String> = []
 
   var spread: [SQLTables.Table] { tables.filter(\.isSpread) }
-  /// No shard has all that it may read.
+  /// Whether the statement may read rows that no single shard has in full.
   var needsShards: Bool { isOpaque || tables.contains(where: \.isSpread) }
 
   init(_ statement: Statement, in known: SQLTables) {
@@ -33,7 +33,7 @@ struct SQLReferences {
     while let next = open.popLast() {
       _ = mapping.map(next)
       switch next {
-      // What a change reads beforehand is not a part of what is mapped.
+      // The mapping does not visit the WITH clause of a DML statement.
       case .insert(let insert): open += insert.with?.items.map(\.statement) ?? []
       case .update(let update): open += update.with?.items.map(\.statement) ?? []
       case .delete(let delete): open += delete.with?.items.map(\.statement) ?? []

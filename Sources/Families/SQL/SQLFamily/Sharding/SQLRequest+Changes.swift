@@ -11,7 +11,7 @@ extension SQLRequest {
       hasWith: update.with != nil)
   }
 
-  /// A row stays on its shard.
+  /// Rejects an update of the shard key, because rows cannot move between shards.
   func requireKey(of table: SQLTables.Table, in assignments: [Assignment]) throws(EngineError) {
     let changed = assignments.flatMap { assignment in
       switch assignment {
@@ -32,7 +32,7 @@ extension SQLRequest {
       hasWith: delete.with != nil)
   }
 
-  /// Has each shard change its own rows.
+  /// Runs an UPDATE or DELETE on each shard's own rows.
   private func change(
     _ table: SQLTables.Table, _ target: TableReference, _ parsed: Statement,
     joining others: [TableExpression], where filter: Expression?, hasWith: Bool
@@ -54,7 +54,7 @@ extension SQLRequest {
     return nodes.count > 1 ? outcome.noting(client.route.notice.map { [$0] } ?? []) : outcome
   }
 
-  /// Nothing says on which shards the rows of a view are.
+  /// Rejects a write through a view, because the router cannot tell which shards hold its rows.
   func requireTable(_ table: SQLTables.Table) throws(EngineError) {
     guard table.isView else { return }
     throw refused(

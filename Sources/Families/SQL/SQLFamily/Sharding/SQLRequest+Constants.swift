@@ -2,10 +2,10 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// Queries within a statement that no shard can answer alone: they are run first, and what comes of
-/// them is written into the statement.
+/// Handles subqueries that span shards: the router runs them first and substitutes their results as
+/// constants.
 extension SQLRequest {
-  /// The same client's request with another statement.
+  /// A copy of this request with a different statement.
   private func request(_ text: String) -> SQLRequest {
     var request = self
     request.statement = statement.replacingText(with: Array((text + ";").utf8))
@@ -22,13 +22,14 @@ extension SQLRequest {
     throw EngineError("55P03", .conflict, "could not obtain lock on the rows of a subquery")
   }
 
-  /// The rows of a query as constants.
-  /// - Parameter columns: those that they are for; nil for one that is not known.
+  /// Runs a query and returns its rows as constants.
+  /// - Parameter columns: the target columns; nil for an unknown one.
   func values(of query: Query, for columns: [SQLTables.Column?]) throws(EngineError)
     -> [[Expression]]
   {
     guard case .rows(let source) = try result(of: query) else { return [] }
-    // A number of another type is converted as an assignment does it, and not as a text is read.
+    // Keep the source type if it differs from the target's, so that an assignment cast converts the
+    // value instead of the input function.
     var casts: [TypeName?] = []
     for (place, column) in source.columns.enumerated() {
       let isRead =
@@ -43,7 +44,7 @@ extension SQLRequest {
     }
   }
 
-  /// The value of an expression that needs no row of the statement.
+  /// Evaluates an uncorrelated expression to a constant.
   func constant(for expression: Expression, in column: SQLTables.Column? = nil)
     throws(EngineError) -> Expression
   {
@@ -53,8 +54,8 @@ extension SQLRequest {
     return found.first?.first ?? Expression(.literal(.null))
   }
 
-  /// Runs a statement with constants for the queries in it.
-  /// - Parameter refusal: if one of them hangs on a row of the statement.
+  /// Runs a statement after replacing its cross-shard subqueries with constants.
+  /// - Parameter refusal: the error to throw if a subquery is correlated.
   func runWithConstants(_ parsed: Statement, or refusal: EngineError) throws(EngineError)
     -> Outcome
   {
@@ -69,14 +70,14 @@ extension SQLRequest {
     }
     let settled = mapping.map(parsed)
     if let failure {
-      // Alone it knows no columns of the statement around it.
+      // A correlated subquery fails on its own, because the outer columns are missing.
       throw [.reference, .syntax].contains(failure.category) ? refusal : failure
     }
     guard settled != parsed, let text = Deparser.text(settled) else { throw refusal }
     return try request(text).run(settled)
   }
 
-  /// - Returns: nil for an expression that is no query itself.
+  /// - Returns: nil if the expression is not a subquery.
   private func answered(_ expression: Expression) throws(EngineError) -> Expression? {
     switch expression.kind {
     case .subquery, .exists, .arrayQuery: return try constant(for: expression)

@@ -2,9 +2,9 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// Tables, indexes, types: every shard has them.
+/// DDL statements, which run on every shard.
 extension SQLRequest {
-  /// A definition and what follows from it for rows and sequences is one transaction.
+  /// Runs a DDL statement, and the resulting changes to rows and sequences, in one transaction.
   func define(_ parsed: Statement) throws(EngineError) -> Outcome {
     client.route.reason = "every shard has the same tables"
     let isAlone = client.transaction == nil
@@ -22,7 +22,7 @@ extension SQLRequest {
         if let table = after.table(create.name), !table.isSpread {
           remarks.append("every shard has a full copy of \"\(table.name)\"")
         }
-        // It has no rows yet.
+        // A new table has no rows to redistribute.
         try settle(after, since: before, [])
       } else {
         try settle(after, since: before, fresh)
@@ -35,8 +35,9 @@ extension SQLRequest {
     }
   }
 
-  /// Rows stay on one shard each, and new sequences draw other numbers on each.
-  /// - Parameter whole: tables of which each shard has all rows, and shall have its own.
+  /// After DDL, keeps each row on exactly one shard, and makes new sequences generate distinct
+  /// values on each shard.
+  /// - Parameter whole: newly sharded tables, of which each shard still has a full copy.
   private func settle(_ after: SQLTables, since before: SQLTables, _ whole: [SQLTables.Table])
     throws(EngineError)
   {
@@ -72,7 +73,7 @@ extension SQLRequest {
     _ = try cluster.results(answers)
   }
 
-  /// Within the client's transaction, of which it becomes a part.
+  /// Shard maintenance that runs inside the client's transaction.
   private func housekeeper(at node: Int) -> SQLShardMaintenance {
     SQLShardMaintenance { (question) throws(EngineError) in
       switch try cluster.run(ClientStatement(Array(question.utf8)), at: node, for: client) {
@@ -95,7 +96,8 @@ extension SQLRequest {
     return try define(.createTableAs(create))
   }
 
-  /// A table is made by every shard of rows that all have.
+  /// Rejects a source query on sharded tables, because every shard builds the new table from its
+  /// own rows.
   func requireWholeSource(_ source: Statement) throws(EngineError) {
     guard SQLReferences(source, in: tables).needsShards else { return }
     throw refused(
@@ -105,7 +107,7 @@ extension SQLRequest {
 }
 
 extension Statement {
-  /// It makes something that one session sees.
+  /// Whether the statement creates a temporary object.
   var isTemporary: Bool {
     switch self {
     case .createTable(let create): create.persistence == .temporary
@@ -119,6 +121,6 @@ extension Statement {
 }
 
 extension Query {
-  /// SELECT … INTO makes a table.
+  /// The INTO clause of a SELECT … INTO, which creates a table.
   var into: IntoClause? { if case .select(let core) = body { core.into } else { nil } }
 }

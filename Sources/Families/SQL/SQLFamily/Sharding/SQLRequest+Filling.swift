@@ -2,10 +2,10 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// COPY … FROM STDIN over shards.
+/// Distributes the rows of COPY … FROM STDIN across shards.
 extension SQLRequest {
-  /// The rows are read into an empty table like that of the shards, which fills in defaults and
-  /// finds what is wrong with them; then each goes to its shard.
+  /// Loads the rows into an empty staging copy of the table, which applies defaults and validates
+  /// them, and then sends each row to its shard.
   func fill(_ copy: CopyStatement) throws(EngineError) -> Outcome {
     guard case .table(let name, _) = copy.source, let table = tables.table(name) else {
       return try runAtHome()
@@ -13,7 +13,7 @@ extension SQLRequest {
     guard let column = table.keyColumn else { return try runEverywhere() }
     let gathering = try gathered([(table, [])])
     let session = try cluster.session(of: client, in: gathering)
-    // What rows refer to is on their shards, which look when they get them.
+    // Skip foreign key checks here. Each shard checks the rows that it receives.
     _ = try session.execute("SET session_replication_role = replica;")
     let outcome = try statement.run(in: session)
     let text = column.keyText(Deparser.quoted(column.name))
@@ -34,7 +34,7 @@ extension SQLRequest {
       statements.append((node, ClientStatement(table.filling(with: lines))))
     }
     guard !statements.isEmpty else { return outcome }
-    // What was drawn for these rows is not drawn again.
+    // Advance the home shard's sequences past the values used for these rows.
     let home = try cluster.home()
     try router.housekeeper(at: home, cluster)
       .align(with: try SQLShardMaintenance(session).sequences())

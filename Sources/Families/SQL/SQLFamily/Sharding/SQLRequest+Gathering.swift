@@ -3,12 +3,12 @@ import SQLSyntax
 import Simulation
 import Topologies
 
-/// Bringing rows of several shards together.
+/// Runs cross-shard queries by gathering rows from all shards.
 extension SQLRequest {
-  /// More rows are not.
+  /// The maximum number of rows that one statement can gather.
   private static let movedCountMax = 1_000_000
 
-  /// Runs the statement over the rows of all shards, brought together for it.
+  /// Gathers the rows that the statement may read from all shards, and runs it over them.
   func gather(
     _ references: SQLReferences, _ filter: (item: SQLScope.Item, condition: Expression)?
   ) throws(EngineError) -> Outcome {
@@ -20,7 +20,8 @@ extension SQLRequest {
     var wanted: [SQLTables.Table] = []
     for table in references.isOpaque ? tables.tables : references.tables
     where !table.isView && !wanted.contains(table) {
-      // Of others the home shard has all rows, and a transaction its own view of them.
+      // The home shard has all rows of an unsharded table, but an open transaction needs its own
+      // view of them.
       if table.isSpread || client.transaction != nil && table.kind == "r" { wanted.append(table) }
     }
     let home = try cluster.home()
@@ -56,7 +57,7 @@ extension SQLRequest {
     return outcome.noting(client.route.notice.map { [$0] } ?? [])
   }
 
-  /// What a shard is asked for a table's rows.
+  /// The COPY statement that fetches a table's rows from a shard.
   private static func question(
     for table: SQLTables.Table, _ filter: (item: SQLScope.Item, condition: Expression)?
   ) -> String {
@@ -68,7 +69,7 @@ extension SQLRequest {
       + " WHERE \(Deparser.text(filter.condition))) TO STDOUT;"
   }
 
-  /// Runs the statement in a database that has the tables of a shard with other rows.
+  /// Runs the statement in a temporary database with the shards' schema and the gathered rows.
   private func run(over rows: [(table: SQLTables.Table, lines: [UInt8])]) throws(EngineError)
     -> Outcome
   {
@@ -77,7 +78,7 @@ extension SQLRequest {
     _ = try gathering.takeChange()
     session.preparing?.resultForms = forms
     let outcome = try statement.run(in: session).whole()
-    // What it has drawn is known at the end.
+    // Commit first, because side effects such as `nextval` can only be detected afterward.
     if client.transaction != nil { _ = try session.execute(router.words(for: .committed)) }
     guard try gathering.takeChange() else { return outcome }
     throw refused(
@@ -85,12 +86,12 @@ extension SQLRequest {
       hint: "Add a condition on the shard key to run it on a single shard.")
   }
 
-  /// A database that has the tables of a shard with other rows.
+  /// Creates a temporary database with the shards' schema and the given rows.
   func gathered(_ rows: [(table: SQLTables.Table, lines: [UInt8])]) throws(EngineError)
     -> GatheringEngine
   {
     let gathering = try cluster.gatheringEngine()
-    // What the client has set is for its own statement.
+    // Load in a separate session, so that the client's settings do not apply.
     let loader = try gathering.engine.openSession(named: "(router)")
     _ = try loader.execute("SET session_replication_role = replica;")
     for (table, lines) in rows {
@@ -105,7 +106,7 @@ extension SQLRequest {
 }
 
 extension Outcome {
-  /// The lines of COPY TO STDOUT as COPY FROM reads them.
+  /// The output of COPY TO STDOUT, as input for COPY FROM.
   func lines() throws(EngineError) -> (text: [UInt8], count: Int) {
     guard case .rows(let source) = self else { return ([], 0) }
     var (text, count) = ([UInt8](), 0)

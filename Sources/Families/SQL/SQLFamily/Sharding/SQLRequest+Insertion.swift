@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// New rows: each goes to its shard, or to all.
+/// Routes INSERT: each row goes to its shard, or to all shards if the table is not sharded.
 extension SQLRequest {
   func run(_ insert: InsertStatement) throws(EngineError) -> Outcome {
     guard let table = tables.table(insert.table) else { return try runAtHome() }
@@ -20,12 +20,12 @@ extension SQLRequest {
     var insertion = SQLInsertion(insert, into: table)
     if case .query(let query) = insert.source {
       if case .values(let rows) = query.body, query.isPlain {
-        // An engine has the words for rows of different lengths.
+        // Let a shard report the error for rows of different lengths.
         guard Set(rows.map(\.count)).count < 2 else { return try runAtHome() }
         insertion.rows = rows
         try settle(&insertion)
       } else {
-        // A query is run first: its rows become values.
+        // Run the source query first, and insert its rows as values.
         insertion.rows = try values(of: query, for: insertion.columns)
         insertion.isChanged = true
       }
@@ -62,7 +62,7 @@ extension SQLRequest {
     return statement.replacingText(with: Array((text + ";").utf8))
   }
 
-  /// What looks at rows of other shards, or draws a number, is worked out before the rows leave.
+  /// Evaluates the values that read other shards or use a sequence, before the rows are sent.
   private func settle(_ insertion: inout SQLInsertion) throws(EngineError) {
     for row in insertion.rows.indices {
       for place in insertion.rows[row].indices {
@@ -77,7 +77,7 @@ extension SQLRequest {
     }
   }
 
-  // Rows.
+  // MARK: - Distributing rows
 
   /// Sends each row to its shard.
   private func spread(
@@ -91,7 +91,7 @@ extension SQLRequest {
     var parts: [Int: [[Expression]]] = [:]
     for row in insertion.rows.indices {
       let given = insertion.given(key, in: row)
-      // What is drawn must come out once, and not again on the shard.
+      // Evaluate the shard key once here, so that the shard does not compute a different value.
       if given?.isConstant != true { try draw(key, given, for: row, &insertion) }
       let value = insertion.given(key, in: row) ?? Expression(.literal(.null))
       let found = try shardKey(value, key)
@@ -108,7 +108,7 @@ extension SQLRequest {
     return try run(statements, isWrite: true)
   }
 
-  /// Gives a row a value that is worked out now.
+  /// Evaluates a column's value now, and stores it in the row as a literal.
   /// - Parameter expression: nil for the column's default.
   private func draw(
     _ column: SQLTables.Column, _ expression: Expression?, for row: Int,

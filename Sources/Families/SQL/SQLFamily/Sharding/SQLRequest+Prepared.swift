@@ -10,7 +10,7 @@ import Topologies
 extension SQLRequest {
   private static let argumentStatement = "(arguments)"
 
-  /// - Parameter text: of the statement that is prepared.
+  /// - Parameter text: the text of the statement to prepare.
   func prepare(_ name: String, _ text: [UInt8]) throws(EngineError) -> Outcome {
     guard state.prepared[name] == nil else {
       throw EngineError("42P05", .reference, "prepared statement \"\(name)\" already exists")

@@ -21,7 +21,7 @@ extension SQLRequest {
     if references.setsNumbers { return try set(query, references) }
     guard references.needsShards else { return try runAtHome() }
     var filter: (item: SQLScope.Item, condition: Expression)?
-    // A name that WITH has made may be that of a table.
+    // A CTE's name may shadow that of a table.
     if case .select(let core) = query.body, query.with == nil, !references.isOpaque {
       let scope = SQLScope(core.from, where: core.filter, in: tables)
       if scope.isSimple, scope.items.count == references.spread.count {
@@ -33,7 +33,7 @@ extension SQLRequest {
           if case .table = core.from[0], let condition = core.filter, condition.canBeSent {
             filter = (item, condition)
           }
-          // A row without a partner would be counted on every shard.
+          // In an outer join, an unmatched row would be counted on every shard.
           if !item.isOptional, core.filter.map(\.canBeSent) ?? true, let functions = core.sums,
             query.isPlain
           {
@@ -76,7 +76,7 @@ extension SQLRequest {
       hint: "Use INSERT … RETURNING.")
   }
 
-  /// A query that sets a sequence: all shards go on behind that number.
+  /// Runs a query that calls `setval`, and then advances every shard's sequence past the new value.
   private func set(_ query: Query, _ references: SQLReferences) throws(EngineError) -> Outcome {
     if references.needsShards {
       return try runWithConstants(
@@ -111,7 +111,7 @@ extension SQLRequest {
     }
   }
 
-  /// The plan of a shard, and above it what is brought together for it.
+  /// Shows a shard's plan below a line that describes the rows gathered for it.
   func run(_ explain: ExplainStatement) throws(EngineError) -> Outcome {
     let references = SQLReferences(explain.statement, in: tables)
     if explain.runsStatement {
@@ -140,9 +140,9 @@ extension SQLRequest {
     return .rows(RowList(columns: source.columns, batch: batch, tag: source.tag))
   }
 
-  // Which shards.
+  // MARK: - Shard pruning
 
-  /// The shards that have all rows which some conditions allow; nil for all shards.
+  /// The shards that can hold rows which satisfy the conditions; nil for all shards.
   func nodes(of scope: SQLScope) throws(EngineError) -> [Int]? {
     var found = NodeSet()
     for group in NodeSet(scope.items.map(\.group)).nodes {
@@ -156,7 +156,7 @@ extension SQLRequest {
       guard let allowed else { return nil }
       for node in allowed { found.insert(node) }
     }
-    // Conditions that exclude each other leave no shard, and any will say so.
+    // Contradictory conditions match no shard, so any shard can return the empty result.
     return found.isEmpty ? [try cluster.home()] : found.nodes
   }
 
@@ -190,7 +190,7 @@ extension SQLRequest {
     return nodes
   }
 
-  /// The value of an expression that needs no row, as rows are spread by it.
+  /// Evaluates a constant expression to a shard key.
   func shardKey(_ value: Expression, _ column: SQLTables.Column) throws(EngineError) -> ShardKey {
     switch value.kind {
     case .parameter(let number) where typedParameters.indices.contains(number - 1):
@@ -225,7 +225,7 @@ extension SQLRequest {
     }
   }
 
-  /// Has a shard work out an expression for a text.
+  /// Evaluates an expression on the home shard, and returns its value as text.
   func value(of text: String) throws(EngineError) -> String? {
     let question = statement.replacingText(
       with: Array("SELECT \(text);".utf8))
@@ -235,8 +235,8 @@ extension SQLRequest {
 }
 
 extension Expression {
-  /// Each shard may judge its own rows by it: it asks for no others, and comes out alike wherever
-  /// it is worked out.
+  /// Whether the condition can be pushed down to the shards: it has no subqueries, and evaluates
+  /// the same on each.
   var canBeSent: Bool {
     var isFit = true
     var mapping = SyntaxMapping()
@@ -254,7 +254,7 @@ extension Expression {
 }
 
 extension ExplainStatement {
-  /// ANALYZE: it is not only planned.
+  /// Whether the ANALYZE option is on, so that the statement is executed.
   fileprivate var runsStatement: Bool {
     options.contains { option in
       guard option.name.text == "analyze" else { return false }

@@ -3,9 +3,10 @@ import SQLSyntax
 import Simulation
 import Topologies
 
-/// Counts and sums: each shard adds up its own rows, and only the results move.
+/// Aggregate pushdown: each shard aggregates its own rows, and the router combines the partial
+/// results.
 extension SQLRequest {
-  /// - Parameter functions: what puts the results of each column together.
+  /// - Parameter functions: the combine function for each output column.
   func add(_ functions: [String]) throws(EngineError) -> Outcome {
     client.route.reason = "each shard aggregates its own rows"
     state.readNodes = NodeSet(cluster.serving)
@@ -44,7 +45,8 @@ extension SQLRequest {
 extension SelectCore {
   private static let functions = ["count": "sum", "sum": "sum", "min": "min", "max": "max"]
 
-  /// How results of parts are put together, by column; nil if that is not enough.
+  /// The combine function for each output column; nil if any output cannot be combined from partial
+  /// results.
   fileprivate var parts: [String]? {
     var found: [String] = []
     for item in items {
@@ -66,7 +68,7 @@ extension SelectCore {
 }
 
 extension Query {
-  /// Nothing stands around it.
+  /// Whether the query has no WITH, ORDER BY, LIMIT, OFFSET or locking clause.
   var isPlain: Bool {
     with == nil && orderBy.isEmpty && limit == nil && offset == nil && locking.isEmpty
   }

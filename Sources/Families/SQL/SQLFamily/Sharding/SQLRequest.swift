@@ -4,7 +4,7 @@ import SQLSyntax
 import Simulation
 import Topologies
 
-/// A client's statement on its way to the shards.
+/// A client's statement while it is being routed to the shards.
 struct SQLRequest {
   var statement: ClientStatement
   let client: ShardClient
@@ -16,13 +16,13 @@ struct SQLRequest {
 
   var state: SQLClientState { .of(client, cluster) }
 
-  /// - Returns: nil for what is none, so that an engine finds the words for it.
-  /// - Throws: `0A000` for several.
+  /// - Returns: nil for an empty or invalid statement, so that a shard reports the error.
+  /// - Throws: `0A000` for multiple statements.
   static func parse(_ statement: ClientStatement) throws(EngineError) -> Statement? {
     guard let text = statement.text else { return nil }
     let parsed: [ParsedStatement]
     do throws(EngineError) {
-      // Behind COPY … FROM STDIN stand its rows.
+      // COPY … FROM STDIN is followed by its data.
       if case .statement(let end) = SQLStatementScanner.extent(of: text.span, isAtEnd: true),
         end < text.count,
         case .copy(let copy)? = try SQLParser.parse(text.span.extracting(0..<end)).first?.statement
@@ -31,7 +31,8 @@ struct SQLRequest {
       }
       parsed = try SQLParser.parse(text.span)
     } catch {
-      // An engine refuses it, too, and shows the place. What is too deep here it may take.
+      // A shard reports a syntax error with its position. Rethrow other errors, because a shard
+      // might accept a statement that is too deeply nested here.
       if error.category == .syntax { return nil }
       throw error
     }
@@ -98,7 +99,7 @@ struct SQLRequest {
     }
   }
 
-  // Where.
+  // MARK: - Choosing shards
 
   func homeSession() throws(EngineError) -> any Session {
     try cluster.session(of: client, at: try cluster.home())
@@ -128,13 +129,13 @@ struct SQLRequest {
     }
   }
 
-  /// One shard answers what needs no rows, or rows that all have.
+  /// Runs a statement that uses no sharded tables on the home shard.
   func runAtHome() throws(EngineError) -> Outcome {
     if client.route.reason.isEmpty { client.route.reason = "the statement uses no sharded rows" }
     return try run(at: [try cluster.home()], isWrite: false)
   }
 
-  /// What a router can't look into is left to a database that is whole.
+  /// Runs a statement that the router cannot analyze, provided that no table is sharded.
   private func runIfNothingIsSpread() throws(EngineError) -> Outcome {
     guard tables.spread.isEmpty else {
       let words = statement.words.prefix(1).joined().uppercased()
@@ -145,8 +146,8 @@ struct SQLRequest {
     return try runEverywhere()
   }
 
-  /// What a client sets holds at all shards, those too that it asks later.
-  /// - Parameter name: what was said of that before is forgotten.
+  /// Applies a session setting on all shards, including those that the client connects to later.
+  /// - Parameter name: the setting whose earlier value this statement replaces.
   func runSetting(_ name: String?) throws(EngineError) -> Outcome {
     client.route.reason = "the statement applies to every shard"
     let replayable = try cluster.replayable(statement)
@@ -162,7 +163,7 @@ struct SQLRequest {
     return outcome
   }
 
-  /// `\connect "shop" "reader"`: what the workbench says for its command.
+  /// Handles `\connect "shop" "reader"`, the form in which the workbench sends its command.
   func connect() throws(EngineError) -> Outcome {
     let text = String(decoding: statement.text ?? [], as: UTF8.self)
     let name = text.split(separator: "\"", omittingEmptySubsequences: false).dropFirst().first ?? ""
@@ -186,9 +187,10 @@ struct SQLRequest {
       hint: "Use `\\topology sql standalone` to work with several databases.")
   }
 
-  /// What concerns a transaction: the shards that have a part in it, and those that get one later.
+  /// Runs a transaction-scoped statement on the participating shards, and replays it on those that
+  /// join later.
   /// - Parameters:
-  ///   - tag: the answer where no shard has a part in it yet.
+  ///   - tag: the command tag to return if no shard participates yet.
   ///   - includesHome: for a setting, because the home shard computes the shard keys.
   func runWhereBegun(_ tag: String, includesHome: Bool = false) throws(EngineError) -> Outcome {
     guard let transaction = client.transaction else { return try runAtHome() }
@@ -203,7 +205,7 @@ struct SQLRequest {
     return results.first ?? .tag(tag, notices: [])
   }
 
-  /// Housekeeping, which no transaction may hold.
+  /// Runs a maintenance statement on every shard, without starting a transaction.
   private func runPlainly() throws(EngineError) -> Outcome {
     client.route.reason = "each shard runs the statement on its own data"
     let answers = cluster.ask(cluster.serving, statement.label, for: client) {
@@ -212,7 +214,7 @@ struct SQLRequest {
     return try cluster.results(answers)[0]
   }
 
-  /// Every shard does the same, and comes to the same.
+  /// Runs the same statement on every shard, with the same result on each.
   func runEverywhere() throws(EngineError) -> Outcome {
     client.route.reason = "every shard has a copy of the table, so each runs the statement"
     try router.alignSequences(of: cluster)
@@ -223,8 +225,8 @@ struct SQLRequest {
     try run(nodes.map { ($0, statement) }, isWrite: isWrite, isSame: isSame)
   }
 
-  /// Runs statements at shards; if they are several, and write, then on all or on none.
-  /// - Parameter isSame: they do the same, and one speaks for all.
+  /// Runs statements on shards. A write to several shards is atomic.
+  /// - Parameter isSame: whether all shards do the same work, so that only one result is returned.
   func run(_ parts: [(node: Int, statement: ClientStatement)], isWrite: Bool, isSame: Bool = false)
     throws(EngineError) -> Outcome
   {
@@ -266,7 +268,8 @@ struct SQLRequest {
     }
     let outcome = try cluster.results(answers)[0]
     guard case .blocked = outcome else {
-      // A row that can't be made while it is read would fail the transaction unseen.
+      // Read all rows now, or a later error could abort the transaction without the router
+      // noticing.
       return client.transaction == nil ? outcome : try outcome.whole()
     }
     guard let circle = cluster.deadlock(of: client.name) else { return outcome }
@@ -277,7 +280,8 @@ struct SQLRequest {
       detail: circle.joined(separator: "; ") + ".")
   }
 
-  /// Gives back the locks that others wait for: all since the last savepoint.
+  /// Aborts a deadlock victim back to its last savepoint, which releases the locks taken since
+  /// then.
   private func giveWay() {
     cluster.stopWaits(of: client.name)
     if let transaction = client.transaction, let savepoint = transaction.savepoints.last {

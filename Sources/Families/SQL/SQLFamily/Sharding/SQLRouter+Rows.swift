@@ -2,7 +2,7 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// The rows and sequences of shards, as the router looks after them.
+/// The router's maintenance of each shard's rows and sequences.
 extension SQLRouter {
   func housekeeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
     -> SQLShardMaintenance
@@ -12,7 +12,7 @@ extension SQLRouter {
 
   func prepare(_ cluster: ShardedEngine) throws(EngineError) { try spaceSequences(of: cluster) }
 
-  /// Has all shards draw other numbers, behind those that any of them has drawn.
+  /// Interleaves the shards' sequences, starting above the highest value that any shard has used.
   func spaceSequences(of cluster: ShardedEngine) throws(EngineError) {
     for node in cluster.serving where cluster.shards[node].running != nil {
       try spaceSequences(at: node, cluster)
@@ -24,7 +24,7 @@ extension SQLRouter {
     try spaceSequences(at: node, cluster)
   }
 
-  /// Has a shard draw numbers that none has drawn before.
+  /// Makes one shard's sequences generate values that no shard has used.
   private func spaceSequences(at node: Int, _ cluster: ShardedEngine) throws(EngineError) {
     let names = try tables(of: cluster).spacedSequences
     guard !names.isEmpty else { return }
@@ -35,8 +35,9 @@ extension SQLRouter {
     try housekeeper(at: node, cluster).space(names, at: node, after: others)
   }
 
-  /// Lets all other sequences stand where those of the home shard do: it draws alone for queries,
-  /// and what all shards do next has to come out alike.
+  /// Copies the state of the non-interleaved sequences from the home shard. Only that shard
+  /// advances them for queries, but a statement that runs on all shards must get the same values on
+  /// each.
   func alignSequences(of cluster: ShardedEngine) throws(EngineError) {
     let (home, spaced) = (try cluster.home(), try tables(of: cluster).spacedSequences)
     let due = try housekeeper(at: home, cluster).sequences().filter { !spaced.contains($0.name) }
@@ -93,13 +94,13 @@ extension SQLRouter {
 }
 
 extension SQLTables {
-  /// Sequences whose numbers are shared out among the shards.
+  /// The sequences whose values are interleaved across the shards.
   var spacedSequences: [String] { spread.flatMap(\.columns).compactMap(\.sequence) }
 }
 
 extension SQLTables.Column {
-  /// An expression for the text that a value is spread by: the same in every session, whatever it
-  /// has set for dates.
+  /// The SQL expression for a value's shard key text, which is independent of the session's date
+  /// settings.
   func keyText(_ value: String) -> String {
     let pattern = "'YYYY-MM-DD HH24:MI:SS.US'"
     if type.hasPrefix("timestamp"), type.hasSuffix("with time zone") {
@@ -109,7 +110,7 @@ extension SQLTables.Column {
     return type == "date" ? "to_char(\(value), 'YYYY-MM-DD')" : "(\(value))::text"
   }
 
-  /// A value as it is spread by. Numbers that are equal have one text.
+  /// The shard key for a value's text. Equal numbers get the same key.
   func shardKey(_ text: String?) -> ShardKey {
     let isInexact = ["numeric", "real", "double"].contains { type.hasPrefix($0) }
     guard isInexact, let number = text.flatMap({ Double($0) }) else { return ShardKey(text) }
@@ -118,7 +119,8 @@ extension SQLTables.Column {
 
   var isWhole: Bool { ["integer", "bigint", "smallint"].contains(type) }
 
-  /// Its values are in the order of their keys: ranges of one are ranges of the other.
+  /// Whether the column's values sort like their shard keys, so that a range of values maps to a
+  /// range of keys.
   var isOrderedLikeKeys: Bool {
     isWhole || type == "date"
       || ["numeric", "real", "double", "timestamp"].contains { type.hasPrefix($0) }

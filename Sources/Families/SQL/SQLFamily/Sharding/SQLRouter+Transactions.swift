@@ -84,7 +84,7 @@ extension SQLRouter {
     hint: "Shards do not track each other's reads. Use one shard key value, or REPEATABLE READ."
   )
 
-  /// Shards that get a part in the transaction later have its savepoints, too.
+  /// Runs a savepoint statement, and replays it on shards that join the transaction later.
   private func runSavepoint(_ transaction: TransactionStatement, _ request: SQLRequest)
     throws(EngineError) -> Outcome
   {
@@ -116,14 +116,14 @@ extension SQLRouter {
     let outcome = try request.runWhereBegun(tag)
     request.client.transaction?.savepoints = savepoints
     request.client.transaction?.settings = settings
-    // Of those statements only the way back is taken from a transaction that has failed.
+    // In an aborted transaction only ROLLBACK TO gets this far, and it clears the failure.
     request.client.transaction?.hasFailed = false
     return outcome
   }
 
   func seed(_ session: any Session, with seed: UInt64) {
     let share = Double(seed >> 11) / Double(1 << 53)
-    // In a transaction that has failed nothing is drawn.
+    // Ignore an error: an aborted transaction generates no random numbers.
     do throws(EngineError) { _ = try session.rows("SELECT setseed(\(share));") } catch {}
   }
 
@@ -137,7 +137,7 @@ extension SQLRouter {
 }
 
 extension SQLRequest {
-  /// Says what a transaction gets in place of an isolation level that needs one snapshot.
+  /// Warns that REPEATABLE READ and SERIALIZABLE hold only within each shard.
   /// - Parameter isBegin: whether the session's default level applies if the modes name none.
   func isolationWarnings(_ modes: [TransactionMode], isBegin: Bool) -> [String] {
     let named = modes.compactMap { if case .isolation(let level) = $0 { level } else { nil } }

@@ -27,15 +27,15 @@ final class SQLRouter: ShardRouter {
     return tables
   }
 
-  /// - Parameter session: in the middle of a change of tables.
-  /// - Throws: `0A000` if what it would come to can't be spread.
+  /// - Parameter session: a session that may have uncommitted DDL.
+  /// - Throws: `0A000` if the resulting schema cannot be sharded.
   func check(_ session: any Session) throws(EngineError) -> SQLTables {
     try SQLTables(session, by: keys)
   }
 
   func forgetTables() { known = nil }
 
-  // Statements.
+  // MARK: - Statements
 
   func execute(_ statement: ClientStatement, for client: ShardClient, on cluster: ShardedEngine)
     throws(EngineError) -> Outcome
@@ -53,7 +53,7 @@ final class SQLRouter: ShardRouter {
     state.waitingSession?.preparing?.resultForms = nil
     (state.waitingSession, state.lastStatement) = (nil, statement)
     if client.transaction == nil {
-      // A shard that crashed took the transaction with it, and that error ended the group.
+      // A shard crash has aborted the transaction, and that error ended the group.
       if state.wasInTransaction { state.isGrouping = false }
       (state.isImplicit, state.readNodes) = (false, NodeSet())
     }
@@ -120,7 +120,7 @@ final class SQLRouter: ShardRouter {
     return .tag("", notices: [])
   }
 
-  /// The tables as a client sees them.
+  /// The tables as the client sees them, with its uncommitted DDL and its search path.
   private func tables(for client: ShardClient, _ cluster: ShardedEngine) throws(EngineError)
     -> SQLTables
   {

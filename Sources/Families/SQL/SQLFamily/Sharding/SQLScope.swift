@@ -1,26 +1,27 @@
 import SQLSyntax
 
-/// What a statement says of the tables that it joins: which of them meet by their sharding keys,
-/// and which values these have.
+/// Analyzes a statement's joins and filters: which sharded tables are joined on their shard keys,
+/// and which values the keys can have.
 ///
 ///     FROM orders o JOIN items i ON i.customer = o.customer WHERE o.customer = 7
 ///          └────────── one group ──────────┘                       └─ its value
 ///
-/// What stands to the right of LEFT JOIN may be missing in a row. So a condition there says nothing
-/// of the rows on the left, but where it ties the one side to the other.
+/// The right side of a LEFT JOIN may be null-extended. So the join's condition does not restrict
+/// the rows on the left, and matters only where it links the two sides.
 struct SQLScope {
   struct Item {
     var alias: String
     var table: SQLTables.Table
-    /// Items of a group have the same key in every row, or are missing in it.
+    /// The item's equivalence class. In each result row, the items of a group have the same key or
+    /// are null-extended.
     var group: Int
-    /// It stands to the right of LEFT JOIN.
+    /// Whether the table is on the nullable side of a LEFT JOIN.
     var isOptional: Bool
   }
 
-  /// What is said of the key of a group.
+  /// The restrictions on a group's shard key.
   struct Bound {
-    /// It is one of these; nil if nothing says so.
+    /// The values that the key can have; nil if there is no equality or IN condition.
     var values: [Expression]?
     var low: Expression?
     var high: Expression?
@@ -29,7 +30,8 @@ struct SQLScope {
   private let tables: SQLTables
   private(set) var items: [Item] = []
   private(set) var bounds: [Int: Bound] = [:]
-  /// There is more than joins of tables by conditions.
+  /// False if the FROM clause has anything that this analysis does not support, such as a RIGHT or
+  /// FULL JOIN.
   private(set) var isSimple = true
 
   init(_ from: [TableExpression], where filter: Expression?, in tables: SQLTables) {
@@ -39,13 +41,14 @@ struct SQLScope {
     if let filter { note(filter, isBinding: true, from: 0) }
   }
 
-  /// All tables have the same key in every row that comes of it.
+  /// Whether all tables have the same shard key in every result row, so that the join is colocated.
   var isOneGroup: Bool { Set(items.map(\.group)).count == 1 }
 
   private mutating func add(_ element: TableExpression, isOptional: Bool) {
     switch element {
     case .table(let reference): add(reference, isOptional: isOptional)
-    // Tables in these are seen to be missing here: ``SQLReferences`` has them.
+    // Tables in subqueries and functions are omitted. Callers detect them by comparing with
+    // ``SQLReferences``.
     case .query, .function: break
     case .join(let join):
       let start = items.count
@@ -68,7 +71,7 @@ struct SQLScope {
 
   private mutating func add(_ reference: TableReference, isOptional: Bool) {
     guard let table = tables.table(reference.name), table.isSpread else { return }
-    // Its columns may be called otherwise.
+    // Column aliases may rename the shard key.
     if reference.alias?.columns.isEmpty == false { isSimple = false }
     items.append(
       Item(
@@ -76,7 +79,7 @@ struct SQLScope {
         group: items.count, isOptional: isOptional))
   }
 
-  /// USING ties the two sides of its join, and nothing besides.
+  /// USING links only the tables on the two sides of its own join.
   private mutating func tie(_ places: Range<Int>, by names: [String]) {
     let tied = places.filter { names.contains(items[$0].table.keyName ?? "") }
     for place in tied.dropFirst() { join(tied[0], place) }
@@ -87,11 +90,12 @@ struct SQLScope {
     for place in items.indices where items[place].group == gone { items[place].group = kept }
   }
 
-  // Conditions.
+  // MARK: - Conditions
 
   /// - Parameters:
-  ///   - isBinding: all rows meet it, so it says which single values there are.
-  ///   - first: an item from there on is missing in rows that do not meet it.
+  ///   - isBinding: whether every result row satisfies the condition, so that it can restrict key
+  ///     values.
+  ///   - first: the first item that is null-extended in rows that fail the condition.
   private mutating func note(_ condition: Expression, isBinding: Bool, from first: Int) {
     switch condition.kind {
     case .and(let parts): for part in parts { note(part, isBinding: isBinding, from: first) }
@@ -114,7 +118,7 @@ struct SQLScope {
     }
   }
 
-  /// An item of its group is in all rows, met or not.
+  /// Whether the item's group has a member on the preserved side of the join.
   private func isKept(_ place: Int, before first: Int) -> Bool {
     items[..<first].contains { $0.group == items[place].group }
   }
@@ -129,11 +133,11 @@ struct SQLScope {
   }
 
   private mutating func allow(_ values: [Expression], at place: Int) {
-    // Of two such conditions either is right.
+    // If there are two such conditions, either one is a valid restriction.
     if bounds[place]?.values == nil { bounds[place, default: Bound()].values = values }
   }
 
-  /// The item whose key a column is; nil for any other expression.
+  /// The item whose shard key the expression refers to; nil for any other expression.
   private func item(_ expression: Expression) -> Int? {
     guard case .column(let reference) = expression.kind else { return nil }
     let name = reference.column.text
@@ -143,7 +147,7 @@ struct SQLScope {
     let found = items.indices.filter { place in
       items[place].table.columns.contains { $0.name == name }
     }
-    // USING makes one column of several.
+    // USING merges columns of the same name into one.
     let isOne = found.allSatisfy {
       items[$0].table.keyName == name && items[$0].group == items[found[0]].group
     }
@@ -152,7 +156,7 @@ struct SQLScope {
 }
 
 extension Expression {
-  /// It has a value without any row.
+  /// Whether the expression is a literal or a parameter, possibly with casts.
   var isConstant: Bool {
     switch kind {
     case .literal, .parameter: true

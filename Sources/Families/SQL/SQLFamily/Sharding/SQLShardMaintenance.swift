@@ -2,18 +2,19 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// Looks after the rows and the sequences of one shard, in a session of the router's or within a
-/// client's transaction.
+/// Maintains the rows and sequences of one shard, in a router session or inside a client's
+/// transaction.
 struct SQLShardMaintenance {
   struct Sequence: Equatable {
     var name: String
     var increment: Int
     var start: Int
-    /// What it gives next, or has given last.
+    /// The sequence's `last_value`: the last value returned if ``isCalled``, and otherwise the next
+    /// one.
     var value = 0
     var isCalled = false
 
-    /// What it has given last, or would have.
+    /// The last value returned or, if there is none yet, the value before the next one.
     var last: Int { isCalled ? value : value - increment }
   }
 
@@ -23,7 +24,7 @@ struct SQLShardMaintenance {
     FROM pg_sequences ORDER BY 1;
     """
 
-  /// Runs a statement, and gives its rows.
+  /// Runs a statement and returns its rows.
   let ask: (String) throws(EngineError) -> [[String?]]
 
   init(_ session: any Session) {
@@ -32,9 +33,9 @@ struct SQLShardMaintenance {
 
   init(_ ask: @escaping (String) throws(EngineError) -> [[String?]]) { self.ask = ask }
 
-  // Rows.
+  // MARK: - Rows
 
-  /// The keys of a table whose rows are another shard's.
+  /// The shard keys in a table that the shard map assigns to other shards.
   func foreignKeys(of table: SQLTables.Table, at node: Int, _ map: ShardMap) throws(EngineError)
     -> [String?]
   {
@@ -44,13 +45,13 @@ struct SQLShardMaintenance {
       .filter { map.shard(of: column.shardKey($0)) != node }
   }
 
-  /// Deletes what another shard has by the map.
-  /// - Returns: whether there was something.
+  /// Deletes the rows that the shard map assigns to other shards.
+  /// - Returns: whether any rows were deleted.
   func removeForeignRows(of tables: [SQLTables.Table], at node: Int, _ map: ShardMap)
     throws(EngineError) -> Bool
   {
     let role = try ask("SHOW session_replication_role;").first?.first ?? nil
-    // What refers to these rows goes with them, and triggers have nothing to say.
+    // Disable foreign key checks and triggers, because referencing rows move along with these.
     _ = try ask("SET session_replication_role = replica;")
     let result: Result<Bool, EngineError>
     do throws(EngineError) {
@@ -80,7 +81,7 @@ struct SQLShardMaintenance {
     return !foreign.isEmpty
   }
 
-  // Sequences.
+  // MARK: - Sequences
 
   func sequences() throws(EngineError) -> [Sequence] {
     var found = try ask(Self.sequenceQuestion).map { row in
@@ -99,11 +100,11 @@ struct SQLShardMaintenance {
     return found
   }
 
-  /// Lets sequences draw numbers that those of no other shard do.
+  /// Interleaves sequences, so that no two shards generate the same value.
   ///
   ///     n1: 1 17 33 …    n2: 2 18 34 …
   ///
-  /// - Parameter others: where they stand on other shards.
+  /// - Parameter others: the state of these sequences on the other shards.
   func space(_ names: [String], at node: Int, after others: [Sequence] = [])
     throws(EngineError)
   {
@@ -120,7 +121,7 @@ struct SQLShardMaintenance {
     }
   }
 
-  /// Lets sequences stand where those of another database do.
+  /// Sets the sequences to the state that they have in another database.
   func align(with due: [Sequence]) throws(EngineError) {
     guard !due.isEmpty else { return }
     let own = try sequences()

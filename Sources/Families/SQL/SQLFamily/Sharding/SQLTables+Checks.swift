@@ -1,7 +1,7 @@
 import EngineAPI
 import SQLSyntax
 
-/// What can't be spread over shards.
+/// Rejects schemas that cannot be sharded.
 extension SQLTables {
   struct UniqueIndex {
     /// A join with `pg_class` would list every built-in relation. Users' OIDs start at 16384.
@@ -12,7 +12,7 @@ extension SQLTables {
 
     var name: String
     var table: String
-    /// By their numbers.
+    /// The attribute numbers of the index's columns.
     var columns: [String]
     var isPrimary: Bool
 
@@ -25,7 +25,7 @@ extension SQLTables {
     }
   }
 
-  /// `{2,1}`, `2 1`.
+  /// Extracts the numbers from a text such as `{2,1}` or `2 1`.
   private static func numbers(in text: String?) -> [String] {
     (text ?? "").split { !$0.isNumber }.map(String.init)
   }
@@ -44,7 +44,8 @@ extension SQLTables {
     EngineError("0A000", .unsupported, message, hint: hint)
   }
 
-  /// A row refers to one that is on the same shard, or on all.
+  /// Checks that every foreign key refers to a row on the same shard, or to a table that is copied
+  /// to all shards.
   func checkReferences(in session: any Session) throws(EngineError) {
     for row in try session.rows(Self.referenceQuestion) {
       guard let from = tables.first(where: { $0.identifier == row[0] }),
@@ -64,7 +65,7 @@ extension SQLTables {
     }
   }
 
-  /// A trigger runs where its row is, and sees what is there.
+  /// Rejects triggers that query tables, because a trigger sees only the rows of its own shard.
   func checkTriggers(in session: any Session) throws(EngineError) {
     guard !spread.isEmpty else { return }
     for row in try session.rows(Self.triggerQuestion) where Self.looksAtRows(row[2] ?? "") {
@@ -85,8 +86,8 @@ extension SQLTables {
     }
   }
 
-  /// What the rows of tables go by stays as it is.
-  /// - Parameter before: the same tables before a statement has changed them.
+  /// Checks that no table's shard key has changed.
+  /// - Parameter before: the tables as they were before the statement.
   func checkKeys(since before: SQLTables) throws(EngineError) {
     for table in before.spread {
       guard let now = self.table(like: table), now.keyColumn?.number != table.keyColumn?.number

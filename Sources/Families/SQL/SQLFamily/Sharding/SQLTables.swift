@@ -2,76 +2,77 @@ import EngineAPI
 import SQLSyntax
 import Topologies
 
-/// The tables of a database, as a router has to know them.
+/// The table metadata that the router needs.
 struct SQLTables: Sendable {
   struct Column: Equatable, Sendable {
     var name: String
-    /// It stays, whatever the column is called.
+    /// The attribute number, which is stable across renames.
     var number: String
     var type: String
-    /// As an expression; nil for none.
+    /// The default expression; nil if there is none.
     var defaultText: String?
-    /// What draws its values, and belongs to it.
+    /// The sequence owned by the column, which generates its values.
     var sequence: String?
-    /// Of GENERATED AS IDENTITY: `a` for always, `d` by default. Empty for others.
+    /// The identity kind: `a` for GENERATED ALWAYS, `d` for BY DEFAULT, and empty for other
+    /// columns.
     var identity: String
     var isComputed: Bool
 
     var isIdentity: Bool { !identity.isEmpty }
     var isAlwaysDrawn: Bool { identity == "a" }
 
-    /// What it gets where nothing is said; nil for NULL.
+    /// The expression for the column's value if an INSERT omits it; nil for NULL.
     var drawText: String? {
       defaultText ?? sequence.map { "nextval(\(Deparser.literal($0)))" }
     }
-    /// A sequence gives it values that belongs to no column of a spread table: those of shards
-    /// would draw the same.
+    /// Whether the default uses a sequence that the column does not own. Only the home shard
+    /// evaluates it, because the shards would generate duplicates.
     var isDrawnAtHome: Bool { sequence == nil && defaultText?.contains("nextval(") == true }
   }
 
   struct Table: Equatable, Sendable {
-    /// It stays, whatever the table is called.
+    /// The table's OID, which is stable across renames.
     var identifier: String
     var schema: String
     var name: String
-    /// `r`, `v`, `m`, `p`: as in `pg_class`.
+    /// The `relkind` from `pg_class`: `r`, `v`, `m` or `p`.
     var kind: String
-    /// Others inherit from it, or it does from them.
+    /// Whether the table is a parent or a child in an inheritance hierarchy.
     var isInherited: Bool
     var columns: [Column] = []
-    /// The column that its rows are spread by; nil for a table that every shard has.
+    /// The index of the shard key column; nil for a table that is copied to every shard.
     var key: Int?
 
     var isSpread: Bool { key != nil }
     var isView: Bool { kind == "v" }
     var keyColumn: Column? { key.map { columns[$0] } }
     var keyName: String? { keyColumn?.name }
-    /// In quotes where it needs them.
+    /// The schema-qualified name, quoted where necessary.
     var text: String { "\(Deparser.quoted(schema)).\(Deparser.quoted(name))" }
-    /// Columns that have values of their own.
+    /// The quoted names of the non-generated columns, separated by commas.
     var written: String {
       columns.filter { !$0.isComputed }.map { Deparser.quoted($0.name) }.joined(separator: ", ")
     }
 
-    /// A statement that adds rows as COPY gives them.
+    /// A COPY … FROM STDIN statement, followed by the given data lines.
     func filling(with lines: [UInt8]) -> [UInt8] {
       Array("COPY \(text) (\(written)) FROM STDIN;\n".utf8) + lines
     }
   }
 
   private(set) var tables: [Table] = []
-  /// What users wrote, and a router can't look into.
+  /// The names of user-defined functions, which the router cannot analyze.
   private(set) var functions: Set<String> = []
   /// See `ShardSession`.
   private(set) var shardKeys: [[String]: String] = [:]
-  /// Schemas in which names are looked for.
+  /// The schema search path.
   var path = ["public"]
 
   var spread: [Table] { tables.filter(\.isSpread) }
-  /// A name alone does not say which table is meant.
+  /// Whether several schemas have a table of the same name, so that the search path matters.
   var hasEqualNames: Bool { Set(tables.map(\.name)).count < tables.count }
 
-  /// The table, or view, of a name; nil for those of the system.
+  /// Looks up a table or view by name; nil for system relations.
   func table(_ name: QualifiedName) -> Table? {
     let found = tables.filter { $0.name == name.name.text }
     if let schema = name.schema { return found.first { $0.schema == schema.text } }
@@ -79,10 +80,10 @@ struct SQLTables: Sendable {
       ?? found.first
   }
 
-  /// A table by what stays of it.
+  /// The table with the same OID as `other`.
   func table(like other: Table) -> Table? { tables.first { $0.identifier == other.identifier } }
 
-  // Reading it.
+  // MARK: - Loading
 
   /// Filtering by these before any join skips thousands of built-in columns and functions.
   static let systemSchemas =
@@ -103,8 +104,8 @@ struct SQLTables: Sendable {
   private static let functionQuestion =
     "SELECT proname FROM pg_proc WHERE pronamespace NOT IN \(systemSchemas) ORDER BY 1;"
 
-  /// Asks an engine.
-  /// - Throws: `0A000` for what can't be spread as it is wanted.
+  /// Loads the metadata from a shard's system catalogs.
+  /// - Throws: `0A000` if the schema cannot be sharded as requested.
   init(_ session: any Session, by keys: [Sharding.Column]) throws(EngineError) {
     for row in try session.rows(Self.columnQuestion) {
       if tables.last?.identifier != row[10] {
@@ -131,7 +132,8 @@ struct SQLTables: Sendable {
     try checkTriggers(in: session)
   }
 
-  /// The column that rows are spread by: as it was said, else the first of the primary key.
+  /// The shard key column: the configured one or, if no keys are configured, the first column of
+  /// the primary key.
   private static func key(of table: Table, by keys: [Sharding.Column], primary: String?) -> Int? {
     guard !keys.isEmpty else {
       return primary.flatMap { number in table.columns.firstIndex { $0.number == number } }
@@ -142,7 +144,7 @@ struct SQLTables: Sendable {
 }
 
 extension Session {
-  /// All rows that a query gives, as text.
+  /// Runs a query and returns all of its rows as text.
   /// - Throws: `55P03` if it would have to wait.
   func rows(_ query: String) throws(EngineError) -> [[String?]] {
     switch try execute(query) {

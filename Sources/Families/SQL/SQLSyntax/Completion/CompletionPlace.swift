@@ -1,4 +1,4 @@
-/// A kind of name that could stand at a place.
+/// A kind of name that the grammar allows at the cursor.
 public enum CompletionPlace: Equatable, Sendable {
   /// A table, view, sequence or other relation.
   case relation
@@ -9,6 +9,6 @@ public enum CompletionPlace: Equatable, Sendable {
   case setting
   case cursor
   case preparedStatement
-  /// A name that is made here, and that nobody can guess.
+  /// A name that the statement defines, which cannot be completed.
   case newName
 }

@@ -1,10 +1,11 @@
-/// What the parser looked for at one place: the raw material of completion and of hints.
+/// The keywords and kinds of names that the parser expected at one position, for completion and
+/// hints.
 ///
-/// Parsing is done a second time to fill it, up to the token that starts at ``offset``.
+/// They are collected by parsing the text a second time, up to the token that starts at ``offset``.
 struct Expectations {
-  /// Where the token starts that is asked about.
+  /// The start offset of the token of interest.
   var offset: Int32
-  /// In the order in which they were looked for.
+  /// The expected keywords, in the order in which the parser tried them.
   var keywords: [Keyword] = []
   var places: [CompletionPlace] = []
 
@@ -18,19 +19,19 @@ struct Expectations {
 }
 
 extension Parser {
-  /// Remembers that a keyword could stand here.
+  /// Records that a keyword is valid at the current token.
   mutating func expect(note keyword: Keyword) {
     guard token.start == expectations?.offset else { return }
     expectations?.add(keyword)
   }
 
-  /// Remembers that one of some keywords could stand here.
+  /// Records that any of these keywords is valid at the current token.
   mutating func expect(noteAny keywords: [Keyword]) {
     guard expectations != nil, token.start == expectations?.offset else { return }
     for keyword in keywords { expectations?.add(keyword) }
   }
 
-  /// Remembers that a name of some kind could stand here.
+  /// Records that a kind of name is valid at the current token.
   @inline(__always)
   mutating func note(_ place: CompletionPlace) {
     if expectations != nil, token.start == expectations?.offset { expectations?.add(place) }

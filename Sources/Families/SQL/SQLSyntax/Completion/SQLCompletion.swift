@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// What could stand at a place in an unfinished statement: the engine fills in the names.
+/// The completion candidates at a position in an unfinished statement. The engine supplies the
+/// actual names.
 public struct SQLCompletion: Equatable, Sendable {
-  /// What a candidate replaces, in UTF-8 offsets: the word before the cursor, as far as it is
-  /// typed.
+  /// The UTF-8 range that a candidate replaces: the partial word before the cursor.
   public var replaced: Range<Int>
-  /// That word, in lower case.
+  /// The partial word before the cursor, in lowercase.
   public var prefix: String
-  /// Keywords that could stand there and start with the prefix, in lower case, the likeliest first.
+  /// The valid keywords that start with the prefix, in lowercase, most likely first.
   public var keywords: [String]
-  /// Kinds of names that could stand there.
+  /// The kinds of names that are valid at the cursor.
   public var places: [CompletionPlace]
-  /// The names before the word, each with its dot: `app.orders.`.
+  /// The names that qualify the partial word, as in `app.orders.`.
   public var qualifier: [String]
-  /// The tables that the statement names, for their columns.
+  /// The tables that the statement refers to, for completing column names.
   public var tables: [Table]
 
   /// A table in FROM, JOIN, INTO, UPDATE or USING.
@@ -22,8 +22,8 @@ public struct SQLCompletion: Equatable, Sendable {
     public var alias: String?
   }
 
-  /// Looks at a text up to the cursor; the tables are those of the whole statement around it.
-  /// - Parameter offset: of the cursor, in UTF-8 bytes.
+  /// Analyzes the text up to the cursor. Tables are collected from the whole enclosing statement.
+  /// - Parameter offset: the cursor position, in UTF-8 bytes.
   /// - Complexity: O(size of the text).
   public static func at(_ offset: Int, in text: String) -> SQLCompletion {
     let bytes = Array(text.utf8)
@@ -50,7 +50,7 @@ public struct SQLCompletion: Equatable, Sendable {
     }
   }
 
-  /// Behind the last semicolon that ends a statement before the cursor.
+  /// The offset just after the last statement-ending semicolon before the cursor.
   private static func statementStart(
     in text: UnsafeBufferPointer<UInt8>, before cursor: Int
   ) -> Int {
@@ -66,7 +66,7 @@ public struct SQLCompletion: Equatable, Sendable {
     }
   }
 
-  /// Where the word before the cursor starts; a quote that is still open belongs to it.
+  /// The start of the word before the cursor, including an unclosed opening quote.
   private static func wordStart(
     in text: UnsafeBufferPointer<UInt8>, from start: Int, to cursor: Int
   ) -> Int {
@@ -83,8 +83,8 @@ public struct SQLCompletion: Equatable, Sendable {
 
   private static let housekeepingOptions: [Keyword] = [.full, .freeze, .verbose]
 
-  /// Whether a text is ANALYZE, VACUUM or CLUSTER and nothing more. As they may stand alone, the
-  /// parser looks for no table behind them.
+  /// Whether the text is a bare ANALYZE, VACUUM or CLUSTER. These are complete statements, so the
+  /// parser does not expect a table after them.
   private static func isHousekeeping(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
     var lexer = Lexer(text)
     var token = lexer.next()
@@ -95,12 +95,12 @@ public struct SQLCompletion: Equatable, Sendable {
     return token.kind == .end
   }
 
-  /// What the parser looks for where the text ends.
+  /// The parser's expectations at the end of the text.
   private static func expectations(after text: UnsafeBufferPointer<UInt8>) -> Expectations {
     Expectations.collect(in: text, at: Int32(truncatingIfNeeded: endOffset(of: text)))
   }
 
-  /// Where the token of the end stands.
+  /// The offset of the end-of-input token.
   private static func endOffset(of text: UnsafeBufferPointer<UInt8>) -> Int {
     var lexer = Lexer(text)
     while true {
@@ -109,7 +109,7 @@ public struct SQLCompletion: Equatable, Sendable {
     }
   }
 
-  /// The names and dots at the end of a text.
+  /// The dotted qualifier at the end of the text.
   private static func qualifier(_ text: UnsafeBufferPointer<UInt8>) -> [String] {
     var lexer = Lexer(text)
     var names: [String] = []
@@ -132,7 +132,7 @@ public struct SQLCompletion: Equatable, Sendable {
     }
   }
 
-  /// The tables that a statement names, found by the words before them.
+  /// The tables that a statement refers to, recognized by the preceding keyword.
   private static func tables(in text: UnsafeBufferPointer<UInt8>) -> [Table] {
     var parser = Parser(text)
     var tables: [Table] = []

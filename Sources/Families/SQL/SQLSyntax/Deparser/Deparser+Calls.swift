@@ -34,7 +34,7 @@ extension Deparser {
     }
   }
 
-  /// A function's name; words that name functions but nothing else need no quotes alone.
+  /// A function's name. An unqualified keyword that is valid as a function name is not quoted.
   private static func functionName(_ name: QualifiedName) -> String {
     guard name.schema == nil else { return qualified(name) }
     switch Keyword.named(name.name.text) {
@@ -76,7 +76,7 @@ extension Deparser {
     write("(" + parts.joined(separator: " ") + ")")
   }
 
-  /// What is written by a deparser at the same place.
+  /// The text that `body` writes with a new deparser at the current indentation.
   private func nested(_ body: (inout Deparser) -> Void) -> String {
     var deparser = Deparser(style)
     deparser.indent = indent
@@ -118,9 +118,9 @@ extension Deparser {
     }
   }
 
-  // Special syntaxes.
+  // MARK: - Special syntax
 
-  /// Whether a special syntax has parentheses of its own around all of it.
+  /// Whether a function's special syntax is already enclosed in parentheses, like a call.
   static func isFunctionLike(_ name: String) -> Bool {
     name != "timezone" && name != "overlaps"
   }
@@ -167,7 +167,7 @@ extension Deparser {
     return true
   }
 
-  /// A field of EXTRACT: a word unless the grammar knows it for something else.
+  /// Formats a field of EXTRACT as an identifier, or as a string if it is an unrelated keyword.
   private static func field(_ name: String) -> String {
     switch Keyword.named(name) {
     case nil, .year?, .month?, .day?, .hour?, .minute?, .second?: quoted(name)
@@ -199,7 +199,7 @@ extension Deparser {
     write(")")
   }
 
-  // XML.
+  // MARK: - XML
 
   mutating func write(_ value: XMLExpression) {
     write(value.name.uppercased() + "(")

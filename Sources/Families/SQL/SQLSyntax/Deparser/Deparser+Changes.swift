@@ -1,6 +1,6 @@
-/// INSERT, UPDATE and DELETE, which may stand in WITH and in rules.
+/// Deparses INSERT, UPDATE and DELETE, which can appear in WITH and in rules.
 extension Deparser {
-  /// - Returns: false if this kind of statement can't be written.
+  /// - Returns: false if this kind of statement cannot be deparsed.
   mutating func write(_ statement: Statement) -> Bool {
     switch statement {
     case .query(let query): write(query)

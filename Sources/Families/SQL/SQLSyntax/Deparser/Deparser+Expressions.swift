@@ -1,7 +1,7 @@
 import Core
 
 extension Deparser {
-  /// An expression where any may stand.
+  /// Writes an expression in a context that accepts any expression.
   mutating func write(_ expression: Expression) {
     switch expression.kind {
     case .literal(let literal): write(literal)
@@ -39,7 +39,7 @@ extension Deparser {
   }
 
   private mutating func writeRow(_ elements: [Expression], isExplicit: Bool) {
-    // A row of one or none is a row only if the word says so.
+    // A row with fewer than two elements needs the ROW keyword.
     writeCall(isExplicit || elements.count < 2 ? "ROW(" : "(", elements, ")")
   }
 
@@ -110,7 +110,7 @@ extension Deparser {
     write(type)
   }
 
-  // Fields and subscripts.
+  // MARK: - Fields and subscripts
 
   private mutating func writeIndirection(_ expression: Expression) {
     switch expression.kind {

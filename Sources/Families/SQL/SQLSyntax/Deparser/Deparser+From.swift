@@ -80,7 +80,7 @@ extension Deparser {
     if let alias = function.alias { write(alias) }
   }
 
-  /// In FROM a cast has the form of a function.
+  /// In FROM, a cast must use the `CAST(… AS …)` syntax.
   private mutating func writeFunctionItem(_ expression: Expression) {
     guard case .cast(let value, let type) = expression.kind else { return write(expression) }
     write("CAST(")
@@ -90,7 +90,7 @@ extension Deparser {
     write(")")
   }
 
-  // Joins.
+  // MARK: - Joins
 
   private mutating func write(_ join: Join) {
     let isOpen = style == .catalog || join.alias != nil

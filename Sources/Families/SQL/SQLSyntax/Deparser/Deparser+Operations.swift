@@ -14,7 +14,7 @@ extension Deparser {
     }
   }
 
-  /// Operators and tests: in parentheses, each of them, or where they are operands.
+  /// Writes an operator or a predicate. The catalog style always parenthesizes it.
   mutating func writeOperation(_ expression: Expression) {
     if style == .catalog || Deparser.holdsQuery(expression) {
       write("(")
@@ -25,7 +25,7 @@ extension Deparser {
     }
   }
 
-  /// An operand of something: in the pretty style in parentheses unless it is simple.
+  /// Writes an operand. The pretty style parenthesizes it unless it is a primary expression.
   mutating func operand(_ expression: Expression) {
     guard style == .pretty, !isPrimary(expression), !isStar(expression) else {
       return write(expression)
@@ -82,7 +82,7 @@ extension Deparser {
     }
   }
 
-  /// An operand of AND, OR or NOT: only these three need parentheses.
+  /// Writes an operand of AND, OR or NOT. Only a nested AND, OR or NOT may need parentheses.
   private mutating func operand(_ expression: Expression, of word: Keyword) {
     let needsParentheses =
       switch expression.kind {
@@ -97,8 +97,8 @@ extension Deparser {
     write(")")
   }
 
-  /// An operand of an operator: products stand in sums, and chains go on to the left, without
-  /// parentheses.
+  /// Writes an operand of a binary operator, omitting parentheses that precedence or left
+  /// associativity makes redundant.
   private mutating func operand(_ expression: Expression, of name: OperatorName, isLeft: Bool) {
     guard style == .pretty, name.schema == nil,
       case .binary(let inner, _, _) = expression.kind, inner.schema == nil,
@@ -119,7 +119,7 @@ extension Deparser {
     }
   }
 
-  /// Whether a query is an operand: such a test is in parentheses always.
+  /// Whether the expression is a subquery predicate, which is always parenthesized.
   static func holdsQuery(_ expression: Expression) -> Bool {
     switch expression.kind {
     case .exists, .inQuery, .quantifiedQuery: true

@@ -1,5 +1,5 @@
 extension Deparser {
-  /// A query, its lines moved by one clause from where it stands.
+  /// Writes a query, indented by one clause level.
   mutating func write(_ query: Query, columnNames: [String]? = nil) {
     let outer = indent
     if let with = query.with { write(with) }
@@ -19,7 +19,7 @@ extension Deparser {
     return false
   }
 
-  /// ORDER BY, OFFSET, LIMIT, FOR UPDATE.
+  /// Writes the ORDER BY, OFFSET, LIMIT and locking clauses.
   private mutating func writeEnd(_ query: Query) {
     if !query.orderBy.isEmpty {
       writeClause(" ORDER BY ", plus: 1)
@@ -92,7 +92,7 @@ extension Deparser {
     }
   }
 
-  /// `left UNION right`, each on lines of its own.
+  /// Writes a set operation such as `left UNION right`, with each part on its own lines.
   private mutating func write(_ operation: SetOperation, columnNames: [String]?) {
     var leftNeeds = false
     if case .setOperation(let left) = operation.left {
@@ -121,7 +121,7 @@ extension Deparser {
     writeLine(")", before: -Deparser.clauseIndent, after: 0, plus: 0)
   }
 
-  // SELECT.
+  // MARK: - SELECT
 
   private mutating func write(_ core: SelectCore, columnNames: [String]?) {
     let outer = indent
@@ -167,7 +167,7 @@ extension Deparser {
     write(words + Deparser.qualified(into.name))
   }
 
-  /// Outputs, each but the first on a line of its own.
+  /// Writes the select list, starting a new line for each item after the first.
   mutating func writeItems(_ items: [SelectItem], columnNames: [String]?) {
     for (index, item) in items.enumerated() {
       if index == 0 {
@@ -222,7 +222,7 @@ extension Deparser {
     }
   }
 
-  // WITH.
+  // MARK: - WITH
 
   mutating func write(_ with: WithClause) {
     indent += Deparser.clauseIndent

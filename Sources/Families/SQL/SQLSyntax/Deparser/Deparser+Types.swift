@@ -1,5 +1,5 @@
 extension Deparser {
-  /// A type as `format_type` names it.
+  /// Writes a type name as `format_type` does.
   mutating func write(_ type: TypeName) {
     if type.isSetOf { write("SETOF ") }
     if let column = type.columnOfTable {
@@ -25,7 +25,7 @@ extension Deparser {
     write(")")
   }
 
-  /// A type's name: words that may not name a type are in quotes.
+  /// A type's name, quoted if it is a keyword that cannot name a type.
   private static func typeName(_ name: QualifiedName) -> String {
     let isPlainKeyword = Keyword.named(name.name.text)?.category == .typeOrFunctionName
     if name.schema == nil, isPlainKeyword { return name.name.text }
@@ -44,7 +44,7 @@ extension Deparser {
       if let fields = type.intervalFields { write(" " + fields.rawValue) }
       writeModifiers(type.modifiers)
     case "bit", "bpchar":
-      // Without a length, only the catalog's own name says so.
+      // Use the catalog name, because the SQL name without a length would imply a length of 1.
       if type.modifiers.isEmpty {
         write(name == "bit" ? "\"bit\"" : "bpchar")
       } else {
@@ -57,7 +57,7 @@ extension Deparser {
     }
   }
 
-  /// The grammar's own words for types of the catalog.
+  /// The SQL standard name for a type's name in the catalog.
   private static func systemNames(_ name: String) -> String? {
     switch name {
     case "int2": "smallint"

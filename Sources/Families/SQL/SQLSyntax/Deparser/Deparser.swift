@@ -1,30 +1,30 @@
 import Core
 
-/// Writes trees as text, laid out as PostgreSQL's catalog functions lay them out.
+/// Converts syntax trees back to SQL text, formatted as PostgreSQL's catalog functions do.
 ///
 /// - ``Style/catalog``: `pg_get_viewdef(v)`, `pg_get_constraintdef(c)`: every operator in
 ///   parentheses.
-/// - ``Style/pretty``: the same with `true` behind: parentheses only where they are needed.
+/// - ``Style/pretty``: the same functions with `pretty` set to true: only necessary parentheses.
 ///
-/// What is written parses to the tree that was given. Types that PostgreSQL adds in views (the
-/// `::text` of a literal) are not known here: who knows them puts casts into the tree first.
+/// The output parses back to the same tree. The deparser has no type information, so callers must
+/// add the casts that PostgreSQL shows in views, such as a literal's `::text`.
 ///
 /// **Source:** PostgreSQL 15, `ruleutils.c`.
 public struct Deparser {
-  /// Style, as the statement has it.
+  /// The output style, which determines the use of parentheses.
   public enum Style: Sendable { case catalog, pretty }
 
-  /// Columns by which a clause, a join and an item are moved, as in `ruleutils.c`.
+  /// The indentation of a clause, a join and a list item, as in `ruleutils.c`.
   static let clauseIndent = 8
   static let joinIndent = 4
   static let itemIndent = 4
-  /// Beyond this, lines are not moved further.
+  /// Beyond this depth, indentation grows more slowly and wraps around.
   static let indentMax = 40
 
   let style: Style
   var text = ""
   var indent = 0
-  /// Whether all could be written: a statement that can't may stand in WITH.
+  /// False if a statement nested in WITH could not be deparsed.
   var isWhole = true
 
   init(_ style: Style) { self.style = style }
@@ -35,8 +35,8 @@ public struct Deparser {
     return deparser.text
   }
 
-  /// - Parameter columnNames: of the outputs, where they are known: written behind all outputs that
-  ///   do not have them already.
+  /// - Parameter columnNames: the output column names, if known. Each is added as an alias unless
+  ///   the output already has that name.
   public static func text(
     _ query: Query, columnNames: [String]? = nil, style: Style = .catalog
   ) -> String {
@@ -45,7 +45,7 @@ public struct Deparser {
     return deparser.text
   }
 
-  /// A query, INSERT, UPDATE or DELETE; nil for other statements.
+  /// Deparses a query, INSERT, UPDATE or DELETE; nil for other statements.
   public static func text(_ statement: Statement, style: Style = .catalog) -> String? {
     var deparser = Deparser(style)
     guard deparser.write(statement), deparser.isWhole else { return nil }
@@ -58,18 +58,18 @@ public struct Deparser {
     return deparser.text
   }
 
-  /// A name with its schema, each in quotes where it needs them.
+  /// Deparses a qualified name, quoting each part where necessary.
   public static func text(_ name: QualifiedName) -> String { qualified(name) }
 
-  // Writing.
+  // MARK: - Output
 
   mutating func write(_ words: String) { text += words }
 
-  /// A keyword on a line of its own.
+  /// Writes a keyword at the start of a new line, like `appendContextKeyword`.
   /// - Parameters:
-  ///   - before: by how much the lines from here on are moved.
-  ///   - after: by how much those behind this one are.
-  ///   - plus: by how much this line alone is.
+  ///   - before: the change in indentation, starting with this line.
+  ///   - after: the change in indentation after this line.
+  ///   - plus: extra indentation for this line only.
   mutating func writeLine(_ words: String, before: Int, after: Int, plus: Int) {
     indent += before
     while text.utf8.last == UInt8(ascii: " ") { text.removeLast() }
@@ -79,13 +79,13 @@ public struct Deparser {
     indent = max(0, indent + after)
   }
 
-  /// Where a line starts: deep ones move more slowly, and then start at the left again.
+  /// The starting column of a line. Deep indentation grows more slowly, and then wraps around.
   private static func column(_ indent: Int) -> Int {
     guard indent >= indentMax else { return max(0, indent) }
     return (indentMax + (indent - indentMax) / (clauseIndent / 2)) % indentMax
   }
 
-  /// A clause of a query, on a line of its own.
+  /// Starts a query clause on a new line.
   mutating func writeClause(_ words: String, plus: Int) {
     writeLine(
       words, before: -Deparser.clauseIndent, after: Deparser.clauseIndent, plus: plus)
@@ -104,9 +104,9 @@ public struct Deparser {
     list(elements) { deparser, element in deparser.write(element) }
   }
 
-  // Names.
+  // MARK: - Names
 
-  /// A name in quotes, if it is not in lower case or a word that needs them.
+  /// Quotes an identifier unless it is a plain lowercase name that is not a restricted keyword.
   public static func quoted(_ name: String) -> String {
     var isSafe = !name.isEmpty
     for (index, byte) in name.utf8.enumerated() {

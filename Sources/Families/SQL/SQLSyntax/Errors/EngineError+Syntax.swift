@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What the lexer and the parser say is wrong, in PostgreSQL's words.
+/// Lexer and parser errors, with PostgreSQL's messages.
 extension EngineError {
-  /// 42601 with any message, and PostgreSQL's "at or near" behind it.
+  /// 42601: the message, followed by PostgreSQL's "at or near …".
   static func syntax(
     _ message: String, near span: SyntaxSpan, _ lexer: Lexer, hint: String? = nil
   ) -> EngineError {
@@ -19,12 +19,12 @@ extension EngineError {
       hint: hint)
   }
 
-  /// 42601 for what the grammar allows and its actions refuse.
+  /// 42601: the grammar accepts the construct, but a semantic action rejects it.
   static func grammar(_ message: String, at span: SyntaxSpan) -> EngineError {
     EngineError("42601", .syntax, message, at: span.source)
   }
 
-  /// 0A000 for what the grammar itself refuses as not implemented.
+  /// 0A000: the grammar rejects the construct as not implemented.
   static func notSupported(_ message: String, at span: SyntaxSpan) -> EngineError {
     EngineError("0A000", .unsupported, message, at: span.source)
   }
@@ -39,7 +39,7 @@ extension EngineError {
         : "Unicode escapes must be \\XXXX or \\+XXXXXX.")
   }
 
-  /// 22021: the first bytes that are no character.
+  /// 22021: reports the first invalid UTF-8 sequence.
   static func invalidEncoding(_ bytes: [UInt8], at span: SyntaxSpan) -> EngineError {
     let bad = firstInvalid(bytes)
     let written = bad.map { "0x" + Hexadecimal.text(of: $0) }.joined(separator: " ")
@@ -62,7 +62,7 @@ extension EngineError {
     return []
   }
 
-  /// 54001: nested more deeply than the parser will follow.
+  /// 54001: the statement exceeds the parser's nesting limit.
   static func tooDeep(at span: SyntaxSpan) -> EngineError {
     EngineError(
       "54001", .limit, "stack depth limit exceeded", at: span.source,

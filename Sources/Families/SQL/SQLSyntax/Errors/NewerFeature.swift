@@ -24,7 +24,8 @@ public struct NewerFeature: Sendable {
     return advice.isEmpty ? fact : "\(fact) \(advice)"
   }
 
-  /// Each part of a message that indicates a feature, and what the statement must contain as well.
+  /// The message fragments that indicate a feature, each with any text that the statement must also
+  /// contain.
   private static let signs: [(fragment: [UInt8], required: [UInt8]?, hint: String)] = all.flatMap {
     feature in
     feature.patterns.flatMap { pattern in
@@ -53,7 +54,7 @@ public struct NewerFeature: Sendable {
     return error
   }
 
-  /// The parts of messages that say that a name is unknown.
+  /// The message fragments that report a name as unknown.
   private func fragments(of name: Substring) -> [String] {
     switch kind {
     case "function": ["function \(name)(", "function pg_catalog.\(name)("]

@@ -2,8 +2,8 @@ import EngineAPI
 
 /// Adds a hint to a syntax error: the keyword that was meant, or the version that has the syntax.
 enum SyntaxHint {
-  /// The error with a hint, if the word at the error, or the one before it, is nearly a keyword
-  /// that could stand there.
+  /// Adds a hint if the word at the error, or the one before it, looks like a misspelling of an
+  /// expected keyword.
   static func improved(
     _ error: EngineError, in text: UnsafeBufferPointer<UInt8>, failing parser: Parser
   ) -> EngineError {
@@ -28,7 +28,7 @@ enum SyntaxHint {
     return error
   }
 
-  /// The keywords that were looked for at a place when the text is parsed again.
+  /// The keywords that the parser expects at an offset, found by parsing the text again.
   private static func expected(
     at offset: Int32, in text: UnsafeBufferPointer<UInt8>
   ) -> [String] {
@@ -37,14 +37,14 @@ enum SyntaxHint {
 }
 
 extension Expectations {
-  /// Parses a text once more and notes what could stand at a place in it.
+  /// Parses the text again, and records what the parser expects at an offset.
   static func collect(in text: UnsafeBufferPointer<UInt8>, at offset: Int32) -> Expectations {
     var parser = Parser(text)
     parser.expectations = Expectations(offset: offset)
     do throws(EngineError) {
       _ = try parser.statements()
     } catch {
-      // The error is known: what was looked for on the way to it is what is wanted.
+      // The error is expected. Only the expectations recorded before it matter.
     }
     return parser.expectations ?? Expectations(offset: offset)
   }

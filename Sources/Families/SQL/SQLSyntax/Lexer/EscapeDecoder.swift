@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads the escapes of `E'…'`, `U&'…'` and `U&"…"`.
+/// Decodes the escapes in `E'…'`, `U&'…'` and `U&"…"`.
 ///
 /// **Source:** PostgreSQL 15, `scan.l` (states xe, xeu) and `parser.c` (`str_udeescape`).
 struct EscapeDecoder {
@@ -8,11 +8,11 @@ struct EscapeDecoder {
   let token: LexicalToken
   private var result: [UInt8] = []
   private var offset: Int
-  /// The first half of a surrogate pair that waits for its second.
+  /// A pending high surrogate, which must be followed by a low surrogate.
   private var highSurrogate: UInt32?
   private var needsValidation = false
 
-  /// - Parameter quote: where the opening quote stands.
+  /// - Parameter quote: the offset of the opening quote.
   init(_ lexer: Lexer, _ token: LexicalToken, quoteAt quote: Int) {
     self.lexer = lexer
     self.token = token
@@ -69,7 +69,8 @@ struct EscapeDecoder {
     return try text()
   }
 
-  /// At a quote: doubled, or followed by a continuation, or the end.
+  /// Handles a quote. Returns true if it is doubled or the string continues, and false if it ends
+  /// the string.
   private mutating func passQuote() throws(EngineError) -> Bool {
     if lexer.byte(offset + 1) == UInt8(ascii: "'"), offset + 1 < Int(token.end) {
       try noSurrogateWaits()
@@ -132,7 +133,7 @@ struct EscapeDecoder {
     if byte >= 0x80 || byte == 0 { needsValidation = true }
   }
 
-  /// `\XXXX`, `\+XXXXXX`, or the escape character twice.
+  /// Decodes `\XXXX`, `\+XXXXXX` or a doubled escape character.
   private mutating func unicodeEscape(_ escape: UInt8) throws(EngineError) {
     if lexer.byte(offset + 1) == escape {
       try noSurrogateWaits()

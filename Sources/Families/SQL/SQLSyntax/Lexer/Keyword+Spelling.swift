@@ -1,10 +1,10 @@
 extension Keyword {
-  /// Where a keyword may be a name.
+  /// A keyword's category, which determines where it can be used as a name.
   public enum Category: UInt8, Sendable {
     case unreserved, columnName, typeOrFunctionName, reserved
   }
 
-  /// All keywords as they are spelled, in the order of the cases.
+  /// The spellings of all keywords, in the order of the cases.
   static let spellings: String = """
     abort absolute access action add admin after aggregate also alter always asensitive
     assertion assignment at atomic attach attribute backward before begin breadth by cache
@@ -51,7 +51,7 @@ extension Keyword {
     union unique user using variadic when where window with
     """
 
-  /// Those that can name an output column only after AS.
+  /// The keywords that need AS to be used as a column label.
   static let labelsWithAs: [Keyword] = [
     .array, .as, .char, .character, .create, .day, .except, .fetch, .filter, .for, .from,
     .grant, .group, .having, .hour, .intersect, .into, .isnull, .limit, .minute, .month,

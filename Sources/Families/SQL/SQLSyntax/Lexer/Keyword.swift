@@ -1,12 +1,13 @@
-/// A word that the grammar knows, in the four classes that say where it may still be a name.
+/// A SQL keyword. Each is in one of four categories, which determine where it can be used as a
+/// name.
 ///
-/// The cases stand in the order of the classes, each in alphabetical order, as ``spellings`` does.
+/// The cases are ordered by category and then alphabetically, as in ``spellings``.
 ///
 /// **Source:** PostgreSQL 15, `pg_get_keywords()`.
 public enum Keyword: UInt16, Sendable {
-  /// No keyword: an ordinary name.
+  /// An ordinary identifier.
   case notKeyword
-  // Names of anything.
+  // Unreserved keywords, which can be used as any kind of name.
   case abort, absolute, access, action, add, admin, after, aggregate, also, alter, always
   case asensitive, assertion, assignment, at, atomic, attach, attribute, backward, before
   case begin, breadth, by, cache, call, called, cascade, cascaded, catalog, chain
@@ -40,18 +41,18 @@ public enum Keyword: UInt16, Sendable {
   case unlisten, unlogged, until, update, vacuum, valid, validate, validator, value, varying
   case version, view, views, volatile, whitespace, within, without, work, wrapper, write, xml
   case year, yes, zone
-  // Names of anything but functions and types.
+  // Column name keywords, which can name anything except functions and types.
   case between, bigint, bit, boolean, char, character, coalesce, dec, decimal, exists, extract
   case float, greatest, grouping, `inout`, int, integer, interval, least, national, nchar
   case none, normalize, nullif, numeric, out, overlay, position, precision, real, row, setof
   case smallint, substring, time, timestamp, treat, trim, values, varchar, xmlattributes
   case xmlconcat, xmlelement, xmlexists, xmlforest, xmlnamespaces, xmlparse, xmlpi, xmlroot
   case xmlserialize, xmltable
-  // Names of types and functions only.
+  // Keywords that can name only types and functions.
   case authorization, binary, collation, concurrently, cross, currentSchema, freeze, full
   case ilike, inner, `is`, isnull, join, left, like, natural, notnull, outer, overlaps, right
   case similar, tablesample, verbose
-  // Names only in quotes or after AS.
+  // Reserved keywords, which can be names only when quoted or after AS.
   case all, analyse, analyze, and, any, array, `as`, asc, asymmetric, both, `case`, cast
   case check, collate, column, constraint, create, currentCatalog, currentDate, currentRole
   case currentTime, currentTimestamp, currentUser, `default`, deferrable, desc, distinct, `do`

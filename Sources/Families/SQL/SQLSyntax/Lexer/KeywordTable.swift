@@ -1,18 +1,18 @@
-/// Finds keywords by their bytes: open addressing over a hash that the lexer makes as it reads.
+/// An open-addressing hash table of keywords. The lexer computes the hash while it scans a word.
 struct KeywordTable: Sendable {
-  /// A power of two, four times the number of keywords.
+  /// A power of two, about four times the number of keywords.
   static let slotCount = 2048
-  /// Longer words are no keywords.
+  /// No keyword is longer than this.
   static let lengthMax = 17
 
   static let shared = KeywordTable()
 
-  /// For each slot a keyword's raw value, 0 if free.
+  /// The raw value of the keyword in each slot; 0 for an empty slot.
   private var slots: [UInt16]
-  /// Where each keyword's spelling starts in ``bytes``; one more at the end.
+  /// The offset of each keyword's spelling in ``bytes``, plus a final end offset.
   private var starts: [Int]
   private var bytes: [UInt8]
-  /// By raw value.
+  /// Whether each keyword needs AS as a column label, indexed by raw value.
   private(set) var needsAs: [Bool]
 
   init() {
@@ -33,14 +33,14 @@ struct KeywordTable: Sendable {
     for keyword in Keyword.labelsWithAs { needsAs[Int(keyword.rawValue)] = true }
   }
 
-  /// One step of the hash, over bytes in lower case.
+  /// Adds one lowercase byte to the hash.
   @inline(__always)
   static func mix(_ hash: UInt32, _ byte: UInt8) -> UInt32 {
     (hash &* 33) ^ (hash >> 15) ^ UInt32(byte)
   }
 
-  /// The keyword that a word spells in any case.
-  /// - Parameter hash: ``mix(_:_:)`` over the word in lower case.
+  /// Looks up a word, ignoring case.
+  /// - Parameter hash: the result of ``mix(_:_:)`` over the lowercase word.
   func find(_ word: UnsafeBufferPointer<UInt8>, hash: UInt32) -> Keyword {
     guard word.count <= Self.lengthMax else { return .notKeyword }
     var slot = Int(hash) & (Self.slotCount - 1)
@@ -69,7 +69,7 @@ struct KeywordTable: Sendable {
   }
 }
 
-/// A letter of ASCII in lower case; other bytes as they are.
+/// Converts an ASCII letter to lowercase, and leaves other bytes unchanged.
 @inline(__always)
 func lowered(_ byte: UInt8) -> UInt8 {
   byte &- 65 < 26 ? byte | 0x20 : byte
@@ -83,18 +83,18 @@ extension Keyword {
     return .reserved
   }
 
-  /// All of them, in the order of their categories.
+  /// All keywords, ordered by category.
   public static var every: [Keyword] {
     (1..<UInt16(KeywordTable.shared.needsAs.count)).compactMap(Keyword.init(rawValue:))
   }
 
-  /// As a column's name it has to stand behind AS.
+  /// Whether the keyword needs AS to be used as a column label.
   public var needsAs: Bool { KeywordTable.shared.needsAs[Int(rawValue)] }
 
-  /// In lower case.
+  /// The keyword's text in lowercase.
   public var spelling: String { KeywordTable.shared.spelling(of: self) }
 
-  /// The keyword that a word spells, in any case; nil if it is none.
+  /// Looks up a keyword, ignoring case; nil if the word is not a keyword.
   public static func named(_ word: String) -> Keyword? {
     let bytes = Array(word.utf8)
     var hash: UInt32 = 0
@@ -103,6 +103,6 @@ extension Keyword {
     return found == .notKeyword ? nil : found
   }
 
-  /// Whether the word must be quoted where any object's name may stand.
+  /// Whether the keyword must be quoted to be valid as any kind of identifier.
   var needsQuotes: Bool { category != .unreserved }
 }

@@ -1,6 +1,6 @@
 extension Lexer {
-  /// `E'…'`, `B'…'`, `X'…'`, `N'…'`, `U&'…'`, `U&"…"`.
-  /// - Returns: nil if the letter only starts a word.
+  /// Scans `E'…'`, `B'…'`, `X'…'`, `N'…'`, `U&'…'` or `U&"…"`.
+  /// - Returns: nil if the letter starts an ordinary word instead.
   mutating func prefixedString(_ letter: UInt8, from start: Int) -> LexicalToken? {
     let second = byte(start + 1)
     let quote = UInt8(ascii: "'")
@@ -26,8 +26,8 @@ extension Lexer {
     }
   }
 
-  /// A string with those that continue it after a line break.
-  /// - Parameter escapes: a backslash keeps the byte after it from ending the string.
+  /// Scans a string literal, including any continuations after a line break.
+  /// - Parameter escapes: whether a backslash escapes the next byte.
   mutating func string(
     _ kind: LexicalToken.Kind, from start: Int, quoteAt quote: Int, escapes: Bool
   ) -> LexicalToken {
@@ -58,7 +58,8 @@ extension Lexer {
     return token(failure, from: start, to: text.count)
   }
 
-  /// Where a string goes on that was closed at the end of a line: behind the quote that reopens it.
+  /// The offset after the quote that continues a string on a later line; nil if there is no
+  /// continuation.
   func continuation(after closing: Int) -> Int? {
     var offset = closing
     var sawNewline = false
@@ -97,7 +98,7 @@ extension Lexer {
     return token(.unterminatedIdentifier, from: start, to: text.count)
   }
 
-  /// `$1`, `$tag$ … $tag$`, or a lone dollar sign.
+  /// Scans a parameter (`$1`), a dollar-quoted string (`$tag$ … $tag$`) or a lone dollar sign.
   mutating func dollar(from start: Int) -> LexicalToken {
     var offset = start + 1
     if Lexer.isDigit(byte(offset)) {
@@ -122,7 +123,7 @@ extension Lexer {
     return token(.dollarString, from: start, to: end)
   }
 
-  /// Behind the next occurrence of a dollar quote's tag.
+  /// The offset just after the next occurrence of a dollar quote's tag.
   private func closing(of tag: Range<Int>, after start: Int) -> Int? {
     var offset = start
     while offset + tag.count <= text.count {
@@ -139,7 +140,8 @@ extension Lexer {
     return true
   }
 
-  /// `1`, `1.5`, `.5`, `1.`, `1e10`; `1..2` is an integer and two dots.
+  /// Scans a number such as `1`, `1.5`, `.5`, `1.` or `1e10`. `1..2` starts with an integer and a
+  /// `..` token.
   mutating func number(from start: Int) -> LexicalToken {
     var offset = start
     var kind: LexicalToken.Kind = .integer

@@ -1,8 +1,8 @@
 extension Lexer {
-  /// Longest name of anything, an operator's included, in bytes.
+  /// The maximum length of an identifier or an operator name, in bytes.
   static let nameSizeMax = 63
 
-  /// Marks and operators.
+  /// Scans punctuation or an operator.
   mutating func punctuation(_ first: UInt8, from start: Int) -> LexicalToken {
     switch first {
     case UInt8(ascii: "("): return token(.leftParenthesis, from: start, to: start + 1)
@@ -39,7 +39,8 @@ extension Lexer {
     }
   }
 
-  /// Characters that make `@-` one operator, where `*-` is two.
+  /// Whether the character lets an operator end in `+` or `-`: `@-` is one operator, but `*-` is
+  /// two.
   private static func allowsSignAtEnd(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "~"), UInt8(ascii: "!"), UInt8(ascii: "@"), UInt8(ascii: "#"),
@@ -50,8 +51,8 @@ extension Lexer {
     }
   }
 
-  /// The longest run of operator characters before a comment, without signs at its end unless it
-  /// holds a character that standard SQL's operators do not.
+  /// Scans the longest run of operator characters, stopping at a comment. Trailing `+` and `-` are
+  /// excluded, unless the run has a character that no standard SQL operator uses.
   private mutating func operatorSymbol(from start: Int) -> LexicalToken {
     var end = start
     var keepsSign = false

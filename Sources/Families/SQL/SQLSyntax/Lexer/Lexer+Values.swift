@@ -1,6 +1,6 @@
-/// What tokens say, without quotes and escapes.
+/// Decodes the values of tokens, removing quotes and escapes.
 extension Lexer {
-  /// An unquoted word as a name: in lower case (ASCII only), cut to 63 bytes.
+  /// An unquoted identifier, folded to lowercase (ASCII only) and truncated to 63 bytes.
   func name(_ token: LexicalToken) -> String {
     let bytes = clipped(UnsafeBufferPointer(rebasing: text[Int(token.start)..<Int(token.end)]))
     var hasUpper = false
@@ -12,7 +12,7 @@ extension Lexer {
     }
   }
 
-  /// The bytes of a name up to the longest that a name may have, without half a character.
+  /// Truncates a name to the maximum length, at a character boundary.
   func clipped(_ bytes: UnsafeBufferPointer<UInt8>) -> UnsafeBufferPointer<UInt8> {
     guard bytes.count > Lexer.nameSizeMax else { return bytes }
     var count = Lexer.nameSizeMax
@@ -20,7 +20,7 @@ extension Lexer {
     return UnsafeBufferPointer(rebasing: bytes[0..<count])
   }
 
-  /// A name in double quotes.
+  /// The value of a double-quoted identifier.
   func quotedName(_ token: LexicalToken) -> String {
     let quote = UInt8(ascii: "\"")
     let inner = UnsafeBufferPointer(rebasing: text[(Int(token.start) + 1)..<(Int(token.end) - 1)])
@@ -40,8 +40,8 @@ extension Lexer {
     return result
   }
 
-  /// The contents of a string that has no escapes but doubled quotes, continued lines joined.
-  /// - Parameter prefixSize: bytes before the opening quote.
+  /// The value of a string whose only escapes are doubled quotes, with continued lines joined.
+  /// - Parameter prefixSize: the number of bytes before the opening quote.
   func plainString(_ token: LexicalToken, prefixSize: Int) -> String {
     let first = Int(token.start) + prefixSize + 1
     let inner = UnsafeBufferPointer(rebasing: text[first..<(Int(token.end) - 1)])
@@ -52,7 +52,8 @@ extension Lexer {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// The stretches of a string that stand for themselves; a doubled quote ends one with its first.
+  /// The literal segments of a string. A doubled quote ends a segment, which includes the first
+  /// quote.
   private func parts(_ first: Int, _ end: Int) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     var start = first
@@ -75,7 +76,7 @@ extension Lexer {
     return ranges
   }
 
-  /// The contents between two dollar quotes.
+  /// The contents of a dollar-quoted string.
   func dollarString(_ token: LexicalToken) -> String {
     var tagSize = 1
     while byte(Int(token.start) + tagSize) != UInt8(ascii: "$") { tagSize += 1 }

@@ -1,17 +1,16 @@
-/// Cuts a text into tokens, one whenever it is asked.
+/// Splits SQL text into tokens on demand.
 ///
-/// The lexer is a place in a text and nothing else, so that copying it is how one looks ahead. What
-/// a token says (a string without its quotes, a name in lower case) is read when the parser wants
-/// it.
+/// The lexer's only state is its position, so lookahead is done by copying it. A token's value,
+/// such as an unquoted string or a lowercase name, is decoded only when the parser needs it.
 ///
-/// **Source:** PostgreSQL 15, `scan.l`: the same tokens, the same cuts.
-/// **Differs from the source:** tokens that cannot be read are tokens too, so that nothing is
-/// thrown for what the parser never gets to see.
+/// **Source:** PostgreSQL 15, `scan.l`, with the same tokens and token boundaries.
+/// **Differs:** malformed input yields error tokens, so nothing is thrown for text that the parser
+/// never reaches.
 ///
-/// The text outlives the lexer: whoever makes one holds the buffer open.
+/// The caller must keep the text buffer alive for the lexer's lifetime.
 struct Lexer {
   let text: UnsafeBufferPointer<UInt8>
-  /// Where the next token is looked for.
+  /// The offset at which scanning continues.
   var position: Int
   let keywords: KeywordTable
 
@@ -27,7 +26,7 @@ struct Lexer {
     offset < text.count ? text[offset] : 0
   }
 
-  /// The next token; ``LexicalToken/Kind/end`` again and again at the end.
+  /// Scans the next token. At the end of the text, it keeps returning ``LexicalToken/Kind/end``.
   mutating func next() -> LexicalToken {
     if let failed = skipBlanks() { return failed }
     let start = position
@@ -65,8 +64,8 @@ struct Lexer {
       end: Int32(truncatingIfNeeded: end))
   }
 
-  /// Moves past blanks and comments.
-  /// - Returns: a comment that does not end, if there is one.
+  /// Skips white space and comments.
+  /// - Returns: an error token for an unterminated comment, if there is one.
   private mutating func skipBlanks() -> LexicalToken? {
     while position < text.count {
       switch text[position] {
@@ -90,8 +89,8 @@ struct Lexer {
     while position < text.count, text[position] != 10, text[position] != 13 { position += 1 }
   }
 
-  /// Moves past a comment, with those that are nested in it.
-  /// - Returns: false if it does not end.
+  /// Skips a block comment, including nested comments.
+  /// - Returns: false if the comment is unterminated.
   mutating func skipComment() -> Bool {
     var depth = 0
     while position + 1 < text.count {

@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// What a serializable transaction's scans tell of what they read.
+/// Takes SIREAD locks and detects rw-conflicts for a serializable transaction's scans.
 struct SerializableReads {
   let all: SerializableTransactions
   let transaction: SerializableTransaction
   let visibility: Visibility
 
-  /// nil if nothing has to be told: the transaction is not serializable, or is known to be safe.
+  /// Returns nil if reads need no tracking: the transaction is not serializable, or its snapshot is
+  /// safe.
   init?(_ context: ExecutionContext) {
     guard let transaction = context.session.transaction?.serializable,
       transaction.safety != .safe
@@ -16,7 +17,7 @@ struct SerializableReads {
     visibility = context.visibility
   }
 
-  /// All rows of a table are read.
+  /// Records a sequential scan of a table.
   func readTable(_ heap: Heap) throws(EngineError) {
     all.note(.heap(heap.id), by: transaction)
     for page in heap.pages {
@@ -24,8 +25,9 @@ struct SerializableReads {
     }
   }
 
-  /// A stretch of an index is read; nil bounds are open.
-  /// - Parameter entryCount: about how many it has, by a count that survives reopening.
+  /// Records an index range scan. A nil bound means unbounded.
+  /// - Parameter entryCount: the approximate size of the index, from a count that survives a
+  ///   restart.
   func readIndex(
     _ id: ObjectID, entryCount: Int, from lower: [SQLValue]?, isLowerInclusive: Bool,
     to upper: [SQLValue]?, isUpperInclusive: Bool
@@ -40,13 +42,13 @@ struct SerializableReads {
         isUpperInclusive: isUpperInclusive))
   }
 
-  /// A version is fetched by way of an index.
+  /// Records a row version fetched through an index.
   func readRow(_ heap: Heap, _ version: Int) throws(EngineError) {
     if try read(heap.version(version)) { all.noteRow(heap.id, version, by: transaction) }
   }
 
-  /// Notes the conflict with who made a version that is not seen, or ended one that is.
-  /// - Returns: whether the version is seen.
+  /// Checks for an rw-conflict with the xmin of an invisible version, or the xmax of a visible one.
+  /// - Returns: whether the version is visible.
   private func read(_ version: RowVersion) throws(EngineError) -> Bool {
     let isSeen = visibility.sees(version)
     let other = isSeen ? version.xmax : version.xmin

@@ -1,49 +1,50 @@
-/// What is known of a serializable transaction to tell whether it can be put in a serial order with
-/// the others: what it has read, and who wrote what it read as it was before.
+/// The SSI state of a serializable transaction: its SIREAD locks and its rw-conflicts, like
+/// PostgreSQL's `SERIALIZABLEXACT`.
 ///
-/// It outlives its transaction: one that is still running may depend on it.
+/// It outlives the commit, because a concurrent transaction may still conflict with it.
 final class SerializableTransaction {
-  /// How far it has come.
+  /// The transaction's status.
   enum Stage: Equatable {
     case running, rolledBack
-    /// The moment of its commit, in the order of ``SerializableTransactions/clock``.
+    /// Committed, with a commit sequence number from ``SerializableTransactions/clock``.
     case committed(at: Int)
   }
 
-  /// What a READ ONLY transaction knows of its snapshot.
+  /// Whether a READ ONLY transaction's snapshot is known to be safe.
   enum Safety: Equatable {
     case unknown
-    /// No transaction that it overlaps can make it see an anomaly: nothing is tracked any more.
+    /// No concurrent transaction can cause an anomaly, so reads are no longer tracked.
     case safe
     case unsafe
   }
 
   let id: TransactionID
-  /// The last commit that its snapshot shows.
+  /// The sequence number of the last commit that the snapshot sees.
   let snapshotMoment: Int
-  /// READ ONLY, or committed without having written.
+  /// Whether the transaction is declared READ ONLY, or committed without writing.
   var isReadOnly: Bool
   var stage = Stage.running
-  /// It has passed the checks of its commit.
+  /// Whether the transaction has passed its pre-commit check.
   var isPrepared = false
-  /// It was prepared before the database was opened: who comes before and after it is not known, so
-  /// every other transaction that meets it has to fail.
+  /// Whether the transaction was prepared before a restart. Its conflicts are unknown, so any
+  /// transaction that conflicts with it must abort.
   var isOfEarlierOpening = false
-  /// It has to fail at its next step.
+  /// Whether the transaction must abort at its next read, write or commit.
   var isDoomed = false
   var hasWritten = false
   var safety = Safety.unknown
-  /// Those that read what this one wrote as it was before: `them → self`.
+  /// The conflicts in (`reader → self`): transactions that read data which this one overwrote.
   var readers: [SerializableTransaction] = []
-  /// Those that wrote what this one read as it was before: `self → them`.
+  /// The conflicts out (`self → writer`): transactions that overwrote data which this one read.
   var writers: [SerializableTransaction] = []
-  /// The earliest commit among ``writers``, noted at its own commit; nil if none had committed.
+  /// The earliest commit among ``writers``, recorded at this transaction's commit; nil if none had
+  /// committed.
   var earliestWriterCommit: Int?
-  /// Writing transactions that ran when this READ ONLY one took its snapshot.
+  /// The read-write transactions that were in progress when this READ ONLY one took its snapshot.
   var overlappedWriters: [SerializableTransaction] = []
-  /// What it has read.
+  /// The targets of the transaction's SIREAD locks.
   var targets: [ReadTarget] = []
-  /// How many rows of a page it has read, to lock the page instead.
+  /// The number of row locks on each page, for promotion to a page lock.
   var rowCounts: [ReadTarget: Int] = [:]
   var pageCounts: [ObjectID: Int] = [:]
 
@@ -59,19 +60,19 @@ final class SerializableTransaction {
 
   var isCommitted: Bool { commitMoment != nil }
 
-  /// Whether it committed before a moment, or has not at all: `moment` is infinite then.
+  /// Whether the transaction has committed with a lower sequence number.
   func committed(before moment: Int) -> Bool { commitMoment.map { $0 < moment } ?? false }
 }
 
-/// What a transaction has read: rows, or the places where rows might have been.
+/// The target of an SIREAD (predicate) lock. Coarser targets also cover rows that do not exist yet.
 ///
 /// **Source:** PostgreSQL 15, `README-SSI`, "SIREAD locks".
 enum ReadTarget: Hashable, Sendable {
-  /// All rows that the table has and might have.
+  /// A whole table, including rows inserted later.
   case heap(ObjectID)
-  /// All versions of a page.
+  /// All row versions on a page.
   case page(ObjectID, Int)
   case row(ObjectID, Int)
-  /// All keys that the index has and might have.
+  /// A whole index, including keys inserted later.
   case index(ObjectID)
 }

@@ -1,32 +1,34 @@
 import EngineAPI
 
-/// Serializable snapshot isolation: lets transactions run on their snapshots, notes where one reads
-/// what another overwrites, and makes one of three fail when a cycle could arise.
+/// Serializable snapshot isolation (SSI). Transactions run on their snapshots while their
+/// rw-conflicts are tracked, and one is aborted when a dangerous structure could lead to a cycle.
 ///
-///     T0 ──rw──► pivot ──rw──► T2        T2 committed first: dangerous, somebody has to fail
+///     T0 ──rw──► pivot ──rw──► T2        dangerous if T2 commits first: one must abort
 ///
-/// `a ──rw──► b`: a read a row as it was before b wrote it, so in any serial order a comes first.
+/// `a ──rw──► b` means that a read data without seeing b's write to it, so a must precede b in any
+/// equivalent serial order.
 ///
 /// Invariants:
 /// 1. ``SerializableTransaction/writers`` and ``SerializableTransaction/readers`` mirror each
 ///    other.
-/// 2. A committed transaction is remembered while one runs that it overlapped.
+/// 2. A committed transaction is kept until all transactions concurrent with it have finished.
 ///
 /// **Source:** Cahill, Röhm & Fekete, "Serializable Isolation for Snapshot Databases", 2008; Ports
 /// & Grittner, "Serializable Snapshot Isolation in PostgreSQL", 2012; PostgreSQL 15,
-/// `src/backend/storage/lmgr/README-SSI`. **Differs from the source:** nothing is summarized away,
-/// as memory is not shared; an index of many keys is locked by ranges of keys instead of pages.
+/// `src/backend/storage/lmgr/README-SSI`.
+/// **Differs:** old transactions are never summarized, because there is no shared memory limit, and
+/// a large index is locked by key range instead of by page.
 final class SerializableTransactions {
-  /// Rows of a page that are noted one by one before the page is noted instead.
+  /// The maximum number of row locks on a page before promotion to a page lock.
   static let rowsPerPageMax = 2
-  /// Pages of a table that are noted one by one before the table is.
+  /// The maximum number of page locks on a table before promotion to a table lock.
   static let pagesPerTableMax = 31
-  /// Versions that stand for a page of 8 KiB.
+  /// The number of row versions treated as one 8 KiB page.
   static let versionsPerPage = 128
-  /// Keys that fit on one page of an index: a smaller index is noted as a whole.
+  /// The number of keys assumed to fit on one index page. A smaller index is locked as a whole.
   static let keysPerIndexPage = 300
 
-  /// A stretch of an index that was read.
+  /// An SIREAD lock on a range of index keys.
   struct KeyRange {
     var reader: SerializableTransaction
     var lower: [SQLValue]?
@@ -39,10 +41,10 @@ final class SerializableTransactions {
   private var byID: [TransactionID: SerializableTransaction] = [:]
   private var readers: [ReadTarget: [SerializableTransaction]] = [:]
   private var ranges: [ObjectID: [KeyRange]] = [:]
-  /// Counts preparations and commits.
+  /// A logical clock that counts prepares and commits.
   private(set) var clock = 0
 
-  /// Begins to track a transaction, which takes its snapshot now.
+  /// Starts tracking a transaction when it takes its snapshot.
   /// - Parameter exporter: the transaction whose snapshot it imports.
   func begin(_ id: TransactionID, isReadOnly: Bool, exporter: SerializableTransaction? = nil)
     -> SerializableTransaction
@@ -69,8 +71,8 @@ final class SerializableTransactions {
     clock = 0
   }
 
-  /// Tracks a transaction that was prepared before the database was opened.
-  /// - Parameter heaps: those of the tables that it may have read: all of them count as read.
+  /// Tracks a transaction that was prepared before a restart.
+  /// - Parameter heaps: the tables that it may have read, which are all locked in full.
   func takeUp(_ id: TransactionID, reading heaps: [ObjectID]) -> SerializableTransaction {
     let transaction = begin(id, isReadOnly: false)
     transaction.isPrepared = true
@@ -80,7 +82,7 @@ final class SerializableTransactions {
     return transaction
   }
 
-  // What was read.
+  // MARK: - SIREAD locks
 
   func note(_ target: ReadTarget, by reader: SerializableTransaction) {
     guard readers[target]?.contains(where: { $0 === reader }) != true else { return }
@@ -107,9 +109,9 @@ final class SerializableTransactions {
 
   func noteRange(_ index: ObjectID, _ range: KeyRange) { ranges[index, default: []].append(range) }
 
-  // Conflicts.
+  // MARK: - Conflicts
 
-  /// A transaction reads past what another wrote.
+  /// Checks for an rw-conflict when a reader does not see another transaction's write.
   func read(_ reader: SerializableTransaction, past writerID: TransactionID) throws(EngineError) {
     if reader.isDoomed {
       throw .notSerializable("identification as a pivot, during conflict out checking")
@@ -120,12 +122,12 @@ final class SerializableTransactions {
         return
       }
     }
-    // What its snapshot shows is not past it.
+    // A writer that committed before the reader's snapshot does not conflict with it.
     guard !writer.committed(before: reader.snapshotMoment + 1) else { return }
     try flag(reader, writer, by: reader)
   }
 
-  /// A transaction writes what others have read.
+  /// Checks a write for rw-conflicts with the holders of SIREAD locks on its targets.
   func write(_ writer: SerializableTransaction, _ targets: [ReadTarget]) throws(EngineError) {
     try checkDoom(writer)
     writer.hasWritten = true
@@ -134,7 +136,7 @@ final class SerializableTransactions {
     }
   }
 
-  /// A transaction adds a key to an index.
+  /// Checks an index insert for rw-conflicts with the holders of index and key range locks.
   func write(
     _ writer: SerializableTransaction, key: [SQLValue], to index: ObjectID, _ order: KeyOrder
   ) throws(EngineError) {
@@ -167,7 +169,7 @@ final class SerializableTransactions {
     try flag(reader, writer, by: writer)
   }
 
-  /// Notes `reader ──rw──► writer`.
+  /// Records the conflict `reader ──rw──► writer`.
   private func flag(
     _ reader: SerializableTransaction, _ writer: SerializableTransaction,
     by active: SerializableTransaction
@@ -186,14 +188,14 @@ final class SerializableTransactions {
     writer.readers.append(reader)
   }
 
-  /// Whether `reader ──rw──► writer` completes two conflicts in a row of which the last one's
-  /// writer commits first.
+  /// Whether `reader ──rw──► writer` completes a dangerous structure: two consecutive rw-conflicts
+  /// whose final writer commits first.
   private func isDangerous(
     _ reader: SerializableTransaction, _ writer: SerializableTransaction
   ) -> Bool {
     if reader.isOfEarlierOpening || writer.isOfEarlierOpening { return true }
     if writer.isCommitted, writer.earliestWriterCommit != nil { return true }
-    // reader → writer → last
+    // The writer is the pivot: reader → writer → last.
     for last in writer.writers {
       guard let moment = last.commitMoment else { continue }
       if !reader.committed(before: moment), !writer.committed(before: moment),
@@ -202,7 +204,7 @@ final class SerializableTransactions {
         return true
       }
     }
-    // first → reader → writer
+    // The reader is the pivot: first → reader → writer.
     guard let moment = writer.commitMoment, !reader.isReadOnly else { return false }
     return reader.readers.contains { first in
       !first.isDoomed && !first.committed(before: moment)
@@ -210,9 +212,9 @@ final class SerializableTransactions {
     }
   }
 
-  // The end.
+  // MARK: - Commit and rollback
 
-  /// Whether a transaction may commit; a pivot that still runs may have to fail for it.
+  /// Runs the pre-commit check, which may doom a pivot that is still in progress.
   func prepare(_ transaction: SerializableTransaction) throws(EngineError) {
     if transaction.isDoomed {
       throw .notSerializable("identification as a pivot, during commit attempt")
@@ -235,7 +237,8 @@ final class SerializableTransactions {
     transaction.stage = .committed(at: clock)
     if !transaction.hasWritten { transaction.isReadOnly = true }
     if !transaction.isReadOnly {
-      // Who came behind one of an earlier opening may have committed before anything else.
+      // A recovered transaction's conflicts out are unknown, so assume the earliest possible
+      // commit.
       transaction.earliestWriterCommit =
         transaction.isOfEarlierOpening
         ? 0 : transaction.writers.compactMap(\.commitMoment).min()
@@ -264,7 +267,8 @@ final class SerializableTransactions {
     writer.readers.removeAll { $0 === reader }
   }
 
-  /// READ ONLY transactions learn what became of a writer that they overlap.
+  /// When a writer finishes, updates the snapshot safety of the READ ONLY transactions concurrent
+  /// with it.
   private func tellOverlapped(_ writer: SerializableTransaction) {
     for reader in all where reader.overlappedWriters.contains(where: { $0 === writer }) {
       reader.overlappedWriters.removeAll { $0 === writer }
@@ -280,7 +284,7 @@ final class SerializableTransactions {
     }
   }
 
-  /// Forgets committed transactions that none overlaps which still runs.
+  /// Discards committed transactions that are not concurrent with any running one.
   private func forgetOld() {
     let oldest = all.filter { $0.stage == .running }.map(\.snapshotMoment).min() ?? Int.max
     for transaction in all where transaction.committed(before: oldest == .max ? .max : oldest + 1) {

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// What a serializable transaction's writes tell of what they change.
+/// Checks a serializable transaction's writes for rw-conflicts.
 struct SerializableWrites {
   private let database: Database
   private let transaction: SerializableTransaction
   private let heap: ObjectID
 
-  /// nil if the transaction is not serializable.
+  /// Returns nil if the transaction is not serializable.
   init?(_ session: SQLSession, _ heap: Heap) {
     guard let transaction = session.transaction?.serializable else { return nil }
     database = session.database
@@ -14,12 +14,12 @@ struct SerializableWrites {
     self.heap = heap.id
   }
 
-  /// A row is added, wherever there is room.
+  /// Checks an insert, which conflicts only with table-level SIREAD locks.
   func insert() throws(EngineError) {
     try database.serializable.write(transaction, [.heap(heap)])
   }
 
-  /// A version is replaced or deleted.
+  /// Checks an update or a delete against the SIREAD locks on the row, its page and its table.
   func change(_ version: Int) throws(EngineError) {
     let page = version / SerializableTransactions.versionsPerPage
     try database.serializable.write(

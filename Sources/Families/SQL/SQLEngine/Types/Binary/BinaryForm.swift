@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// The binary form of values, as drivers send and take them. Numbers are big-endian.
+/// The binary format in which drivers send and receive values. Numbers are big-endian.
 ///
 /// | type | bytes |
 /// | --- | --- |
-/// | integers, dates, times, floats | as wide as the type is |
-/// | texts, json, labels of enums | their text, in the client's encoding |
+/// | integers, dates, times, floats | the type's own width |
+/// | text types, json, enum labels | the text, in the client's encoding |
 /// | jsonb, jsonpath | 1, then the text |
 /// | numeric | count of digits, weight, sign, scale; digits of base 10000; 2 bytes each |
 /// | interval | 8 microseconds, 4 days, 4 months |
-/// | array | 4 dimensions, 4 whether there are nulls, 4 element type; 4 and 4 a dimension; elements |
-/// | row | 4 count; of each field 4 type and the value |
+/// | array | 4 dimension count, 4 null flag, 4 element type; 4 + 4 per dimension; elements |
+/// | row | 4 field count; per field, 4 type and the value |
 /// | element, field | 4 size, or -1 for NULL; the value |
 ///
 /// **Source:** PostgreSQL 15, the `…send` and `…recv` functions of src/backend/utils/adt.
@@ -23,7 +23,7 @@ enum BinaryForm {
     return bytes
   }
 
-  /// Appends a value that is not null.
+  /// Appends a non-null value.
   static func append(
     _ value: SQLValue, as type: SQLType, to bytes: inout [UInt8],
     _ context: inout EvaluationContext
@@ -123,7 +123,7 @@ enum BinaryForm {
     try context.binaryEncoding?.encoded(text) ?? text
   }
 
-  /// Types whose values are kept as texts or bytes.
+  /// Appends a value of a type that is stored as text or raw bytes.
   private static func append(_ text: [UInt8], as type: TypeID, to bytes: inout [UInt8])
     throws(EngineError)
   {
@@ -193,7 +193,7 @@ enum BinaryForm {
     }
   }
 
-  /// Appends a value behind its size, or -1 for NULL.
+  /// Appends a length-prefixed value, or the length -1 for NULL.
   static func appendSized(
     _ value: SQLValue, as type: SQLType, to bytes: inout [UInt8],
     _ context: inout EvaluationContext
@@ -222,7 +222,7 @@ extension TypeID {
   }
 }
 
-/// The third word of a number.
+/// The sign field, which is the third 16-bit word of a binary `numeric`.
 enum NumericSign: UInt16 {
   case positive = 0
   case negative = 0x4000
@@ -240,7 +240,7 @@ enum NumericSign: UInt16 {
   }
 }
 
-/// The first byte of a range.
+/// The flags byte at the start of a binary range.
 struct RangeFlags: OptionSet {
   let rawValue: UInt8
 

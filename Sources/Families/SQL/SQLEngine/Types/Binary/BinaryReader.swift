@@ -10,8 +10,8 @@ struct BinaryReader {
     (self.bytes, offset, end) = (bytes, range.lowerBound, range.upperBound)
   }
 
-  /// A whole value.
-  /// - Throws: 22P03 and others, as PostgreSQL's input functions for binary data do.
+  /// Decodes one value, which must take up all of the bytes.
+  /// - Throws: 22P03 and others, as PostgreSQL's receive functions do.
   static func value(_ bytes: [UInt8], as type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
@@ -29,7 +29,7 @@ struct BinaryReader {
     return value
   }
 
-  // Parts.
+  // MARK: - Primitives
 
   mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
     guard count >= 0, count <= end - offset else {
@@ -54,7 +54,7 @@ struct BinaryReader {
     Double(bitPattern: try integer())
   }
 
-  /// A value behind its size; null for -1.
+  /// Reads a length-prefixed value. The length -1 means NULL.
   private mutating func sized(_ type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
@@ -66,7 +66,7 @@ struct BinaryReader {
     return try inner.whole(type, &context)
   }
 
-  // Values.
+  // MARK: - Values
 
   private mutating func read(_ type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
@@ -143,13 +143,13 @@ struct BinaryReader {
     }
     switch info.category {
     case .geometric: return .text(try GeometricText.parse(try geometricText(type.id), as: type.id))
-    // oid and its kin.
+    // Handles `oid` and its alias types.
     case .numeric: return .int(Int64(try integer(UInt32.self)))
     default: return .text(type.id.isRawBytes ? rest() : try text(context))
     }
   }
 
-  /// The numbers of a point, or of what is made of points, in the brackets that their text has.
+  /// Reads the coordinates of a geometric value, and formats them as text for the input function.
   private mutating func geometricText(_ type: TypeID) throws(EngineError) -> [UInt8] {
     let isOpen = type == .path ? try integer(UInt8.self) == 0 : false
     var count = type == .point ? 2 : type == .line || type == .circle ? 3 : 4
@@ -161,7 +161,7 @@ struct BinaryReader {
     return Array((type == .line ? "{\(list)}" : isOpen ? "[\(list)]" : list).utf8)
   }
 
-  /// What stands behind the number of its version.
+  /// Reads a text that is preceded by a format version byte.
   private mutating func versioned(_ context: EvaluationContext) throws(EngineError) -> [UInt8] {
     let version = try integer(UInt8.self)
     guard version == 1 else { throw .sql("XX000", "unsupported version number \(version)") }
@@ -252,8 +252,8 @@ struct BinaryReader {
     return .text(NetworkAddress(address: bytes, bitCount: Int(head[1])).stored)
   }
 
-  /// Only built-in types have the same number in every database, so data that was copied from
-  /// another one may name any other type.
+  /// Only built-in types have the same OID in every database, so data copied from another database
+  /// may carry any other type OID.
   private static func accepts(_ given: TypeID, for expected: TypeID) -> Bool {
     given == expected || max(given, expected) >= .firstBundled
   }
@@ -277,7 +277,7 @@ struct BinaryReader {
     var count = dimensionCount == 0 ? 0 : 1
     for _ in 0..<dimensionCount {
       let size = Int(try integer(Int32.self))
-      // Each element takes four bytes at least.
+      // Each element takes at least four bytes.
       guard size >= 0, size <= end - offset else {
         throw .sql("08P01", "insufficient data left in message")
       }

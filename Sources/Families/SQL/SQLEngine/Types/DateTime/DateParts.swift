@@ -1,7 +1,7 @@
 import DateTime
 
-/// The date in a text, as far as it has been read: numbers mean what is still missing when they
-/// come, in the order that `DateStyle` sets.
+/// The date fields parsed so far. Each number fills the next missing field, in the order set by
+/// `DateStyle`.
 ///
 ///     order month, day, year    "2/3/1999"    2 ─► month, 3 ─► day, 1999 ─► year
 ///                               "Feb 3 99"    Feb ─► month, 3 ─► day, 99 ─► year 1999
@@ -14,7 +14,7 @@ struct DateParts {
   private var day: Int?
   private var dayOfYear: Int?
   private var julianDay: Int?
-  /// The month was a word.
+  /// Whether the month was given by name.
   private var hasTextMonth = false
   private var yearHasTwoDigits = false
   var isBeforeChrist = false
@@ -41,7 +41,7 @@ struct DateParts {
   }
 
   mutating func takeMonth(named number: Int) throws(DateTimeFault) {
-    // A number taken for the month before the name came was the day.
+    // A number that was read as the month before the month name appeared is really the day.
     if let taken = month, !hasTextMonth, day == nil, (1...31).contains(taken) {
       day = taken
     } else if month != nil {
@@ -51,7 +51,7 @@ struct DateParts {
     month = number
   }
 
-  /// `1999-01-08`, `8-Jan-1999`, `1999.008` and the like.
+  /// Parses a delimited date such as `1999-01-08`, `8-Jan-1999` or `1999.008`.
   mutating func take(_ text: [UInt8]) throws(DateTimeFault) {
     if year != nil && month != nil { throw .format }
     var parts: [[UInt8]] = []
@@ -85,8 +85,8 @@ struct DateParts {
     if !isWhole { throw .format }
   }
 
-  /// Takes a number whose place decides what it is.
-  /// - Returns: false if year, month and day are there already.
+  /// Assigns a number to a date field, depending on which fields are already set.
+  /// - Returns: false if the year, month and day are all set already.
   mutating func takeNumber(_ text: [UInt8]) throws(DateTimeFault) -> Bool {
     guard let value = Int(String(decoding: text, as: UTF8.self)), value <= Int(Int32.max) else {
       if text.contains(46) { throw .format }
@@ -133,8 +133,8 @@ struct DateParts {
     yearHasTwoDigits = text.count <= 2
   }
 
-  /// Checks the date and writes it down.
-  /// - Returns: whether there is one.
+  /// Validates the date and stores it in `fields`.
+  /// - Returns: whether the input contained a date.
   func finish(in fields: inout DateTimeFields) throws(DateTimeFault) -> Bool {
     if let julianDay {
       (fields.year, fields.month, fields.day) = Calendar.date(julianDay: julianDay)

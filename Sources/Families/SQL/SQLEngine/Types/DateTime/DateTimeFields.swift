@@ -1,6 +1,6 @@
 import DateTime
 
-/// A moment in its parts, as read from or to be written to text.
+/// A date and time broken down into fields, for parsing and printing.
 struct DateTimeFields: Equatable {
   /// Year 0 is 1 BC.
   var year = 2000
@@ -11,7 +11,8 @@ struct DateTimeFields: Equatable {
   var second = 0
   var microsecond = 0
 
-  /// A year that no type holds counts as another such year, so that nothing overflows.
+  /// The Julian day number. Out-of-range years are clamped to prevent overflow, and stay out of
+  /// range.
   var julianDay: Int {
     Calendar.julianDay(
       year: min(max(year, -10_000_000), 10_000_000), month: month, day: day)
@@ -26,7 +27,7 @@ struct DateTimeFields: Equatable {
 
   init() {}
 
-  /// The parts of a timestamp that is finite.
+  /// Breaks down a finite timestamp.
   init(timestamp: Int64) {
     let (days, time) = Calendar.floorDivide(timestamp, Calendar.microsecondsPerDay)
     (year, month, day) = Calendar.date(julianDay: Int(days) + Calendar.epochDay)
@@ -61,11 +62,11 @@ enum DateTimeRange {
   static let negativeInfinity = Int64.min
   static let dateInfinity = Int64(Int32.max)
   static let dateNegativeInfinity = Int64(Int32.min)
-  /// 4714-11-24 BC.
+  /// The earliest date, 4714-11-24 BC.
   static let dateMin = Int64(-Calendar.epochDay)
   static let dateEnd = Int64(2_147_483_494 - Calendar.epochDay)
   static let timestampMin: Int64 = -211_813_488_000_000_000
-  /// The first moment of 294277.
+  /// The exclusive upper bound of timestamps: the start of the year 294277.
   static let timestampEnd: Int64 = 9_223_371_331_200_000_000
 
   static func isValid(timestamp: Int64) -> Bool {

@@ -1,17 +1,17 @@
 import DateTime
 
-/// Why a text is no date or time; the caller says for which type and text.
+/// The reason why a date or time could not be parsed. The caller adds the type and the input text.
 enum DateTimeFault: Error {
   case format, fieldOverflow, monthDayOverflow, zoneOverflow
   case unknownZone(String)
 }
 
-/// The second pass: what the parts of a date's or time's text mean together.
+/// The second pass of date and time parsing, which interprets the tokens as fields.
 ///
 /// **Source:** PostgreSQL 15, datetime.c: DecodeDateTime, DecodeDate, DecodeNumber,
 /// DecodeNumberField, DecodeTime, DecodeTimezone, ValidateDate.
 struct DateTimeParser {
-  /// What a text can mean as a whole.
+  /// The parsed input: a date and time, or a special value such as `infinity`.
   enum Result {
     case moment(DateTimeFields, hasDate: Bool, hasTime: Bool, zone: Zone?)
     case special(DateTimeWords.Meaning)
@@ -27,7 +27,7 @@ struct DateTimeParser {
   private var special: DateTimeWords.Meaning?
   private var pending: DateTimeWords.Meaning?
 
-  /// Whether a time is read, so that bare digits are no date.
+  /// Whether the target type is a time, so that bare digits are not read as a date.
   let isTimeOnly: Bool
 
   init(order: SQLSettings.DateOrder, isTimeOnly: Bool) {
@@ -55,7 +55,7 @@ struct DateTimeParser {
     return .moment(fields, hasDate: hasDate, hasTime: hasTime, zone: zone)
   }
 
-  /// The day word that came with a time, as in `tomorrow 04:00`.
+  /// The relative day given with a time, as in `tomorrow 04:00`.
   var dayWord: DateTimeWords.Meaning? { special }
 
   private mutating func take(_ token: DateTimeToken) throws(DateTimeFault) {
@@ -93,7 +93,7 @@ struct DateTimeParser {
       return try date.take(text)
     }
     if DateTimeToken.isDigit(text[0]) {
-      // 040506-08: a time that runs into its zone.
+      // A time with an attached UTC offset, such as `040506-08`.
       guard let dash = text.firstIndex(of: 45), !hasTime, zone == nil else { throw .format }
       guard try takeNumberField(Array(text[..<dash])) else { throw .format }
       return try takeOffset(Array(text[dash...]))
@@ -125,7 +125,7 @@ struct DateTimeParser {
     guard try takeNumberField(text) else { throw .format }
   }
 
-  /// `YYYYMMDD`, `YYMMDD`, `HHMMSS[.fff]`, `HHMM`.
+  /// Parses concatenated fields: `YYYYMMDD`, `YYMMDD`, `HHMMSS[.fff]` or `HHMM`.
   private mutating func takeNumberField(_ text: [UInt8]) throws(DateTimeFault) -> Bool {
     var digits = text[...]
     if let point = text.firstIndex(of: UInt8(ascii: ".")) {
@@ -151,7 +151,7 @@ struct DateTimeParser {
     digits.reduce(0) { $0 &* 10 &+ Int($1 &- 48) }
   }
 
-  /// `.ffffff` rounded to microseconds; may be 1,000,000.
+  /// Parses `.ffffff` as microseconds. Rounding can yield 1,000,000.
   private func fraction(_ text: ArraySlice<UInt8>) throws(DateTimeFault) -> Int {
     guard text.first == 46, text.dropFirst().allSatisfy(DateTimeToken.isDigit) else {
       throw .format
@@ -160,7 +160,7 @@ struct DateTimeParser {
     return Int((value * 1_000_000).rounded(.toNearestOrEven))
   }
 
-  /// `hh:mm`, `hh:mm:ss[.ffffff]`.
+  /// Parses `hh:mm` or `hh:mm:ss[.ffffff]`.
   private mutating func takeTime(_ text: ArraySlice<UInt8>) throws(DateTimeFault) {
     if hasTime { throw .format }
     let parts = text.split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
@@ -173,7 +173,7 @@ struct DateTimeParser {
       if whole.count < part.count { fields.microsecond = try fraction(part[whole.endIndex...]) }
     }
     if parts.count == 2, parts[1].contains(46) {
-      // mm:ss.fff
+      // Two fields with a fraction mean `mm:ss.fff`.
       fields.minute = fields.hour
       fields.hour = 0
       try seconds(parts[1])
@@ -190,7 +190,7 @@ struct DateTimeParser {
     else { throw .fieldOverflow }
   }
 
-  /// `-08`, `+05:30`, `-0800`, `+01:02:03`.
+  /// Parses a UTC offset such as `-08`, `+05:30`, `-0800` or `+01:02:03`.
   private mutating func takeOffset(_ text: [UInt8]) throws(DateTimeFault) {
     let parts = text.dropFirst().split(
       separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
@@ -208,7 +208,7 @@ struct DateTimeParser {
     let offset = hours * 3600 + minutes * 60 + seconds
     let signed = text.first == UInt8(ascii: "-") ? -offset : offset
     if case .named(let zone) = zone, case .fixed(let base, _) = zone, abs(base) >= 0 {
-      // `UTC+3` reads as an offset from that zone.
+      // In `UTC+3`, the offset is added to that of the named zone.
       self.zone = .secondsEast(base + signed)
     } else if zone != nil {
       throw .format

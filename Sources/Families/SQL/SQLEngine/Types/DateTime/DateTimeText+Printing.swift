@@ -2,7 +2,7 @@ import DateTime
 import EngineAPI
 
 extension DateTimeText {
-  /// date, time, timestamp and timestamptz.
+  /// Prints a `date`, `time`, `timestamp` or `timestamptz`.
   static func printed(_ number: Int64, as type: TypeID, _ settings: SQLSettings) -> [UInt8] {
     var result = ""
     switch type {
@@ -41,7 +41,7 @@ extension DateTimeText {
       + fractionText(fields.microsecond)
   }
 
-  /// `.5` for half a second; nothing for 0.
+  /// Formats fractional seconds, such as `.5`; empty for 0.
   static func fractionText(_ microsecond: Int) -> String {
     guard microsecond != 0 else { return "" }
     var digits = padded(microsecond, width: 6)
@@ -57,7 +57,7 @@ extension DateTimeText {
     return text
   }
 
-  /// Without the BC that may follow.
+  /// Formats a date without its BC suffix.
   static func dateText(_ fields: DateTimeFields, _ settings: SQLSettings) -> String {
     let year = padded(fields.year > 0 ? fields.year : 1 - fields.year, width: 4)
     let month = two(fields.month)

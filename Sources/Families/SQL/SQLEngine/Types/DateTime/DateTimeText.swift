@@ -46,7 +46,7 @@ enum DateTimeText {
     }
   }
 
-  /// Without `without time zone`, as messages name the types.
+  /// The type's name in error messages, which omits `without time zone`.
   private static func shortName(_ type: TypeID) -> String {
     switch type {
     case .time: "time"
@@ -55,7 +55,7 @@ enum DateTimeText {
     }
   }
 
-  /// What ``error(_:_:_:)`` turns into `… out of range: "…"`.
+  /// A sentinel that ``error(_:_:_:)`` reports as `… out of range: "…"`.
   private static let outOfRange = DateTimeFault.unknownZone("")
 
   private static func value(
@@ -173,7 +173,7 @@ enum DateTimeText {
     return .timetz(TimeTZ(microseconds: time, zoneSecondsWest: Int32(west)))
   }
 
-  /// To so many decimals of a second.
+  /// Rounds a time to the fractional-second precision of the type modifier.
   static func rounded(_ microseconds: Int64, modifier: Int32) -> Int64 {
     guard (0..<6).contains(modifier), DateTimeRange.isFinite(timestamp: microseconds) else {
       return microseconds

@@ -1,19 +1,19 @@
 import DateTime
 
-/// The first pass over a date's or time's text: what looks like which kind of part.
+/// A token from the first pass of date and time parsing, classified by its appearance.
 ///
 /// **Source:** PostgreSQL 15, datetime.c: ParseDateTime.
 struct DateTimeToken {
   enum Kind { case number, string, date, time, zone, special }
 
   var kind: Kind
-  /// Lower case.
+  /// The token's text in lowercase.
   var text: [UInt8]
 
   /// PostgreSQL's MAXDATEFIELDS.
   static let countMax = 25
 
-  /// - Returns: nil for what can't be a date or time.
+  /// - Returns: nil if the text cannot be a date or time.
   static func tokens(of text: [UInt8]) -> [DateTimeToken]? {
     let text = text.map { (65...90).contains($0) ? $0 + 32 : $0 }
     var tokens: [DateTimeToken] = []
@@ -121,7 +121,7 @@ struct DateTimeToken {
   }
 }
 
-/// The words that dates and times know.
+/// The keywords allowed in date and time input.
 enum DateTimeWords {
   enum Meaning: Equatable {
     case month(Int), weekday, beforeNoon, afterNoon, beforeChrist, annoDomini

@@ -1,6 +1,6 @@
 import DateTime
 
-/// Intervals as ISO 8601 writes them: `P1Y2M3DT4H5M6S`, `P0001-02-03T04:05:06`, `P00010203T040506`.
+/// Parses ISO 8601 intervals: `P1Y2M3DT4H5M6S`, `P0001-02-03T04:05:06` or `P00010203T040506`.
 ///
 /// **Source:** PostgreSQL 15, datetime.c: DecodeISO8601Interval.
 extension IntervalParser {

@@ -9,7 +9,7 @@ struct IntervalParser {
     case decade, century, millennium, ago
   }
 
-  /// The type's fields, which tell a bare number's unit.
+  /// The fields of the type modifier, which determine the unit of a bare number.
   let mask: Int32
   let isSQLStandard: Bool
   private var months: Int64 = 0
@@ -46,7 +46,7 @@ struct IntervalParser {
     var unit: Unit?
     var isBefore = false
     var hasNumber = false
-    // Backwards, so that a unit is known before its number.
+    // Iterate backward, so that each unit is known before its number.
     for token in tokens.reversed() {
       switch token.kind {
       case .time:
@@ -76,7 +76,7 @@ struct IntervalParser {
     return try result()
   }
 
-  /// In SQL's form one leading sign counts for all parts.
+  /// In the SQL standard style, a leading minus sign applies to all fields.
   private mutating func negateAfterFirstSign(_ first: DateTimeToken) throws(DateTimeFault) {
     years = -Int64(years.magnitude)
     months = -Int64(months.magnitude)
@@ -102,7 +102,7 @@ struct IntervalParser {
     return Interval(months: total, days: days, microseconds: microseconds)
   }
 
-  // PostgreSQL refuses a unit that is there twice.
+  // Records a unit. PostgreSQL rejects a unit that occurs twice.
   private mutating func mark(_ unit: Unit) throws(DateTimeFault) {
     guard seen.insert(unit).inserted else { throw .format }
   }
@@ -195,7 +195,7 @@ struct IntervalParser {
     unit = kind == .hour ? .day : kind
   }
 
-  /// What a number without a unit counts.
+  /// The unit of a number that is given without one.
   private var bareUnit: Unit {
     typealias F = IntervalFields
     switch mask {
@@ -212,7 +212,7 @@ struct IntervalParser {
     throws(DateTimeFault)
   {
     try addUnit(value, fraction, unit)
-    // What is out of range is told before what is there twice.
+    // An overflow is reported before a duplicate unit.
     try mark(unit)
   }
 

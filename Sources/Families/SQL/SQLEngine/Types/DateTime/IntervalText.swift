@@ -19,7 +19,7 @@ enum IntervalText {
     }
   }
 
-  /// ISO 8601's form is tried for what is none of the others.
+  /// Tries the ISO 8601 format if the text starts with `P`, and falls back to the other formats.
   private static func parts(of text: [UInt8], _ modifier: Int32, _ settings: SQLSettings)
     throws(DateTimeFault) -> Interval
   {
@@ -135,7 +135,7 @@ enum IntervalText {
   }
 }
 
-/// An interval in the units it is printed in.
+/// An interval broken down into the units in which it is printed.
 struct IntervalParts {
   var years: Int
   var months: Int
@@ -160,7 +160,7 @@ struct IntervalParts {
 }
 
 extension Interval {
-  /// Drops what the type's fields don't keep, and rounds seconds.
+  /// Drops the fields that the type modifier excludes, and rounds the seconds to its precision.
   ///
   /// **Source:** PostgreSQL 15, timestamp.c: AdjustIntervalForTypmod.
   func applying(modifier: Int32) -> Interval {

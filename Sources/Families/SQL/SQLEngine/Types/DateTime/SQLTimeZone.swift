@@ -1,17 +1,16 @@
 import DateTime
 import EngineAPI
 
-/// A time zone: a fixed offset, or a named one with its rules.
+/// A time zone: a fixed UTC offset, or a named zone with transition rules.
 enum SQLTimeZone: Sendable, Equatable {
-  /// Seconds east of Greenwich; `name` as SHOW prints it.
+  /// A fixed offset in seconds east of UTC, with the name that SHOW prints.
   case fixed(secondsEast: Int, name: String)
-  /// A zone of the bundled table, or a POSIX rule with daylight saving.
+  /// A zone from the bundled table, or a POSIX rule with daylight saving time.
   case named(String, TimeZoneRules)
 
   static let utc = SQLTimeZone.fixed(secondsEast: 0, name: "UTC")
 
-  /// Reads what SET TIME ZONE takes: a zone, an abbreviation, an offset in hours, a POSIX rule's
-  /// fixed part.
+  /// Parses a value of SET TIME ZONE: a zone name, an offset in hours, or a POSIX rule.
   init?(_ name: String) {
     if Self.isUTC(name) {
       self = .fixed(secondsEast: 0, name: name.lowercased() == "gmt" ? "GMT" : "UTC")
@@ -28,7 +27,7 @@ enum SQLTimeZone: Sendable, Equatable {
   }
 
   private static func isUTC(_ name: String) -> Bool {
-    // No other name of it is as long.
+    // No name for UTC is longer than this.
     if name.utf8.count > 9 { return false }
     switch name.lowercased() {
     case "utc", "gmt", "zulu", "uct", "universal": return true
@@ -36,7 +35,7 @@ enum SQLTimeZone: Sendable, Equatable {
     }
   }
 
-  /// A zone as `AT TIME ZONE 'x'` takes it: abbreviations come before zones.
+  /// Resolves the zone in `AT TIME ZONE 'x'`, where abbreviations take precedence over zone names.
   /// - Throws: 22023.
   static func atTimeZone(_ name: [UInt8]) throws(EngineError) -> SQLTimeZone {
     let text = String(decoding: name, as: UTF8.self)
@@ -48,7 +47,7 @@ enum SQLTimeZone: Sendable, Equatable {
       return zone
     }
     if let zone = SQLTimeZone(text), Double(text) == nil { return zone }
-    // A bare offset is read as POSIX does: positive is west.
+    // A bare offset follows the POSIX convention: positive is west.
     if let hours = Double(text), abs(hours) <= 168 {
       return .fixed(secondsEast: -Int(hours * 3600), name: text)
     }
@@ -72,7 +71,8 @@ enum SQLTimeZone: Sendable, Equatable {
     }
   }
 
-  /// What a clock there shows at a moment (microseconds since 2000-01-01 UTC).
+  /// The UTC offset and abbreviation in effect at an instant, given in microseconds since
+  /// 2000-01-01 UTC.
   func kind(at moment: Int64) -> TimeZoneRules.Kind {
     switch self {
     case .fixed(let secondsEast, let name):
@@ -99,7 +99,7 @@ enum SQLTimeZone: Sendable, Equatable {
     return [180 * day, -80_000 * day].allSatisfy { secondsEast(at: $0) == secondsEast(at: 0) }
   }
 
-  /// The moment at which clocks there show a local time.
+  /// Converts a local time in this zone to UTC.
   func moment(ofLocal local: Int64) -> Int64 {
     switch self {
     case .fixed(let secondsEast, _): local - Int64(secondsEast) * 1_000_000
@@ -112,6 +112,6 @@ enum SQLTimeZone: Sendable, Equatable {
     Int(Calendar.floorDivide(moment, 1_000_000).quotient) + 946_684_800
   }
 
-  /// Local time there at a moment.
+  /// Converts a UTC instant to local time in this zone.
   func local(of moment: Int64) -> Int64 { moment + Int64(secondsEast(at: moment)) * 1_000_000 }
 }

@@ -1,7 +1,8 @@
 import DateTime
 
 extension TimeZoneTable {
-  /// Abbreviations that mean one offset: seconds east, whether it is daylight saving.
+  /// Abbreviations with a fixed offset in seconds east of UTC, and whether each is daylight saving
+  /// time.
   static let fixedAbbreviations: [String: (secondsEast: Int, isDaylightSaving: Bool)] = [
     "acdt": (37800, true),
     "acsst": (37800, true),
@@ -150,7 +151,7 @@ extension TimeZoneTable {
     "zulu": (0, false),
   ]
 
-  /// Abbreviations that mean what they meant in a zone at the time.
+  /// Abbreviations whose offset has changed over time, with the zone that defines each.
   static let zoneAbbreviations: [String: String] = [
     "arst": "America/Argentina/Buenos_Aires",
     "art": "America/Argentina/Buenos_Aires",

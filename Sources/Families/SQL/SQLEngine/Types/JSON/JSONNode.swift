@@ -1,7 +1,7 @@
 /// A jsonb value as a tree.
 ///
-/// Invariant: an object's members are sorted by the length of the key in bytes, then by its bytes,
-/// and no key is there twice (as PostgreSQL's jsonb orders them).
+/// Invariant: as in PostgreSQL's jsonb, an object's keys are unique, and are sorted by length in
+/// bytes and then bytewise.
 enum JSONNode: Sendable {
   case null
   case bool(Bool)

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// The text form of jsonb, and the check of json.
+/// Parses and prints `jsonb`, and validates `json`.
 enum JSONText {
-  /// How deep arrays and objects may be nested; deeper ones would exhaust the stack.
+  /// The maximum nesting depth of arrays and objects, which prevents a stack overflow.
   static let depthMax = 1_000
 
   static func parse(_ text: [UInt8]) throws(EngineError) -> JSONNode {
@@ -10,14 +10,14 @@ enum JSONText {
     return try parser.parseDocument()
   }
 
-  /// A json value is kept as it was written, once it is known to be well formed.
+  /// Checks that a `json` value is well formed, and returns its text unchanged.
   static func validated(_ text: [UInt8]) throws(EngineError) -> [UInt8] {
     var parser = JSONTextParser(text: text, decodes: false)
     _ = try parser.parseDocument()
     return text
   }
 
-  /// jsonb's text: `{"a": 1, "b": [1, 2]}`.
+  /// Prints a `jsonb` value, such as `{"a": 1, "b": [1, 2]}`.
   static func printed(_ node: JSONNode) -> [UInt8] {
     var result: [UInt8] = []
     append(node, to: &result)
@@ -67,7 +67,7 @@ enum JSONText {
     result.append(UInt8(ascii: "\""))
   }
 
-  /// jsonb_pretty: four blanks a level.
+  /// Implements `jsonb_pretty`, which indents each level by four spaces.
   static func pretty(_ node: JSONNode) -> [UInt8] {
     var result: [UInt8] = []
     appendPretty(node, indent: 0, to: &result)
@@ -106,7 +106,7 @@ enum JSONText {
 }
 
 extension JSONNode {
-  /// Sorted as jsonb keeps them; of equal keys the last one stays.
+  /// Creates an object with its keys in jsonb order. For duplicate keys, the last value wins.
   init(members: [Member]) {
     let sorted = members.enumerated().sorted {
       let order = Self.compareKeys($0.element.key, $1.element.key)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Recursive descent over JSON's text, with PostgreSQL's errors.
+/// A recursive descent JSON parser that reports PostgreSQL's errors.
 struct JSONTextParser {
   private var scanner: JSONScanner
   /// Whether strings are decoded (jsonb) or only checked (json).
@@ -25,7 +25,7 @@ struct JSONTextParser {
     ASCII.isWord(byte) || byte >= 0x80 || [43, 45, 46].contains(byte)
   }
 
-  /// The token at the offset, as error details show it.
+  /// The token at the current offset, for error details.
   private func token() -> String { token(at: offset) }
 
   private func token(at start: Int) -> String {
@@ -71,7 +71,7 @@ struct JSONTextParser {
     }
   }
 
-  /// Steps over a word, if it stands here and ends where it does.
+  /// Consumes a keyword if it appears at the current offset as a whole word.
   private mutating func isWhole(_ word: StaticString) -> Bool {
     let end = offset + word.utf8CodeUnitCount
     return (end >= text.count || !Self.isWord(text[end])) && scanner.skip(word: word)

@@ -71,7 +71,7 @@ extension Numeric {
     return try divideSpecial(a, b)
   }
 
-  /// One of them at least is not finite.
+  /// Divides when at least one operand is NaN or infinite.
   private static func divideSpecial(_ a: Numeric, _ b: Numeric) throws(EngineError) -> Numeric {
     if a.isNaN || b.isNaN { return .nan }
     guard a.decimal == nil else { return .zero }
@@ -80,7 +80,7 @@ extension Numeric {
     return a.signum * b.signum > 0 ? .infinity : .negativeInfinity
   }
 
-  /// `div(a, b)`: the quotient cut off at the integer.
+  /// Implements `div(a, b)`: the quotient truncated to an integer.
   static func divideTruncating(_ a: Numeric, _ b: Numeric) throws(EngineError) -> Numeric {
     if let x = a.decimal, let y = b.decimal {
       if y.isZero { throw .divisionByZero }
@@ -102,7 +102,7 @@ extension Numeric {
     return a
   }
 
-  /// `round(a, scale)`.
+  /// Implements `round(a, scale)`.
   func rounded(toScale scale: Int) -> Numeric {
     guard let value = decimal else { return self }
     let bounded = max(-Self.displayScaleMax * 8, min(scale, Self.displayScaleMax))
@@ -118,7 +118,7 @@ extension Numeric {
   var floor: Numeric { decimal.map { Numeric($0.floor) } ?? self }
   var ceiling: Numeric { decimal.map { Numeric($0.ceiling) } ?? self }
 
-  /// Without trailing zeros behind the point.
+  /// The number without trailing zeros after the decimal point.
   var trimmed: Numeric {
     guard let value = decimal else { return self }
     return Numeric(value.truncated(toScale: value.minimalScale))
@@ -129,7 +129,7 @@ extension Numeric {
   func applying(modifier: Int32) throws(EngineError) -> Numeric {
     guard modifier >= 4 else { return self }
     let precision = Int((modifier - 4) >> 16) & 0xffff
-    // The scale is a signed number of 11 bits.
+    // The scale is a signed 11-bit number.
     let scale = Int(((modifier - 4) & 0x7ff) ^ 1024) - 1024
     guard let value = decimal else {
       if isNaN { return self }

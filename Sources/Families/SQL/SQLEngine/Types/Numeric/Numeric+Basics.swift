@@ -13,7 +13,7 @@ extension Numeric {
       ? .small(value, scale: 0) : .big(BigDecimal(value))
   }
 
-  /// Picks the small form if the value fits.
+  /// Uses the small representation if the value fits.
   init(_ value: BigDecimal) {
     let scale = value.displayScale
     guard scale <= Self.smallScaleMax, value.digits.count <= 5, value.weight < 5,
@@ -49,7 +49,7 @@ extension Numeric {
 
   var isNaN: Bool { if case .nan = self { true } else { false } }
 
-  /// -1, 0, 1; NaN counts as positive.
+  /// The sign as -1, 0 or 1. NaN counts as positive.
   var signum: Int {
     switch self {
     case .small(let coefficient, _): Int(coefficient.signum())
@@ -95,7 +95,7 @@ extension Numeric {
     }
   }
 
-  /// PostgreSQL's order: NaN is equal to itself and above everything.
+  /// Compares as PostgreSQL does: NaN equals itself and sorts above all other values.
   static func compare(_ a: Numeric, _ b: Numeric) -> Int {
     if case .small(let x, let xScale) = a, case .small(let y, let yScale) = b, xScale == yScale {
       return x < y ? -1 : x > y ? 1 : 0
@@ -121,7 +121,7 @@ extension Numeric {
   }
 
   /// Compares without allocating.
-  /// - Returns: nil if the two may not fit in 128 bits at one exponent.
+  /// - Returns: nil if the operands might overflow 128 bits when scaled to a common exponent.
   private static func compare(
     wide a: (digits: Int128, exponent: Int), _ b: (digits: Int128, exponent: Int)
   ) -> Int? {
@@ -146,7 +146,7 @@ extension Numeric {
   var double: Double {
     switch self {
     case .small(let coefficient, let scale):
-      // Both are exact in a double, so one division rounds once.
+      // Both operands are exact as doubles, so the division is correctly rounded.
       if coefficient.magnitude < 1 << 53 { return Double(coefficient) / doublePowers[Int(scale)] }
       return Double(String(decoding: text, as: UTF8.self)) ?? .nan
     case .big(let value): return value.double
@@ -156,7 +156,8 @@ extension Numeric {
     }
   }
 
-  /// From a double's shortest text with 15 (real: 6) significant digits, as PostgreSQL casts.
+  /// Converts a float as PostgreSQL's cast does, through text with 15 significant digits (6 for
+  /// `real`).
   init(_ value: Double, significantDigits: Int) {
     if value.isNaN {
       self = .nan
@@ -168,7 +169,7 @@ extension Numeric {
     }
   }
 
-  /// Rounded half away from zero; nil if it is not finite or does not fit.
+  /// The value rounded half away from zero; nil if it is not finite or does not fit.
   var int64: Int64? {
     switch self {
     case .small(let coefficient, let scale):

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Roots, powers and logarithms, with PostgreSQL's scales.
+/// Roots, powers and logarithms, with the same result scales as in PostgreSQL.
 ///
 /// **Source:** PostgreSQL 15, numeric.c.
 extension Numeric {
-  /// The least number of significant digits of a result that is not exact.
+  /// The minimum number of significant digits in an inexact result.
   private static let significantDigitsMin = 16
   private static let displayScaleBound = 1000
 
@@ -24,7 +24,7 @@ extension Numeric {
     return Numeric(value.squareRoot(scale: scale))
   }
 
-  /// The root with as many decimals as the number itself has: what deviations are given with.
+  /// The square root with the same scale as the input, as used for standard deviations.
   func squareRootKeepingScale() throws(EngineError) -> Numeric {
     guard let value = decimal else { return try squareRoot() }
     if value.isNegative { throw Self.negativeRoot }
@@ -41,8 +41,7 @@ extension Numeric {
     }
     let weight = max(-2000, min(value.double * 0.434294481903252, 2000))
     let scale = Self.boundedScale(Self.significantDigitsMin - Int(weight), value)
-    // Beyond this PostgreSQL does not compute: more digits than it would show lie before or behind
-    // the point.
+    // As in PostgreSQL, a larger argument overflows, or underflows to zero if it is negative.
     guard abs(value.double) < 6_000 else {
       guard value.isNegative else { throw .sql("22003", "value overflows numeric format") }
       return Numeric.zero.rounded(toScale: scale)
@@ -131,7 +130,7 @@ extension Numeric {
     if x.isZero {
       return Numeric(BigDecimal(zeroWithScale: 16))
     }
-    // A negative base has an integer exponent here, too large for squaring.
+    // If the base is negative, the exponent is an integer too large for exponentiation by squaring.
     let isNegative =
       x.isNegative && y.digits.count == y.weight + 1
       && (y.digits.last ?? 0) % 2 == 1
@@ -152,7 +151,7 @@ extension Numeric {
     return try Numeric(result).checked()
   }
 
-  /// One of them at least is not finite. C's pow is the model, without its signed zeros.
+  /// Handles NaN and infinite operands as C's `pow` does, but without signed zeros.
   private static func powerOfSpecials(_ base: Numeric, _ exponent: Numeric) throws(EngineError)
     -> Numeric
   {

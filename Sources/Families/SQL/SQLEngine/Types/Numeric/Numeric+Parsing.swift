@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension Numeric {
-  /// Reads numeric's text form: digits with point and exponent, `NaN`, `[+-]Inf[inity]`, blanks
-  /// around.
+  /// Parses a decimal number with an optional exponent, `NaN` or `[+-]Inf[inity]`, ignoring
+  /// surrounding white space.
   /// - Throws: 22P02, 22003.
   init(parsing text: [UInt8]) throws(EngineError) {
     var parser = NumericParser(text: text)
@@ -71,7 +71,7 @@ private struct NumericParser {
     var value = 0
     while index < body.endIndex, (48...57).contains(body[index]) {
       value = value * 10 + Int(body[index] - 48)
-      // PostgreSQL's bound: half of INT_MAX.
+      // PostgreSQL limits the exponent to half of `INT_MAX`.
       if value >= Int(Int32.max) / 2 { throw .numericOverflow }
       index += 1
     }
@@ -87,7 +87,7 @@ private struct NumericParser {
       let coefficient = digits.reduce(Int64(0)) { $0 * 10 + Int64($1) }
       return .small(isNegative ? -coefficient : coefficient, scale: Int16(decimals))
     }
-    // The decimal position of the first digit, counted from the point.
+    // The position of the first digit relative to the decimal point.
     let leading = digits.count - decimals + exponent
     if leading > (Numeric.weightMax + 1) * 4, digits.contains(where: { $0 != 0 }) {
       throw .numericOverflow
@@ -103,7 +103,7 @@ extension EngineError {
   static let numericOverflow = EngineError.sql("22003", "value overflows numeric format")
 }
 
-/// The white space that PostgreSQL's input functions pass over (C's isspace).
+/// The white space that PostgreSQL's input functions skip (C's `isspace`).
 enum Blanks {
   static func contains(_ byte: UInt8) -> Bool { byte == 0x20 || (9...13).contains(byte) }
 

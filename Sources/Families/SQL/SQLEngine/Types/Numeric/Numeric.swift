@@ -1,12 +1,14 @@
 import EngineAPI
 
-/// A decimal number of any precision, or NaN, or ±Infinity.
+/// An arbitrary-precision decimal number, NaN or ±Infinity.
 ///
-/// Most numbers in tables fit in 18 digits: those are a coefficient and a scale, without memory of
-/// their own, and add, subtract, multiply and compare in a few instructions. Others are in
-/// ``BigDecimal``. Which form a value has never shows: ``init(_:)`` picks the small one if it fits.
+/// Most stored numbers fit in 18 digits. They are held inline as a coefficient and a scale, so
+/// adding, subtracting, multiplying and comparing them takes a few instructions. Larger ones use
+/// ``BigDecimal``. The representation is not observable: ``init(_:)`` picks the small one whenever
+/// the value fits.
 enum Numeric: Sendable {
-  /// `coefficient / 10^scale`; `|coefficient| < 10^18`, scale within 0…``smallScaleMax``.
+  /// The value `coefficient / 10^scale`, where `|coefficient| < 10^18` and the scale is in
+  /// 0…``smallScaleMax``.
   case small(Int64, scale: Int16)
   indirect case big(BigDecimal)
   case nan
@@ -17,8 +19,8 @@ enum Numeric: Sendable {
   static let smallScaleMax = 18
   static let zero = Numeric.small(0, scale: 0)
 
-  /// The highest weight of PostgreSQL's storage: 131,072 digits before the point.
+  /// PostgreSQL's maximum weight, which allows 131,072 digits before the decimal point.
   static let weightMax = 32_767
-  /// How many decimals may be printed at most.
+  /// The maximum number of digits after the decimal point.
   static let displayScaleMax = 16_383
 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Points and what is made of them, kept as the text in which PostgreSQL prints them.
+/// The geometric types, which are stored as the text that PostgreSQL prints.
 ///
 /// **Source:** PostgreSQL 15, manual, "Geometric Types".
 enum GeometricText {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// macaddr and macaddr8: bytes in hexadecimal, kept as `08:00:2b:01:02:03`.
+/// The `macaddr` and `macaddr8` types, stored as text such as `08:00:2b:01:02:03`.
 enum HardwareAddress {
   /// The ways to group the digits of a `macaddr`, by the separator and the size of a group.
   private static let groupings: [(separator: UInt8, digitCount: Int)] = [

@@ -1,16 +1,16 @@
 import DataFormats
 import EngineAPI
 
-/// inet and cidr: an address, and how many of its bits are the network's.
+/// An `inet` or `cidr` value: an IP address and its prefix length.
 ///
-/// | bytes | what |
+/// | bytes | contents |
 /// | --- | --- |
-/// | 1 | 4 or 6 |
-/// | 4 or 16 | the network: the address with its other bits cleared |
-/// | 1 | bits of the network |
+/// | 1 | the IP version, 4 or 6 |
+/// | 4 or 16 | the network: the address with its host bits cleared |
+/// | 1 | the prefix length |
 /// | 4 or 16 | the address |
 ///
-/// So the bytes of two values compare as PostgreSQL orders them.
+/// With this layout, values compare bytewise in PostgreSQL's order.
 ///
 /// **Source:** PostgreSQL 15, network.c, inet_net_pton.c.
 struct NetworkAddress {
@@ -24,7 +24,7 @@ struct NetworkAddress {
     self.bitCount = bitCount
   }
 
-  /// A value as it is kept.
+  /// Decodes a stored value.
   init(stored bytes: [UInt8]) {
     let length = bytes.first == 6 ? 16 : 4
     address = Array(bytes.suffix(length))
@@ -35,7 +35,7 @@ struct NetworkAddress {
     [isVersion6 ? 6 : 4] + network + [UInt8(truncatingIfNeeded: bitCount)] + address
   }
 
-  /// The address without the bits of the host.
+  /// The address with its host bits cleared.
   var network: [UInt8] { masked(hostBits: 0) }
 
   func masked(hostBits: UInt8) -> [UInt8] {
@@ -46,7 +46,7 @@ struct NetworkAddress {
     }
   }
 
-  // Text.
+  // MARK: - Text form
 
   /// - Throws: 22P02.
   init(parsing text: [UInt8], isNetwork: Bool) throws(EngineError) {
@@ -88,7 +88,7 @@ struct NetworkAddress {
     return Hexadecimal.bytes(of: digits.count % 2 == 0 ? digits : digits + [48])
   }
 
-  /// A network of which only the first bytes are written has the bits of its class.
+  /// The classful prefix length for a network that is abbreviated to its first octets.
   private static func classBits(_ address: [UInt8], givenBytes: Int) -> Int {
     if address[0] == 224, givenBytes == 1 { return 4 }
     let bits =
@@ -101,14 +101,14 @@ struct NetworkAddress {
     return max(bits, givenBytes * 8)
   }
 
-  /// The address alone.
+  /// The address as text, without the prefix length.
   var host: String { IPAddressText.text(address, style: .mixed) }
 
   func text(isNetwork: Bool) -> String {
     isNetwork || bitCount < address.count * 8 ? "\(host)/\(bitCount)" : host
   }
 
-  /// Whether every address of another network is one of this.
+  /// Whether this network contains or equals the other.
   func contains(_ other: NetworkAddress) -> Bool {
     guard isVersion6 == other.isVersion6, bitCount <= other.bitCount else { return false }
     var narrowed = other

@@ -4,11 +4,11 @@ import EngineAPI
 ///
 /// **Source:** PostgreSQL 15, manual, "Transaction ID and Snapshot Information Functions".
 struct SnapshotText {
-  /// Every transaction below it has ended.
+  /// All transactions with lower IDs have finished.
   let xmin: UInt64
-  /// No transaction from here on has ended.
+  /// No transaction with this or a higher ID has finished.
   let xmax: UInt64
-  /// The transactions in between that are in progress, ascending.
+  /// The transactions in progress between `xmin` and `xmax`, in ascending order.
   private(set) var running: [UInt64] = []
 
   /// - Returns: nil unless 0 < xmin ≤ running (ascending) < xmax.
