@@ -2,18 +2,19 @@ import EngineAPI
 
 /// Validates untrusted bytes before they are read as a document.
 package struct BSONChecker {
-  /// No document may be nested deeper, so that whoever goes down one has stack enough.
+  /// The maximum nesting depth of a document, which keeps recursive traversals from overflowing the
+  /// stack.
   package static let depthMax = 200
 
   private let bytes: UnsafeRawBufferPointer
 
-  /// Why some bytes are no document.
+  /// The reason that bytes are not valid BSON, and the offset of the problem.
   package struct Fault: Error, Equatable {
     package var reason: String
     package var offset: Int
   }
 
-  /// - Throws: unless the bytes are one whole document.
+  /// - Throws: unless `bytes` is exactly one well-formed document.
   package static func check(_ bytes: UnsafeRawBufferPointer) throws(Fault) {
     let end = try BSONChecker(bytes: bytes).document(at: 0, limit: bytes.count, depth: 1)
     guard end == bytes.count else {
@@ -21,7 +22,8 @@ package struct BSONChecker {
     }
   }
 
-  /// - Parameter head: bytes at `offset` that the size does not count.
+  /// - Parameter head: the number of header bytes at `offset` that the length prefix does not
+  ///   include.
   private func size(at offset: Int, limit: Int, min: Int, head: Int = 0) throws(Fault) -> Int {
     guard offset + 4 <= limit else {
       throw Fault(reason: "a length prefix is truncated", offset: offset)
@@ -48,7 +50,7 @@ package struct BSONChecker {
     return end
   }
 
-  /// - Returns: where it ends.
+  /// Validates the document at `start` and returns its end offset.
   private func document(at start: Int, limit: Int, depth: Int) throws(Fault) -> Int {
     guard depth <= Self.depthMax else {
       throw Fault(reason: "nested deeper than \(Self.depthMax)", offset: start)
@@ -64,7 +66,7 @@ package struct BSONChecker {
     return end
   }
 
-  /// Where a value ends.
+  /// Validates the value at `start` and returns its end offset.
   private func end(of type: BSONType, at start: Int, limit: Int, depth: Int) throws(Fault) -> Int {
     let end: Int
     switch type {
@@ -93,7 +95,7 @@ package struct BSONChecker {
 }
 
 extension BSONDocument {
-  /// Takes bytes that may be anything.
+  /// Creates a document from untrusted bytes, validating them first.
   /// - Throws: `InvalidBSON`.
   package init(checking bytes: [UInt8]) throws(EngineError) {
     let fault = bytes.withUnsafeBytes { bytes -> BSONChecker.Fault? in

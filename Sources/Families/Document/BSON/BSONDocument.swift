@@ -7,7 +7,7 @@
 ///
 /// | field | size |
 /// | --- | --- |
-/// | size of the whole | 4, little-endian |
+/// | total size | 4, little-endian |
 /// | each element: type, name, zero, value | 1, n, 1, by type |
 /// | zero | 1 |
 ///
@@ -16,12 +16,12 @@
 ///
 /// **Source:** bsonspec.org, version 1.1.
 package struct BSONDocument: Sendable, Hashable {
-  /// No document that is stored may be larger.
+  /// The maximum size of a stored document.
   package static let sizeBytesMax = 16 << 20
 
   package private(set) var bytes: [UInt8]
 
-  /// An empty document.
+  /// Creates an empty document.
   package init() { bytes = [5, 0, 0, 0, 0] }
 
   package init(_ elements: [(String, BSONValue)]) {
@@ -30,16 +30,16 @@ package struct BSONDocument: Sendable, Hashable {
     self = writer.finish()
   }
 
-  /// - Parameter bytes: known to be a document.
+  /// - Parameter bytes: a well-formed document. It is not validated.
   package init(trusting bytes: [UInt8]) { self.bytes = bytes }
 
-  /// Copies a document that lies somewhere else.
+  /// Copies the encoded document that begins at `start`.
   package init(copying start: UnsafeRawPointer) {
     let count = Int(Int32(littleEndian: start.loadUnaligned(as: Int32.self)))
     bytes = Array(UnsafeRawBufferPointer(start: start, count: count))
   }
 
-  /// The same bytes, so the same fields in the same order.
+  /// Compares byte for byte, so field order matters.
   package static func == (a: BSONDocument, b: BSONDocument) -> Bool {
     a.bytes.count == b.bytes.count
       && a.bytes.withUnsafeBytes { a in b.bytes.withUnsafeBytes { BSONOrder.compare(a, $0) == 0 } }
@@ -49,10 +49,10 @@ package struct BSONDocument: Sendable, Hashable {
 
   package var isEmpty: Bool { bytes.count <= 5 }
 
-  /// - Complexity: O(fields), as all that asks for something in a document.
+  /// The number of fields. This takes O(fields) time, like every lookup in a document.
   package var count: Int { withView { $0.elementCount } }
 
-  /// Adds a field behind all others. Whether there is one of that name is not looked at.
+  /// Appends a field without checking for a duplicate name.
   package mutating func append(_ name: String, _ value: BSONValue) {
     var writer = BSONWriter(capacity: 0)
     swap(&writer.bytes, &bytes)
@@ -61,12 +61,12 @@ package struct BSONDocument: Sendable, Hashable {
     self = writer.finish()
   }
 
-  /// The value of the first field of a name; nil if there is none.
+  /// The value of the first field named `name`, or nil if there is none.
   package subscript(name: String) -> BSONValue? {
     withView { $0.field(name)?.value }
   }
 
-  /// The value behind a dotted path, through documents alone: `address.city`.
+  /// Returns the value at a dotted path such as `address.city`. Arrays are not traversed.
   package func value(at path: String) -> BSONValue? {
     var found: BSONValue? = .document(self)
     for part in path.split(separator: ".", omittingEmptySubsequences: false) {
@@ -75,7 +75,7 @@ package struct BSONDocument: Sendable, Hashable {
     return found
   }
 
-  /// This document with a field changed in its place, or added at the end.
+  /// Returns a copy with the field replaced at its current position, or appended if it is missing.
   package func setting(_ name: String, _ value: BSONValue) -> BSONDocument {
     guard let place = place(of: name) else {
       var document = self
@@ -87,7 +87,7 @@ package struct BSONDocument: Sendable, Hashable {
     return writer.finish(bytes[place.upperBound...])
   }
 
-  /// Sets the value of a field, in its place if the new one takes as much room.
+  /// Sets a field, overwriting it in place if the new value has the same encoded size.
   package mutating func set(_ name: String, _ value: BSONValue) {
     let place = withView { view -> Range<Int>? in
       guard let found = view.field(name), found.type == value.type else { return nil }
@@ -108,14 +108,14 @@ package struct BSONDocument: Sendable, Hashable {
     }
   }
 
-  /// This document without the field of a name.
+  /// Returns a copy without the field named `name`.
   package func removing(_ name: String) -> BSONDocument {
     guard let place = place(of: name) else { return self }
     var writer = BSONWriter(copying: bytes[..<place.lowerBound], capacity: bytes.count)
     return writer.finish(bytes[place.upperBound...])
   }
 
-  /// Where a field lies, with its type and name.
+  /// Returns the byte range of a field, including its type byte and name.
   private func place(of name: String) -> Range<Int>? {
     withView { view in
       view.field(name).map { found in
@@ -134,7 +134,7 @@ package struct BSONDocument: Sendable, Hashable {
     }
   }
 
-  /// Lets somebody look at the encoded bytes.
+  /// Calls `body` with a view of the encoded bytes.
   @inline(__always)
   package func withView<Result, Fault: Error>(_ body: (BSONView) throws(Fault) -> Result)
     throws(Fault)
@@ -148,7 +148,7 @@ package struct BSONDocument: Sendable, Hashable {
 }
 
 extension BSONDocument: Sequence {
-  /// Gives fields decoded, one by one.
+  /// Iterates over the fields, decoding each one.
   package struct Iterator: IteratorProtocol {
     private let bytes: [UInt8]
     private var offset = 4

@@ -33,7 +33,7 @@ package enum BSONNumber {
     }
   }
 
-  /// As MongoDB makes decimals of other numbers: doubles with 15 digits.
+  /// The value converted to a decimal. As in MongoDB, doubles are rounded to 15 digits.
   package var decimal: Decimal128 {
     switch self {
     case .int32(let number): Decimal128(Int64(number))
@@ -43,7 +43,7 @@ package enum BSONNumber {
     }
   }
 
-  /// By value, exactly; what is no number comes first.
+  /// Compares exactly by numeric value. NaN sorts first.
   package static func compare(_ a: BSONNumber, _ b: BSONNumber) -> Int {
     switch (a, b) {
     case (.int32(let first), .int32(let second)): BSONOrder.order(first, second)
@@ -64,7 +64,8 @@ package enum BSONNumber {
     if b.isNaN { return 1 }
     let rounded = Double(a)
     if rounded != b { return rounded < b ? -1 : 1 }
-    // Equal after rounding: the double is whole, and only beyond 64 bits has no integer.
+    // They are equal after rounding, so the double is integral. Conversion fails only if it exceeds
+    // `Int64.max`.
     guard let whole = Int64(exactly: b) else { return -1 }
     return BSONOrder.order(a, whole)
   }
@@ -72,18 +73,18 @@ package enum BSONNumber {
   private static func compare(_ a: Decimal128, _ b: BSONNumber) -> Int {
     if a.isNaN || b.isNaN { return (a.isNaN ? 0 : 1) - (b.isNaN ? 0 : 1) }
     let (first, second) = (a.double, b.double)
-    // Rounding keeps the order of what it does not make equal.
+    // Rounding to double is monotonic, so unequal doubles determine the order.
     if first != second { return first < second ? -1 : 1 }
     guard let exact = a.big, let other = b.exact else {
       let isFinite = (a.isFinite, b.exact != nil)
       if isFinite == (false, false) { return 0 }
-      // One is infinite, the other only as large.
+      // One is infinite, and the other is finite but overflows a double.
       return isFinite.0 == (first > 0) ? -1 : 1
     }
     return BigDecimal.compare(exact, other)
   }
 
-  /// The number with all its decimals; nil if it is infinite or none.
+  /// The exact value, or nil for infinity and NaN.
   package var exact: BigDecimal? {
     switch self {
     case .int32(let number): BigDecimal(Int64(number))
@@ -95,7 +96,7 @@ package enum BSONNumber {
 }
 
 extension BSONView {
-  /// The number that this is; 0 where the type is none.
+  /// The numeric value, or 0 if the type is not numeric.
   @inline(__always)
   package var number: BSONNumber {
     switch type {
@@ -109,7 +110,7 @@ extension BSONView {
 }
 
 extension BSONValue {
-  /// The number that this is; nil if it is none.
+  /// The numeric value, or nil if this is not a number.
   package var number: BSONNumber? {
     switch self {
     case .int32(let number): .int32(number)
@@ -122,7 +123,7 @@ extension BSONValue {
 }
 
 extension BigDecimal {
-  /// All decimals of a double; nil if it is infinite or no number.
+  /// Creates the exact decimal expansion of a double. Returns nil for infinity and NaN.
   ///
   /// `m · 2^-k` is `m · 5^k / 10^k`.
   package init?(exactly value: Double) {

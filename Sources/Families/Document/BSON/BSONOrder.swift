@@ -29,7 +29,7 @@ package enum BSONOrder {
     a < b ? -1 : a == b ? 0 : 1
   }
 
-  /// Bytes, a prefix before what it starts.
+  /// Compares bytes lexicographically. A prefix sorts before the longer sequence.
   @inline(__always)
   package static func compare(_ a: UnsafeRawBufferPointer, _ b: UnsafeRawBufferPointer) -> Int {
     let count = min(a.count, b.count)
@@ -69,7 +69,7 @@ package enum BSONOrder {
     }
   }
 
-  /// Element by element: first what type each is of, then its name, then its value.
+  /// Compares element by element: first by type order, then by field name, then by value.
   private static func compareElements(_ a: BSONElements, _ b: BSONElements) -> Int {
     var (first, second) = (a, b)
     while true {
@@ -88,7 +88,7 @@ package enum BSONOrder {
     if a < b { return -1 }
     if a > b { return 1 }
     if a == b { return 0 }
-    // What is no number comes before all numbers.
+    // NaN sorts before all other numbers.
     return (a.isNaN ? 0 : 1) - (b.isNaN ? 0 : 1)
   }
 
@@ -111,7 +111,7 @@ package enum BSONOrder {
     case (.date(let first), .date(let second)): return order(first, second)
     case (.bool(let first), .bool(let second)): return order(first ? 1 : 0, second ? 1 : 0)
     default:
-      // The others are rare enough to be encoded for it.
+      // The remaining types are rare, so encode them and compare the encoded values.
       return compareEncoded(a, b)
     }
   }
@@ -121,7 +121,8 @@ package enum BSONOrder {
     return first.withView { first in second.withView { compare(first, $0) } }
   }
 
-  /// Texts by their bytes: Swift would compare what they look like.
+  /// Compares strings by their UTF-8 bytes, because Swift's own comparison uses Unicode canonical
+  /// equivalence.
   package static func compare(_ a: String, _ b: String) -> Int {
     var (first, second) = (a, b)
     return first.withUTF8 { first in

@@ -28,7 +28,7 @@ package struct BSONType: Hashable, Sendable {
   package static let maxKey = BSONType(0x7F)
   package static let minKey = BSONType(0xFF)
 
-  /// Every type with the name and the number by which `$type` knows it.
+  /// Every type, with its `$type` alias and number.
   package static let named: [(type: BSONType, name: String, number: Int)] = [
     (.double, "double", 1), (.string, "string", 2), (.document, "object", 3),
     (.array, "array", 4), (.binary, "binData", 5), (.undefined, "undefined", 6),
@@ -39,17 +39,18 @@ package struct BSONType: Hashable, Sendable {
     (.decimal128, "decimal", 19), (.minKey, "minKey", -1), (.maxKey, "maxKey", 127),
   ]
 
-  /// As `$type` writes it: `objectId`.
+  /// The `$type` alias, such as `objectId`.
   package var name: String { Self.named.first { $0.type == self }?.name ?? "unknown" }
 
   package var isNumber: Bool {
     self == .int32 || self == .double || self == .int64 || self == .decimal128
   }
 
-  /// Where values of this type stand among all others. Types that are compared by value share a
-  /// place. All are within 2 ... 253, so that they can begin a key (see ``KeyEncoder``).
+  /// The type's rank in the BSON sort order. Types that compare by value, such as all numbers,
+  /// share a rank. Ranks are within 2 ... 253 so that they can be the first byte of a key (see
+  /// ``KeyEncoder``).
   ///
-  /// **Source:** MongoDB 7.0 manual, "Comparison/Sort Order"; its key_string.cpp has the numbers.
+  /// **Source:** MongoDB 7.0 manual, "Comparison/Sort Order". The numbers are from key_string.cpp.
   package var order: UInt8 {
     switch self {
     case .int32, .double, .int64, .decimal128: 30

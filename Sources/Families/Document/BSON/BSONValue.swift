@@ -13,7 +13,7 @@ package enum BSONValue: Sendable {
   case undefined
   case objectID(ObjectID)
   case bool(Bool)
-  /// Milliseconds since 1970 in UTC.
+  /// Milliseconds since the Unix epoch, in UTC.
   case date(Int64)
   case null
   indirect case regex(pattern: String, options: String)
@@ -64,7 +64,7 @@ package struct BSONTimestamp: Hashable, Sendable, Comparable {
     self.increment = increment
   }
 
-  /// - Parameter word: as it is encoded.
+  /// - Parameter word: the 64-bit encoding, with the seconds in the high half.
   package init(_ word: UInt64) {
     self.init(seconds: UInt32(word >> 32), increment: UInt32(truncatingIfNeeded: word))
   }
@@ -75,14 +75,14 @@ package struct BSONTimestamp: Hashable, Sendable, Comparable {
 }
 
 extension BSONValue {
-  /// An integer in the smallest type that holds it.
+  /// Returns `value` as an `int32` if it fits, and as an `int64` otherwise.
   package static func integer(_ value: Int) -> BSONValue {
     Int32(exactly: value).map { .int32($0) } ?? .int64(Int64(value))
   }
 
   package var isNumber: Bool { type.isNumber }
 
-  /// Null and undefined; a value that is missing is no value at all.
+  /// Whether the value is null or undefined. A missing field has no `BSONValue` at all.
   package var isNull: Bool {
     switch self {
     case .null, .undefined: true
@@ -107,7 +107,7 @@ extension BSONValue {
   /// The content of a binary value.
   package var binary: [UInt8]? { if case .binary(let bytes, _) = self { bytes } else { nil } }
 
-  /// A number as a double; decimals are rounded.
+  /// The numeric value as a double, or nil if this is not a number. Decimals are rounded.
   package var double: Double? {
     switch self {
     case .double(let value): value
@@ -118,7 +118,8 @@ extension BSONValue {
     }
   }
 
-  /// The whole number that this is, whatever its type; nil for all else and beyond 64 bits.
+  /// The value as an integer, for any numeric type. Nil if it is not a number, is not integral or
+  /// exceeds 64 bits.
   package var integer: Int? {
     switch self {
     case .int32(let value): Int(value)
@@ -129,7 +130,7 @@ extension BSONValue {
     }
   }
 
-  /// What counts as true where a condition stands: all but false, zero, null, undefined.
+  /// The value's truthiness: everything except false, zero, null and undefined is true.
   package var isTrue: Bool {
     switch self {
     case .bool(let value): value

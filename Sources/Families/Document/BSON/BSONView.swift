@@ -4,7 +4,7 @@
 /// The bytes must already be validated (``BSONChecker``).
 package struct BSONView {
   package let type: BSONType
-  /// The first byte of the value, behind the name.
+  /// The first byte of the value, after the field name.
   package let start: UnsafeRawPointer
 
   @inline(__always)
@@ -20,7 +20,7 @@ package struct BSONView {
     Number(littleEndian: start.loadUnaligned(fromByteOffset: offset, as: Number.self))
   }
 
-  // What these read is only there if the type says so.
+  // These accessors do not check the type. Each is valid only when `type` matches.
 
   @inline(__always) package var int32: Int32 { number(Int32.self) }
   @inline(__always) package var int64: Int64 { number(Int64.self) }
@@ -32,7 +32,7 @@ package struct BSONView {
   package var bool: Bool { start.load(as: UInt8.self) != 0 }
   package var objectID: ObjectID { ObjectID(at: start) }
 
-  /// The bytes of a string, without the zero behind it.
+  /// The bytes of a string value, without the terminating NUL.
   @inline(__always)
   package var utf8: UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: start + 4, count: Int(int32) - 1)
@@ -40,7 +40,7 @@ package struct BSONView {
 
   package var string: String { String(decoding: utf8, as: UTF8.self) }
 
-  /// How many bytes the value has.
+  /// The encoded size of the value.
   @inline(__always)
   package var sizeBytes: Int {
     switch type {
@@ -67,7 +67,7 @@ package struct BSONView {
     }
   }
 
-  /// How many bytes stand before a zero.
+  /// Returns the length of the NUL-terminated name at `start`.
   @inline(__always)
   package static func nameCount(at start: UnsafeRawPointer) -> Int {
     var count = 0
@@ -75,7 +75,7 @@ package struct BSONView {
     return count
   }
 
-  /// All bytes of the value.
+  /// The encoded bytes of the value.
   package var bytes: UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: start, count: sizeBytes)
   }
@@ -90,7 +90,7 @@ package struct BSONView {
     return count
   }
 
-  /// The first field of a name in a document; nil if there is none.
+  /// Returns the first field named `name` in this document, or nil if there is none.
   package func field(_ name: String) -> BSONView? {
     var name = name
     return name.withUTF8 { name in
@@ -98,7 +98,7 @@ package struct BSONView {
     }
   }
 
-  /// A copy that lives by itself.
+  /// A decoded copy of the value that does not depend on the underlying buffer.
   package var value: BSONValue {
     switch type {
     case .int32: return .int32(int32)
@@ -160,7 +160,7 @@ package struct BSONElement {
 
   package var name: String { String(decoding: nameBytes, as: UTF8.self) }
 
-  /// Whether this is the field `_id`.
+  /// Whether this is the `_id` field.
   @inline(__always)
   package var isID: Bool {
     nameCount == 3 && nameStart.load(as: UInt8.self) == UInt8(ascii: "_")
@@ -168,7 +168,7 @@ package struct BSONElement {
       && nameStart.load(fromByteOffset: 2, as: UInt8.self) == UInt8(ascii: "d")
   }
 
-  /// The type, the name and the value, as they follow each other.
+  /// The whole encoded element: type byte, name and value.
   package var bytes: UnsafeRawBufferPointer {
     UnsafeRawBufferPointer(start: nameStart - 1, count: 1 + nameCount + 1 + view.sizeBytes)
   }
@@ -178,11 +178,11 @@ package struct BSONElement {
 package struct BSONElements {
   private var place: UnsafeRawPointer
 
-  /// - Parameter document: its first byte.
+  /// - Parameter document: a pointer to the first byte of an encoded document or array.
   @inline(__always)
   package init(_ document: UnsafeRawPointer) { place = document + 4 }
 
-  /// - Parameter place: where an element begins, or the document ends.
+  /// - Parameter position: a pointer to the start of an element, or to the document's terminator.
   @inline(__always)
   package init(at place: UnsafeRawPointer) { self.place = place }
 

@@ -9,9 +9,9 @@ import EngineAPI
 ///     writer.end()
 ///     let document = writer.finish()                    // {a: 1, b: [2]}
 package struct BSONWriter {
-  /// What has been written; the sizes of what is still open are not yet right.
+  /// The bytes written so far. The length prefixes of open documents are not filled in yet.
   package var bytes: [UInt8]
-  /// Where the open documents inside begin.
+  /// The start offsets of the embedded documents and arrays that are still open.
   private var starts: [Int] = []
 
   package init(capacity: Int = 64) {
@@ -21,15 +21,16 @@ package struct BSONWriter {
     begin()
   }
 
-  /// Goes on behind the first fields of another document.
-  /// - Parameter start: from its first byte on.
+  /// Creates a writer that continues after the leading fields of another document.
+  /// - Parameter start: a prefix of the encoded document, including its length prefix.
   package init(copying start: ArraySlice<UInt8>, capacity: Int) {
     bytes = []
     bytes.reserveCapacity(capacity)
     bytes.append(contentsOf: start)
   }
 
-  /// Ends the whole with the last fields of another document, its end among them.
+  /// Appends the trailing fields of another document and finishes. `end` includes that document's
+  /// terminator.
   package mutating func finish(_ end: ArraySlice<UInt8>) -> BSONDocument {
     bytes.append(contentsOf: end.dropLast())
     return finish()
@@ -37,7 +38,7 @@ package struct BSONWriter {
 
   private mutating func begin() { bytes.append(littleEndian: UInt32(0)) }
 
-  /// Begins anew and keeps the memory.
+  /// Starts a new document, keeping the allocated capacity.
   package mutating func clear() {
     bytes.removeAll(keepingCapacity: true)
     starts.removeAll(keepingCapacity: true)
@@ -50,8 +51,8 @@ package struct BSONWriter {
     append(terminated: name)
   }
 
-  /// A name or a pattern. A zero inside would end it early, and readers would take the rest for the
-  /// value: it is written as `\x00`.
+  /// Appends a NUL-terminated field name or regex pattern. An embedded NUL would end it early and
+  /// corrupt the value, so it is escaped as `\x00`.
   @inline(__always)
   private mutating func append(terminated text: String) {
     let start = bytes.count
@@ -67,14 +68,14 @@ package struct BSONWriter {
     bytes.replaceSubrange(start..., with: escaped)
   }
 
-  /// Begins a document or an array that stands under a name.
+  /// Opens an embedded document or array as the field `name`.
   package mutating func begin(_ name: String, _ type: BSONType) {
     head(type, name)
     starts.append(bytes.count)
     begin()
   }
 
-  /// The same, the name as bytes.
+  /// Opens an embedded document or array whose field name is given as bytes.
   package mutating func begin(_ name: UnsafeRawBufferPointer, _ type: BSONType) {
     bytes.append(type.rawValue)
     bytes.append(contentsOf: name)
@@ -83,7 +84,7 @@ package struct BSONWriter {
     begin()
   }
 
-  /// Ends what was begun last.
+  /// Closes the innermost open document or array.
   package mutating func end() {
     guard let start = starts.popLast() else { return }
     close(start)
@@ -97,7 +98,7 @@ package struct BSONWriter {
     }
   }
 
-  /// Ends the whole and gives it away.
+  /// Closes all open levels and returns the document, transferring the buffer to it.
   package mutating func finish() -> BSONDocument {
     while !starts.isEmpty { end() }
     close(0)
@@ -106,7 +107,8 @@ package struct BSONWriter {
     return BSONDocument(trusting: result)
   }
 
-  /// Ends the whole and lets somebody look at it; then the writer can be cleared and used again.
+  /// Closes all open levels and passes the encoded document to `body`. The writer can then be
+  /// cleared and reused.
   package mutating func finish<Result, Fault: Error>(
     _ body: (UnsafeRawPointer) throws(Fault) -> Result
   ) throws(Fault) -> Result {
@@ -118,15 +120,15 @@ package struct BSONWriter {
     }
   }
 
-  /// Takes back the last fields, and the end if there is one.
-  /// - Parameter count: as many bytes as there were before them.
+  /// Truncates the output, removing the last fields and any terminator.
+  /// - Parameter count: the size of the output before those fields were written.
   package mutating func shorten(to count: Int) { bytes.removeLast(bytes.count - count) }
 
-  /// Copies a field as it is.
+  /// Copies an encoded field verbatim.
   @inline(__always)
   package mutating func append(_ element: BSONElement) { bytes.append(contentsOf: element.bytes) }
 
-  /// Copies a value under another name.
+  /// Copies an encoded value as the field `name`.
   @inline(__always)
   package mutating func append(_ name: String, _ view: BSONView) {
     head(view.type, name)
@@ -153,7 +155,7 @@ package struct BSONWriter {
     append(value)
   }
 
-  /// Adds an element of an array.
+  /// Appends an encoded value as the array element at `index`.
   @inline(__always)
   package mutating func append(index: Int, _ view: BSONView) {
     bytes.append(view.type.rawValue)
@@ -174,12 +176,12 @@ package struct BSONWriter {
     append(value)
   }
 
-  /// Adds a field unless there is no value for it.
+  /// Appends a field if `value` is not nil.
   package mutating func append(_ name: String, ifThere value: BSONValue?) {
     if let value { append(name, value) }
   }
 
-  /// The bytes of a value alone.
+  /// Appends only the encoded value, without a type byte or field name.
   package mutating func append(_ value: BSONValue) {
     switch value {
     case .int32(let number): bytes.append(littleEndian: number)
@@ -237,7 +239,7 @@ package struct BSONWriter {
     close(start)
   }
 
-  /// The name of an element of an array, with its zero.
+  /// Appends an array index as a NUL-terminated field name.
   @inline(__always)
   package static func append(index: Int, to bytes: inout [UInt8]) {
     guard index >= 10 else {
@@ -248,7 +250,7 @@ package struct BSONWriter {
       ASCII.append(index, digits: 1, to: &bytes)
       return bytes.append(0)
     }
-    // The digits as they follow each other in memory, with a zero behind them.
+    // Pack the digits into one word in memory order, followed by the NUL.
     var (word, count, rest) = (UInt64(0), 1, index)
     while rest > 0 {
       word = word << 8 | UInt64(48 + rest % 10)

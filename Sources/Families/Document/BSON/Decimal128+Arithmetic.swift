@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// Arithmetic with 34 digits, halves rounded to the even one.
+/// Decimal arithmetic with 34 digits, rounding half to even.
 ///
-/// **Source:** IEEE 754-2008, section 5; the exponents of exact results are those it prefers.
+/// **Source:** IEEE 754-2008, section 5. Exact results have the standard's preferred exponent.
 extension Decimal128 {
-  /// What an operation with something infinite gives; nil if both are finite.
+  /// Computes an operation with an infinite or NaN operand. Returns nil if both operands are
+  /// finite.
   private static func special(
     _ a: Decimal128, _ b: Decimal128, _ body: (Double, Double) -> Double
   ) -> Decimal128? {
@@ -46,12 +47,12 @@ extension Decimal128 {
     let position = first.leadingDecimalPosition - second.leadingDecimalPosition
     var result = BigDecimal.divide(
       first, second, scale: digitCountMax + 2 - position, .halfEven)
-    // Zeros that say nothing go, down to the scale that the operands have.
+    // Drop trailing zeros, but not below the preferred scale.
     result.displayScale = max(preferred, result.exactScale)
     return Decimal128(result)
   }
 
-  /// What is left of a division cut off at the integer, with the sign of `a`.
+  /// Returns the remainder of truncating division, which has the sign of `a`.
   package static func remainder(_ a: Decimal128, _ b: Decimal128) -> Decimal128 {
     guard let first = a.big, let second = b.big, !b.isZero else {
       return a.isFinite && b.isInfinite ? a : .notANumber
@@ -59,24 +60,24 @@ extension Decimal128 {
     return Decimal128(BigDecimal.remainder(first, second)).signed(a.isNegative)
   }
 
-  /// With so many decimals; a negative scale rounds before the point.
+  /// Rounds to `scale` fractional digits. A negative scale rounds to the left of the decimal point.
   package func cut(toScale scale: Int, _ rounding: BigDecimal.Rounding) -> Decimal128 {
     guard var result = big?.cut(toScale: scale, rounding) else { return self }
     result.displayScale = scale
     return Decimal128(result).signed(isNegative)
   }
 
-  /// The integer that `body` rounds this number to.
+  /// Rounds this number to an integer using `body`.
   package func whole(_ body: (BigDecimal) -> BigDecimal) -> Decimal128 {
     guard let big else { return self }
     return Decimal128(body(big)).cut(toScale: 0, .halfEven).signed(isNegative)
   }
 
-  /// The zero that stands for a result too small to represent.
+  /// The zero that represents a result that underflows.
   package static let underflow = Decimal128(
     isNegative: false, coefficient: 0, exponent: exponentMin)
 
-  /// `BigDecimal` has no negative zero, so results get their sign back here.
+  /// Restores the sign of a result, because `BigDecimal` has no negative zero.
   private func signed(_ isNegative: Bool) -> Decimal128 {
     isNegative ? magnitude.negated : magnitude
   }
@@ -94,7 +95,7 @@ extension Decimal128 {
   package var squareRoot: Decimal128 {
     guard let big else { return isNegative ? .notANumber : self }
     if isNegative { return isZero ? self : .notANumber }
-    // An even power of ten is set aside, so the work is the same for every exponent.
+    // Factor out an even power of ten, so that the cost does not depend on the exponent.
     let half = big.isZero ? 0 : big.leadingDecimalPosition >> 1
     let scaled = big.shifted(by: -2 * half)
     let scale = Self.digitCountMax - (scaled.leadingDecimalPosition + 1) / 2
@@ -103,7 +104,7 @@ extension Decimal128 {
     return Decimal128(root)
   }
 
-  /// Works a function out in binary, which gives 16 digits.
+  /// Evaluates a function in double precision, which gives about 16 significant digits.
   package func mapDouble(_ body: (Double) -> Double) -> Decimal128 {
     let result = body(double)
     guard result.isFinite, let number = BigDecimal("\(result)".utf8) else {

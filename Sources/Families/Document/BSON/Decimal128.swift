@@ -6,13 +6,14 @@ import EngineAPI
 /// | --- | --- |
 /// | 63 | sign |
 /// | 62 … 58 | 11110: infinity; 11111: NaN |
-/// | 62 … 49 | the exponent + 6176, if the first two of them are not 11 |
+/// | 62 … 49 | the exponent + 6176, unless the top two of these bits are 11 |
 /// | 48 … 0 | the coefficient's upper bits; `low` has the others |
 ///
-/// Other forms with 11 in front would have coefficients that are too large: they count as 0.
+/// The other encodings that start with 11 would have an out-of-range coefficient, and are treated
+/// as 0.
 ///
-/// **Source:** IEEE 754-2008, section 3.5.2 (binary integer decimals); MongoDB drivers, "BSON
-/// Decimal128" for the text.
+/// **Source:** IEEE 754-2008, section 3.5.2 (binary integer decimal); MongoDB drivers, "BSON
+/// Decimal128", for the string format.
 package struct Decimal128: Hashable, Sendable {
   package var high: UInt64
   package var low: UInt64
@@ -36,8 +37,8 @@ package struct Decimal128: Hashable, Sendable {
   package static let zero = Decimal128(isNegative: false, coefficient: 0, exponent: 0)
 
   /// - Parameters:
-  ///   - coefficient: of 34 digits at most.
-  ///   - exponent: within its bounds.
+  ///   - coefficient: at most 34 digits.
+  ///   - exponent: within `exponentMin ... exponentMax`.
   package init(isNegative: Bool, coefficient: UInt128, exponent: Int) {
     let biased = UInt64(exponent - Self.exponentMin) & 0x3FFF
     high = (isNegative ? 1 << 63 : 0) | biased << 49 | UInt64(truncatingIfNeeded: coefficient >> 64)
@@ -66,7 +67,7 @@ package struct Decimal128: Hashable, Sendable {
 
   package var magnitude: Decimal128 { Decimal128(high: high & ~(1 << 63), low: low) }
 
-  /// The exact number; nil if it is infinite or none.
+  /// The exact value, or nil for infinity and NaN.
   package var big: BigDecimal? {
     guard isFinite else { return nil }
     var number = BigDecimal(unsigned: coefficient).shifted(by: exponent)
@@ -74,14 +75,13 @@ package struct Decimal128: Hashable, Sendable {
     return number
   }
 
-  /// The nearest number of 34 digits, halves to the even one; with as many decimals as it is
-  /// written with, if there is room.
+  /// Rounds `number` to 34 digits, half to even, preserving its display scale if that fits.
   package init(_ number: BigDecimal) {
     var (value, scale) = (number, number.displayScale)
     let fitting = Self.digitCountMax - value.leadingDecimalPosition
     if !value.isZero, scale > fitting {
       value = value.cut(toScale: fitting, .halfEven)
-      // Rounding up may have made a digit more.
+      // Rounding up may have added a digit.
       scale = Self.digitCountMax - value.leadingDecimalPosition
     }
     if scale > -Self.exponentMin {
@@ -89,7 +89,7 @@ package struct Decimal128: Hashable, Sendable {
       scale = -Self.exponentMin
     }
     if scale < -Self.exponentMax {
-      // Zeros in the coefficient take the place of what the exponent can't have.
+      // The exponent is too large, so clamp it and pad the coefficient with zeros.
       let digitCount = value.isZero ? 0 : value.leadingDecimalPosition - Self.exponentMax
       guard digitCount <= Self.digitCountMax else {
         self = number.isNegative ? Self.infinity.negated : Self.infinity
@@ -109,7 +109,7 @@ package struct Decimal128: Hashable, Sendable {
     self.init(isNegative: value < 0, coefficient: UInt128(value.magnitude), exponent: 0)
   }
 
-  /// A double with 15 digits, as MongoDB converts it.
+  /// Converts a double by rounding it to 15 digits, as MongoDB does.
   package init(_ value: Double) {
     guard value.isFinite else {
       self = value.isNaN ? Self.notANumber : value < 0 ? Self.infinity.negated : Self.infinity
@@ -130,7 +130,7 @@ package struct Decimal128: Hashable, Sendable {
     return isZero && isNegative ? -0.0 : big.double
   }
 
-  /// The whole number that this is; nil if there are decimals or it needs more than 64 bits.
+  /// The value as an integer, or nil if it is not integral or does not fit in 64 bits.
   package var integer: Int64? {
     guard let big, big.isInteger else { return nil }
     return big.int64
@@ -138,8 +138,8 @@ package struct Decimal128: Hashable, Sendable {
 }
 
 extension Decimal128 {
-  /// Reads `1.50`, `-1E+3`, `NaN`, `Infinity`; nil for anything else. More than 34 digits are
-  /// rounded.
+  /// Parses a string such as `1.50`, `-1E+3`, `NaN` or `Infinity`, rounding to 34 digits. Returns
+  /// nil if it is invalid.
   package init?(_ text: String) {
     let word = text.lowercased()
     let unsigned = word.first == "-" || word.first == "+" ? word.dropFirst() : word[...]
@@ -153,7 +153,7 @@ extension Decimal128 {
     }
   }
 
-  /// `1.50`, `1E+3`, `-Infinity`.
+  /// The string form, such as `1.50`, `1E+3` or `-Infinity`.
   package var text: String {
     if isNaN { return "NaN" }
     let sign = isNegative ? "-" : ""

@@ -2,7 +2,7 @@
 package final class FieldName {
   package let text: String
   package let count: Int
-  /// The bytes of the name, which has no zero in it.
+  /// The UTF-8 bytes of the name, which contain no NUL.
   private let start: UnsafeMutablePointer<UInt8>
 
   package init(_ text: String) {
@@ -17,13 +17,13 @@ package final class FieldName {
 
   package var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: start, count: count) }
 
-  /// The first field of this name in an encoded document; nil if there is none.
+  /// Returns the first field with this name in an encoded document, or nil if there is none.
   @inline(__always)
   package func find(in document: UnsafeRawPointer) -> BSONView? {
     Self.find(start, count, in: document)
   }
 
-  /// The same for a name that is looked for once.
+  /// Finds a field by name without creating a `FieldName`, for a one-time lookup.
   @inline(__always)
   package static func find(
     _ name: UnsafePointer<UInt8>, _ count: Int, in document: UnsafeRawPointer
@@ -41,7 +41,8 @@ package final class FieldName {
       }
       var byte = place.load(fromByteOffset: index, as: UInt8.self)
       if index == count, byte == 0 { return BSONView(BSONType(type), place + index + 1) }
-      // Two a turn: of a plain loop the compiler makes a call of strlen, dear for short names.
+      // Check two bytes per iteration. The compiler would turn a plain loop into a `strlen` call,
+      // which is slower for short names.
       while byte != 0 {
         index &+= 1
         if place.load(fromByteOffset: index, as: UInt8.self) == 0 { break }

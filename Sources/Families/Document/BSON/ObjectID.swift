@@ -14,14 +14,14 @@ package struct ObjectID: Hashable, Sendable, Comparable {
     self.low = low
   }
 
-  /// Reads twelve bytes.
+  /// Reads an ObjectId from the 12 bytes at `bytes`.
   @inline(__always)
   package init(at bytes: UnsafeRawPointer) {
     high = UInt64(bigEndian: bytes.loadUnaligned(as: UInt64.self))
     low = UInt32(bigEndian: bytes.loadUnaligned(fromByteOffset: 8, as: UInt32.self))
   }
 
-  /// - Returns: nil unless there are twelve bytes.
+  /// - Returns: nil unless `bytes` has exactly 12 bytes.
   package init?(bytes: [UInt8]) {
     guard bytes.count == Self.sizeBytes else { return nil }
     self = bytes.withUnsafeBytes { bytes in
@@ -29,7 +29,7 @@ package struct ObjectID: Hashable, Sendable, Comparable {
     }
   }
 
-  /// Reads 24 hexadecimal digits.
+  /// Parses an ObjectId from 24 hexadecimal digits.
   package init?(_ text: String) {
     guard text.utf8.count == 24, let bytes = Hexadecimal.bytes(of: Array(text.utf8)) else {
       return nil
@@ -44,10 +44,10 @@ package struct ObjectID: Hashable, Sendable, Comparable {
     return result
   }
 
-  /// 24 hexadecimal digits.
+  /// The ID as 24 hexadecimal digits.
   package var text: String { Hexadecimal.text(of: bytes) }
 
-  /// When it was made, in seconds since 1970.
+  /// The creation time, in seconds since the Unix epoch.
   package var seconds: UInt32 { UInt32(high >> 32) }
 
   package static func < (a: ObjectID, b: ObjectID) -> Bool {
@@ -55,12 +55,12 @@ package struct ObjectID: Hashable, Sendable, Comparable {
   }
 }
 
-/// Makes object ids and UUIDs from the environment's randomness.
+/// Generates ObjectIds and UUIDs from the environment's random number generator.
 ///
 /// **Source:** MongoDB drivers, "ObjectID specification".
 package struct IdentifierSource {
   private var random: SeededRandom
-  /// Five bytes that stand for the process.
+  /// The five-byte random value that identifies the process.
   private let process: UInt64
   private var counter: UInt32
 
@@ -70,7 +70,7 @@ package struct IdentifierSource {
     counter = UInt32(truncatingIfNeeded: self.random.next()) & 0xFF_FFFF
   }
 
-  /// - Parameter milliseconds: the time, since 1970.
+  /// - Parameter milliseconds: the current time, in milliseconds since the Unix epoch.
   package mutating func objectID(atMilliseconds milliseconds: Int64) -> ObjectID {
     counter = (counter &+ 1) & 0xFF_FFFF
     let seconds = UInt64(UInt32(truncatingIfNeeded: milliseconds / 1000))
@@ -79,7 +79,7 @@ package struct IdentifierSource {
       low: UInt32(truncatingIfNeeded: process & 0xFF) << 24 | counter)
   }
 
-  /// Sixteen bytes of version 4.
+  /// Generates a 16-byte version 4 (random) UUID.
   ///
   /// **Source:** RFC 9562, section 5.4.
   package mutating func uuid() -> [UInt8] {

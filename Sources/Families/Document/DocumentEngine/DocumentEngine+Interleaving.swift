@@ -1,16 +1,18 @@
 import EngineAPI
 import JavaScript
 
-/// What a session is executing, for the decision about what others may do while it is paused.
+/// The statement that a session is running, used to decide what other sessions may do while it is
+/// paused.
 enum RunningStatement {
   case request(DocumentRequest)
-  /// The statement that the shell's ``StatementReader`` holds.
+  /// The statement held by the shell's ``StatementReader``.
   case call
-  /// Either of them after its first pause; nil if it must run alone.
+  /// A request or call that was classified at its first pause. The access is nil if it must run
+  /// exclusively.
   case classified(CommandAccess?)
 }
 
-/// What a command uses, if it may run beside others.
+/// The collections and resources used by a command that can run concurrently with others.
 struct CommandAccess {
   /// State that only one command can use at a time.
   enum Resource: Hashable {
@@ -25,7 +27,7 @@ struct CommandAccess {
   var writtenCollection: String?
 }
 
-/// A statement that is paused in a poll of its budget.
+/// A statement that is paused at a budget poll.
 struct PausedCommand {
   let session: DocumentSession
   let access: CommandAccess?
@@ -34,7 +36,7 @@ struct PausedCommand {
   var isReading: Bool { access.map { $0.writtenCollection == nil } ?? false }
 }
 
-/// What other sessions may do while a statement is paused.
+/// The concurrency rules for other sessions while a statement is paused.
 ///
 /// | Paused | Others may |
 /// | --- | --- |
@@ -132,7 +134,7 @@ extension DocumentEngine: ResumingEngine {
   }
 
   func timeout(of work: PendingWork) -> (milliseconds: Int64, error: EngineError)? {
-    // For `getMore`, the option is how long to wait for new documents.
+    // For `getMore`, `maxTimeMS` is the time to wait for new documents, not a timeout.
     guard case .request(let request as DocumentRequest, _) = work, request.name != "getMore",
       let limit = request.command["maxTimeMS"]?.integer, limit > 0
     else { return nil }
@@ -172,7 +174,7 @@ extension DocumentEngine: ResumingEngine {
     pausedCommands.contains { $0.session === session }
   }
 
-  /// Whether a session can do something without causing any other work.
+  /// Whether a session can run a statement without triggering any other work.
   private func isFree(_ session: any Session) -> Bool {
     !isPaused(session) && walFailure == nil && interceptor == nil && replica == nil
   }
@@ -234,7 +236,7 @@ extension DocumentEngine: ResumingEngine {
     return isCall ? access(of: reader, in: session.shell) : nil
   }
 
-  /// For `db.COLLECTION.METHOD(DATA)`, unless a script has redefined one of these names.
+  /// Classifies `db.COLLECTION.METHOD(DATA)`, unless a script has redefined one of those names.
   private func access(of reader: StatementReader, in shell: Shell) -> CommandAccess? {
     guard reader.isSingleCall else { return nil }
     let head = String(decoding: reader.text.prefix(reader.headCount).dropLast(), as: UTF8.self)
@@ -252,7 +254,8 @@ extension DocumentEngine: ResumingEngine {
     return access(of: command, on: collection.name, arguments)
   }
 
-  /// A word that only looks like an operator or a collection makes a command wait needlessly.
+  /// Classifies a command conservatively: a string that merely resembles an operator or collection
+  /// name may make it wait.
   private func access(of name: String, on collection: String, _ arguments: [BSONValue])
     -> CommandAccess?
   {
@@ -270,7 +273,8 @@ extension DocumentEngine: ResumingEngine {
     return draws ? nil : CommandAccess(words: words, resources: [.scriptRealm])
   }
 
-  /// The strings and field names in some values, and in the views and validators that they name.
+  /// Collects the strings and field names in `values`, and in the views and validators that they
+  /// name.
   private func words(in values: [BSONValue]) -> Set<String> {
     let definitions = Dictionary(grouping: catalog.collections.values, by: \.namespace.collection)
     var (words, pending) = (Set<String>(), values)

@@ -3,12 +3,13 @@ import DateTime
 import EngineAPI
 import Storage
 
-/// The doc engine: collections with their indexes, the journal that keeps them, and its clients.
+/// The document engine: collections and their indexes, the journal that makes them durable, and
+/// client sessions.
 ///
-///     run ─► command ─┬─► planner ─► producer ─► stages ─► answer
+///     run ─► command ─┬─► planner ─► producer ─► stages ─► reply
 ///                     └─► writer ─► collections ─► journal ─► disk
 ///
-/// It speaks MongoDB's own commands, as a driver would send them.
+/// It accepts MongoDB commands in the form that a driver sends them.
 final class DocumentEngine {
   let environment: Environment
   var catalog = Catalog()
@@ -20,9 +21,9 @@ final class DocumentEngine {
   var recoveryReport = RecoverySnapshot()
   var identifiers: IdentifierSource
   private(set) var random: SeededRandom
-  /// Runs what users write in JavaScript; set by the shell.
+  /// Runs user-supplied JavaScript. Set by the shell.
   var scriptRunner: ScriptRunner?
-  /// Receives commands in place of the engine, on a shard router and on its shards.
+  /// Intercepts commands before the engine runs them. Set on a shard router and on its shards.
   var interceptor: InterceptedCommand.Interceptor?
   /// Set while a shard runs an update that may change a shard key.
   var updateCheck: DocumentShard.UpdateCheck?
@@ -35,7 +36,7 @@ final class DocumentEngine {
   var lastClient: ClientSession?
   private var nextClientID = 1
   var cursors = CursorTable()
-  /// Sessions of drivers, by the ids that those have chosen.
+  /// The drivers' logical sessions, keyed by the session ID that the driver chose.
   var logicalSessions: [[UInt8]: LogicalSession] = [:]
   var profiler = Profiler()
   var events = EventQueue()
@@ -44,18 +45,18 @@ final class DocumentEngine {
   var statementQueue = StatementQueue()
   /// The open transaction that made the last command fail, if that command can wait for it.
   var blockingTransaction: Transaction?
-  /// Changes to documents and definitions.
+  /// Incremented on every change to documents or definitions.
   private(set) var changeCounter = 0
-  /// When documents with a time to live are looked for next.
+  /// The time of the next TTL monitor pass.
   var nextExpiryMilliseconds: Int64
   var expiryIdle: ExpiryIdlePeriod?
   let openedMilliseconds: Int64
-  /// See ``updatePlan(_:_:)``.
+  /// The most recent update document and its compiled plan, cached by ``updatePlan(_:_:)``.
   var lastUpdate: (document: BSONDocument, plan: UpdatePlan)?
-  /// Commands so far, by their names.
+  /// The number of commands run, by command name.
   var commandCounts: [String: Int] = [:]
-  /// The time within the running statement that a script has last seen. Commands add it to their
-  /// clock, so that `$$NOW` is never before an earlier `new Date()`.
+  /// The time elapsed in the running statement, as last observed by a script. Commands add it to
+  /// their clock so that `$$NOW` never precedes an earlier `new Date()`.
   var elapsedMilliseconds: Int64 = 0
   var nowMilliseconds: Int64 { environment.time.nowMilliseconds + elapsedMilliseconds }
 
@@ -81,7 +82,7 @@ final class DocumentEngine {
     return client
   }
 
-  /// Gives up a client's transaction and cursors.
+  /// Closes a client, discarding its transaction and cursors.
   func close(_ client: ClientSession) {
     client.transaction = nil
     cursors.removeAll(of: client)
@@ -109,9 +110,9 @@ final class DocumentEngine {
     random = SeededRandom(seed: StableHash.hash("doc.random", seed: seed))
   }
 
-  /// What a command needs besides the data.
-  /// - Parameter seed: drawn for each command that a client runs, and for nothing else: so what
-  ///   opening does leaves the generators where they were.
+  /// Creates the execution context for a command.
+  /// - Parameter seed: the command's random seed. Only client commands draw one, so opening the
+  ///   database does not advance the generators.
   func context(for database: String, _ catalog: Catalog, seed: UInt64 = 0) -> CommandContext {
     CommandContext(
       nowMilliseconds: nowMilliseconds, clusterTime: operations.last,
@@ -120,15 +121,15 @@ final class DocumentEngine {
       stackSizeBytes: environment.stackSizeBytes)
   }
 
-  // MARK: - The journal
+  // MARK: - Journal
 
-  /// Puts a record into the journal. If the disk refuses it, everything is read anew.
+  /// Appends a record to the journal. If the write fails, the engine reloads its state from disk.
   func log(_ bytes: [UInt8], _ timestamp: BSONTimestamp, count: Int, isDurable: Bool)
     throws(EngineError)
   {
     wal?.append(bytes)
     do throws(StorageError) {
-      // Nothing stays in the buffer, because a later error would discard it.
+      // Always flush the buffer, because a later error would discard its contents.
       if isDurable { try syncWAL() } else { try wal?.write() }
     } catch {
       takeBack(after: error)

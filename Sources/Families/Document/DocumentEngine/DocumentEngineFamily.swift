@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// MongoDB 7.0 in one process: the `doc` family.
+/// The `doc` family: an in-process engine compatible with MongoDB 7.0.
 public let documentEngineFamily = Family(
   documentNames, system: "MongoDB 7.0",
   summary: "documents, indexes and aggregation pipelines, in mongosh syntax",

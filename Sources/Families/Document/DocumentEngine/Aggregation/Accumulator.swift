@@ -1,16 +1,16 @@
 import EngineAPI
 
-/// Gathers one field of all groups.
+/// Computes one accumulated field for every group.
 protocol Accumulator: AnyObject {
   /// Starts the next group.
   func begin(key: BSONValue?) throws(EngineError)
-  /// Adds the document that the scope stands at.
+  /// Adds the scope's current document to a group.
   func add(_ group: Int, _ scope: ExpressionScope) throws(EngineError)
-  /// What a group has come to.
+  /// Returns the final value for a group.
   func value(_ group: Int) throws(EngineError) -> BSONValue?
 }
 
-/// `$sum`, `$avg`, `$count`
+/// Implements `$sum`, `$avg` and `$count`.
 final class SumAccumulator: Accumulator {
   private let expression: Expression
   private let path: FieldPath?
@@ -46,7 +46,7 @@ final class SumAccumulator: Accumulator {
   }
 }
 
-/// `$min`, `$max`, `$first`, `$last`: keeps one value.
+/// Implements `$min`, `$max`, `$first` and `$last`, which keep one value per group.
 final class PickingAccumulator: Accumulator {
   enum Choice: String {
     case least = "$min"
@@ -97,7 +97,7 @@ struct GroupArgument {
     scope = outer
   }
 
-  /// Field paths in the expression refer to the fields of the key.
+  /// Evaluates the argument for a group. Field paths refer to the fields of the group key.
   func value(forKey key: BSONValue?) throws(EngineError) -> BSONValue? {
     if expression.isConstant { return expression.constantValue }
     let (root, current) = (scope.root, scope.current)
@@ -125,7 +125,7 @@ final class ListAccumulator: Accumulator {
   private var counts: [Int] = []
   private var addedCount = 0
 
-  /// - Parameter keepsMissing: as null.
+  /// - Parameter keepsMissing: whether to record a missing value as null rather than skip it.
   init(
     _ expression: Expression, count: GroupArgument? = nil, keepsMissing: Bool = false,
     _ finish: @escaping Finish
@@ -151,7 +151,7 @@ final class ListAccumulator: Accumulator {
   func value(_ group: Int) throws(EngineError) -> BSONValue? { finish(lists[group], counts[group]) }
 }
 
-/// `$addToSet`
+/// Implements `$addToSet`.
 final class SetAccumulator: Accumulator {
   private let expression: Expression
   private let collation: Collation?
@@ -171,7 +171,7 @@ final class SetAccumulator: Accumulator {
   func value(_ group: Int) throws(EngineError) -> BSONValue? { .array(sets[group].values) }
 }
 
-/// `$stdDevPop`, `$stdDevSamp`
+/// Implements `$stdDevPop` and `$stdDevSamp`.
 final class DeviationAccumulator: Accumulator {
   private let expression: Expression
   private let isSample: Bool
@@ -193,7 +193,7 @@ final class DeviationAccumulator: Accumulator {
   }
 }
 
-/// `$mergeObjects`
+/// Implements `$mergeObjects`.
 final class MergingAccumulator: Accumulator {
   private let expression: Expression
   private var states: [DocumentMerger] = []
@@ -215,7 +215,7 @@ final class TopAccumulator: Accumulator {
   private let order: SortPattern
   /// Set if `sortBy` has dotted paths, which MongoDB evaluates here as expressions.
   private let flatOrder: SortPattern?
-  /// Nil for the forms that return a single value.
+  /// The `n` argument, or nil for `$top` and `$bottom`, which return a single value.
   private let count: GroupArgument?
   private let isBottom: Bool
   private var lists: [[(key: [UInt8], number: Int, value: BSONValue)]] = []
@@ -273,7 +273,8 @@ final class TopAccumulator: Accumulator {
   }
 }
 
-/// `$accumulator`: JavaScript functions. One node has no partial states, so `merge` is not called.
+/// `$accumulator`, defined by JavaScript functions. A single node has no partial states, so `merge`
+/// is never called.
 final class ScriptAccumulator: Accumulator {
   private let arguments: Expression
   private let initArguments: GroupArgument

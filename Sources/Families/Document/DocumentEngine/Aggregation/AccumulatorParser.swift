@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Reads the accumulators of `$group` and of windows: `{total: {$sum: "$price"}}`.
+/// Parses the accumulators of `$group` and `$setWindowFields`, such as `{total: {$sum: "$price"}}`.
 struct AccumulatorParser {
   let expressions: ExpressionParser
-  /// Has the values of the command's variables.
+  /// The scope that holds the values of the command's variables.
   let scope: ExpressionScope
 
   private var context: CommandContext { expressions.context }
@@ -31,7 +31,7 @@ struct AccumulatorParser {
     }
   }
 
-  /// An accumulator whose only argument is an expression.
+  /// Creates an accumulator whose only argument is an expression.
   func simple(_ name: String, _ expression: Expression) -> any Accumulator {
     switch name {
     case "$sum": SumAccumulator(expression, isMean: false)

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// `$bucketAuto`: as many documents in each bucket as can be, equal values together.
+/// `$bucketAuto`: distributes documents as evenly as possible over buckets, keeping equal values
+/// together.
 ///
 /// **Source:** MongoDB 7.0, document_source_bucket_auto.cpp.
 struct AutomaticBuckets {

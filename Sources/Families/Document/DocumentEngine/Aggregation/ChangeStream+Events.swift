@@ -2,12 +2,12 @@ import EngineAPI
 
 /// Turns logged operations into change events.
 extension ChangeStream {
-  /// One operation of the log.
+  /// One oplog operation, with its timestamps.
   struct Change {
     let operation: Operation
     let reader: OperationReader
     let timestamp: BSONTimestamp
-    /// In a transaction, the timestamp of its last operation.
+    /// The event's cluster time. In a transaction, this is the timestamp of the last operation.
     let clusterTime: BSONTimestamp
   }
 
@@ -66,7 +66,8 @@ extension ChangeStream {
     }
   }
 
-  /// `updateLookup` reads the current document; the other modes give it as the update left it.
+  /// Returns the post-image. `updateLookup` reads the current document, and the other modes return
+  /// it as of the update.
   private func postImage(
     of key: BSONDocument, in source: Namespace, _ diff: BSONDocument, _ before: BSONDocument?
   ) throws(EngineError) -> BSONValue? {
@@ -113,7 +114,7 @@ extension ChangeStream {
       Namespace(database: command["database"]?.text ?? database, collection: $0)
     }
     guard isWatched(source) || target.map(isWatched) == true else { return nil }
-    // Earlier releases did not log these.
+    // Journals written by earlier releases lack these event details.
     let details = command["event"]?.document
     let options = command["options"]?.document ?? [:]
     let isView =

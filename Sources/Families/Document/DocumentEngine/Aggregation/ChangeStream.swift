@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// `db.c.watch()`: changes as they happen, from the log of operations.
+/// A change stream (`db.c.watch()`), which reads change events from the oplog.
 ///
-/// A resume token names the operation that it stands behind. As long as the log still has what came
-/// after it, a stream goes on there, in another process too.
+/// A resume token identifies the last operation reported. A stream can resume from it, even in
+/// another process, as long as the oplog still contains the later operations.
 ///
 /// **Source:** MongoDB 7.0 manual, "Change Events".
 final class ChangeStream: BatchSource {
@@ -23,7 +23,8 @@ final class ChangeStream: BatchSource {
   private(set) var fullDocumentBefore = "off"
   private(set) var showsExpandedEvents = false
   private var position: BSONTimestamp
-  /// The watched collection or database is gone.
+  /// Whether the stream was invalidated because the watched collection or database no longer
+  /// exists.
   var isInvalidated = false
 
   init(_ stages: [BSONValue], _ parser: PipelineParser, _ command: Command) throws(EngineError) {
@@ -153,7 +154,8 @@ final class ChangeStream: BatchSource {
     return found
   }
 
-  /// - Parameter source: without a collection for an operation on a whole database.
+  /// - Parameter source: the operation's namespace, which has no collection for a database-level
+  ///   operation.
   func isWatched(_ source: Namespace) -> Bool {
     if scope == .collection { return source == namespace }
     guard !source.collection.hasPrefix("system.") else { return false }

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// `$densify`: adds a document for each step of a range at which a partition has none.
+/// `$densify`: adds a document for each step in a range that is missing from a partition.
 ///
 /// **Source:** MongoDB 7.0 manual, "$densify (aggregation)".
 struct Densifier {
@@ -11,7 +11,7 @@ struct Densifier {
     case explicit(BSONValue, BSONValue)
   }
 
-  /// MongoDB's limit.
+  /// MongoDB's limit on the number of documents that `$densify` generates.
   private static let madeCountMax = 500_000
 
   private let field: FieldPath
@@ -145,7 +145,7 @@ struct Densifier {
   private static func isLess(_ a: BSONValue, _ b: BSONValue) -> Bool { BSONOrder.compare(a, b) < 0 }
 
   /// Emits one partition.
-  /// - Returns: false if the next stage wants no more documents.
+  /// - Returns: false if the next stage needs no more documents.
   private func fill(
     _ key: BSONDocument, _ members: [Member], from low: BSONValue, to high: BSONValue,
     _ madeCount: inout Int, _ next: any Stage

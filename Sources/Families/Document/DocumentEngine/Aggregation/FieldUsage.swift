@@ -5,13 +5,13 @@
 struct FieldUsage {
   /// Selecting more fields than this would cost more than it saves.
   private static let countMax = 32
-  /// Operators that name fields without a `$` in front.
+  /// Operators that refer to fields without a `$` prefix.
   private static let opaqueNames: Set<String> = [
     "$getField", "$top", "$topN", "$bottom", "$bottomN",
   ]
   private static let volatileNames: Set<String> = ["$rand", "$function", "$meta"]
 
-  /// nil if any field may be read.
+  /// The names of the fields read, or nil if any field may be read.
   private(set) var names: [String]? = []
   private var isVolatile = false
   private var readsVariables = false
@@ -30,7 +30,7 @@ struct FieldUsage {
     return usage.names?.isEmpty == false && !usage.isVolatile && !usage.readsVariables
   }
 
-  /// The fields that can affect the results of a pipeline; nil if whole documents can.
+  /// Returns the fields that can affect a pipeline's results, or nil if it needs whole documents.
   static func names(in stages: ArraySlice<BSONValue>) -> [String]? {
     var usage = FieldUsage()
     for stage in stages where usage.names != nil {
@@ -68,7 +68,8 @@ struct FieldUsage {
     return false
   }
 
-  /// Whether a field of `$project` shows that the stage drops the fields that it does not name.
+  /// Whether a `$project` field makes the stage an inclusion projection, which drops unlisted
+  /// fields.
   private static func isInclusion(_ value: BSONValue) -> Bool {
     if let document = value.document { return FilterParser.hasOperators(document) }
     return value.isNumber || value.type == .bool ? value.isTrue : value.text != nil
@@ -114,7 +115,7 @@ struct FieldUsage {
   private mutating func add(path: String?) {
     guard let path, let known = names else { return }
     let name = String(path.prefix { $0 != "." })
-    // Strings with different bytes can be equal in Swift.
+    // Compare bytes, because Swift treats canonically equivalent strings as equal.
     guard !known.contains(where: { $0.utf8.elementsEqual(name.utf8) }) else { return }
     names = known.count < Self.countMax ? known + [name] : nil
   }

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Preferred numbers, at which buckets may begin.
+/// A preferred number series, to which `$bucketAuto` rounds bucket boundaries.
 ///
 /// **Source:** ISO 3 (Renard series), IEC 60063 (E series).
 struct Granularity {
-  /// Within one power of ten; empty for the powers of two.
+  /// The series values within one decade. Empty for the powers of two.
   private let series: [Double]
 
   private static let named: [String: [Double]] = [
@@ -35,7 +35,8 @@ struct Granularity {
     "E48": fine(48), "E96": fine(96), "E192": fine(192),
   ]
 
-  /// The finer series are powers of a root of ten, rounded to three digits, with one exception.
+  /// Generates one of the finer series: the powers of the `count`th root of ten, rounded to three
+  /// digits, except that 919 becomes 920.
   private static func fine(_ count: Int) -> [Double] {
     (0..<count).map { step in
       let value = (100 * Math.pow(10, Double(step) / Double(count))).rounded()
@@ -50,19 +51,20 @@ struct Granularity {
     self.series = series
   }
 
-  /// The least preferred number above a value.
+  /// Returns the smallest preferred number greater than `value`.
   func up(_ value: BSONValue) -> BSONValue {
     guard let number = value.double, number > 0 else { return value }
     return typed(neighbour(of: number) { $0.first { $0 > number } }, like: value)
   }
 
-  /// The greatest preferred number below a value.
+  /// Returns the largest preferred number less than `value`.
   func down(_ value: BSONValue) -> BSONValue {
     guard let number = value.double, number > 0 else { return value }
     return typed(neighbour(of: number) { $0.last { $0 < number } }, like: value)
   }
 
-  /// A decimal has decimal boundaries, and whole powers of two are integers.
+  /// Chooses a boundary's BSON type: decimal for a decimal value, and integer for an integral power
+  /// of two.
   private func typed(_ boundary: Double, like value: BSONValue) -> BSONValue {
     if value.type == .decimal128 { return .decimal128(Decimal128(boundary)) }
     guard series.isEmpty, let whole = Int(exactly: boundary) else { return .double(boundary) }

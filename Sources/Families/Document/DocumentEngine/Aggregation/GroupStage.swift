@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `$group`: documents with the same key become one.
+/// `$group`: combines the documents with the same key into one.
 final class GroupStage: Stage {
   private let key: Expression
   /// Set if the key is a field, which can be encoded without decoding it.
@@ -12,7 +12,7 @@ final class GroupStage: Stage {
   private let next: any Stage
   private var encoder = KeyEncoder()
   private var table = KeyTable()
-  /// As the first document of each group has them.
+  /// The key of each group, as it appears in the group's first document.
   private var keys: [BSONValue?] = []
   private var untilPoll = ScanProducer.pollInterval
 

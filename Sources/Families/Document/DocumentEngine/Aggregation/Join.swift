@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Finds the documents of another collection whose field equals that of a document: what `$lookup`
-/// and `$graphLookup` do for each of theirs.
+/// The equality join behind `$lookup` and `$graphLookup`: finds the foreign documents that match
+/// each input document.
 ///
-/// An index on the field serves the first of them. Where many come, a table of all keys of the
-/// other collection is made once: looking up in it takes a quarter of the time.
+/// The first lookups use an index on the foreign field. After many lookups, the join builds a hash
+/// table of the foreign keys, where a lookup takes a quarter of the time.
 final class Join {
   private static let tableMin = 256
 
@@ -19,16 +19,17 @@ final class Join {
   private let scalarIndex: Int?
   private var lookupCount = 0
   private var encoder = KeyEncoder()
-  /// Memory for documents that are handed on.
+  /// Reusable buffers for building output documents.
   private var spare = BSONWriter()
   private var spareMatches: [UnsafeRawPointer] = []
 
-  /// The keys of the other collection, with record numbers or with positions in ``documents``.
+  /// The hash table of foreign keys, which maps each to record numbers or to positions in
+  /// ``documents``.
   private var table: JoinTable?
   /// The results of a view or of `$documents`.
   private var documents: [BSONDocument] = []
 
-  /// - Parameter leading: a `$documents` stage that takes the place of the collection.
+  /// - Parameter leading: a `$documents` stage that replaces the foreign collection.
   init(
     _ parser: PipelineParser, from namespace: Namespace, local: String, foreign: String,
     leading: [BSONValue] = []
@@ -51,7 +52,7 @@ final class Join {
     scalarIndex = usable.first { $1.fields.count == 1 }?.offset
   }
 
-  // MARK: - The table
+  // MARK: - Hash table
 
   private func makeTable() throws(EngineError) {
     func add(_ table: JoinTable, _ number: Int, _ document: UnsafeRawPointer) throws(EngineError) {
@@ -77,16 +78,16 @@ final class Join {
     table = built
   }
 
-  /// What is missing, null and undefined are all the same.
+  /// Encodes a join key. Missing, null and undefined get the same key.
   @inline(__always)
   private func encode(_ view: BSONView?) {
     encoder.clear()
     if let view, view.type != .undefined { encoder.append(view) } else { encoder.append(nil) }
   }
 
-  // MARK: - Looking up
+  // MARK: - Lookups
 
-  /// Visits what matches the key in the encoder.
+  /// Calls `visit` for each foreign document that matches the key in `encoder`.
   private func visitMatches(_ visit: (UnsafeRawPointer) -> Void) throws(EngineError) {
     lookupCount += 1
     if table == nil {
@@ -111,7 +112,7 @@ final class Join {
         }
         return
       }
-      // The key that is looked for gives way to those of the table.
+      // Save the probe key, because building the table overwrites the encoder.
       let key = encoder.bytes
       try makeTable()
       encoder.bytes = key
@@ -125,7 +126,7 @@ final class Join {
     }
   }
 
-  /// Calls for each match of a document, once.
+  /// Calls `visit` once for each foreign document that matches `document`.
   private func visitMatches(of document: UnsafeRawPointer, _ visit: (UnsafeRawPointer) -> Void)
     throws(EngineError)
   {
@@ -169,12 +170,13 @@ final class Join {
     return present
   }
 
-  /// Hands a document on with the list of its matches in a field, or once for each of them.
+  /// Emits the document with an array of its matches in `target`, or once per match if the result
+  /// is unwound.
   func attach(
     to document: UnsafeRawPointer, as target: FieldName, _ shape: MatchShape,
     _ take: (UnsafeRawPointer) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
-    // The memory is taken out while others look at it.
+    // Move the buffers out of `self` while the callbacks use them.
     var (writer, matches) = (BSONWriter(capacity: 0), [UnsafeRawPointer]())
     swap(&writer, &spare)
     swap(&matches, &spareMatches)

@@ -5,7 +5,7 @@ final class JoinTable {
   private var keys = KeyTable()
   private var lists: [[Int]] = []
 
-  /// Numbers must be added in ascending order.
+  /// Adds a document number under `key`. Numbers must be added in ascending order.
   func add(_ number: Int, for key: [UInt8]) {
     let (index, isNew) = key.withUnsafeBytes { keys.insert($0) }
     if isNew { lists.append([]) }
@@ -20,11 +20,11 @@ final class JoinTable {
 /// The join tables of one command. The pipeline of a `$lookup` is planned again for each input
 /// document, so its tables must outlive it.
 final class JoinTableCache {
-  /// How the keys of a table are made.
+  /// How a join table's keys are derived from each document.
   enum Keys: Hashable {
     /// Each value that a query on the path tests.
     case matches(path: [UInt8])
-    /// The values of a list of expressions, together.
+    /// A compound key with the values of a list of expressions.
     case values(BSONDocument)
     /// Each element of the array that an expression evaluates to.
     case elements(BSONDocument)
@@ -35,7 +35,7 @@ final class JoinTableCache {
     fileprivate let version: Int
     fileprivate let collation: Collation?
     private(set) var table: JoinTable?
-    /// How many times it has been requested.
+    /// The number of times the table has been requested.
     fileprivate(set) var requestCount = 0
 
     fileprivate init(version: Int, _ collation: Collation?) {

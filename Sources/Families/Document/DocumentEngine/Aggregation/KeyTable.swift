@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// Numbers encoded keys as they first come: 0, 1, 2, … What groups and joins find equal values by.
+/// A hash table that assigns consecutive numbers to encoded keys in first-seen order. Grouping and
+/// joins use it to find equal values.
 ///
-/// Open addressing; the keys lie one behind the other.
+/// It uses open addressing and stores the keys contiguously in one buffer.
 struct KeyTable {
   private var slots: [Int32]
   private var hashes: [UInt64] = []
@@ -13,7 +14,7 @@ struct KeyTable {
 
   var count: Int { ends.count }
 
-  /// Bytes that it takes.
+  /// The table's memory usage.
   var sizeBytes: Int { slots.count * 4 + hashes.count * 16 + bytes.count }
 
   @inline(__always)
@@ -25,7 +26,7 @@ struct KeyTable {
     }
   }
 
-  /// The number of a key; nil if it has not come yet.
+  /// Returns the number of `key`, or nil if it has not been inserted.
   func find(_ key: UnsafeRawBufferPointer) -> Int? {
     let hash = StableHash.hash(key)
     let mask = slots.count - 1
@@ -38,7 +39,7 @@ struct KeyTable {
     return nil
   }
 
-  /// The number of a key, which is the next one if it is new.
+  /// Returns the number of `key`, assigning the next number if the key is new.
   mutating func insert(_ key: UnsafeRawBufferPointer) -> (index: Int, isNew: Bool) {
     let hash = StableHash.hash(key)
     let mask = slots.count - 1

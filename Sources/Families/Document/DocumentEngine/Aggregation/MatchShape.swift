@@ -6,16 +6,16 @@
 /// **Source:** MongoDB 7.0 manual, "Aggregation Pipeline Optimization": `$lookup`, `$unwind`, and
 /// `$match` Coalescence.
 struct MatchShape {
-  /// `$unwind` follows, on the same field.
+  /// Whether an `$unwind` on the output field follows the `$lookup`.
   var isUnwound = false
-  /// A document without a match goes on, too.
+  /// Whether a document with no matches is still emitted.
   var keepsUnmatched = true
 
-  /// A list of all matches in whole documents.
+  /// The default shape: each document gets an array of all its matches.
   init() {}
 
-  /// - Parameter stages: behind the `$lookup`.
-  /// - Returns: nil if they want lists.
+  /// - Parameter stages: the stages after the `$lookup`.
+  /// - Returns: nil unless they start with an `$unwind` that can be merged into the `$lookup`.
   init?(_ target: String, _ stages: ArraySlice<BSONValue>) {
     guard !target.contains("."), let stage = stages.first?.document, let value = stage["$unwind"],
       stage.count == 1

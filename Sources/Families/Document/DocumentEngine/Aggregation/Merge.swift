@@ -4,14 +4,14 @@ import EngineAPI
 ///
 /// **Source:** MongoDB 7.0 manual, "$merge (aggregation)".
 struct Merge {
-  /// What happens to a document of the target that a result matches.
+  /// The `whenMatched` action, taken when a result matches a document in the target collection.
   enum Matched: Equatable {
     case replace, keepExisting, merge, fail
     case pipeline([BSONValue])
   }
 
   private(set) var target: Namespace
-  /// The fields that identify a document.
+  /// The `on` fields, which identify a document.
   private(set) var paths = ["_id"]
   private(set) var matched = Matched.merge
   private(set) var notMatched = "insert"

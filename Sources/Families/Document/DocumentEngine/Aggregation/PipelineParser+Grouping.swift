@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `$group` and what is made of it.
+/// Parses `$group` and the stages built on it.
 extension PipelineParser {
   func grouping(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
     switch name {
@@ -33,7 +33,6 @@ extension PipelineParser {
     let scope = scope
     let fields = try accumulators(document.removing("_id"))
     return { (next) throws(EngineError) in
-      // Each run gathers anew.
       GroupStage(key, fields, scope, next)
     }
   }
@@ -121,7 +120,7 @@ extension PipelineParser {
     }
   }
 
-  /// The value of something that has no field in it; nil if there is nothing.
+  /// Evaluates an expression that references no fields. Returns nil if `value` is nil.
   private func constant(_ value: BSONValue?) throws(EngineError) -> BSONValue? {
     guard let value else { return nil }
     let expression = try expressions.parse(value)
@@ -132,7 +131,7 @@ extension PipelineParser {
     return try expression.evaluate(ExpressionScope(context)) ?? .null
   }
 
-  /// The lower boundary of the bucket that a value is in.
+  /// Returns an expression for the lower boundary of the bucket that contains a value.
   private static func bucketKey(
     _ source: Expression, _ boundaries: [BSONValue], _ other: BSONValue?
   ) -> Expression {
@@ -214,7 +213,7 @@ extension PipelineParser {
     }
     let rounder = try granularity.map(Granularity.init)
     let output = fields.isEmpty ? ["count": ["$sum": 1]] : fields
-    // Found to be readable now, and made anew for each bucket.
+    // Validate the accumulators now. They are created again for each bucket.
     _ = try accumulators(output)
     let key = try expressions.parse(by)
     let (context, scope, parser) = (context, scope, self)

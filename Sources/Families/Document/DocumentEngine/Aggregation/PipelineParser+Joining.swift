@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Stages that look at other collections, or at the same documents several times.
+/// Parses stages that read other collections or process the same input several times.
 extension PipelineParser {
   /// Reads `from`: the name of a collection, or `{db: …, coll: …}`.
   private func source(_ options: Options) throws(EngineError) -> Namespace? {
@@ -13,7 +13,8 @@ extension PipelineParser {
     }
   }
 
-  /// Another collection of this database. A view must have the pipeline's collation.
+  /// Resolves a foreign collection in this database. A view must have the same collation as the
+  /// pipeline.
   private func joined(_ name: String) throws(EngineError) -> Namespace {
     let other = Namespace(database: context.database, collection: name)
     if !context.parsesStoredDefinition, let view = context.catalog.collection(other), view.isView {
@@ -22,13 +23,13 @@ extension PipelineParser {
     return other
   }
 
-  /// The variables that this pipeline sees, with their values.
+  /// The variables in scope for this pipeline, with their values.
   private var outerVariables: [(name: String, value: BSONValue?)] {
     expressions.variables.sorted { $0.value < $1.value }.map { ($0.key, scope.variable($0.value)) }
   }
 
   /// Runs a pipeline over another collection.
-  /// - Parameter lets: variables that it sees besides this one's, with their values.
+  /// - Parameter lets: additional variables and their values, visible along with this pipeline's.
   func run(
     _ stages: [BSONValue], over namespace: Namespace?,
     lets: [(name: String, value: BSONValue?)] = []
@@ -53,7 +54,7 @@ extension PipelineParser {
 
   // MARK: - $lookup
 
-  /// - Parameter shape: what the stages behind it want.
+  /// - Parameter shape: the output form, which depends on whether an `$unwind` follows.
   func lookup(_ value: BSONValue, _ shape: MatchShape = MatchShape()) throws(EngineError) -> Maker {
     let (namespace, target, paths, stages, definitions) = try lookupOptions(value)
     _ = try FieldPath(target)
@@ -70,7 +71,7 @@ extension PipelineParser {
     if let stages { try check(stages, variables: lets.map(\.name)) }
     let field = target.contains(".") ? nil : FieldName(target)
     return { [self] (next) throws(EngineError) in
-      // What depends on no document is worked out once.
+      // Caches the result of an uncorrelated pipeline, so that it runs only once.
       var fixed: [BSONDocument]?
       return MapStage(next) { [self] (document, metadata, next) throws(EngineError) in
         guard let stages, !stages.isEmpty || join == nil else {
@@ -143,7 +144,7 @@ extension PipelineParser {
           + " stage"))
   }
 
-  /// Runs a pipeline over documents that are there.
+  /// Runs a pipeline over documents that are already in memory.
   private func run(
     _ stages: [BSONValue], over documents: [BSONDocument],
     lets: [(name: String, value: BSONValue?)]
@@ -156,7 +157,7 @@ extension PipelineParser {
     return try DocumentStream(ListProducer(documents), first, results).all()
   }
 
-  /// Reports the errors of a pipeline that runs later, or never.
+  /// Validates a subpipeline at parse time, since it may run later or never.
   private func check(_ stages: [BSONValue], variables names: [String] = []) throws(EngineError) {
     let inner = PipelineParser(
       context, variables(names.map { ($0, .null) }), writer: nil, namespace)
@@ -270,7 +271,7 @@ extension PipelineParser {
   }
 }
 
-/// Hands everything on, and something more at the end.
+/// A stage that passes all documents through and then emits more at the end.
 private final class AppendingStage: Stage {
   private let next: any Stage
   private let body: (any Stage) throws(EngineError) -> Void

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Stages that change one document at a time.
+/// Parses stages that transform one document at a time.
 extension PipelineParser {
   func shaping(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
     var parser = ProjectionParser(expressions, scope)
@@ -136,9 +136,10 @@ extension PipelineParser {
   }
 }
 
-/// Puts an element in the place of its array.
+/// Helpers for `$unwind` that replace an array with one of its elements.
 enum Unwinding {
-  /// A document with another value at a path through documents; without the field if it is nil.
+  /// Returns a copy of the document with the value at `path` replaced, or removed if `value` is
+  /// nil. The path does not traverse arrays.
   static func replace(
     _ path: ArraySlice<FieldName>, in document: UnsafeRawPointer, by value: BSONView?
   ) -> BSONDocument {
@@ -170,7 +171,7 @@ enum Unwinding {
     }
   }
 
-  /// Sets a value at a dotted path, making documents on the way.
+  /// Sets the value at a dotted path, creating intermediate documents as needed.
   static func set(_ path: String, _ value: BSONValue, in document: BSONDocument)
     throws(EngineError) -> BSONDocument
   {

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Where the documents of a pipeline come from.
+/// Chooses and opens the source of a pipeline's documents.
 extension PipelineParser {
-  /// A pipeline over the collection, ready to run.
+  /// Prepares a pipeline over the collection for execution.
   ///
-  /// What filters and sorts at its beginning chooses the way into the collection.
-  /// - Parameter command: is told which way that was; nil for pipelines within others.
+  /// Leading `$match` and `$sort` stages determine the access path.
+  /// - Parameter command: records the chosen access path. Nil for a subpipeline.
   func stream(_ stages: [BSONValue], _ command: Command?) throws(EngineError) -> DocumentStream {
     try prepare(stages, command).stream
   }
@@ -41,7 +41,8 @@ extension PipelineParser {
     }
     let rest = sort.isEmpty ? used : used + 1
     let limit = stages.dropFirst(rest).first?.document?["$limit"]?.integer
-    // The stages behind are read first: a mistake in them is one, whatever the collection holds.
+    // The later stages are parsed before any document is read, so their errors do not depend on the
+    // collection's contents.
     let query = try PreparedQuery(
       collection, filter, sort: sort, hint: command?.hint,
       neededPaths: needed(stages, from: rest), context, (expressions, scope),
@@ -53,20 +54,20 @@ extension PipelineParser {
     return (DocumentStream(try query.producer(), first, results), query)
   }
 
-  /// The fields that a pipeline looks at, if its next stage tells.
+  /// Returns the paths that the pipeline reads, if the stage at `index` determines them.
   private func needed(_ stages: [BSONValue], from index: Int) -> [String]? {
     guard index < stages.count else { return nil }
     if let projection = stages[index].document?["$project"]?.document {
       return Reading.neededPaths(projection)
     }
-    // Drivers count documents with a group of constants.
+    // Drivers implement `countDocuments` as a `$group` with a constant key.
     let isCounting =
       stages[index].document?["$count"] != nil
       || stages[index] == ["$group": ["_id": 1, "n": ["$sum": 1]]]
     return isCounting ? [] : nil
   }
 
-  /// A view's own pipeline goes first.
+  /// Prepares a pipeline over a view by prepending the view's own pipeline.
   private func prepare(view: Collection, _ stages: [BSONValue], _ command: Command?)
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
@@ -75,15 +76,16 @@ extension PipelineParser {
     let source = Namespace(
       database: view.namespace.database, collection: view.options["viewOn"]?.text ?? "")
     let inner = PipelineParser(context, (expressions, scope), writer: writer, source)
-    // Only the view's own stages may rely on what an earlier release accepted.
+    // Validate the caller's stages strictly. Only the view's stored stages may use syntax that
+    // earlier releases accepted.
     if stages.first?.document?.firstName != "$geoNear" { _ = try build(stages, into: ResultList()) }
     return try context.parsingStoredDefinition { () throws(EngineError) in
       try inner.prepare((view.options["pipeline"]?.array ?? []) + stages, command)
     }
   }
 
-  /// Stages that bring documents of their own.
-  /// - Returns: nil for all other stages.
+  /// Returns the producer for a source stage, which generates its own documents.
+  /// - Returns: nil if `name` is not a source stage.
   private func special(_ name: String, _ value: BSONValue) throws(EngineError)
     -> (any DocumentProducer)?
   {

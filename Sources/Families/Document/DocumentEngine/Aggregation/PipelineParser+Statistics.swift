@@ -4,7 +4,7 @@ import EngineAPI
 ///
 /// **Source:** MongoDB 7.0 manual, "$collStats", "$indexStats" and "$currentOp".
 extension PipelineParser {
-  /// - Returns: nil for all other stages.
+  /// - Returns: the stage's output, or nil if `name` is not a statistics stage.
   func statistics(_ name: String, _ value: BSONValue) throws(EngineError) -> [BSONDocument]? {
     switch name {
     case "$collStats": return [try collectionStatistics(value)]

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `$out` and `$merge`: results that become documents of a collection.
+/// Parses `$out` and `$merge`, which write a pipeline's results to a collection.
 extension PipelineParser {
   private func outputNamespace(_ value: BSONValue) throws(EngineError) -> Namespace {
     if let name = value.text { return Namespace(database: context.database, collection: name) }
@@ -77,7 +77,7 @@ private struct Output {
     }
   }
 
-  /// Replaces all documents; indexes and options stay. After an error nothing has changed.
+  /// Atomically replaces all documents, keeping the collection's indexes and options.
   func replaceAll(with documents: [BSONDocument]) throws(EngineError) {
     try writer.atomically(in: namespace) { () throws(EngineError) in
       let collection = try collection()
@@ -104,7 +104,8 @@ private struct Output {
     else {
       throw .server(51183, "Cannot find index to verify that join fields will be unique")
     }
-    // Only under the index's collation does a result match at most one document.
+    // Use the unique index's collation, which guarantees that a result matches at most one
+    // document.
     context.collation = index?.collation
     for document in documents {
       try context.spend(bytes: document.sizeBytes)
@@ -161,7 +162,7 @@ private struct Output {
     return filter
   }
 
-  /// - Returns: nil if the old document stays.
+  /// - Returns: the document to store, or nil to keep the existing one.
   private func combined(_ old: BSONDocument, _ new: BSONDocument, _ merge: Merge)
     throws(EngineError) -> BSONDocument?
   {
@@ -180,7 +181,7 @@ private struct Output {
       for (name, value) in new { merger.set(name, value) }
       return merger.document
     case .pipeline(let stages):
-      // Values must not be read as expressions again.
+      // Wrap the variables in `$literal` so that their values are not evaluated again.
       var literals = BSONDocument()
       for (name, slot) in parser.expressions.variables.sorted(by: { $0.value < $1.value }) {
         literals.set(name, ["$literal": parser.scope.variable(slot) ?? .null])

@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// Makes stages of a pipeline as users write it.
+/// Compiles an aggregation pipeline into a chain of stages.
 ///
 ///     [{$match: …}, {$group: …}]  ─►  $match ─► $group ─► results
 ///
 /// **Source:** MongoDB 7.0 manual, "Aggregation Stages".
 struct PipelineParser {
-  /// Makes a stage that hands its documents to another one.
+  /// Creates a stage that sends its output to `next`.
   typealias Maker = (_ next: any Stage) throws(EngineError) -> any Stage
 
   let context: CommandContext
   let expressions: ExpressionParser
   let scope: ExpressionScope
-  /// What `$out` and `$merge` write with; nil where a pipeline may not write.
+  /// The writer for `$out` and `$merge`, or nil if the pipeline is not allowed to write.
   let writer: DocumentWriter?
   let namespace: Namespace
 
@@ -27,7 +27,7 @@ struct PipelineParser {
     self.namespace = namespace
   }
 
-  /// Puts stages before another one.
+  /// Builds `stages` into a chain that feeds `last`, and returns its first stage.
   func build(_ stages: [BSONValue], into last: any Stage) throws(EngineError) -> any Stage {
     guard stages.count <= 1000 else {
       throw .server(7_749_501, "Pipeline length must be no longer than 1000 stages.")
@@ -47,14 +47,14 @@ struct PipelineParser {
         let limit = stages[index].document?["$limit"]?.integer,
         limit > 0
       {
-        // What is cut off behind a sort need not be kept.
+        // A `$sort` followed by `$limit` needs to keep only the top documents.
         makers.append(try sorting(value, limit: limit))
         continue
       }
       if name == "$lookup", let target = value.document?["as"]?.text,
         let shape = MatchShape(target, stages[index...])
       {
-        // Its mistakes are those of any other.
+        // Validate the merged `$unwind`, so that it reports the same errors as a standalone one.
         _ = try maker("$unwind", stages[index].document?["$unwind"] ?? .null)
         if value.document?["pipeline"] == nil {
           makers.append(admitting(try lookup(value, shape)))
@@ -83,15 +83,15 @@ struct PipelineParser {
     { (next) throws(EngineError) in TrimStage(keeping: names, next) }
   }
 
-  /// Stages that only hand on documents that they were given.
+  /// Stages that only pass input documents through and never build new ones.
   private static let passingNames = ["$match", "$sort", "$limit", "$skip", "$sample"]
 
-  /// Has the documents that a stage builds checked against the limits and the budget.
+  /// Wraps a stage so that its output documents are checked against the limits and the budget.
   private func admitting(_ maker: @escaping Maker) -> Maker {
     { [context] (next) throws(EngineError) in try maker(AdmittingStage(context, next)) }
   }
 
-  /// The name of a stage, and what it is told.
+  /// Splits a stage specification into its name and its argument.
   static func stage(_ value: BSONValue) throws(EngineError) -> (name: String, value: BSONValue) {
     guard let document = value.document else {
       throw .server(
@@ -164,7 +164,7 @@ struct PipelineParser {
     return try SortPattern(document)
   }
 
-  // MARK: - Plain stages
+  // MARK: - Simple stages
 
   private func plain(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
     let (context, scope) = (context, scope)

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// What `$median` and `$percentile` ask for: `{input: "$price", p: [0.5, 0.9], method:
+/// The arguments of `$median` and `$percentile`, such as `{input: "$price", p: [0.5, 0.9], method:
 /// "approximate"}`.
 ///
-/// **Source:** MongoDB 7.0 manual, "$percentile". **Differs:** the values are sorted, not
-/// estimated.
+/// **Source:** MongoDB 7.0 manual, "$percentile". **Differs:** the result is computed exactly by
+/// sorting, not estimated.
 struct Quantiles {
   let input: Expression
-  /// `p`, which may use the command's variables.
+  /// The `p` expression, which may use the command's variables.
   private let fractions: Expression
   private var places: [Double] = []
   private let isMedian: Bool
@@ -51,7 +51,7 @@ struct Quantiles {
         + ExpressionLibrary.text(value))
   }
 
-  /// Ignores NaN and values that are not numbers.
+  /// Computes the quantiles of `values`, ignoring NaN and non-numeric values.
   func of(_ values: [BSONValue]) -> BSONValue {
     let numbers = values.compactMap(\.double).filter { !$0.isNaN }.sorted()
     let found = places.map { place -> BSONValue in

@@ -10,7 +10,7 @@ import EngineAPI
 /// **Source:** the two-stacks algorithm, in Tangwongsan, Hirzel and Schneider, *Low-Latency
 /// Sliding-Window Aggregation in Worst-Case Constant Time*, 2017.
 struct SlidingWindow {
-  /// Narrower windows are faster to compute one by one.
+  /// The minimum window size for this algorithm. Narrower windows are faster to compute one by one.
   private static let rowCountMin = 32
 
   private let windows: [Range<Int>]
@@ -24,7 +24,7 @@ struct SlidingWindow {
     (self.windows, self.partition, self.input) = (windows, partition, input)
   }
 
-  /// `$sum` and `$avg`.
+  /// Computes `$sum` or `$avg` for each window.
   func sums(isMean: Bool) throws(EngineError) -> [BSONValue] {
     try aggregate(
       empty: (sum: RunningSum(), count: 0),
@@ -38,7 +38,7 @@ struct SlidingWindow {
       finish: { !isMean ? $0.sum.number.value : $0.count == 0 ? .null : $0.sum.mean($0.count) })
   }
 
-  /// `$firstN`, `$lastN`, `$minN` and `$maxN`.
+  /// Computes `$firstN`, `$lastN`, `$minN` or `$maxN` for each window.
   func picks(_ name: String, count: Int) throws(EngineError) -> [BSONValue] {
     let collation = partition.scope.context.collation
     func pick(_ values: [BSONValue]) -> [BSONValue] {
@@ -48,7 +48,7 @@ struct SlidingWindow {
       empty: [], single: { [$0 ?? .null] }, combine: { pick($0 + $1) }, finish: { .array($0) })
   }
 
-  /// `$min`, `$max`, `$first` and `$last`.
+  /// Computes `$min`, `$max`, `$first` or `$last` for each window.
   func picks(_ choice: PickingAccumulator.Choice) throws(EngineError) -> [BSONValue] {
     let context = partition.scope.context
     let skipsNull = choice == .least || choice == .greatest

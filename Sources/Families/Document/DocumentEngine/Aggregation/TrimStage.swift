@@ -2,9 +2,9 @@ import EngineAPI
 
 /// Drops the fields that the rest of a pipeline does not read, before a stage copies them.
 final class TrimStage: Stage {
-  /// The names, each followed by a zero.
+  /// The names of the fields to keep, each NUL-terminated.
   private let names: [UInt8]
-  /// One bit for the length of each name, so that most other fields need no comparison.
+  /// A bitmap of the kept names' lengths, which rules out most other fields without a comparison.
   private let lengths: UInt64
   private let next: any Stage
   private var buffer = DocumentBuffer()

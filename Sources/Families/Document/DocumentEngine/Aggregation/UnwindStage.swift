@@ -6,7 +6,7 @@ final class UnwindStage: Stage {
   /// The length of the field's name, if it is a top-level field and no index is added.
   private let plainNameCount: Int?
   private let indexName: String?
-  /// `preserveNullAndEmptyArrays`
+  /// The `preserveNullAndEmptyArrays` option.
   private let preserves: Bool
   private let next: any Stage
   private var buffer = DocumentBuffer()

@@ -120,7 +120,7 @@ struct WindowParser {
     }
   }
 
-  // MARK: - Functions of a window
+  // MARK: - Functions over a window
 
   private func windowed(_ name: String, _ operand: BSONValue, _ bounds: WindowBounds)
     throws(EngineError) -> Function

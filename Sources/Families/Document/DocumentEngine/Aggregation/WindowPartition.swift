@@ -44,7 +44,7 @@ struct WindowPartition {
     }
   }
 
-  /// `$linearFill`
+  /// `$linearFill`: fills missing values by linear interpolation.
   func interpolated(_ input: Expression) throws(EngineError) -> [BSONValue] {
     var ys = try values(of: input).map { $0 ?? .null }
     let xs = sortValues
@@ -97,7 +97,7 @@ struct WindowPartition {
     }
   }
 
-  // MARK: - Functions of a window
+  // MARK: - Functions over a window
 
   func accumulated(_ windows: [Range<Int>], _ make: () throws(EngineError) -> any Accumulator)
     throws(EngineError) -> [BSONValue]
@@ -161,7 +161,7 @@ struct WindowPartition {
     }
   }
 
-  /// Sums trapezoids.
+  /// Computes `$integral` by the trapezoidal rule.
   func integrals(_ input: Expression, _ bounds: WindowBounds, _ unit: DateUnit?)
     throws(EngineError) -> [BSONValue]
   {

@@ -1,12 +1,12 @@
-/// All collections by their names. A transaction has a copy.
+/// All collections, by namespace. Each transaction has its own copy.
 final class Catalog {
   private(set) var collections: [Namespace: Collection] = [:] { didSet { version += 1 } }
-  /// Another number whenever a name may stand for another collection.
+  /// Incremented whenever a namespace may resolve to a different collection.
   private(set) var version = 0
   private var collectionsByID: [Int: Collection] = [:]
-  /// The collections that have had an expiry time. They may since have lost it.
+  /// The IDs of the collections that have ever had a TTL. Some may no longer have one.
   private var expiringIDs: Set<Int> = []
-  /// What the next collection gets.
+  /// The ID to assign to the next collection.
   private(set) var nextID = 1
   /// Empty unless the engine is a member of a replica set.
   var sessions = SessionTable()
@@ -18,12 +18,12 @@ final class Catalog {
   /// Whether the TTL monitor has a collection to check.
   var hasExpiry: Bool { expiringIDs.contains { collectionsByID[$0]?.hasExpiry == true } }
 
-  /// Must follow each change of a collection's indexes or options.
+  /// Must be called after each change to a collection's indexes or options.
   func noteDefinition(of collection: Collection) {
     if collection.hasExpiry { expiringIDs.insert(collection.id) }
   }
 
-  /// In the order of their names.
+  /// Returns a database's collections, sorted by name.
   func collections(of database: String) -> [Collection] {
     collections.values.filter { $0.namespace.database == database }
       .sorted { $0.namespace < $1.namespace }
@@ -70,8 +70,8 @@ final class Catalog {
 }
 
 extension Catalog {
-  /// Remembers a collection as it is now, or that it does not exist. Costs no copy of its data.
-  /// - Returns: a function that rolls it back.
+  /// Records the current state of a collection, or its absence, without copying its data.
+  /// - Returns: a function that restores the recorded state.
   func savepoint(of namespace: Namespace) -> () -> Void {
     guard let collection = collection(namespace) else {
       return { if let created = self.collection(namespace) { self.remove(created) } }

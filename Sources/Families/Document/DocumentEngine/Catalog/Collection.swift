@@ -1,30 +1,29 @@
 import EngineAPI
 
-/// The documents of a collection with its indexes, or a view.
+/// A collection's documents and indexes, or a view.
 ///
-/// A copy shares documents and keys with its original until one of them changes: a transaction
-/// works on copies.
+/// Copies share documents and index keys by copy-on-write. Transactions work on copies.
 final class Collection {
-  /// The same for all time; the log names it so.
+  /// The collection's permanent ID, by which the journal refers to it.
   let id: Int
   var namespace: Namespace { didSet { name = namespace.text } }
-  /// `test.users`
+  /// The full namespace, such as `test.users`.
   private(set) var name: String
   let uuid: [UInt8]
-  /// As `create` and `collMod` were told.
+  /// The options given to `create` and `collMod`.
   private(set) var options: BSONDocument
   var records = RecordStore()
   var indexes: [Index] = []
   private(set) var validator: DocumentTest?
-  /// Of a capped collection.
+  /// The size limit of a capped collection. Nil if it is not capped.
   private(set) var sizeBytesMax: Int?
   private(set) var countMax: Int?
-  /// `{timeField: …, metaField: …}`
+  /// The time series options, `{timeField: …, metaField: …}`, if this is a time series collection.
   private(set) var timeSeries: BSONDocument?
   private(set) var isView = false
-  /// The default for queries and new indexes.
+  /// The default collation for queries and new indexes.
   private(set) var collation: Collation?
-  /// The journal keeps documents as they were, for change streams.
+  /// Whether the journal records pre-images of changed documents for change streams.
   private(set) var keepsImages = false
   private var newKeys = KeyList()
   private var oldKeys = KeyList()
@@ -84,12 +83,12 @@ final class Collection {
   }
 
   var isCapped: Bool { sizeBytesMax != nil }
-  /// Whether it has a TTL index, or is a time series whose measurements expire.
+  /// Whether the collection has a TTL index, or is a time series whose measurements expire.
   var hasExpiry: Bool {
     indexes.contains { $0.definition.expireAfterSeconds != nil }
       || options["expireAfterSeconds"] != nil
   }
-  /// Documents are asked something before they are stored.
+  /// Whether documents must pass a validator or time series checks before they are stored.
   var hasRules: Bool { timeSeries != nil || validator != nil }
 
   /// - Throws: `OptionNotSupportedOnView` unless a query has this view's collation.
@@ -101,16 +100,16 @@ final class Collection {
 
   func index(named name: String) -> Int? { indexes.firstIndex { $0.name == name } }
 
-  // MARK: - Changing documents
+  // MARK: - Modifying documents
 
-  /// Checks a document that a client writes against the rules that replay does not apply.
+  /// Applies the index key checks that client writes must pass but journal replay skips.
   @inline(__always)
   func checkKeys(of document: UnsafeRawPointer) throws(EngineError) {
     for position in indexes.indices { try indexes[position].keys.check(document) }
   }
 
-  /// Puts a document in under a record number.
-  /// - Throws: `DuplicateKey`; then nothing has changed.
+  /// Inserts a document under the given record number.
+  /// - Throws: `DuplicateKey`, in which case nothing is changed.
   func insert(_ document: UnsafeRawPointer, at record: Int) throws(EngineError) {
     if indexes.count == 1, let (key, kinds) = indexes[0].keys.shortKey(of: document) {
       if indexes[0].isUnique || indexes[0].definition.preparesUnique,
@@ -126,7 +125,8 @@ final class Collection {
       if let other = indexes[place].conflict(newKeys, record: record) {
         throw duplicate(indexes[place], document, other)
       }
-      // With one index there is nothing to take back; with several, keys are made twice.
+      // A single index can be updated right away. With several, all are checked first and the keys
+      // are generated again, so nothing needs undoing.
       if indexes.count == 1 { indexes[place].insert(newKeys, record: record) }
     }
     if indexes.count > 1 {
@@ -138,8 +138,8 @@ final class Collection {
     records.put(document, at: record)
   }
 
-  /// Puts a document in the place of another one.
-  /// - Throws: `DuplicateKey`; then nothing has changed.
+  /// Replaces the document stored under `record`.
+  /// - Throws: `DuplicateKey`, in which case nothing is changed.
   func replace(_ record: Int, with document: UnsafeRawPointer) throws(EngineError) {
     guard let old = records.document(record) else { return }
     var changed: [Int] = []
@@ -178,7 +178,8 @@ final class Collection {
     indexes = indexes.map { Index($0.definition, keys: $0.keys) }
   }
 
-  /// `E11000 duplicate key error collection: test.users index: _id_ dup key: { _id: 1 }`
+  /// Builds an error such as `E11000 duplicate key error collection: test.users index: _id_ dup
+  /// key: { _id: 1 }`.
   private func duplicate(_ index: Index, _ document: UnsafeRawPointer, _ other: Int) -> EngineError
   {
     func values(_ path: String, _ document: UnsafeRawPointer) -> [BSONValue] {
@@ -188,7 +189,7 @@ final class Collection {
     var parts: [String] = []
     var key = BSONDocument()
     for field in index.definition.fields {
-      // Of the elements of an array, the one that the other document also has.
+      // For an array field, report the element that the conflicting document also has.
       let candidates = values(field.path, document)
       let taken = ValueSet(
         records.document(other).map { values(field.path, $0) } ?? [], index.definition.collation)
@@ -206,9 +207,9 @@ final class Collection {
     return error
   }
 
-  /// Looks for a document by its `_id`.
-  /// - Returns: nil if that can't tell, as several may equal the value, or none by a key. Otherwise
-  ///   the record, or nil within if there is none.
+  /// Looks up a document by `_id`.
+  /// - Returns: nil if a single index lookup cannot decide the match. Otherwise the record number,
+  ///   or `.some(nil)` if there is no such document.
   @inline(__always)
   func record(withID id: BSONView, _ collation: Collation?) -> Int?? {
     guard let index = indexes.first, index.definition.isID, index.definition.collation == collation
@@ -225,19 +226,21 @@ final class Collection {
 
   // MARK: - Indexes
 
-  /// Adds an index and fills it.
-  /// - Throws: `DuplicateKey` if the documents are not unique; then there is no index.
+  /// Adds an index and builds it from the existing documents.
+  /// - Throws: `DuplicateKey` if the documents violate uniqueness, in which case the index is not
+  ///   added.
   func addIndex(_ index: Index, _ context: CommandContext?) throws(EngineError) {
     var index = index
     try fill(&index, context)
     indexes.append(index)
   }
 
-  /// Fills all indexes anew.
+  /// Rebuilds all indexes from the documents.
   func rebuildIndexes() throws(EngineError) {
     for place in indexes.indices {
       var index = Index(indexes[place].definition, keys: indexes[place].keys)
-      // Strings that an earlier release told apart may be equal under today's collation rules.
+      // Strings that were distinct in an earlier release may be equal under the current collation
+      // rules.
       try fill(&index, nil, allowsDuplicates: index.definition.collation != nil)
       indexes[place] = index
     }
@@ -266,8 +269,8 @@ final class Collection {
     index.tree = builder.tree()
   }
 
-  /// Whether an answer has to be given up for a newer one: removes the oldest documents of a capped
-  /// collection that has become too large.
+  /// Returns the oldest records, which must be evicted to bring a capped collection back within its
+  /// limits.
   func recordsBeyondCap() -> [Int] {
     guard let sizeBytesMax else { return [] }
     var (count, size) = (records.count, records.sizeBytes)

@@ -1,10 +1,12 @@
-/// An index with its keys.
+/// An index: its definition and the tree of its keys.
 struct Index {
   let definition: IndexDefinition
   var tree = KeyTree()
-  /// For each field, bit n is set if some document has had an array after n names of its path.
+  /// The multikey state of each field: bit n is set if any document has had an array after n
+  /// components of the field's path.
   var arrayDepths: [UInt64]
-  /// Makes the keys; shared with copies, as it holds nothing but scratch memory.
+  /// The key generator. It is shared between copies because its only mutable state is scratch
+  /// memory.
   let keys: IndexKeys
 
   init(_ definition: IndexDefinition, keys: IndexKeys) {
@@ -15,7 +17,7 @@ struct Index {
 
   var name: String { definition.name }
 
-  /// No two documents have the same key.
+  /// Whether the index forbids two documents from having the same key.
   var isUnique: Bool { definition.isUnique || definition.isID }
 
   /// Whether a document may have several keys.
@@ -23,7 +25,7 @@ struct Index {
 
   func isMultikey(_ position: Int) -> Bool { arrayDepths[position] != 0 }
 
-  /// Whether a key gives the whole value of a field.
+  /// Whether a key holds the complete value of the field at `position`.
   func storesValue(of position: Int) -> Bool {
     let field = definition.fields[position]
     return !isMultikey(position) && !field.namesElement && field.kind != .hashed
@@ -59,7 +61,8 @@ struct Index {
     list.forEach { key, _ in tree.remove(KeyEntry(key, record: record)) }
   }
 
-  /// The first key that another record has already; nil if there is none.
+  /// Returns another record that already has one of these keys in a unique index, or nil if there
+  /// is no conflict.
   func conflict(_ list: KeyList, record: Int) -> Int? {
     guard isUnique || definition.preparesUnique else { return nil }
     var found: Int?
@@ -69,21 +72,22 @@ struct Index {
     return found
   }
 
-  /// Bytes that the keys take.
+  /// The memory used by the index keys.
   var sizeBytes: Int {
     func size(_ node: KeyNode) -> Int { node.children.reduce(node.sizeBytes) { $0 + size($1) } }
     return size(tree.root)
   }
 }
 
-/// The keys of one document, one behind the other.
+/// The index keys of one document, stored contiguously.
 struct KeyList {
   private(set) var bytes: [UInt8] = []
   private var ends: [Int] = []
   private var kinds: [UInt8] = []
-  /// The keys again, once there are too many to compare a new one with each.
+  /// A set of the keys for deduplication, built once there are too many for a linear search.
   private var known: Set<[UInt8]> = []
-  /// As ``Index/arrayDepths``, up to the last field whose value came from an array.
+  /// The same bitmaps as ``Index/arrayDepths``, up to the last field whose value came from an
+  /// array.
   private(set) var arrayDepths: [UInt64] = []
 
   var count: Int { ends.count }
@@ -109,7 +113,7 @@ struct KeyList {
     self.kinds.append(kinds)
   }
 
-  /// Adds a key unless it is there.
+  /// Adds a key unless the list already contains it.
   mutating func append(new key: [UInt8], kinds: UInt8) {
     guard count < 32 else {
       if known.isEmpty {

@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// What an index is, as `createIndexes` was told.
+/// The definition of an index, as specified in `createIndexes`.
 final class IndexDefinition {
-  /// What becomes of a field's value in a key.
+  /// How a field's value is indexed.
   enum Kind: Equatable {
     case ascending, descending, hashed, text, sphere, plane
-    /// Every field below a place has keys of its own, which begin with its path.
+    /// Indexes every field below a path, with keys that start with the field's own path.
     case wildcard
   }
 
-  /// One part of the key.
+  /// One field of the index key pattern.
   struct Field {
     var path: String
     var names: [FieldName]
     var kind: Kind
-    /// A number in the path stands for an element of an array.
+    /// Whether the path has a numeric component, which can refer to an array position.
     let namesElement: Bool
 
     init(_ path: String, _ kind: Kind) {
@@ -32,22 +32,24 @@ final class IndexDefinition {
 
   let name: String
   let fields: [Field]
-  /// `{v: 2, key: {a: 1}, name: "a_1", …}`: what `listIndexes` answers.
+  /// The index specification that `listIndexes` returns, such as `{v: 2, key: {a: 1}, name: "a_1",
+  /// …}`.
   let document: BSONDocument
   let isUnique: Bool
-  /// New duplicates are refused, but existing ones may remain.
+  /// The `prepareUnique` option: new duplicates are rejected, but existing ones may remain.
   let preparesUnique: Bool
   let isSparse: Bool
   let isHidden: Bool
-  /// Only documents that match have keys; nil for all.
+  /// The filter of a partial index, or nil if all documents are indexed.
   let partialFilter: BSONDocument?
-  /// Documents go so long after the time in their field; nil for never.
+  /// The TTL: documents expire this many seconds after the date in the indexed field. Nil if they
+  /// never expire.
   let expireAfterSeconds: Int?
   let collation: Collation?
   /// For `$indexStats`: how many operations have used the index since it was created or loaded.
   var useCount = 0
   var loadedMilliseconds: Int64 = 0
-  /// Of `text` indexes: how much a field counts.
+  /// The weight of each field in a `text` index.
   let weights: [(path: String, weight: Double)]
 
   init(_ document: BSONDocument) throws(EngineError) {
@@ -94,7 +96,8 @@ final class IndexDefinition {
 
   var key: BSONDocument { document["key"]?.document ?? [:] }
 
-  /// Whether all that it needs is the order of values: no text, no place, no wildcard.
+  /// Whether all fields are ascending or descending, rather than hashed, text, geospatial or
+  /// wildcard.
   var isPlain: Bool { fields.allSatisfy { $0.kind == .ascending || $0.kind == .descending } }
 
   /// Whether a key consists of one value, or one hash, for each field.

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Makes the keys that a document has in an index.
+/// Generates the index keys for a document.
 ///
 ///     {a: 1, tags: ["x", "y"]}   in {a: 1, tags: 1}   ─►   (1, "x"), (1, "y")
 ///
-/// A field that is missing counts as null, an empty array as undefined. Of the fields of an index
-/// only one may hold an array, unless they share it.
+/// A missing field is indexed as null, and an empty array as undefined. Only one indexed field may
+/// contain an array, unless the fields' paths share that array.
 ///
 /// **Source:** MongoDB 7.0, btree_key_generator.cpp.
 final class IndexKeys {
@@ -15,16 +15,16 @@ final class IndexKeys {
   private var encoder: KeyEncoder
   private let special: (any SpecialKeys)?
   private let parallelArrays: ParallelArrayCheck?
-  /// Every document has a key, and it is made of one value in ascending order.
+  /// Whether this is an ordinary single-field ascending index, in which every document has a key.
   private let isPlain: Bool
-  /// For a key of up to ``shortSizeBytesMax``.
+  /// A scratch buffer for a key of up to ``shortSizeBytesMax`` bytes.
   private let memory = UnsafeMutableRawPointer.allocate(
     byteCount: shortSizeBytesMax, alignment: 8)
   private static let shortSizeBytesMax = 32
 
   /// - Parameters:
   ///   - partial: the compiled filter of a partial index.
-  ///   - special: makes the keys of a text, wildcard or geo index.
+  ///   - special: the key generator for a text, wildcard or geospatial index.
   init(_ definition: IndexDefinition, partial: DocumentTest?, special: (any SpecialKeys)?) {
     self.definition = definition
     self.partial = partial
@@ -41,8 +41,9 @@ final class IndexKeys {
 
   // MARK: - Short keys
 
-  /// The only key of a document, if it is short: most are, and they need no list.
-  /// - Returns: nil if it is to be made by ``make(_:into:)``. The key gives way to the next one.
+  /// Fast path for the common case of a document with one short key, which needs no `KeyList`.
+  /// - Returns: the key, valid until the next call, or nil if the caller must use
+  ///   ``make(_:into:)``.
   @inline(__always)
   func shortKey(of document: UnsafeRawPointer) -> (key: UnsafeRawBufferPointer, kinds: UInt8)? {
     guard isPlain else { return nil }
@@ -54,7 +55,7 @@ final class IndexKeys {
     return shortKey(ofValue: view)
   }
 
-  /// The same for a value, written as ``KeyEncoder`` does.
+  /// Encodes a single value as a short key, in the same format as ``KeyEncoder``.
   @inline(__always)
   func shortKey(ofValue view: BSONView) -> (key: UnsafeRawBufferPointer, kinds: UInt8)? {
     let size: Int
@@ -81,10 +82,10 @@ final class IndexKeys {
     return (UnsafeRawBufferPointer(start: memory, count: size), kinds)
   }
 
-  // MARK: - All keys
+  // MARK: - General key generation
 
-  /// Whether two documents have the same bytes in all fields of the index, and so the same keys.
-  /// There may be others with the same keys.
+  /// Whether two documents have identical bytes in all indexed fields, and therefore the same keys.
+  /// If false, the keys may still be equal.
   func areSame(_ one: UnsafeRawPointer, _ other: UnsafeRawPointer) -> Bool {
     guard partial == nil, special == nil else { return false }
     return fields.allSatisfy { field in
@@ -96,7 +97,7 @@ final class IndexKeys {
     }
   }
 
-  /// Refuses a new document with an invalid geometry or language, or with parallel arrays.
+  /// Rejects a new document with an invalid geometry or language, or with parallel arrays.
   @inline(__always)
   func check(_ document: UnsafeRawPointer) throws(EngineError) {
     guard special != nil || parallelArrays != nil, try partial?(document) ?? true else { return }
@@ -104,7 +105,8 @@ final class IndexKeys {
     try parallelArrays?.check(document)
   }
 
-  /// Puts a document's keys into a list; none if the index leaves the document out.
+  /// Replaces the contents of `list` with a document's keys. There are none if the index excludes
+  /// the document.
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError) {
     list.clear()
     if let partial, !(try partial(document)) { return }
@@ -159,12 +161,13 @@ final class IndexKeys {
 
   // MARK: - Arrays
 
-  /// Where the search for a field's value has come to.
+  /// The state of resolving one indexed path in a document.
   private enum Place {
     case missing
     /// The value to index.
     case found(BSONView)
-    /// An array on the way, or at its end, whose elements have a key each; how many names are done.
+    /// An array along the path or at its end, whose elements each produce a key. `nameCount` path
+    /// components have been consumed.
     case array(BSONView, nameCount: Int)
   }
 
@@ -183,7 +186,7 @@ final class IndexKeys {
     var (view, index) = (start, first)
     while index < field.names.count {
       if view.type == .array {
-        // `a.0` names an element if there is one.
+        // A numeric component, as in `a.0`, selects that array element if it exists.
         guard let number = Int(field.names[index].text), number >= 0,
           let element = Self.element(number, of: view)
         else { return .array(view, nameCount: index) }
@@ -200,7 +203,8 @@ final class IndexKeys {
     return view.type == .array ? .array(view, nameCount: index) : .found(view)
   }
 
-  /// A query for `a.0` would find the field 0 of any element, too, which has no key.
+  /// Rejects an ambiguous array: a query on `a.0` would also match a field named `0` in any
+  /// element, but that field has no index key.
   private func checkNames(_ name: FieldName, in array: BSONView) throws(EngineError) {
     var elements = array.elements
     while let element = elements.next() {
@@ -225,7 +229,7 @@ final class IndexKeys {
     return nil
   }
 
-  /// Takes one array apart, for all fields that go through it, until none is left.
+  /// Expands one array for all fields whose paths traverse it, and recurses until no array remains.
   private func expand(_ places: [Place], into list: inout KeyList) throws(EngineError) {
     var shared: BSONView?
     for (index, place) in places.enumerated() {
@@ -236,7 +240,7 @@ final class IndexKeys {
           "hashed indexes do not currently support array values. Found array at path: "
             + fields[index].path)
       }
-      // A path with a position can lead to an array inside another field's array.
+      // A positional path can lead to an array inside another field's array.
       if shared.map({ array.start < $0.start }) ?? true { shared = array }
       list.noteArray(inField: index, depth: depth)
     }
@@ -283,7 +287,7 @@ final class IndexKeys {
     guard case .array(let array, let count) = place, array.start == shared.start else {
       return place
     }
-    // An array in an array has a key as a whole.
+    // A nested array is indexed as a single value.
     if count == field.names.count { return .found(element) }
     return element.type == .document ? try find(field, from: element, count) : .missing
   }
@@ -297,10 +301,11 @@ final class IndexKeys {
   }
 }
 
-/// Makes the keys of an index that is not about the order of values.
+/// A key generator for an index that is not ordered by field values, such as a text or geospatial
+/// index.
 protocol SpecialKeys: AnyObject {
   func make(_ document: UnsafeRawPointer, into list: inout KeyList) throws(EngineError)
-  /// Refuses a new document that the index cannot hold. Making keys accepts more, because the
-  /// documents that an earlier release stored must stay readable.
+  /// Rejects a new document that the index cannot hold. Key generation is more lenient, because
+  /// documents stored by earlier releases must stay readable.
   func check(_ document: UnsafeRawPointer) throws(EngineError)
 }

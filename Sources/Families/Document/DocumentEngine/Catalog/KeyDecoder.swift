@@ -1,9 +1,10 @@
-/// Reads the values back that a key was made of, so that a query which asks for nothing else needs
-/// no document.
+/// Decodes the field values from an index key, so that a covered query does not have to fetch the
+/// document.
 ///
-/// A key does not tell of which type a number is. So each has a byte of ``KeyEntry/kinds``: two
-/// bits for each of the first four fields (int, double, long), or ``lost``, where the document must
-/// be read after all: for what is missing, decimals, texts under a collation, and rare types.
+/// A key does not record the type of a number, so each entry has a ``KeyEntry/kinds`` byte with two
+/// bits (int, double or long) for each of the first four fields. The byte is ``lost`` if the
+/// document must be fetched: for missing fields, decimals, strings under a collation, and rare
+/// types.
 struct KeyDecoder {
   static let lost: UInt8 = 0xFF
 
@@ -24,12 +25,12 @@ struct KeyDecoder {
     case .objectID, .bool, .date: return kinds
     default: return lost
     }
-    // A fifth number has no bits.
+    // Only the first four fields have type bits.
     guard index < 4 else { return lost }
     return kinds | kind << UInt8(2 * index)
   }
 
-  /// The values of a key; nil if they can't be told.
+  /// Returns the field values of a key, or nil if they cannot be recovered from it.
   static func values(_ entry: KeyEntry, _ definition: IndexDefinition) -> [BSONValue]? {
     guard entry.kinds != lost else { return nil }
     var decoder = KeyDecoder(entry)
@@ -42,7 +43,7 @@ struct KeyDecoder {
   }
 
   private init(_ entry: KeyEntry) {
-    // Zeros at the end are not stored.
+    // Pad the key, because trailing zeros are not stored.
     bytes = entry.bytes + [UInt8](repeating: 0, count: 16)
     kinds = entry.kinds
   }
@@ -64,12 +65,13 @@ struct KeyDecoder {
     switch order {
     case BSONType.int32.order:
       let word = number(flip)
-      // A number between two doubles has its decimals behind it.
+      // A number that is not exactly a double is followed by extra digits and cannot be decoded
+      // here.
       if place < bytes.count, bytes[place] ^ flip == 0xFE { return nil }
       let double = Double(bitPattern: word >> 63 == 1 ? word & ~(1 << 63) : ~word)
       switch kinds >> UInt8(2 * min(index, 3)) & 3 {
       case 0: return Int32(exactly: double).map { .int32($0) }
-      // The key of a zero does not have its sign.
+      // The key for zero does not preserve its sign.
       case 1: return word == 0 || double == 0 ? nil : .double(double)
       default: return Int64(exactly: double).map { .int64($0) }
       }

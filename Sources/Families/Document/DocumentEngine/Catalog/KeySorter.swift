@@ -2,7 +2,7 @@
 struct KeySorter {
   private struct Slot {
     var prefix: UInt64
-    /// The eight bytes behind the prefix; zeros behind a shorter key.
+    /// The eight key bytes after the prefix, zero-padded if the key is shorter.
     var second: UInt64
     var record: Int
     var offset: Int
@@ -42,7 +42,7 @@ struct KeySorter {
   }
 
   private mutating func sort() {
-    // A byte more gives empty memory an address, too.
+    // Append a byte so that the buffer has a base address even if all keys are empty.
     bytes.append(0)
     bytes.withUnsafeBytes { buffer in
       guard let base = buffer.baseAddress else { return }
@@ -55,7 +55,7 @@ struct KeySorter {
     }
   }
 
-  /// Two records with the same key; nil if there are none.
+  /// Returns two records with the same key, or nil if all keys are unique.
   mutating func firstDuplicate() -> (record: Int, other: Int)? {
     sort()
     return bytes.withUnsafeBytes { buffer in

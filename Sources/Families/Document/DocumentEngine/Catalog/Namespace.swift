@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A collection's full name: `test.users`.
+/// A collection's full name, such as `test.users`.
 package struct Namespace: Hashable, Comparable {
   package var database: String
   package var collection: String
@@ -9,7 +9,7 @@ package struct Namespace: Hashable, Comparable {
     (self.database, self.collection) = (database, collection)
   }
 
-  /// Reads `test.users`; nil without a dot.
+  /// Parses a name such as `test.users`. Returns nil if it has no dot.
   package init?(text: String) {
     guard let dot = text.firstIndex(of: ".") else { return nil }
     self.init(database: String(text[..<dot]), collection: String(text[dot...].dropFirst()))
@@ -19,7 +19,7 @@ package struct Namespace: Hashable, Comparable {
 
   package static func < (a: Namespace, b: Namespace) -> Bool { a.text < b.text }
 
-  /// - Throws: `InvalidNamespace` unless a collection may be called so.
+  /// - Throws: `InvalidNamespace` if this is not a valid collection name.
   func check() throws(EngineError) {
     let (dot, name) = (UInt8(ascii: "."), collection.utf8)
     let isBad =
@@ -35,7 +35,7 @@ package struct Namespace: Hashable, Comparable {
     try Self.check(database: database)
   }
 
-  /// Of the bytes below 128, those that no name of a database may have.
+  /// A lookup table of the ASCII characters that are not allowed in a database name.
   private static let forbidden: [Bool] = (0..<128).map { byte in
     "/\\. \"$*<>:|?\0".utf8.contains(UInt8(byte))
   }

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Refuses parallel arrays in a compound index whose paths contain array positions.
+/// Rejects parallel arrays in a compound index whose paths contain array positions.
 ///
 /// The index `{t: 1, "l.0.x": 1}` reads only one element of `l`, so ``IndexKeys`` could index a
-/// document in which both `t` and `l` are arrays. MongoDB refuses that document. The check is
-/// separate from making keys because earlier releases stored such documents.
+/// document in which both `t` and `l` are arrays. MongoDB rejects that document. The check is
+/// separate from key generation because earlier releases stored such documents.
 ///
 /// **Source:** MongoDB 7.0, btree_key_generator.cpp.
 struct ParallelArrayCheck {
@@ -29,7 +29,7 @@ struct ParallelArrayCheck {
 
   private let paths: [[FieldName]]
 
-  /// Fails if the index needs no check.
+  /// Returns nil if the index needs no check.
   init?(_ fields: [IndexDefinition.Field]) {
     guard fields.count > 1, fields.contains(where: \.namesElement) else { return nil }
     paths = fields.map(\.names)

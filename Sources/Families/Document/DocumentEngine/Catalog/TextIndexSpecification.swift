@@ -6,7 +6,7 @@ import EngineAPI
 enum TextIndexSpecification {
   private static let weightLimit = 100_000.0
 
-  /// Converts either form to the stored one. Other indexes stay as they are.
+  /// Converts a text index specification to its stored form. Other indexes are returned unchanged.
   static func normalized(_ document: BSONDocument) -> BSONDocument {
     let given = document["key"]?.document ?? [:]
     guard given.contains(where: { $0.value == "text" }) else { return document }

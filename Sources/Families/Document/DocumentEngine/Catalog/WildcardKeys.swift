@@ -1,9 +1,10 @@
 import EngineAPI
 
-/// Keys of `{"$**": 1}`: each value below the root has one that begins with its path.
+/// Generates the keys of a wildcard index, `{"$**": 1}`. Each value below the root gets a key that
+/// starts with its path.
 ///
-/// **Source:** MongoDB 7.0, wildcard_key_generator.cpp: arrays are gone through, and their places
-/// are no part of the path; documents have no keys of their own unless they are empty.
+/// **Source:** MongoDB 7.0, wildcard_key_generator.cpp. Arrays are traversed, and array positions
+/// are not part of the path. An embedded document gets a key only if it is empty.
 final class WildcardKeys: SpecialKeys {
   private let rootPath: String
   private let projection: [(path: String, isIncluded: Bool)]
@@ -28,7 +29,7 @@ final class WildcardKeys: SpecialKeys {
     root.isEmpty || path == root || path.hasPrefix(root + ".")
   }
 
-  /// Whether the values at a path have keys.
+  /// Whether the values at `path` are indexed.
   func isWanted(_ path: String) -> Bool {
     guard rootPath.isEmpty else { return Self.path(path, isWithin: rootPath) }
     guard let first = projection.first(where: { $0.path != "_id" }) else { return path != "_id" }

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Users and roles. As on a server without `--auth`, a login checks the password, and no command
-/// needs a login or a privilege.
+/// Users and roles. As on a server without `--auth`, logging in checks the password, but no command
+/// requires a login or a privilege.
 ///
-/// Each is a document of `admin.system.users` or `admin.system.roles`.
+/// Each user or role is stored as a document in `admin.system.users` or `admin.system.roles`.
 enum AccessControl {
-  /// What is kept about.
+  /// The kind of entity, user or role, with its collection and error codes.
   private struct Kind {
     var collection: String
-    /// The field with the name.
+    /// The document field that holds the user or role name.
     var field: String
     var title: String
     var existsCode: Int
@@ -104,7 +104,8 @@ enum AccessControl {
     "\(command.database).\(name)"
   }
 
-  /// `["read"]` means those of the command's database.
+  /// Reads the `roles` option. A bare name such as `"read"` refers to a role in the command's
+  /// database.
   private static func roles(of command: Command) -> [BSONValue] {
     (command["roles"]?.array ?? []).map { role in
       role.text == nil ? role : ["role": role, "db": .string(command.database)]
@@ -192,7 +193,7 @@ enum AccessControl {
     .server(kind.missingCode, "\(kind.title) '\(name)@\(command.database)' not found")
   }
 
-  /// - Parameter name: nil for all of the database.
+  /// - Parameter name: the user or role to remove, or nil for all in the database.
   private static func remove(_ kind: Kind, _ command: Command, name: String?) throws(EngineError)
     -> BSONDocument
   {
@@ -207,7 +208,7 @@ enum AccessControl {
     return [:]
   }
 
-  /// `{usersInfo: 1}`, a name, or `{user: …, db: …}`.
+  /// Runs `usersInfo` or `rolesInfo`, whose argument is 1, a name, or `{user: …, db: …}`.
   private static func info(_ kind: Kind, _ command: Command) throws(EngineError) -> BSONDocument {
     let filter = try FilterParser(command.context).parse(command["filter"]?.document ?? [:])
     let test = FilterCompiler(command.context).compile(filter)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Commands about the server, its clients and their transactions.
+/// Commands for server administration, client sessions and transactions.
 enum Administration {
   static let version = "7.0.0"
 
@@ -18,7 +18,7 @@ enum Administration {
     "setFeatureCompatibilityVersion": setVersion,
   ]
 
-  /// Commands whose answer never changes. For most there is nobody to refuse, and nothing to do.
+  /// The replies to commands whose result is constant. Most of these commands are no-ops here.
   static let answers: [String: BSONDocument] = {
     var answers: [String: BSONDocument] = [
       "whatsmyuri": ["you": "127.0.0.1:27017"],
@@ -42,7 +42,7 @@ enum Administration {
     return answers[command.name] ?? [:]
   }
 
-  /// The options of the commands that have nothing to do.
+  /// The options accepted by the no-op commands.
   private static let idleOptions = [
     "planCacheClear": ["query", "sort", "projection", "collation"], "compact": ["force"],
     "authenticate": ["mechanism", "user"], "enableSharding": ["primaryShard"],
@@ -206,7 +206,7 @@ enum Administration {
     }
     let client = command.client
     guard let transaction = client.transaction else {
-      // A commit may be sent twice.
+      // A client may retry a commit that has already succeeded.
       if client.committedNumber != nil { return [:] }
       throw .server(
         .noSuchTransaction,
@@ -246,7 +246,8 @@ enum Administration {
 }
 
 extension DocumentEngine {
-  /// Collections that are made when somebody reads them; nil for all others.
+  /// Returns the documents of a virtual collection, which are generated on read, or nil for an
+  /// ordinary collection.
   func virtualDocuments(_ namespace: Namespace) throws(EngineError) -> [BSONDocument]? {
     switch (namespace.database, namespace.collection) {
     case ("local", "oplog.rs"): operations.documents

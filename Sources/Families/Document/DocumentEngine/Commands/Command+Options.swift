@@ -6,7 +6,7 @@ import EngineAPI
 extension Command {
   private static let readLevels = ["local", "majority", "linearizable", "available", "snapshot"]
 
-  /// Reads the command's own fields with `body`, and refuses any that nothing has read.
+  /// Reads the command-specific fields with `body`, and rejects any field left unread.
   func read<Result>(_ body: (Options) throws(EngineError) -> Result) throws(EngineError) -> Result {
     try Options.read(document, of: name) { (options) throws(EngineError) in
       options.withField(name) { _ in }
@@ -16,8 +16,9 @@ extension Command {
     }
   }
 
-  /// For a command whose remaining fields are data, such as the filter of `currentOp`.
-  /// - Returns: the fields that neither `body` has read nor are generic arguments.
+  /// Reads the options of a command whose remaining fields are data, such as the filter of
+  /// `currentOp`.
+  /// - Returns: the fields that `body` did not read, excluding generic arguments.
   func readData(_ body: (Options) throws(EngineError) -> Void) throws(EngineError) -> BSONDocument {
     try Options.read(document, of: name) { (options) throws(EngineError) in
       options.withField(name) { _ in }
@@ -27,7 +28,7 @@ extension Command {
     }
   }
 
-  /// For a command without options.
+  /// Validates a command that accepts only the generic arguments.
   func readNoOptions() throws(EngineError) { try read { _ in } }
 
   /// Checks the arguments that sessions, transactions and replication act on.
@@ -103,7 +104,7 @@ extension Command {
     }
   }
 
-  /// Sets the collation for what follows: the requested one, or else the collection's default.
+  /// Sets the command's collation to the requested one, or else to the collection's default.
   /// - Throws: `OptionNotSupportedOnView` if the request differs from a view's collation.
   func useCollation(_ requested: BSONDocument?, on collection: Collection?) throws(EngineError) {
     guard let requested, !requested.isEmpty else {

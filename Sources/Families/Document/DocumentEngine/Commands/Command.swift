@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// One command while it runs: what was asked, by whom, and what it may use.
+/// A running command: its request document, its client and its execution context.
 final class Command {
   let engine: DocumentEngine
   let client: ClientSession
@@ -8,7 +8,7 @@ final class Command {
   let document: BSONDocument
   let context: CommandContext
   let writer: DocumentWriter
-  /// The plan and work of the last query, for views and the profiler.
+  /// The plan and execution statistics of the last query, for views and the profiler.
   var trace = CommandTrace()
   /// The `hint` of `aggregate`, for the query that feeds its pipeline.
   var hint: BSONValue?
@@ -32,7 +32,7 @@ final class Command {
 
   subscript(field: String) -> BSONValue? { document[field] }
 
-  /// The collection that the command names in its first field.
+  /// Returns the namespace of the collection named in the command's first field.
   func namespace() throws(EngineError) -> Namespace {
     guard let text = document[name]?.text else {
       throw .server(
@@ -45,7 +45,7 @@ final class Command {
     return namespace
   }
 
-  /// - Throws: `NamespaceNotFound`.
+  /// Returns the command's collection, or throws `NamespaceNotFound`.
   func existingCollection() throws(EngineError) -> Collection {
     let namespace = try namespace()
     guard let found = catalog.collection(namespace) else {
@@ -58,7 +58,7 @@ final class Command {
     return found
   }
 
-  /// Whether the answer waits until the disk has the change.
+  /// Whether the write concern requires the change to be synced to disk before the reply.
   var isDurable: Bool {
     guard let concern = document["writeConcern"]?.document else { return true }
     if let journaled = concern["j"] { return journaled.isTrue }
@@ -66,7 +66,7 @@ final class Command {
   }
 }
 
-/// What a command did to the data: for `\why`, `doc.plan` and the profiler.
+/// A command's plan and execution statistics, for `\why`, `doc.plan` and the profiler.
 struct CommandTrace {
   var command = ""
   var namespace = ""
@@ -80,19 +80,19 @@ struct CommandTrace {
   var collectionCount = 0
   /// The query's own counters, which keep growing while its cursor is read.
   var counts: ReadingCounts?
-  /// The name that the command gave, if there is no such collection.
+  /// The collection name in the command, if no such collection exists.
   var missingCollection: String?
   var isHinted = false
-  /// The query sorts by `$natural`.
+  /// Whether the query sorts by `$natural`.
   var isNaturalOrder = false
   var collation: Collation?
-  /// `explain` chose a plan without running it.
+  /// Whether `explain` chose a plan without running it.
   var isPlanOnly = false
 
-  /// The stages, from the outermost in.
+  /// The names of the plan's stages, outermost first.
   var stages: [String] { way.map(ExplainedPlan.stageNames) ?? ["INSERT"] }
 
-  /// The index that was read.
+  /// The index scan, if the plan uses one.
   var scan: IndexScan? { if case .index(let scan)? = way?.path { scan } else { nil } }
   var indexName: String? {
     switch way?.path {

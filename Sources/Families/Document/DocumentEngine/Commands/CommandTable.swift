@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// The commands by their names.
+/// The dispatch table that maps command names to handlers.
 enum CommandTable {
   typealias Handler = @Sendable (Command) throws(EngineError) -> BSONDocument
 
   struct Entry: Sendable {
     var handler: Handler
-    /// It may stand in a transaction.
+    /// Whether the command is allowed in a transaction.
     var isTransactional = false
   }
 
@@ -36,7 +36,8 @@ enum CommandTable {
     return entries
   }()
 
-  /// For the commands that a client passes on without knowing them.
+  /// The entry that a cluster client uses for a command it does not recognize, so that it can
+  /// forward the command.
   static let unknown = Entry(handler: { (command) throws(EngineError) in
     throw refuse(command.name)
   })

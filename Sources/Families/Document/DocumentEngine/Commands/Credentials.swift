@@ -2,10 +2,10 @@ import Digests
 import EngineAPI
 import UnicodeText
 
-/// What `admin.system.users` stores in place of a password: SCRAM keys for each mechanism.
+/// The SCRAM keys for each mechanism, which `admin.system.users` stores instead of a password.
 ///
-/// **Source:** MongoDB specifications, "Authentication"; RFC 5802, 3. **Differs:** the keys take
-/// 4,096 iterations, the least that drivers accept, instead of 10,000 and 15,000.
+/// **Source:** MongoDB specifications, "Authentication"; RFC 5802, section 3. **Differs:** keys are
+/// derived with 4,096 iterations, the minimum that drivers accept, instead of 10,000 and 15,000.
 package enum Credentials {
   package static let mechanisms: [(name: String, digest: Digest)] = [
     ("SCRAM-SHA-1", .sha1), ("SCRAM-SHA-256", .sha256),
@@ -56,12 +56,12 @@ package enum Credentials {
     ]
   }
 
-  /// The words for a session's `peek(words:)`, whose result is the user's stored document.
+  /// Returns the arguments for a session's `peek(words:)` that fetch a user's stored document.
   /// - Parameter id: `DATABASE.USER`.
   package static func lookup(of id: String) -> [[UInt8]] { [lookupWord, Array(id.utf8)] }
 
-  /// Answers ``lookup(of:)``.
-  /// - Returns: nil for an unknown user, and for any other words.
+  /// Handles a request built by ``lookup(of:)``.
+  /// - Returns: nil for an unknown user or any other request.
   package static func result(of words: [[UInt8]], at engine: any Engine) -> Outcome? {
     let namespace = Namespace(database: "admin", collection: "system.users")
     guard words.count == 2, words[0] == lookupWord,

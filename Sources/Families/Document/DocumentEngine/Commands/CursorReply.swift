@@ -2,9 +2,9 @@ import BSON
 
 /// Writes the reply that carries a batch of a cursor's documents.
 struct CursorReply {
-  /// Room for the cursor's fields, and for those that every reply gets at its end.
+  /// Space reserved for the cursor's fields and for the fields appended to every reply.
   private static let envelopeSizeBytes = 192
-  /// A reply that grows beyond this reserves its largest size, so that it is not copied again.
+  /// A reply that grows beyond this size reserves its maximum capacity, to avoid further copying.
   private static let largeSizeBytes = 1 << 20
 
   private var writer: BSONWriter
@@ -12,7 +12,7 @@ struct CursorReply {
 
   /// - Parameters:
   ///   - field: `firstBatch` or `nextBatch`.
-  ///   - sizeBytes: of the documents, as far as it is known.
+  ///   - sizeBytes: the total size of the documents, if known.
   init(_ field: String, sizeBytes: Int) {
     writer = BSONWriter(capacity: Self.envelopeSizeBytes + sizeBytes)
     writer.begin("cursor", .document)

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Answers that clients have not taken whole yet.
+/// The open cursors, whose results clients have not fully read yet.
 struct CursorTable {
   final class Cursor {
     let id: Int64
     let namespace: Namespace
     let client: ClientSession
     let stream: any BatchSource
-    /// The command that opened it.
+    /// The command that opened the cursor.
     let command: BSONDocument
 
     init(id: Int64, _ namespace: Namespace, _ command: Command, _ stream: any BatchSource) {
@@ -19,7 +19,7 @@ struct CursorTable {
     }
   }
 
-  /// As MongoDB: more documents come with the first answer only if somebody asks.
+  /// The default number of documents in the first batch, as in MongoDB.
   static let firstBatchCount = 101
 
   private var cursors: [Int64: Cursor] = [:]
@@ -39,23 +39,24 @@ struct CursorTable {
   func count(of client: ClientSession) -> Int { cursors.values.count { $0.client === client } }
 }
 
-/// Documents of a cursor for a client in this process.
+/// A cursor batch delivered directly to an in-process client.
 struct CursorBatch {
   var documents: [BSONDocument]
-  /// What the server calls the rest; 0 if there is none.
+  /// The cursor ID for `getMore`, or 0 if the cursor is exhausted.
   var id: Int64
-  /// Where the rest is asked for.
+  /// The collection to name in `getMore`.
   var collection: String
-  /// Where a change stream stands behind the last of them.
+  /// For a change stream, the resume token after the last document in the batch.
   var resumeToken: BSONDocument?
 }
 
-/// Gives documents in batches.
+/// A source of documents that a cursor reads in batches.
 protocol BatchSource: AnyObject {
   func next(countMax: Int) throws(EngineError) -> [BSONDocument]
-  /// Nothing will ever follow. What waits for changes is never so, until there can be none.
+  /// Whether no more documents will ever follow. A stream that waits for changes is exhausted only
+  /// once none can occur.
   var isExhausted: Bool { get }
-  /// What a change stream goes on from; nil for all that is no change stream.
+  /// The current resume token of a change stream, or nil for any other source.
   var resumeToken: BSONDocument? { get }
 }
 
@@ -64,7 +65,7 @@ extension DocumentStream: BatchSource {
 }
 
 extension Command {
-  /// Answers with the first documents, and keeps the others for `getMore`.
+  /// Replies with the first batch, and registers a cursor for `getMore` if documents remain.
   func reply(
     _ stream: any BatchSource, _ namespace: Namespace, batchSize: Int?, isSingle: Bool = false
   ) throws(EngineError) -> BSONDocument {
@@ -78,7 +79,8 @@ extension Command {
     return cursorReply(batch, "firstBatch", id, namespace, stream.resumeToken)
   }
 
-  /// A driver's ID is computed from its command, so that a replay in another order gives the same.
+  /// Generates a cursor ID. For a driver it is derived from the command, so that it does not depend
+  /// on replay order.
   private func makeCursorID() -> Int64 {
     var bits = context.random.next()
     if document["$db"] != nil {
@@ -90,7 +92,7 @@ extension Command {
     return id
   }
 
-  /// Gives documents to the client, in the reply unless it takes them as they are.
+  /// Delivers a batch in the reply, or directly if the client is in-process and accepts batches.
   func cursorReply(
     _ batch: [BSONDocument], _ field: String, _ id: Int64, _ namespace: Namespace,
     _ resumeToken: BSONDocument?
@@ -104,7 +106,7 @@ extension Command {
     return [:]
   }
 
-  /// `{cursor: {firstBatch: […], id: …, ns: "test.users"}}`
+  /// Builds a reply such as `{cursor: {firstBatch: […], id: …, ns: "test.users"}}`.
   static func cursorReply(
     _ batch: [BSONDocument], _ field: String, _ id: Int64, _ namespace: Namespace,
     _ resumeToken: BSONDocument? = nil
@@ -114,7 +116,7 @@ extension Command {
     return reply.finish(id, namespace, resumeToken)
   }
 
-  /// Answers with the next batch of a cursor, and closes the cursor after its last one.
+  /// Replies with the next batch of a cursor, and closes the cursor after its last batch.
   func reply(continuing cursor: CursorTable.Cursor, countMax: Int) throws(EngineError)
     -> BSONDocument
   {

@@ -4,7 +4,7 @@ import EngineAPI
 struct ExpiryIdlePeriod {
   var endMilliseconds: Int64
   var lengthMilliseconds: Int64
-  /// The engine's change counter when this was found.
+  /// The engine's change counter when the period was computed.
   var changeCounter: Int
 }
 
@@ -13,7 +13,7 @@ struct ExpiryIdlePeriod {
 extension DocumentEngine {
   private static let minuteMilliseconds: Int64 = 60_000
 
-  /// Before this minute no document expires; nil if that is not known.
+  /// The minute before which no document expires, or nil if unknown.
   var expiryIdleUntil: Int64? {
     expiryIdle.flatMap { $0.changeCounter == changeCounter ? $0.endMilliseconds : nil }
   }
@@ -22,14 +22,14 @@ extension DocumentEngine {
     // Secondaries receive the primary's deletes through the oplog.
     guard walFailure == nil, replica == nil || replica?.primaryTerm != nil else { return }
     let context = context(for: "admin", catalog)
-    // An interrupt is meant for a statement, and would leave deletes out of the journal.
+    // Interrupts are meant for statements. One here would leave deletes out of the journal.
     context.isInterruptible = false
     context.countsIndexUse = false
     let wasIdle = expiryIdleUntil != nil
     let writer = DocumentWriter(self, nil, context)
     for collection in catalog.sorted {
       for record in try expired(in: collection, at: now, limit: .max, context) {
-        // A document that a transaction has written waits for the next round.
+        // A document written by an open transaction is skipped until the next pass.
         do throws(EngineError) { try writer.remove(record, from: collection) } catch { continue }
       }
     }
@@ -37,7 +37,7 @@ extension DocumentEngine {
     if writer.changeCount > 0 { replica?.didExpireDocuments() }
     let before = expiryIdle?.lengthMilliseconds ?? 0
     var length: Int64 = 0
-    // Looking ahead pays only while nothing is being written.
+    // Looking ahead is worthwhile only while there are no writes.
     if wasIdle, writer.changeCount == 0 {
       length = min(max(before * 2, Self.minuteMilliseconds), Self.minuteMilliseconds << 30)
       let last = Self.nextMinute(now) + length - 1
@@ -50,7 +50,8 @@ extension DocumentEngine {
       changeCounter: changeCounter)
   }
 
-  /// The records that have expired at a time. One that several indexes expire is listed for each.
+  /// Returns the records that have expired by the given time. A record appears once for each index
+  /// that expires it.
   private func expired(
     in collection: Collection, at time: Int64, limit: Int, _ context: CommandContext
   ) throws(EngineError) -> [Int] {

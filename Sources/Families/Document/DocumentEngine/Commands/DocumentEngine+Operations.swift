@@ -4,10 +4,10 @@ import EngineAPI
 ///
 /// **Source:** MongoDB 7.0 manual, "currentOp". **Differs:** `currentOp` does not list itself.
 extension DocumentEngine {
-  /// Paused and queued commands are numbered from here. The others have the ID of their client,
-  /// which is the same in a replay.
+  /// The first ID for paused and queued commands. Other operations use their client's ID, which is
+  /// stable across replays.
   private static let firstOperationID = 1_000_000_000
-  /// MongoDB truncates larger commands, too.
+  /// The maximum size of a command shown in `currentOp`. MongoDB also truncates larger ones.
   private static let shownSizeBytesMax = 1024
 
   /// Whether a command only lists or kills operations.
@@ -46,7 +46,7 @@ extension DocumentEngine {
     return paused + queued + blocked
   }
 
-  /// - Parameter request: nil for a statement of the shell.
+  /// - Parameter request: nil for a shell statement.
   private func operation(
     _ id: Int, of session: any Session, _ request: DocumentRequest?, _ milliseconds: Int,
     isWaiting: Bool

@@ -2,11 +2,12 @@ import EngineAPI
 import Storage
 
 extension DocumentEngine {
-  /// Runs a command as a driver sends it, and gives the server's reply.
+  /// Runs a command document as sent by a driver, and returns the server's reply.
   ///
   ///     try engine.run(["find": "users", "filter": ["age": 5]], in: "test", session: client)
   ///
-  /// - Throws: what the reply would say with `ok: 0`. Errors of single writes are in the reply.
+  /// - Throws: the error that MongoDB would report with `ok: 0`. Errors of individual writes are
+  ///   returned in the reply.
   func run(
     _ document: BSONDocument, in database: String, session client: ClientSession,
     skipsInterceptor: Bool = false
@@ -20,7 +21,8 @@ extension DocumentEngine {
     try Namespace.check(database: database)
     try client.checkPlace(of: document, name)
     if interceptor == nil, Self.isMonitoring(document, named: name) {
-      // It may run beside a paused write, so it draws no seed and leaves the journal alone.
+      // This command may run concurrently with a paused write, so it draws no seed and does not
+      // touch the journal.
       commandCounts[name, default: 0] += 1
       client.lastCommand = .other(name: name, database: database, collection: nil)
       let command = Command(self, client, name: name, document, context(for: database, catalog))
@@ -31,7 +33,7 @@ extension DocumentEngine {
     guard let interceptor, !skipsInterceptor else {
       return try execute(document, entry, named: name, in: database, session: client)
     }
-    // A reply that arrives later must contain its documents.
+    // A deferred reply must contain its documents.
     if isClusterClient { client.takesBatches = false }
     return try interceptor(
       InterceptedCommand(
@@ -65,7 +67,7 @@ extension DocumentEngine {
     return reply
   }
 
-  /// The same for a client in this process that says by calls what it wants, and not by a document.
+  /// Runs a command for an in-process client that supplies a closure instead of a command document.
   func run<Result>(
     _ name: String, in database: String, session client: ClientSession,
     _ body: (Command) throws(EngineError) -> Result
@@ -77,7 +79,7 @@ extension DocumentEngine {
     return try perform(command, isInside: false) { () throws(EngineError) in try body(command) }
   }
 
-  /// Does what a command is about, and puts it into the journal.
+  /// Runs a command's body and writes its changes to the journal.
   private func perform<Result>(
     _ command: Command, isInside: Bool, _ body: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
@@ -100,15 +102,17 @@ extension DocumentEngine {
     return result
   }
 
-  /// Leaves nothing half done behind a command that failed.
+  /// Handles the partial changes of a failed command: depending on the error, they are discarded or
+  /// written to the journal.
   private func fail(_ command: Command, _ error: EngineError, isInside: Bool) throws(EngineError) {
-    // An error ends a transaction.
+    // Any error aborts the transaction.
     if isInside, command.client.transaction != nil { return command.client.abortTransaction() }
     if error.code == ErrorCode.writeConflict.name { return command.writer.abandon() }
     guard command.writer.changeCount > 0, walFailure == nil else { return }
     if error.category == .interrupted {
-      // How far it came can't be repeated, so it has not begun. Rereading the disk drops what is
-      // not durable, so earlier writes that were acknowledged without a sync are synced first.
+      // An interrupted command cannot be replayed deterministically, so it is rolled back entirely.
+      // Reloading from disk drops unsynced writes, so first sync any that were already
+      // acknowledged.
       var cause = StorageError.interrupted
       do throws(StorageError) { try syncWAL() } catch {
         cause = error
@@ -129,14 +133,15 @@ extension DocumentEngine {
     } else if command.name == "getMore" || command.name == "killCursors",
       case .traced? = command.client.lastCommand
     {
-      // The cursor belongs to the traced query, whose counts keep up with it.
+      // The cursor belongs to the traced query, whose counters are updated as the cursor is read.
     } else {
       command.client.lastCommand = .other(
         name: command.name, database: command.database, collection: command[command.name]?.text)
     }
   }
 
-  /// Begins a transaction where the command says so, and checks that there is one where it must be.
+  /// Starts a transaction if the command has `startTransaction`, or checks that the transaction it
+  /// refers to exists.
   private func enterTransaction(
     _ document: BSONDocument, _ client: ClientSession, _ name: String, _ entry: CommandTable.Entry
   ) throws(EngineError) {

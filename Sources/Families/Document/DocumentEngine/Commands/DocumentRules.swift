@@ -2,7 +2,8 @@ import EngineAPI
 
 /// The rules that every stored document must satisfy.
 enum DocumentRules {
-  /// Documents of users leave some depth to what the server puts around them.
+  /// The nesting limit for user documents. It is below the BSON limit to leave room for the
+  /// server's enclosing documents.
   private static let depthMax = 180
 
   static func check(_ document: BSONDocument) throws(EngineError) {
@@ -59,8 +60,8 @@ enum DocumentRules {
   }
 
   /// Checks a document against its collection's validator.
-  /// - Parameter old: what an update began with: under `moderate`, a document that was invalid may
-  ///   stay so.
+  /// - Parameter old: the document before an update. At validation level `moderate`, an already
+  ///   invalid document may stay invalid.
   static func validate(
     _ document: BSONDocument, _ collection: Collection, _ context: CommandContext,
     old: BSONDocument? = nil
@@ -81,7 +82,7 @@ enum DocumentRules {
       do throws(EngineError) {
         return try document.withView { (view) throws(EngineError) in try validator(view.start) }
       } catch {
-        // A document on which `$expr` fails is invalid.
+        // A document is invalid if evaluating `$expr` on it fails.
         guard error.category == .usage else { throw error }
         return false
       }

@@ -10,24 +10,24 @@ struct ExplainedPlan {
     var sort = BSONDocument()
     var projection = BSONDocument()
     var skip = 0
-    /// 0 for none.
+    /// The query's limit, or 0 for no limit.
     var limit = 0
     var returnsKey = false
     var isHinted = false
     /// The stage that consumes the results, such as `COUNT` or `UPDATE`.
     var root: String?
 
-    /// The collection knows how many documents it has.
+    /// Whether the count can be read from the collection's metadata, without a scan.
     var isFastCount: Bool { root == "COUNT" && filter.isEmpty && !isHinted }
   }
 
   let shape: Shape
   let collection: Collection?
   let path: AccessPath
-  /// nil if the plan did not run.
+  /// The execution statistics, or nil if the plan did not run.
   var counts: ReadingCounts?
 
-  /// The stages that find and sort the documents, from the outermost in.
+  /// Returns the names of the stages that find and sort documents, outermost first.
   static func stageNames(_ plan: QueryPlan) -> [String] {
     let access: [String]
     switch plan.path {
@@ -117,7 +117,7 @@ struct ExplainedPlan {
     return stage
   }
 
-  /// The fields of a stage that reads documents.
+  /// Returns the `explain` fields of a stage that reads documents.
   private func reading(_ filter: BSONDocument) -> BSONDocument {
     var fields: BSONDocument = filter.isEmpty ? [:] : ["filter": .document(filter)]
     if let counts { fields.append("docsExamined", .integer(counts.documentsExamined)) }
@@ -221,6 +221,6 @@ extension IndexScan {
     distinctPosition != nil ? "DISTINCT_SCAN" : isCountScan ? "COUNT_SCAN" : "IXSCAN"
   }
 
-  /// Whether it only counts contiguous keys.
+  /// Whether the scan only counts a contiguous range of keys.
   var isCountScan: Bool { isCounting && keyFilter == nil && order == .none && singleRange != nil }
 }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `explain`: the plan of a query, and what running it cost.
+/// The `explain` command, which reports a query's plan and execution statistics.
 ///
 /// **Source:** MongoDB 7.0 manual, "Explain Results".
 enum Explaining {
@@ -109,7 +109,7 @@ enum Explaining {
     return reply(command, namespace, query, shape, returned: runs ? returned : nil)
   }
 
-  /// - Parameter returned: nil if the plan did not run.
+  /// - Parameter returned: the number of documents returned, or nil if the plan did not run.
   private static func reply(
     _ command: Command, _ namespace: Namespace, _ query: PreparedQuery?,
     _ shape: ExplainedPlan.Shape, returned: Int?

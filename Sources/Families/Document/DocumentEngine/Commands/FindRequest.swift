@@ -8,7 +8,7 @@ struct FindRequest {
   var lets = BSONDocument.empty
   var hint: BSONValue?
   var skip = 0
-  /// 0 for no limit.
+  /// The maximum number of documents, or 0 for no limit.
   var limit = 0
   var batchSize: Int?
   var isSingleBatch = false
@@ -38,7 +38,7 @@ struct FindRequest {
     }
   }
 
-  /// Whether it wants the first match as it is stored.
+  /// Whether the request needs only the first match, unmodified.
   var isPlain: Bool {
     sort.isEmpty && projection.isEmpty && lets.isEmpty && hint == nil && skip == 0
       && batchSize != 0 && !showsRecordID && !returnsKey && minimum == nil && maximum == nil
@@ -125,7 +125,7 @@ struct SummaryRequest {
   var filter = BSONDocument.empty
   var hint: BSONValue?
   var skip = 0
-  /// 0 for no limit.
+  /// The maximum number of documents to count, or 0 for no limit.
   var limit = 0
   /// The path whose values `distinct` returns.
   var key = ""

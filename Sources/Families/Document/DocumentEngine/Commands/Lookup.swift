@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// `{_id: 5}`, the commonest of all queries: it needs no plan, and no test of what it finds.
+/// The fast path for `{_id: 5}`, the most common query, which needs neither planning nor filtering.
 ///
-/// **Source:** MongoDB 8.0, db/exec/express: express plans for equalities with `_id`.
+/// **Source:** MongoDB 8.0, db/exec/express: express plans for equality on `_id`.
 extension Command {
-  /// Looks for the one document that a filter asks for by its `_id`, and tells of it (`\why`).
-  /// - Returns: nil if the filter asks for anything else. Otherwise the record, or nil within if
-  ///   there is none.
+  /// Finds the document that an `_id` equality filter selects, and records a trace for `\why`.
+  /// - Returns: nil if the filter is anything else. Otherwise the record number, or `.some(nil)` if
+  ///   no document matches.
   func lookUp(_ filter: BSONDocument, _ collection: Collection) -> Int?? {
     guard let found = filter.withView({ Self.find($0, collection, context.collation) }) else {
       return nil
@@ -15,7 +15,7 @@ extension Command {
     return .some(found)
   }
 
-  /// The same, with no word of it.
+  /// Like `lookUp`, but records no trace.
   static func find(_ filter: BSONView, _ collection: Collection, _ collation: Collation?) -> Int?? {
     var elements = filter.elements
     guard let field = elements.next(), field.isID, elements.next() == nil else { return nil }
@@ -36,7 +36,7 @@ extension CommandTrace {
 }
 
 extension DocumentEngine {
-  /// What a `find` that needs no more than its answer leaves behind, as any command does.
+  /// Does the usual per-command bookkeeping for a `find` that bypassed command execution.
   func noteLookup(_ trace: CommandTrace, _ client: ClientSession) throws(EngineError) {
     try heal()
     commandCounts["find", default: 0] += 1
@@ -47,7 +47,8 @@ extension DocumentEngine {
     lastClient = client
   }
 
-  /// The plan of an update. Loops ask for the same one again and again, so the last is kept.
+  /// Returns the compiled plan for an update. The last plan is cached, because loops repeat the
+  /// same update.
   func updatePlan(_ update: BSONDocument, _ context: CommandContext) throws(EngineError)
     -> UpdatePlan
   {

@@ -112,7 +112,7 @@ struct MapReduce {
     ["_id": key, "value": try call(.finalize, key, try call(.reduce, key, .array(values)))]
   }
 
-  /// The results, in the order of their keys.
+  /// Computes the results, sorted by key.
   private func compute(_ parser: PipelineParser) throws(EngineError) -> [BSONDocument] {
     _ = try call(.begin, this: .document(scope))
     var groups: [[UInt8]: (key: BSONValue, values: [BSONValue])] = [:]

@@ -1,9 +1,9 @@
-/// Numbers of users, which may be as large as there are any.
+/// Overflow-safe operations for user-supplied integers, which may have any value.
 extension Int {
-  /// How far it is from 0.
+  /// The absolute value, clamped to `Int.max`.
   var distance: Int { Int(clamping: magnitude) }
 
-  /// The sum, or the greatest number if that has no room.
+  /// Returns the sum, clamped to the range of `Int` on overflow.
   func saturatingAdd(_ other: Int) -> Int {
     let (sum, overflow) = addingReportingOverflow(other)
     return overflow ? (other < 0 ? .min : .max) : sum

@@ -1,20 +1,20 @@
 import EngineAPI
 
-/// `db.setProfilingLevel()`: the commands that ran, or those of them that took long.
+/// The database profiler (`db.setProfilingLevel()`), which records all commands or only slow ones.
 struct Profiler {
   static let entryCountMax = 1000
 
-  /// Which commands of a database are recorded.
+  /// The profiler settings of one database.
   struct Settings {
-    /// 0 for none, 1 for slow ones, 2 for all.
+    /// The profiling level: 0 for off, 1 for slow commands, 2 for all commands.
     var level = 0
     var slowMilliseconds = 100
-    /// At level 1, selects the entries in place of ``slowMilliseconds``.
+    /// At level 1, a filter that selects the entries to record instead of ``slowMilliseconds``.
     var filter: (document: BSONDocument, test: DocumentTest)?
   }
 
   private var levels: [String: Settings] = [:]
-  /// Whether commands of some database are recorded.
+  /// Whether profiling is enabled for any database.
   private(set) var isOn = false
   private(set) var entries: [String: [BSONDocument]] = [:]
 
@@ -60,7 +60,7 @@ struct Profiler {
     entries[database] = nil
   }
 
-  /// Forgets a dropped database.
+  /// Removes the profiler state of a dropped database.
   mutating func remove(_ database: String) {
     entries[database] = nil
     set(nil, for: database)
@@ -80,7 +80,7 @@ struct Profiler {
 }
 
 extension DocumentEngine {
-  /// The start of an operation. The clock is read only while the profiler is on.
+  /// The timestamp for the start of an operation. The clock is read only while the profiler is on.
   var profilerTime: UInt64 { profiler.isOn ? environment.time.monotonicNanoseconds : 0 }
 }
 
@@ -144,7 +144,7 @@ extension Command {
     engine.profiler.add(entry, to: database)
   }
 
-  /// `COLLSCAN`, or `IXSCAN { age: 1 }`.
+  /// A summary of the plan, such as `COLLSCAN` or `IXSCAN { age: 1 }`.
   private var planSummary: String {
     let indexes = Namespace(text: trace.namespace).flatMap(catalog.collection)?.indexes ?? []
     let scans = (trace.way?.path.scans ?? []).compactMap { scan in

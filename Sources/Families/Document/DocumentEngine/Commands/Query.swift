@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A query on one collection, from its parts to a stream of documents.
+/// The parts of a query on one collection: filter, sort, projection, skip and limit.
 struct Query {
   var filter: BSONDocument = [:]
   var sort: BSONDocument = [:]
@@ -10,7 +10,8 @@ struct Query {
   var hint: BSONValue?
   var lets: BSONDocument = [:]
 
-  /// Variables of the command, and an expression's scope that has their values.
+  /// Evaluates a command's `let` variables, and returns a parser and scope in which they are
+  /// defined.
   static func scope(_ lets: BSONDocument, _ context: CommandContext) throws(EngineError)
     -> (parser: ExpressionParser, scope: ExpressionScope)
   {
@@ -18,7 +19,7 @@ struct Query {
     let scope = ExpressionScope(context)
     for (name, value) in lets {
       try ExpressionParser.checkName(name)
-      // Each sees those before it.
+      // Each variable can refer to the earlier ones.
       let found = try parser.parse(value).evaluate(scope)
       scope.set(parser.define(name), found)
     }
@@ -79,7 +80,7 @@ struct PreparedQuery {
     }
   }
 
-  /// Reads the documents that match, in the order of the plan.
+  /// Returns a producer of the matching documents, in plan order.
   func producer() throws(EngineError) -> any DocumentProducer {
     guard let collection else { return ListProducer([]) }
     let probe = HashProbe(collection: collection, context: context)
@@ -108,7 +109,7 @@ struct PreparedQuery {
     }
   }
 
-  /// What reading one document has cost.
+  /// Adds a single-document lookup to the execution statistics, and returns its record.
   private func counted(_ record: Int?) -> [(record: Int, metadata: DocumentMetadata)] {
     guard let record else { return [] }
     counts.keysExamined += 1
@@ -117,7 +118,7 @@ struct PreparedQuery {
     return [(record, DocumentMetadata(record: record))]
   }
 
-  /// All records that match, before any of them is changed.
+  /// Collects all matching record numbers up front, so that the caller can then modify them.
   func records(limit: Int) throws(EngineError) -> [Int] {
     if case .identity(let record) = plan.path { return counted(record).map(\.record) }
     let collector = RecordCollector(limit: limit)
@@ -125,7 +126,7 @@ struct PreparedQuery {
     return collector.records
   }
 
-  /// For `\why` and views.
+  /// Records the plan in the command's trace, for `\why` and views.
   func trace(_ command: Command, _ filterDocument: BSONDocument) {
     command.trace.namespace = collection?.name ?? command.database
     command.trace.filter = filterDocument

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `find`, `aggregate`, `count`, `distinct`, and cursors.
+/// The read commands: `find`, `aggregate`, `count`, `distinct` and the cursor commands.
 enum Reading {
   @Sendable
   static func find(_ command: Command) throws(EngineError) -> BSONDocument {
@@ -22,7 +22,7 @@ enum Reading {
     return reply
   }
 
-  /// Builds what `find` runs; `explain` looks at it.
+  /// Builds the stream that `find` runs. `explain` uses it too.
   static func prepareFind(_ request: FindRequest, _ command: Command, _ namespace: Namespace)
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
@@ -86,7 +86,8 @@ enum Reading {
     return SortStage(try SortPattern(sort), limit: limit, context, next)
   }
 
-  /// The fields that a projection keeps, if it keeps some and computes nothing.
+  /// Returns the paths that an inclusion projection keeps, or nil if it excludes or computes
+  /// fields.
   static func neededPaths(_ projection: BSONDocument) -> [String]? {
     guard !projection.isEmpty else { return nil }
     guard projection["_id"].map({ $0.isNumber || $0.type == .bool }) ?? true else { return nil }
@@ -102,7 +103,7 @@ enum Reading {
     return isInclusion ? paths : nil
   }
 
-  /// A view is a pipeline over another collection; `find` on it goes on with that.
+  /// Runs `find` on a view by appending equivalent stages to the view's pipeline.
   private static func viewStream(_ request: FindRequest, _ command: Command, _ view: Collection)
     throws(EngineError) -> DocumentStream
   {
@@ -160,7 +161,8 @@ enum Reading {
       return try command.reply(stream, namespace, batchSize: request.batchSize)
     }
     let (stream, query) = try parser.prepare(request.stages, command)
-    // A pipeline that writes runs now, also for an empty first batch: `getMore` journals nothing.
+    // A pipeline that writes must run now, even if the first batch is empty, because `getMore` does
+    // not write to the journal.
     let reply = try command.reply(
       stream, namespace, batchSize: request.isWriting ? nil : request.batchSize)
     query?.traceCounts(command)

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// `collStats`, `dbStats`, `serverStatus`: sizes and counts.
+/// Commands that report sizes and counts: `collStats`, `dbStats` and `serverStatus`.
 enum Statistics {
   static let table: [String: CommandTable.Handler] = [
     "collStats": collection, "collstats": collection, "dbStats": database, "dbstats": database,
     "serverStatus": server, "dataSize": dataSize, "top": top,
   ]
 
-  /// What a collection takes.
+  /// Returns a collection's storage statistics.
   static func storage(of collection: Collection, scale: Int) -> BSONDocument {
     let scale = max(1, scale)
     let (count, size) = (collection.records.count, collection.records.sizeBytes)
@@ -96,7 +96,7 @@ enum Statistics {
 
   @Sendable
   private static func server(_ command: Command) throws(EngineError) -> BSONDocument {
-    // MongoDB takes any field as the name of a section, and omits it if its value is false.
+    // MongoDB treats any field as a section name, and omits that section if the value is false.
     let sections = try command.readData { _ in }
     let engine = command.engine
     let uptime = command.context.nowMilliseconds - engine.openedMilliseconds

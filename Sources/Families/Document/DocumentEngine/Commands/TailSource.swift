@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// `find` with `tailable`: the documents of a capped collection, and those that will be added.
+/// A tailable cursor, which returns the documents of a capped collection and then any that are
+/// added later.
 final class TailSource: BatchSource {
   private let engine: DocumentEngine
   private let namespace: Namespace
@@ -9,7 +10,7 @@ final class TailSource: BatchSource {
   private let results = ResultList()
   private var nextRecord = 0
   private var isAtLimit = false
-  /// The collection is gone, or the limit is reached.
+  /// Whether the collection was dropped or the limit was reached.
   private(set) var isExhausted = false
 
   let resumeToken: BSONDocument? = nil

@@ -5,23 +5,24 @@ struct WriteRequest {
   /// One update or delete.
   struct Statement {
     var filter = BSONDocument.empty
-    /// Nil for a delete.
+    /// The update document or pipeline, or nil for a delete.
     var change: BSONValue?
     var arrayFilters: [BSONValue] = []
     var isMulti = false
     var isUpsert = false
     var hint: BSONValue?
     var collation: BSONDocument?
-    /// `c`: variables of a pipeline update, whose values are not expressions.
+    /// The `c` field: constant variables for a pipeline update, which are not evaluated as
+    /// expressions.
     var constants: BSONDocument?
-    /// As the client sent it.
+    /// The statement as the client sent it.
     var document = BSONDocument.empty
   }
 
   var statements: [Statement] = []
   var isOrdered = true
   var lets = BSONDocument.empty
-  /// Only for `findAndModify`.
+  /// The sort order. Like `projection` and `returnsNew`, it is used only by `findAndModify`.
   var sort = BSONDocument.empty
   var projection = BSONDocument.empty
   var returnsNew = false

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `update` and `findAndModify`.
+/// The `update` and `findAndModify` commands.
 extension Writing {
   @Sendable
   static func update(_ command: Command) throws(EngineError) -> BSONDocument {
@@ -32,7 +32,7 @@ extension Writing {
     return reply
   }
 
-  /// - Returns: nil if there is no collection and none is to be made.
+  /// - Returns: nil if the collection does not exist and is not being created.
   static func existing(_ command: Command, orMake isMaking: Bool) throws(EngineError) -> Collection?
   {
     let found = isMaking ? try target(command) : command.catalog.collection(try command.namespace())
@@ -41,7 +41,7 @@ extension Writing {
     return found
   }
 
-  /// What one update did.
+  /// The result of one update statement.
   struct Outcome {
     var matched = 0
     var modified = 0
@@ -61,7 +61,7 @@ extension Writing {
     return try UpdatePlan(change, arrayFilters: statement.arrayFilters, lets: lets, command.context)
   }
 
-  /// What an update asks for.
+  /// The parameters of one update statement.
   struct Update {
     var filter: BSONDocument
     var plan: UpdatePlan
@@ -105,7 +105,8 @@ extension Writing {
     return outcome
   }
 
-  /// An upsert builds its document from the filter's equalities, which `$expr` does not reveal.
+  /// Rejects an upsert with `$expr`, from which the equalities for the new document cannot be
+  /// extracted.
   private static func checkUpsert(
     _ filter: BSONDocument, lets: BSONDocument, _ context: CommandContext
   ) throws(EngineError) {
@@ -117,7 +118,8 @@ extension Writing {
     }
   }
 
-  /// MongoDB 7.0 can only select and change the `metaField` of a time series, for all matches.
+  /// MongoDB 7.0 allows only multi-updates on a time series, and they can match and modify only the
+  /// `metaField`.
   private static func checkTimeSeries(
     _ update: Update, _ collection: Collection, _ context: CommandContext
   ) throws(EngineError) {
@@ -139,7 +141,7 @@ extension Writing {
     }
   }
 
-  /// Changes all documents that match, or the first.
+  /// Updates all matching documents, or only the first unless `isMulti` is set.
   private static func updateAll(
     _ update: Update, _ collection: Collection, _ command: Command, _ outcome: inout Outcome
   ) throws(EngineError) {
@@ -162,8 +164,8 @@ extension Writing {
     }
   }
 
-  /// Which element of an array `$` stands for. It is asked just before the update, as the query has
-  /// gone on since it matched.
+  /// Returns the array index that the positional `$` refers to. The filter is run again, because
+  /// the query has since moved on to other documents.
   private static func matchedElement(
     _ details: MatchDetails?, _ test: DocumentTest?, _ document: UnsafeRawPointer
   ) throws(EngineError) -> Int? {
@@ -190,7 +192,8 @@ extension Writing {
     return (old, new, true)
   }
 
-  /// The document that an upsert makes: what the query says must be equal, then the update.
+  /// Builds the document for an upsert from the filter's equality conditions, then applies the
+  /// update.
   private static func upserted(_ filter: BSONDocument, _ plan: UpdatePlan, _ command: Command)
     throws(EngineError) -> BSONDocument
   {
@@ -229,7 +232,7 @@ extension Writing {
     }
   }
 
-  // MARK: - One document, changed and given back
+  // MARK: - findAndModify
 
   @Sendable
   static func findAndModify(_ command: Command) throws(EngineError) -> BSONDocument {
@@ -248,7 +251,7 @@ extension Writing {
     let plan = try plan(statement, lets: lets, command)
     if isUpserting { try checkUpsert(filter, lets: lets, context) }
     let scope = try Query.scope(lets, context)
-    // A mistake in the projection is found before anything is written.
+    // Parse the projection first, so that an error in it is reported before anything is written.
     let fields = request.projection
     let projection =
       fields.isEmpty ? nil : try FindProjection(fields, filter: filter, context, scope)

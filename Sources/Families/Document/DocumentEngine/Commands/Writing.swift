@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `insert`, `update`, `delete`, `findAndModify`.
+/// The write commands: `insert`, `update`, `delete` and `findAndModify`.
 enum Writing {
-  /// The collection that is written to; made if it is not there.
+  /// Returns the target collection, creating it if it does not exist.
   static func target(_ command: Command) throws(EngineError) -> Collection {
     let namespace = try command.namespace()
     if let found = command.catalog.collection(namespace) {
@@ -25,11 +25,11 @@ enum Writing {
     }
   }
 
-  /// The `comment` of an import's inserts. An import is all or nothing, so it runs in a transaction
-  /// whatever the kind of its collection.
+  /// The `comment` that marks an import's inserts. An import is atomic, so it runs in a transaction
+  /// regardless of the collection type.
   static let importComment = "loupe import"
 
-  /// Refuses to write to a capped or time series collection in a transaction.
+  /// Rejects writes to a capped or time series collection in a transaction.
   static func checkTransaction(of command: Command, on collection: Collection?) throws(EngineError)
   {
     guard let collection, collection.isCapped || collection.timeSeries != nil,
@@ -42,7 +42,7 @@ enum Writing {
         + " are not allowed on \(kind) collections.")
   }
 
-  /// Errors of single writes, as replies list them.
+  /// The errors of individual writes, for the reply's `writeErrors`.
   struct Errors {
     private(set) var list: [BSONValue] = []
 
@@ -50,8 +50,8 @@ enum Writing {
       list.append(.document(BSONDocument(writeError: error, at: index)))
     }
 
-    /// Fields that drivers read besides the message: which key is there twice, or why a document
-    /// is not valid.
+    /// Returns the extra error fields that drivers read: the duplicate key, or the details of a
+    /// validation failure.
     static func details(of error: EngineError) -> [(name: String, value: BSONValue)] {
       guard let detail = error.detail, let found = try? ExtendedJSONReader.value(detail) else {
         return []
@@ -65,14 +65,15 @@ enum Writing {
     }
   }
 
-  /// Whether an error concerns one write, and the others may go on. In a transaction they may not,
-  /// and what would not happen again is told by an error of the whole.
+  /// Whether an error affects only one write and belongs in `writeErrors`. Interrupts, I/O errors
+  /// and conflicts fail the whole command instead.
   static func isSingle(_ error: EngineError, _ command: Command) -> Bool {
     error.category != .interrupted && error.category != .device
       && error.category != .conflict
   }
 
-  /// Whether the writes behind one that failed are left out.
+  /// Whether the remaining writes are skipped after one fails. In a transaction they always are,
+  /// and the transaction is aborted.
   static func ends(_ command: Command, isOrdered: Bool) -> Bool {
     guard command.client.transaction != nil else { return isOrdered }
     command.client.abortTransaction()
@@ -101,7 +102,7 @@ enum Writing {
     }
   }
 
-  /// Inserts documents from where they lie in the command.
+  /// Inserts documents directly from the command's buffer.
   private static func insert(
     _ list: BSONView, _ collection: Collection, isOrdered: Bool, _ command: Command
   )
@@ -133,7 +134,7 @@ enum Writing {
     return reply
   }
 
-  /// Gives a document its `_id`, checks it, and puts it in.
+  /// Adds an `_id` if needed, then validates and inserts the document.
   static func insert(
     _ document: UnsafeRawPointer, into collection: Collection, _ command: Command
   ) throws(EngineError) {
@@ -155,7 +156,7 @@ enum Writing {
     return elements.next()?.isID ?? false
   }
 
-  /// `_id` comes first, and is made if it is missing.
+  /// Returns the document with `_id` as its first field, generating one if it is missing.
   static func prepared(_ document: BSONDocument, _ command: Command) -> BSONDocument {
     if document.withView({ startsWithID($0.start) }) { return document }
     var writer = BSONWriter(capacity: document.sizeBytes + 20)
@@ -212,7 +213,7 @@ enum Writing {
   }
 
   /// Starts one statement, which has its own collation.
-  /// - Returns: its variables.
+  /// - Returns: the statement's variables.
   static func begin(
     _ statement: WriteRequest.Statement, of request: WriteRequest, _ collection: Collection?,
     _ command: Command
@@ -228,8 +229,8 @@ enum Writing {
     return lets
   }
 
-  /// Deletes all documents that match, or the first.
-  /// - Returns: how many.
+  /// Deletes all matching documents, or only the first if `isSingle` is set.
+  /// - Returns: the number of documents deleted.
   static func delete(
     _ filter: BSONDocument, hint: BSONValue?, isSingle: Bool, lets: BSONDocument = .empty,
     _ collection: Collection?, _ command: Command
@@ -252,7 +253,7 @@ enum Writing {
 }
 
 extension BSONDocument {
-  /// An element of a reply's `writeErrors`.
+  /// Creates an element of a reply's `writeErrors`.
   package init(writeError error: EngineError, at index: Int) {
     self = [
       "index": .integer(index), "code": .integer(ErrorCode.number(of: error.code)),

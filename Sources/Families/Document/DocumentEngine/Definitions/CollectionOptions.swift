@@ -51,7 +51,7 @@ struct CollectionOptions {
     add("max", count.map(Self.cappedCount))
   }
 
-  /// Zero and negative counts mean no limit.
+  /// Normalizes the `max` option of a capped collection. Zero and negative counts mean no limit.
   static func cappedCount(_ count: Int) -> BSONValue {
     .integer(count > 0 ? count : Int(Int32.max))
   }
@@ -115,7 +115,8 @@ struct CollectionOptions {
     return .document(series)
   }
 
-  /// Reads the bucket size of a time series. Loupe lists it, but stores measurements one by one.
+  /// Reads the bucket size of a time series. Loupe reports it, but stores measurements
+  /// individually.
   static func readBuckets(_ options: Options) throws(EngineError) -> BSONDocument? {
     let granularity = try options.choice("granularity", among: granularities.map(\.0))
     let span = try options.integer("bucketMaxSpanSeconds", atLeast: 1)

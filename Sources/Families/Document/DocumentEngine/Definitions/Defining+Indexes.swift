@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// `createIndexes`, `dropIndexes` and `listIndexes`.
+/// The `createIndexes`, `dropIndexes` and `listIndexes` commands.
 extension Defining {
   @Sendable
   static func createIndexes(_ command: Command) throws(EngineError) -> BSONDocument {
     let given = try command.read { (options) throws(EngineError) in
       try options.ignoreHint("commitQuorum", .any)
-      // Sent by mongorestore. Unknown index options are still refused.
+      // mongorestore sends this flag. Unknown index options are still rejected.
       try options.ignoreHint("ignoreUnknownIndexOptions", .flag)
       return try options.documents("indexes") ?? options.missing("indexes", nil, placeholder: [])
     }
@@ -83,7 +83,8 @@ extension Defining {
   }
 
   /// Whether an equal index exists.
-  /// - Throws: if another index has its name, or is the same but for its name or options.
+  /// - Throws: if a different index has the same name, or an equivalent one has a different name or
+  ///   options.
   private static func contains(_ new: IndexDefinition, _ existing: [IndexDefinition])
     throws(EngineError) -> Bool
   {
@@ -94,7 +95,7 @@ extension Defining {
           + ExtendedJSONWriter.text(of: old.document))
     }
     for old in existing {
-      // These properties identify an index; two indexes may differ in nothing but one of them.
+      // These properties identify an index, so two indexes that differ in any of them can coexist.
       let isEquivalent =
         old.has(key: new.key) && old.partialFilter == new.partialFilter
         && old.collation == new.collation && old.isUnique == new.isUnique
@@ -128,7 +129,7 @@ extension Defining {
     return false
   }
 
-  /// The index with a name or a key pattern.
+  /// Returns the index with the given name or key pattern.
   static func index(_ target: BSONValue, of collection: Collection) throws(EngineError) -> Index {
     let found = collection.indexes.filter { index in
       target.document.map(index.definition.has) ?? (index.name == target.text)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Commands that make and change collections and indexes.
+/// Commands that create, modify and drop collections and indexes.
 enum Defining {
   static let table: [String: CommandTable.Handler] = [
     "drop": drop, "dropDatabase": dropDatabase, "renameCollection": rename, "collMod": modify,
@@ -11,7 +11,7 @@ enum Defining {
 
   // MARK: - Create
 
-  /// The definition of a new collection, with all that has to be drawn for it.
+  /// Builds the definition of a new collection, generating its UUID and ID.
   static func creation(
     of namespace: Namespace, options: BSONDocument, _ engine: DocumentEngine
   ) -> BSONDocument {
@@ -19,7 +19,7 @@ enum Defining {
       "create": .string(namespace.collection), "uuid": .binary(engine.makeUUID(), subtype: 4),
       "id": .integer(engine.catalog.takeID()), "options": .document(options),
     ]
-    // Recorded, because earlier releases gave the `_id` index no collation.
+    // Record the `_id` index explicitly, because earlier releases gave it no collation.
     if let collation = options["collation"] {
       definition.append("idIndex", .document(IndexDefinition.id.setting("collation", collation)))
     }
@@ -59,9 +59,9 @@ enum Defining {
     return [:]
   }
 
-  // MARK: - Drop, rename, change
+  // MARK: - Drop, rename and convert
 
-  /// - Throws: `LockTimeout` while a transaction has written to a collection.
+  /// - Throws: `LockTimeout` if an open transaction has written to the collection.
   static func checkFree(_ collection: Collection, _ engine: DocumentEngine)
     throws(EngineError)
   {

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Makes, changes and removes collections and indexes.
+/// Applies definitions that create, modify and drop collections and indexes.
 ///
-/// A definition is a command that says all: with the numbers and names that were given on the way.
-/// It is run once for the user and, after a crash, once more from the journal.
+/// A definition is a self-contained command that includes all generated IDs and names. It is
+/// applied once for the client, and again from the journal during crash recovery.
 struct Definitions {
   let engine: DocumentEngine
   let catalog: Catalog
@@ -13,7 +13,7 @@ struct Definitions {
     self.catalog = catalog
   }
 
-  /// - Parameter context: nil where the indexes are filled later.
+  /// - Parameter context: nil if the indexes will be built later.
   func apply(
     _ command: BSONDocument, in database: String, _ context: CommandContext? = nil
   ) throws(EngineError) {
@@ -78,12 +78,13 @@ struct Definitions {
     catalog.add(collection)
   }
 
-  /// An empty index of a definition.
+  /// Creates an empty index from its specification.
   func index(_ document: BSONDocument) throws(EngineError) -> Index {
     let definition = try IndexDefinition(document)
     let context = engine.context(for: "admin", catalog)
     definition.loadedMilliseconds = context.nowMilliseconds
-    // Keys are made in the middle of a write, and during recovery.
+    // Key generation runs in the middle of writes and during recovery, so it must not be
+    // interrupted.
     context.isInterruptible = false
     context.collation = definition.collation
     let partial = try definition.partialFilter.map { (filter) throws(EngineError) in
@@ -94,13 +95,13 @@ struct Definitions {
       keys: IndexKeys(definition, partial: partial, special: definition.specialKeys))
   }
 
-  /// Makes a test of the validator that a collection was given.
+  /// Compiles the collection's `validator` option and installs it.
   func compileValidator(of collection: Collection) throws(EngineError) {
     guard let validator = collection.options["validator"]?.document, !validator.isEmpty else {
       return collection.setValidator(nil)
     }
     let context = engine.context(for: collection.namespace.database, catalog)
-    // Recovery comes here too, also right after an interrupt.
+    // This also runs during recovery, possibly right after an interrupt.
     context.isInterruptible = false
     defer { context.isInterruptible = true }
     context.collation = collection.collation
@@ -117,7 +118,7 @@ struct Definitions {
 }
 
 extension IndexDefinition {
-  /// What makes the keys of an index that is not about the order of values; nil for the others.
+  /// The key generator for a wildcard, geospatial or text index, or nil for other indexes.
   var specialKeys: (any SpecialKeys)? {
     if fields.contains(where: { $0.kind == .wildcard }) { return WildcardKeys(self) }
     if fields.contains(where: \.isGeo) { return GeoKeys(self) }

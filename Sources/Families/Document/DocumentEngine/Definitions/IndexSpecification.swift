@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// An index as `createIndexes` asks for it, checked and completed with MongoDB's defaults.
+/// An index specification from `createIndexes`, validated and completed with MongoDB's defaults.
 ///
 /// **Source:** MongoDB 7.0 manual, "createIndexes" and the restrictions of each index type.
 struct IndexSpecification {
-  /// What is stored, and what `listIndexes` returns.
+  /// The stored specification, which `listIndexes` returns.
   private(set) var document = BSONDocument()
   private(set) var key = BSONDocument()
   private var name = ""
@@ -17,7 +17,7 @@ struct IndexSpecification {
     return errors
   }
 
-  /// - Parameter defaultCollation: the collection's, for an index that names none.
+  /// - Parameter defaultCollation: the collection's collation, used if the index specifies none.
   init(_ given: BSONDocument, defaultCollation: Collation?) throws(EngineError) {
     collation = defaultCollation
     try Options.read(given, of: "index", errors: Self.errors) { (options) throws(EngineError) in
@@ -76,7 +76,7 @@ struct IndexSpecification {
     }
     document = ["v": 2, "key": .document(key), "name": .string(name)]
     for flag in ["background", "unique", "sparse", "hidden", "prepareUnique"] {
-      // MongoDB keeps a false value only for these two.
+      // MongoDB stores a false value only for `background` and `sparse`.
       guard let isOn = try options.flag(flag), isOn || flag == "background" || flag == "sparse"
       else { continue }
       add(flag, .bool(isOn))

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// MongoDB's error codes, those that this engine gives.
+/// The subset of MongoDB's error codes that this engine returns.
 ///
 /// **Source:** MongoDB 7.0, error_codes.yml.
 package enum ErrorCode: Int, CaseIterable {
@@ -91,7 +91,7 @@ package enum ErrorCode: Int, CaseIterable {
   case notPrimaryNoSecondaryOk = 13435
   case notPrimaryOrSecondary = 13436
 
-  /// As replies write it: `DuplicateKey`.
+  /// The `codeName` used in replies, such as `DuplicateKey`.
   package var name: String {
     switch self {
     case .invalidIDField: return "InvalidIdField"
@@ -103,8 +103,8 @@ package enum ErrorCode: Int, CaseIterable {
     }
   }
 
-  /// The number of a name as ``EngineError/code`` has it: also of `Location40353`, which is what a
-  /// code without a name is called.
+  /// Returns the numeric code for a name in ``EngineError/code``, including unnamed codes such as
+  /// `Location40353`.
   package static func number(of name: String) -> Int {
     if name.hasPrefix("Location"), let number = Int(name.dropFirst(8)) { return number }
     return allCases.first { $0.name == name }?.rawValue ?? ErrorCode.internalError.rawValue
@@ -123,19 +123,19 @@ extension EngineError {
     return codes.contains { $0.name == code }
   }
 
-  /// An error of the server, by its code.
+  /// Creates a server error with a named code.
   package static func server(_ code: ErrorCode, _ message: String, hint: String? = nil)
     -> EngineError
   {
     EngineError(code.name, category(of: code), message, hint: hint)
   }
 
-  /// An error whose code has no name.
+  /// Creates a server error whose code has no name.
   package static func server(_ code: Int, _ message: String, hint: String? = nil) -> EngineError {
     EngineError("Location\(code)", .usage, message, hint: hint)
   }
 
-  /// The statement has used up its time or memory.
+  /// Creates the error for a statement that exceeded its time or memory budget.
   static func stopped(_ stop: StatementBudget.Stop) -> EngineError {
     switch stop {
     case .interrupted(.statementTimeout):

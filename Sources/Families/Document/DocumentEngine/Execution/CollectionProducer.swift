@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// What reading a collection has cost so far: `explain` and the profiler tell it.
+/// Execution statistics for reading a collection, reported by `explain` and the profiler.
 final class ReadingCounts {
   var keysExamined = 0
-  /// The keys that were within the bounds, once for each document.
+  /// The number of keys within the bounds, counted once per document.
   var keysReturned = 0
   var documentsExamined = 0
   var returned = 0
 }
 
-/// Reads all documents of a collection in their order, and hands on those that pass a test.
+/// A collection scan: reads all documents in natural order and emits those that pass the filter.
 final class ScanProducer: DocumentProducer {
-  /// The command is asked whether it may go on once for so many documents.
+  /// The number of documents between checks for interrupts and budget limits.
   static let pollInterval = 1024
 
   private let collection: Collection
@@ -58,7 +58,7 @@ final class ScanProducer: DocumentProducer {
   }
 }
 
-/// Documents by their record numbers.
+/// Produces documents from a list of record numbers.
 final class RecordProducer: DocumentProducer {
   private let collection: Collection
   private let records: [(record: Int, metadata: DocumentMetadata)]

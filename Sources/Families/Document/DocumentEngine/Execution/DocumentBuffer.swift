@@ -8,7 +8,7 @@ struct DocumentBuffer: ~Copyable {
 
   deinit { memory.deallocate() }
 
-  /// Starts a document that will not be larger than a given size.
+  /// Starts a new document of at most `sizeBytesMax` bytes.
   @inline(__always)
   mutating func begin(sizeBytesMax: Int) {
     count = 4

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Replaces the repeated scans of a correlated `$lookup` pipeline by a hash join:
+/// Replaces the repeated scans of a correlated `$lookup` pipeline with a hash join:
 ///
 ///     {$match: {$expr: {$eq: ["$customer", "$$id"]}}}     with no index on `customer`
 ///
@@ -43,7 +43,7 @@ struct HashProbe {
     return keys.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }.map(\.record)
   }
 
-  /// The shortest list that one of the tables gives.
+  /// Returns the shortest candidate list that any of the hash tables yields.
   private func candidates(_ bounds: [ExpressionBound]) throws(EngineError) -> [Int]? {
     var lists: [[Int]] = []
     let equalities = bounds.filter { $0.relation == .compares(.equal) }
@@ -78,8 +78,8 @@ struct HashProbe {
     }
   }
 
-  /// - Parameter keys: makes a document's keys from the values of the expressions.
-  /// - Returns: nil while scanning has cost less than a table would.
+  /// - Parameter keys: computes a document's keys from the values of the expressions.
+  /// - Returns: nil until the scans so far have cost as much as building the table.
   private func table(
     _ kind: JoinTableCache.Keys, _ expressions: [BSONValue], keys: ([BSONValue]) -> [[UInt8]]
   ) throws(EngineError) -> JoinTable? {

@@ -3,28 +3,28 @@ import EngineAPI
 /// Reads documents through one index scan, or through several in turn for an `$or`. Each document
 /// is produced once.
 final class IndexProducer: DocumentProducer {
-  /// The documents of this many keys are prefetched together.
+  /// The number of keys whose documents are prefetched together.
   private static let aheadCount = 16
 
   private let collection: Collection
   private let context: CommandContext
   private let test: DocumentTest?
   private let counts: ReadingCounts
-  /// The scans that have not started, with their indexes as they were when the query was planned.
+  /// The scans that have not started yet, each with its index as of planning time.
   private var waiting: ArraySlice<(scan: IndexScan, index: Index)>
   private var scan: IndexScan
   private var index: Index
   /// One reader, or one for each part of a merge.
   private var readers: [IndexReader] = []
-  /// For a merge, each reader's current key; nil once the reader is at its end.
+  /// For a merge, each reader's current key, or nil once that reader is exhausted.
   private var heads: [(entry: KeyEntry, sortKey: [UInt8])?] = []
   /// The reader whose key a merge produced last. It advances only when another key is needed.
   private var lastHead: Int?
   private var keyTest: DocumentTest?
-  /// Keys that were read ahead; nil for one that was outside of the bounds.
+  /// The keys that were read ahead. A nil entry is a key outside the bounds.
   private var ahead: [KeyEntry?] = []
   private var takenCount = 0
-  /// The records that were already found; nil if none can be found twice.
+  /// The records already produced, for deduplication. Nil if duplicates are impossible.
   private var seen: Set<Int>?
   private var skipCount: Int
   /// Keeps the prefetching loads from being optimized away.
@@ -75,7 +75,7 @@ final class IndexProducer: DocumentProducer {
 
   // MARK: - Keys
 
-  /// - Returns: false if there are no more keys.
+  /// Refills the read-ahead buffer. Returns false if there are no more keys.
   private func readAhead() throws(EngineError) -> Bool {
     ahead.removeAll(keepingCapacity: true)
     takenCount = 0
@@ -103,7 +103,7 @@ final class IndexProducer: DocumentProducer {
     }
   }
 
-  /// A reader's next key within the bounds, with the bytes that order it.
+  /// Returns a reader's next key within the bounds, and its sort key.
   private func nextKey(of reader: Int) throws(EngineError) -> (entry: KeyEntry, sortKey: [UInt8])? {
     while let step = readers[reader].next() {
       counts.keysExamined += 1
@@ -132,10 +132,10 @@ final class IndexProducer: DocumentProducer {
 
   // MARK: - Documents
 
-  /// - Returns: false if no further document is wanted.
+  /// - Returns: false if the stage needs no more documents.
   @inline(__always)
   private func take(_ entry: KeyEntry, into stage: any Stage) throws(EngineError) -> Bool {
-    // nil if the key cannot give its values; then the document decides.
+    // The field values decoded from the key, or nil if the document must be fetched instead.
     var values: BSONDocument?
     if keyTest != nil || scan.isCovered && !scan.isCounting {
       values = try document(of: entry)
@@ -169,7 +169,7 @@ final class IndexProducer: DocumentProducer {
     return try stage.take(document, metadata)
   }
 
-  /// A document with the fields whose values a key stores.
+  /// Builds a document from the field values stored in an index key.
   private func document(of entry: KeyEntry) throws(EngineError) -> BSONDocument? {
     guard let values = KeyDecoder.values(entry, index.definition) else { return nil }
     var document = BSONDocument()

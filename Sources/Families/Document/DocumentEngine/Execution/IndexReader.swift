@@ -18,7 +18,7 @@ struct IndexReader {
   /// An interval in its stored form.
   private struct Range {
     let bytes: KeyRange
-    /// The stored bytes of the value that a scan meets first, if the interval includes it.
+    /// The encoded endpoint that the scan reaches first, if the interval includes it.
     let firstValue: [UInt8]?
   }
 
@@ -30,7 +30,7 @@ struct IndexReader {
   /// The ranges of each field, in the order of the scan. Empty for contiguous bounds.
   private var ranges: [[Range]] = []
   private var cursor: KeyCursor?
-  /// The keys up to here are within the bounds; nil if the next key must be checked.
+  /// The key up to which all keys are within the bounds, or nil if the next key must be checked.
   private var end: [UInt8]?
 
   init(_ tree: KeyTree, _ scan: IndexScan) {
@@ -55,7 +55,7 @@ struct IndexReader {
     if !ranges.contains(where: \.isEmpty) { seek(after: [], to: ranges[0][0], at: 0) }
   }
 
-  /// Whether the scan learns that it is over by examining a key.
+  /// Whether the scan must examine one more key to detect its end.
   var examinesLastKey: Bool { !ranges.isEmpty }
 
   /// - Returns: nil at the end of the scan.
@@ -68,7 +68,8 @@ struct IndexReader {
       guard examinesLastKey else { return nil }
       guard check(entry) else { return .outside }
     }
-    // A key that has lost its values may stand for different ones, such as null and missing.
+    // A key whose values cannot be decoded may represent several distinct values, such as null and
+    // missing.
     if let position = scan.distinctPosition, entry.kinds != KeyDecoder.lost {
       let key = entry.bytes
       let size = scan.fieldEnds(in: key, count: position + 1)[position]
@@ -104,7 +105,7 @@ struct IndexReader {
     return true
   }
 
-  /// The first range that the scan has not yet passed when it is at a value.
+  /// Returns the first range that a scan positioned at `value` has not yet passed.
   private func firstRange(in ranges: [Range], notBefore value: ArraySlice<UInt8>) -> Range? {
     var (low, high) = (0, ranges.count)
     while low < high {
@@ -115,14 +116,15 @@ struct IndexReader {
     return low < ranges.count ? ranges[low] : nil
   }
 
-  /// Compares as the tree does, which drops zeros at the end of a key.
+  /// Compares in the tree's key order, which ignores trailing zeros.
   private static func precedes(_ value: ArraySlice<UInt8>, _ bound: [UInt8]) -> Bool {
     value.lexicographicallyPrecedes(bound.prefix((bound.lastIndex { $0 != 0 } ?? -1) + 1))
   }
 
   // MARK: - Seeking
 
-  /// Seeks to the start of a range and, where that is a value, of the next fields' first ranges.
+  /// Seeks to the start of a range. If that start is an exact value, also seeks to the first range
+  /// of each following field.
   private mutating func seek(after prefix: ArraySlice<UInt8>, to range: Range, at position: Int) {
     if let value = range.firstValue, position + 1 < ranges.count {
       return seek(after: prefix + value, to: ranges[position + 1][0], at: position + 1)
@@ -130,7 +132,7 @@ struct IndexReader {
     seek(Array(prefix) + (scan.isForward ? range.bytes.lower : range.bytes.upper))
   }
 
-  /// Seeks past all keys that start with some complete values.
+  /// Seeks past all keys that start with the given complete field values.
   private mutating func seek(past values: ArraySlice<UInt8>) {
     seek(Array(values) + [scan.isForward ? KeyInterval.afterValue : Self.beforeValue])
   }
@@ -142,13 +144,13 @@ struct IndexReader {
 }
 
 extension IndexScan {
-  /// The offsets at which the first fields of a key end.
+  /// Returns the end offsets of the first `count` fields of a key.
   func fieldEnds(in key: [UInt8], count: Int) -> [Int] {
     var skipper = KeySkipper(key)
     return fields.prefix(count).map { skipper.skipValue(isDescending: $0.isDescending) }
   }
 
-  /// The bytes by which a merge or a sort orders a key.
+  /// Returns the bytes by which a merge or sort orders this key.
   func sortKey(of entry: KeyEntry) -> [UInt8] {
     var key = entry.bytes
     let starts = [0] + fieldEnds(in: key, count: fields.count)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `$match`
+/// The `$match` stage.
 final class MatchStage: Stage {
   private let test: DocumentTest
   private let next: any Stage
@@ -18,7 +18,7 @@ final class MatchStage: Stage {
   func finish() throws(EngineError) { try next.finish() }
 }
 
-/// `$skip`, then `$limit`.
+/// A `$skip` followed by a `$limit`.
 final class SliceStage: Stage {
   private var skipped: Int
   private var left: Int
@@ -44,7 +44,7 @@ final class SliceStage: Stage {
   func finish() throws(EngineError) { try next.finish() }
 }
 
-/// `$project`, `$addFields`, `$unset`
+/// The `$project`, `$addFields` and `$unset` stages.
 final class ProjectStage: Stage {
   private let projection: Projection
   private let next: any Stage
@@ -65,7 +65,7 @@ final class ProjectStage: Stage {
   func finish() throws(EngineError) { try next.finish() }
 }
 
-/// Makes other documents of each one: none, one or several.
+/// A stage that maps each input document to zero or more output documents.
 final class MapStage: Stage {
   typealias Body =
     (_ document: UnsafeRawPointer, _ metadata: DocumentMetadata, _ next: any Stage)
@@ -87,7 +87,7 @@ final class MapStage: Stage {
   func finish() throws(EngineError) { try next.finish() }
 }
 
-/// Keeps all documents, and hands on others when it has all of them.
+/// A blocking stage that buffers all its input and then emits the documents computed from it.
 final class CollectingStage: Stage {
   typealias Body = ([BSONDocument], _ next: any Stage) throws(EngineError) -> Void
 
@@ -123,7 +123,7 @@ final class CollectingStage: Stage {
 }
 
 extension Stage {
-  /// Hands on a document that lives by itself.
+  /// Passes an owned `BSONDocument` to this stage.
   func take(_ document: BSONDocument, _ metadata: DocumentMetadata = DocumentMetadata())
     throws(EngineError) -> Bool
   {

@@ -3,7 +3,7 @@ import EngineAPI
 /// A sort specification, such as `{a: 1, b: -1}`.
 ///
 /// A document with arrays has several candidate keys, as it would in a multikey index, and sorts by
-/// the least of them. Fields below the same array take their values from the same element.
+/// the smallest. Fields below the same array take their values from the same element.
 ///
 /// **Source:** MongoDB 7.0 manual, "Comparison/Sort Order" and "Multikey Indexes".
 struct SortPattern {
@@ -40,7 +40,8 @@ struct SortPattern {
     self.fields = fields
   }
 
-  /// The same order over a document that has the value of each field under its position.
+  /// Returns the same sort order for flattened documents, in which each sort value is stored under
+  /// its position in the pattern.
   func flattened() throws(EngineError) -> SortPattern {
     var result = self
     for index in fields.indices { result.fields[index].path = try FieldPath(String(index)) }
@@ -106,7 +107,7 @@ struct SortPattern {
 
   // MARK: - Arrays
 
-  /// How far one field's path has been followed.
+  /// The progress of resolving one field's path.
   private enum Cursor {
     case pending(BSONView, next: Int)
     case done(BSONView?)
@@ -169,7 +170,7 @@ struct SortPattern {
 
   private static func isEmpty(_ array: BSONView) -> Bool { array.sizeBytes <= 5 }
 
-  /// An empty array sorts as undefined, before null.
+  /// Maps an empty array to undefined, which sorts before null. Other values are unchanged.
   private static func whole(_ view: BSONView) -> BSONView {
     view.type == .array && isEmpty(view) ? BSONView(.undefined, view.start) : view
   }

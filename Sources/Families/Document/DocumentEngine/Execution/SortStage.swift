@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// `$sort`, with the limit that follows it, if there is one: then no more is kept than is needed.
+/// The `$sort` stage. If a limit follows, it is a top-k sort that keeps only the documents it
+/// needs.
 final class SortStage: Stage {
   private struct Item {
     var prefix: UInt64
@@ -59,7 +60,7 @@ final class SortStage: Stage {
     return true
   }
 
-  /// Lets go of what can't be among the first ones any more.
+  /// Discards the documents that can no longer be among the first `limit`.
   private func cut() {
     items.sort { $0.isBefore($1) }
     items.removeSubrange(limit...)

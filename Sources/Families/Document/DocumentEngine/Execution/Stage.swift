@@ -1,26 +1,27 @@
 import EngineAPI
 
-/// One step of a pipeline. Documents are handed from stage to stage as they lie, and copied only by
-/// those that keep them.
+/// One stage of a pipeline. Documents are passed between stages by pointer, and copied only by
+/// stages that retain them.
 ///
 ///     source ─take─► $match ─take─► $group ·                 take: one document
 ///                                     finish ─take─► $sort · finish ─take─► results
 ///
-/// A document that was taken is gone when ``take(_:_:)`` returns.
+/// A document pointer is valid only until ``take(_:_:)`` returns.
 protocol Stage: AnyObject {
-  /// - Returns: false if no further document is wanted, ever.
+  /// Processes one document. Returns false if the stage needs no more input.
   func take(_ document: UnsafeRawPointer, _ metadata: DocumentMetadata) throws(EngineError) -> Bool
-  /// There are no more documents. Hands on what was held back, and tells the next stage.
+  /// Signals the end of input. The stage emits any buffered documents and then finishes the next
+  /// stage.
   func finish() throws(EngineError)
 }
 
-/// Where a pipeline's documents end.
+/// The final stage of a pipeline, which buffers its results.
 final class ResultList: Stage {
   private(set) var documents: [BSONDocument] = []
   private(set) var sizeBytes = 0
   private var first = 0
 
-  /// How many are there to be taken away.
+  /// The number of buffered documents not yet returned.
   var count: Int { documents.count - first }
 
   func take(_ document: UnsafeRawPointer, _: DocumentMetadata) throws(EngineError) -> Bool {
@@ -38,11 +39,12 @@ final class ResultList: Stage {
 
   func finish() throws(EngineError) {}
 
-  /// The most that a document adds to a reply besides its own bytes.
+  /// The maximum number of bytes that a document adds to a reply beyond its own size.
   static let overheadBytes = 12
 
-  /// Takes some documents away, no more than fit into a reply.
-  /// - Parameter usedBytes: of the reply. An empty one takes a document of any size.
+  /// Removes and returns a batch of documents that fits in a reply.
+  /// - Parameter usedBytes: the size of the reply so far. An empty reply accepts one document of
+  ///   any size.
   func takeBatch(countMax: Int, usedBytes: Int = 0) -> [BSONDocument] {
     var (end, size) = (first, usedBytes)
     while end < documents.count, end - first < countMax {
@@ -59,7 +61,7 @@ final class ResultList: Stage {
   }
 }
 
-/// Counts documents and keeps none.
+/// A stage that counts documents and discards them.
 final class CountingStage: Stage {
   private(set) var count = 0
 
@@ -71,14 +73,14 @@ final class CountingStage: Stage {
   func finish() throws(EngineError) {}
 }
 
-/// Where a pipeline's documents come from.
+/// The source of a pipeline's input documents.
 protocol DocumentProducer: AnyObject {
-  /// Hands documents on until there are enough results, or no more documents.
-  /// - Returns: whether there may be more.
+  /// Pushes documents into `stage` until `isEnough` returns true or the input ends.
+  /// - Returns: whether more documents may remain.
   func run(into stage: any Stage, until isEnough: () -> Bool) throws(EngineError) -> Bool
 }
 
-/// Documents that are all there already.
+/// Produces documents from an in-memory list.
 final class ListProducer: DocumentProducer {
   private let documents: [BSONDocument]
   private var next = 0
@@ -98,7 +100,7 @@ final class ListProducer: DocumentProducer {
   }
 }
 
-/// A pipeline that runs as far as somebody wants results.
+/// A lazily executed pipeline that runs only as far as needed to return the requested results.
 final class DocumentStream {
   private static let pieceCountMax = 256
 
@@ -113,15 +115,16 @@ final class DocumentStream {
     self.results = results
   }
 
-  /// Whether all has been handed out.
+  /// Whether all results have been returned.
   var isExhausted: Bool { isFinished && results.count == 0 }
 
-  /// The next results; fewer only at the end, or where they would not fit into an answer.
+  /// Returns the next `countMax` results, or fewer at the end or if they would exceed the reply
+  /// size limit.
   func next(countMax: Int) throws(EngineError) -> [BSONDocument] {
     try next(countMax: countMax, usedBytes: 0)
   }
 
-  /// The same results in pieces, so that their copies stay in the processor's cache.
+  /// Delivers the next results in small chunks, so that the copies stay in the CPU cache.
   func next(countMax: Int, piece take: ([BSONDocument]) -> Void) throws(EngineError) {
     var (count, usedBytes) = (0, 0)
     while count < countMax {
@@ -148,7 +151,7 @@ final class DocumentStream {
     return results.takeBatch(countMax: countMax, usedBytes: usedBytes)
   }
 
-  /// All results at once.
+  /// Runs the pipeline to completion and returns all remaining results.
   func all() throws(EngineError) -> [BSONDocument] {
     var found: [BSONDocument] = []
     while !isExhausted { found += try next(countMax: .max) }

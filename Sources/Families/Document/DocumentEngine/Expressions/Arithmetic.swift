@@ -1,5 +1,5 @@
-/// Sums and products of numbers of any type: the result has the widest type of both, and a wider
-/// one where it would not fit.
+/// Arithmetic on mixed numeric types. The result has the wider operand type, and is promoted
+/// further on overflow.
 ///
 ///     int + int      ─► int, or long
 ///     long + long    ─► long, or double
@@ -43,7 +43,7 @@ enum Arithmetic {
     }
   }
 
-  /// An int if it fits, else a long.
+  /// Returns `value` as an int if it fits, and as a long otherwise.
   @inline(__always)
   static func narrow(_ value: Int64) -> BSONNumber {
     Int32(exactly: value).map { .int32($0) } ?? .int64(value)
@@ -51,7 +51,7 @@ enum Arithmetic {
 }
 
 extension BSONNumber {
-  /// Of one of the integer types; 0 for the others.
+  /// The value of an int or long, or 0 for the other types.
   @inline(__always)
   var whole: Int64 {
     switch self {
@@ -71,7 +71,7 @@ extension BSONNumber {
   var isDecimal: Bool { if case .decimal = self { true } else { false } }
 }
 
-/// A sum that is still being made: whole numbers exactly, doubles with what rounding has lost.
+/// A running sum that adds integers exactly and doubles with compensated summation.
 ///
 /// **Source:** Knuth's TwoSum, as in MongoDB 7.0, summation.cpp.
 struct RunningSum {
@@ -96,7 +96,7 @@ struct RunningSum {
     }
   }
 
-  /// The sum of the numbers of both.
+  /// Returns the combination of this sum and `other`.
   func adding(_ other: RunningSum) -> RunningSum {
     var sum = self
     sum.whole &+= other.whole
@@ -116,7 +116,7 @@ struct RunningSum {
     if error.isFinite { lost += error }
   }
 
-  /// The integers and doubles together, as a double and the remainder that it cannot hold.
+  /// The total of the integers and doubles, as a double and its rounding error.
   private var binary: (sum: Double, remainder: Double) {
     var copy = self
     let high = Double(whole)
@@ -137,7 +137,7 @@ struct RunningSum {
     return hasLong ? .int64(integer) : Arithmetic.narrow(integer)
   }
 
-  /// The sum divided by a count.
+  /// Returns the sum divided by `count`.
   func mean(_ count: Int) -> BSONValue {
     if case .decimal(let total) = number {
       return .decimal128(total / Decimal128(Int64(count)))

@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// Bytes as text, by the `format` that `$convert` is told.
+/// The `format` option of `$convert`, which determines how binary data is represented as a string.
 ///
 /// **Source:** MongoDB 8.0 manual, "$convert", BinData.
 enum BinaryFormat: String {
@@ -9,7 +9,7 @@ enum BinaryFormat: String {
 
   init(_ value: BSONValue?, subtype: UInt8) throws(EngineError) {
     guard let value, !value.isNull else {
-      // Only a UUID has a text of its own.
+      // Only a UUID has a default string format.
       guard subtype == 4 else { throw Conversion.fail("Missing 'format' argument") }
       self = .uuid
       return

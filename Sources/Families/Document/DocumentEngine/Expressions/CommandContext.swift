@@ -1,39 +1,40 @@
 import EngineAPI
 
-/// Calls a function that a user wrote, with `this` and arguments.
+/// A compiled user-supplied JavaScript function, called with `this` and arguments.
 typealias ScriptFunction =
   (_ this: BSONValue, _ arguments: [BSONValue]) throws(EngineError) -> BSONValue
-/// Compiles such a function. For `$where` the text may also be an expression or a body.
+/// Compiles JavaScript source into a `ScriptFunction`. For `$where`, the source may also be an
+/// expression or a function body.
 typealias ScriptRunner = (_ source: String) throws(EngineError) -> ScriptFunction
 
-/// What a running command may use besides the data.
+/// The execution context of a command: its clock, random generator, budget, catalog and collation.
 final class CommandContext {
-  /// `$$NOW`, the same for the whole command.
+  /// The value of `$$NOW`, which is constant for the whole command.
   let nowMilliseconds: Int64
   let clusterTime: BSONTimestamp
   var random: SeededRandom
   let budget: StatementBudget
   let scriptRunner: ScriptRunner?
-  /// Runs a pipeline over another collection, for `$lookup` and its kin.
+  /// The engine, used by stages such as `$lookup` to run a pipeline over another collection.
   weak var engine: DocumentEngine?
   /// The database in which the command runs.
   let database: String
-  /// Where its collections are: the engine's catalog, or a transaction's copy.
+  /// The catalog that the command sees: the engine's own, or a transaction's copy.
   let catalog: Catalog
   let stack: StackMeter
   var collation: Collation?
-  /// `bypassDocumentValidation`, for `$out` and `$merge`.
+  /// The `bypassDocumentValidation` option, used by `$out` and `$merge`.
   var bypassesValidation = false
   /// False for `explain` and the TTL monitor, which `$indexStats` does not count.
   var countsIndexUse = true
-  /// False for work that must not stop halfway, such as making index keys.
+  /// False for work that must not stop halfway, such as generating index keys.
   var isInterruptible = true
   /// True inside ``parsingStoredDefinition(_:)``.
   private(set) var parsesStoredDefinition = false
   private(set) lazy var joinTables = JoinTableCache()
-  /// Counted by ``spend(bytes:)`` since the last poll.
+  /// The bytes counted by ``spend(bytes:)`` since the last poll.
   private var spentBytes = 0
-  /// Functions that were compiled, by their sources.
+  /// A cache of compiled JavaScript functions, keyed by source text.
   private var functions: [String: ScriptFunction] = [:]
 
   init(
@@ -52,8 +53,8 @@ final class CommandContext {
     stack = StackMeter(sizeBytes: stackSizeBytes)
   }
 
-  /// Counts one step of work and the memory that it takes. Cheap enough for every operator.
-  /// - Throws: if the command may not go on.
+  /// Charges one step of work and its memory to the budget. Cheap enough to call in every operator.
+  /// - Throws: if the command was interrupted or exceeded its budget.
   @inline(__always)
   func spend(bytes: Int = 0) throws(EngineError) {
     spentBytes &+= bytes &+ 32
@@ -65,20 +66,20 @@ final class CommandContext {
     try poll(taking: spentBytes)
   }
 
-  /// - Throws: if the command may not go on.
+  /// Throws if the command was interrupted or exceeded its budget.
   func poll(taking sizeBytes: Int = StatementBudget.batchSizeBytes) throws(EngineError) {
     if isInterruptible, let stop = budget.poll(taking: sizeBytes) { throw .stopped(stop) }
   }
 
-  /// - Throws: where what a user wrote is nested deeper than the stack reaches.
+  /// Throws if the user's input is nested too deeply for the remaining stack.
   func checkDepth() throws(EngineError) {
     if stack.isExhausted {
       throw .server(.overflow, "the operation is nested too deeply")
     }
   }
 
-  /// Parses a stored view, validator or partial filter, in which an earlier release may have
-  /// accepted options that are now refused.
+  /// Parses a stored view, validator or partial filter, which may contain options that an earlier
+  /// release accepted but that are now rejected.
   func parsingStoredDefinition<Result>(_ body: () throws(EngineError) -> Result)
     throws(EngineError) -> Result
   {

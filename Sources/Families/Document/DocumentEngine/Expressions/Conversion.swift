@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Values of one type made into another: `$convert` and its short forms.
+/// Type conversion for `$convert` and its shorthand operators, such as `$toInt`.
 ///
 /// **Source:** MongoDB 7.0 manual, "$convert (aggregation)"; expression.cpp, ConversionTable.
 enum Conversion {
@@ -13,12 +13,13 @@ enum Conversion {
     fail("Unsupported conversion from \(value.type.name) to \(type.name)")
   }
 
-  /// - Parameter value: neither missing nor null.
+  /// Converts a value to another BSON type.
   /// - Parameters:
-  ///   - subtype: of bytes.
-  ///   - format: how bytes are written as text.
-  ///   - isStored: part of a view or validator. Earlier releases converted a UUID to a string
-  ///     without a format, which MongoDB 7.0 refuses.
+  ///   - value: must not be missing or null.
+  ///   - subtype: the subtype of a binary result.
+  ///   - format: the string format of binary data.
+  ///   - isStored: whether the expression is part of a view or validator. Earlier releases
+  ///     converted a UUID to a string without a format, which MongoDB 7.0 rejects.
   static func convert(
     _ value: BSONValue, to type: BSONType, subtype: UInt8 = 0, format: BSONValue? = nil,
     isStored: Bool = false
@@ -49,7 +50,7 @@ enum Conversion {
     }
   }
 
-  /// A double as MongoDB prints it: `1`, `2.5`, `1e+30`.
+  /// Formats a double as MongoDB does, for example `1`, `2.5` or `1e+30`.
   static func text(of number: Double) -> String {
     if number.isNaN { return "NaN" }
     if number.isInfinite { return number < 0 ? "-Infinity" : "Infinity" }
@@ -159,7 +160,7 @@ enum Conversion {
     throw unsupported(value, .date)
   }
 
-  /// A type as `to:` names it: by name or number.
+  /// Parses the `to` argument, a type name or number.
   static func type(_ value: BSONValue) throws(EngineError) -> BSONType {
     if let name = value.text {
       if let found = BSONType.named.first(where: { $0.name == name }) { return found.type }

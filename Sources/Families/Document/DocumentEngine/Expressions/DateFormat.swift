@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Writes moments by a format: `%Y-%m-%d`.
+/// Formats dates with a format string such as `%Y-%m-%d`.
 ///
 /// **Source:** MongoDB 7.0 manual, "Format Specifiers" of `$dateToString`.
 enum DateFormat {

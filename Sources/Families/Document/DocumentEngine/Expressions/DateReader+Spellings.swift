@@ -10,7 +10,7 @@ import EngineAPI
 /// | Time | `14:30`, `14:30:00.123`, `T143000`, `2:30 PM`, `noon` |
 ///
 /// **Source:** PHP manual, "Supported Date and Time Formats"; MongoDB uses the same parser.
-/// **Differs:** relative dates, such as `+1 day`, are refused.
+/// **Differs:** relative dates, such as `+1 day`, are rejected.
 extension DateReader {
   mutating func read(_ parts: inout Parts) throws(EngineError) {
     var hasTime = false
@@ -72,7 +72,7 @@ extension DateReader {
     return true
   }
 
-  /// `4` or `4th`.
+  /// Parses a day of the month, such as `4` or `4th`.
   private mutating func day() -> Int? {
     let day = number(2)
     let suffix = String(decoding: scanner.rest.prefix(2), as: UTF8.self).lowercased()
@@ -80,7 +80,7 @@ extension DateReader {
     return day
   }
 
-  /// Years of one or two digits are in 1970 to 2069.
+  /// Parses a year. One- and two-digit years map to 1970 through 2069.
   private mutating func year() -> Int? {
     let isShort = scanner.digitCount <= 2
     return number(4).map { isShort ? $0 + ($0 < 70 ? 2000 : 1900) : $0 }
@@ -134,7 +134,7 @@ extension DateReader {
     return separator != " "
   }
 
-  /// - Parameter isMarked: a `T` precedes the time, which may then be only an hour.
+  /// - Parameter isMarked: whether a `T` precedes the time, which may then be only an hour.
   private mutating func readTime(_ parts: inout Parts, isMarked: Bool) -> Bool {
     let isCompact = scanner.digitCount > 2
     guard var hour = number(2) else { return false }

@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Reads moments: by a format, or in the forms that people write.
+/// Parses date strings, either with a format string or in common free-form spellings.
 struct DateReader {
   private let text: String
   var scanner: DateScanner
@@ -17,8 +17,8 @@ struct DateReader {
   }
 
   /// - Parameters:
-  ///   - format: nil for the usual forms.
-  ///   - zone: nil for what the text says, or UTC.
+  ///   - format: nil to accept the common spellings.
+  ///   - zone: nil to use the time zone in the text, or else UTC.
   static func moment(_ text: String, format: String?, zone: TimeZone?) throws(EngineError) -> Int64
   {
     var reader = DateReader(text)
@@ -43,19 +43,20 @@ struct DateReader {
 
   var rest: String { scanner.restText }
 
-  /// What has been read so far.
+  /// The date components parsed so far.
   struct Parts {
     var year: Int?
     var month: Int?
     var day: Int?
-    /// January 1 is day 1, as in `$dateToString`.
+    /// The day of the year. January 1 is day 1, as in `$dateToString`.
     var dayOfYear: Int?
     var isoYear: Int?
     var isoWeek: Int?
     var isoDay = 1
     var milliseconds = 0
     var zone: TimeZone?
-    /// 0 is Sunday. A date on another day moves forward to this one.
+    /// The named weekday, where 0 is Sunday. A date that falls on another day advances to this
+    /// weekday.
     var weekday: Int?
 
     var time: LocalTime? {
@@ -96,7 +97,7 @@ struct DateReader {
     return found.map { $0 + 1 }
   }
 
-  /// Minutes east of UTC.
+  /// Time zone abbreviations and their offsets, in minutes east of UTC.
   private static let abbreviations: [String: Int] = [
     "z": 0, "utc": 0, "gmt": 0, "wet": 0, "west": 60, "bst": 60, "cet": 60, "met": 60, "cest": 120,
     "eet": 120, "eest": 180, "msk": 180, "wat": 60, "cat": 120, "sast": 120, "eat": 180, "pkt": 300,
@@ -106,7 +107,7 @@ struct DateReader {
     "akdt": -480, "hst": -600,
   ]
 
-  /// `+05:30`, `-8`, `GMT+2`, `EST` or `Europe/Paris`.
+  /// Parses a time zone, such as `+05:30`, `-8`, `GMT+2`, `EST` or `Europe/Paris`.
   mutating func readZone() throws(EngineError) -> TimeZone? {
     let start = place
     if "+-".utf8.contains(scanner.peek(3)) { _ = scanner.skip(text: "GMT") }

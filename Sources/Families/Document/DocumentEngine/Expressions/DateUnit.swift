@@ -1,18 +1,19 @@
 import DateTime
 import EngineAPI
 
-/// Steps through time: what `$dateAdd`, `$dateDiff` and `$dateTrunc` count in.
+/// A time unit for `$dateAdd`, `$dateDiff` and `$dateTrunc`.
 ///
-/// Days and longer units follow the calendar of the time zone, shorter ones the clock of UTC.
+/// Days and longer units follow the time zone's calendar. Shorter units are fixed durations in UTC.
 enum DateUnit: String {
   case year, quarter, month, week, day, hour, minute, second, millisecond
 
   typealias Operands = SpecialExpressions.Operands
 
-  /// Further from 2000 no moment has a number of milliseconds.
+  /// The maximum distance from the year 2000, in months. Dates beyond it overflow 64-bit
+  /// milliseconds.
   private static let monthCountMax = 3_400_000_000
 
-  /// The length in UTC; meaningless for months, quarters and years.
+  /// The unit's length in UTC. Not meaningful for months, quarters and years.
   var milliseconds: Int64 {
     switch self {
     case .week: 604_800_000
@@ -24,7 +25,7 @@ enum DateUnit: String {
     }
   }
 
-  /// How many months it has; 0 for the shorter ones.
+  /// The number of months in the unit, or 0 for units shorter than a month.
   var months: Int {
     switch self {
     case .year: 12
@@ -57,7 +58,7 @@ enum DateUnit: String {
     self = unit
   }
 
-  /// 0 is Sunday.
+  /// Returns the `startOfWeek` operand as a weekday number, where 0 is Sunday.
   private static func startOfWeek(_ operands: Operands, _ name: String) throws(EngineError) -> Int {
     guard operands.has("startOfWeek") else { return 0 }
     guard let text = operands["startOfWeek"]?.text else {
@@ -117,7 +118,7 @@ enum DateUnit: String {
       if isLarge || isLarger { throw overflow }
       return result
     }
-    // Beyond this no date is left.
+    // Any larger amount is outside the range of dates.
     guard amount.magnitude < 4_000_000_000 else { throw overflow }
     var time = LocalTime(zone.local(milliseconds: moment))
     if months > 0 {
@@ -128,7 +129,7 @@ enum DateUnit: String {
       time.date = CivilDate(daysSince1970: time.date.daysSince1970 + days)
     }
     guard (-290_000_000...290_000_000).contains(time.date.year) else { throw overflow }
-    // A local time that occurs twice keeps the UTC offset of the start.
+    // An ambiguous local time keeps the UTC offset of the start date.
     let sameOffset = time.local &- Int64(zone.secondsEast(atMilliseconds: moment)) * 1000
     return zone.local(milliseconds: sameOffset) == time.local
       ? sameOffset : zone.universal(milliseconds: time.local)
@@ -162,7 +163,7 @@ enum DateUnit: String {
     return .int64(unit.boundaries(from: moments[0], to: moments[1], zone, startOfWeek: first))
   }
 
-  /// How many units begin between two moments.
+  /// Counts the unit boundaries crossed between two instants.
   private func boundaries(from start: Int64, to end: Int64, _ zone: TimeZone, startOfWeek: Int)
     -> Int64
   {
@@ -171,7 +172,7 @@ enum DateUnit: String {
     }
     if self == .millisecond { return end &- start }
     if isClock {
-      // Hours begin with those of the zone; a clock that is changed makes none.
+      // Align the boundaries to the start's UTC offset, so that a DST change does not add one.
       let offset = Int64(zone.secondsEast(atMilliseconds: start)) * 1000
       return floor(end &+ offset, milliseconds) - floor(start &+ offset, milliseconds)
     }
@@ -229,7 +230,7 @@ enum DateUnit: String {
     return .date(try unit.start(of: moment, zone, size, startOfWeek: first))
   }
 
-  /// Where the stretch begins that a moment is in. Stretches are counted from 2000-01-01.
+  /// Returns the start of the bin that contains `instant`. Bins are aligned to 2000-01-01.
   private func start(of moment: Int64, _ zone: TimeZone, _ size: Int, startOfWeek: Int)
     throws(EngineError) -> Int64
   {
@@ -257,7 +258,8 @@ enum DateUnit: String {
       let start = CivilDate(year: 2000, month: 1, day: 1).adding(months: count)
       return zone.universal(milliseconds: LocalTime(date: start, milliseconds: 0).local)
     }
-    // 2000-01-01 was a Saturday; weeks are counted from the first one that begins there or later.
+    // 2000-01-01 was a Saturday. Week bins are aligned to the first week that starts on or after
+    // it.
     let first = self == .week ? reference + (startOfWeek + 1) % 7 : reference
     let day = first + floor(date.daysSince1970 - first, size * (self == .week ? 7 : 1))
     guard day.magnitude < Self.monthCountMax * 30 else { return .max }
@@ -266,7 +268,7 @@ enum DateUnit: String {
   }
 }
 
-/// `$dateFromParts`: parts beyond their bounds carry over.
+/// Implements `$dateFromParts`. Out-of-range parts carry over into the next larger unit.
 enum DateParts {
   static let names = [
     "year", "month", "day", "hour", "minute", "second", "millisecond", "isoWeekYear", "isoWeek",

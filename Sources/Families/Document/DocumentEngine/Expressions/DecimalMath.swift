@@ -5,13 +5,15 @@ import EngineAPI
 /// **Differs:** MongoDB computes them in binary128, so its last digit is sometimes off by one or
 /// two.
 enum DecimalMath {
-  /// Returns nil to fall back to the double function, at the special values of the domain.
+  /// A high-precision function. It returns nil at special points of its domain, to fall back to the
+  /// double version.
   typealias Function = @Sendable (BigDecimal) -> BigDecimal?
 
   private static let scale = 100
   private static let halfPi = arcTangent(.one) * .two
 
-  /// Applies `function`, or `fallback` to arguments beyond the reach of the guard digits.
+  /// Applies `function`, or `fallback` for arguments that need more precision than the guard digits
+  /// provide.
   static func apply(_ value: Decimal128, _ function: Function, fallback: (Double) -> Double)
     -> Decimal128
   {
@@ -41,7 +43,7 @@ enum DecimalMath {
 
   private static func rounded(exponentialOf x: BigDecimal) -> Decimal128 {
     guard x.double.magnitude < 14_300 else { return x.isNegative ? .underflow : .infinity }
-    // e^x = e^(x − k ln 10) · 10^k, which keeps the work the same for every exponent.
+    // e^x = e^(x − k ln 10) · 10^k, so the cost does not depend on the exponent.
     let power = Int(x.double / Math.log(10))
     let rest = x.rounded(toScale: scale) - tenLogarithm * BigDecimal(Int64(power))
     return rounded((rest.exponential(scale: 60) ?? .zero).shifted(by: power))
@@ -71,7 +73,7 @@ enum DecimalMath {
 
   // MARK: - Trigonometry
 
-  /// By operator name.
+  /// The trigonometric functions, keyed by operator name.
   static let trigonometry: [String: Function] = [
     "$sin": { sine($0) }, "$cos": { sine($0 + halfPi) },
     "$tan": { over(sine($0), sine($0 + halfPi)) }, "$atan": { arcTangent($0) },
@@ -100,7 +102,7 @@ enum DecimalMath {
     x.double.magnitude < 120 ? x.exponential(scale: scale) : nil
   }
 
-  /// The Taylor series, after reducing the argument to one period.
+  /// Computes the sine by its Taylor series, after reducing the argument to one period.
   private static func sine(_ angle: BigDecimal) -> BigDecimal {
     let x = BigDecimal.remainder(angle, halfPi * BigDecimal(4))
     let square = (x * x).rounded(toScale: scale)
@@ -130,7 +132,7 @@ enum DecimalMath {
     root(.one - x * x).map { arcTangent(over(x, .one + $0)) * .two }
   }
 
-  /// `$atan2`; nil on an axis or for values that are not finite.
+  /// Computes `$atan2`. Returns nil for a point on an axis or for non-finite values.
   static func angle(y: Decimal128, x: Decimal128) -> Decimal128? {
     guard let y = y.big, let x = x.big, !y.isZero, !x.isZero,
       abs(y.leadingDecimalPosition - x.leadingDecimalPosition) < 30

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The order that `$sortArray` and `$push` with `$sort` are given: of whole values, or of fields.
+/// The sort order for `$sortArray` and for `$push` with `$sort`, either by whole elements or by
+/// fields.
 struct ElementOrder: Sendable {
   private let fields: [(path: String, isDescending: Bool)]
 
@@ -33,7 +34,7 @@ struct ElementOrder: Sendable {
     self.fields = fields
   }
 
-  /// Equal elements stay in their order.
+  /// Returns the elements in sorted order. The sort is stable.
   func sorted(_ elements: [BSONValue], _ collation: Collation? = nil) -> [BSONValue] {
     let keyed = elements.enumerated().map { index, element in
       (index: index, element: element, keys: fields.map { Self.key(element, $0.path) })
@@ -47,7 +48,7 @@ struct ElementOrder: Sendable {
     }.map(\.element)
   }
 
-  /// What stands at a path; a number in it names an element of an array.
+  /// Returns the value at a dotted path. A numeric component selects an array element.
   private static func key(_ element: BSONValue, _ path: String) -> BSONValue? {
     if path.isEmpty { return element }
     var found: BSONValue? = element

@@ -1,21 +1,23 @@
 import EngineAPI
 
-/// Gives the value of an expression for a document; nil where there is none.
+/// Evaluates an expression for the current document. Returns nil for a missing value.
 typealias Evaluator = (_ scope: ExpressionScope) throws(EngineError) -> BSONValue?
 
-/// An aggregation expression, ready to be evaluated for many documents.
+/// A compiled aggregation expression.
 ///
-/// It is parsed once into closures over each other; what has no field in it is worked out then.
+/// It is compiled once into nested closures. Subexpressions that read no fields are folded to
+/// constants.
 struct Expression {
-  /// What others can tell of it without evaluating it.
+  /// The structure of an expression, which allows optimizations without evaluating it.
   enum Form {
     case constant(BSONValue?)
-    /// `$a.b`, read from the current document.
+    /// A field path such as `$a.b`, read from the current document.
     case field(FieldPath)
     case variable(slot: Int)
-    /// `$cond`
+    /// A `$cond` with its condition and two branches.
     indirect case condition(Expression, Expression, Expression)
-    /// `$concat` or `$concatArrays` of a variable, and of the other operands together.
+    /// A `$concat` or `$concatArrays` that starts with a variable. `suffix` combines the remaining
+    /// operands.
     indirect case appending(slot: Int, BSONType, suffix: Expression)
     case other
   }
@@ -44,26 +46,28 @@ struct Expression {
 
   var isConstant: Bool { if case .constant = form { true } else { false } }
 
-  /// The constant that it is; nil for all else, and for a missing one.
+  /// The constant value, or nil if the expression is not constant or is the missing value.
   var constantValue: BSONValue? { if case .constant(let value) = form { value } else { nil } }
 }
 
-/// What an expression is evaluated with.
+/// The evaluation state of an expression: the current document, variables and metadata.
 final class ExpressionScope {
-  /// `$$ROOT`
+  /// The document that `$$ROOT` refers to.
   var root: UnsafeRawPointer
-  /// What `$a` is read from: the root, but where `$redact` goes down.
+  /// The document that field paths such as `$a` read. It is the root, except while `$redact`
+  /// descends.
   var current: UnsafeRawPointer
-  /// Of the variables that `$let`, `$map` and the command define, by their slots.
+  /// The values of the variables defined by `$let`, `$map` and the command, indexed by slot.
   var variables: [BSONValue?]
   let context: CommandContext
-  /// What `$meta` may ask for.
+  /// The current document's metadata, which `$meta` reads.
   var metadata = DocumentMetadata()
   /// The number of running `$map`, `$filter` and `$reduce` loops.
   private var loopDepth = 0
-  /// The arrays that those loops have read from the document, so that each is decoded once.
+  /// A cache of the arrays that running loops have read from the document, so that each is decoded
+  /// once.
   private var loopArrays: [(path: FieldPath, value: BSONValue?)] = []
-  /// An empty document, which is there before the first one comes.
+  /// An empty document that serves as the root until the first real one is entered.
   private let empty: UnsafeMutableRawPointer
 
   init(_ context: CommandContext, variables: [BSONValue?] = []) {
@@ -78,7 +82,7 @@ final class ExpressionScope {
 
   deinit { empty.deallocate() }
 
-  /// Turns to another document.
+  /// Makes `document` the root and current document.
   @inline(__always)
   func enter(_ document: UnsafeRawPointer) {
     root = document
@@ -92,7 +96,7 @@ final class ExpressionScope {
     if loopDepth == 0, !loopArrays.isEmpty { loopArrays = [] }
   }
 
-  /// Decodes the value at a path. That makes a copy, which counts against the budget.
+  /// Decodes the value at a path, charging the copy to the budget.
   @inline(__always)
   func read(_ path: FieldPath, in document: UnsafeRawPointer) throws(EngineError) -> BSONValue? {
     if loopDepth > 0, let known = loopArrays.first(where: { $0.path === path }) {
@@ -110,7 +114,7 @@ final class ExpressionScope {
     return value
   }
 
-  /// A copy of a whole document, which counts against the budget.
+  /// Copies a whole document, charging the copy to the budget.
   func read(_ document: UnsafeRawPointer) throws(EngineError) -> BSONValue {
     try context.spend(bytes: BSONView(.document, document).sizeBytes)
     return .document(BSONDocument(copying: document))
@@ -124,7 +128,7 @@ final class ExpressionScope {
   func variable(_ slot: Int) -> BSONValue? { slot < variables.count ? variables[slot] : nil }
 }
 
-/// What a document is accompanied by on its way through a pipeline.
+/// Per-document metadata that is passed along a pipeline, such as the text score.
 struct DocumentMetadata {
   var textScore: Double?
   var record = 0

@@ -74,7 +74,7 @@ extension ExpressionLibrary {
     return elements.indices.contains(found) ? elements[found] : nil
   }
 
-  /// An element takes eight bytes of a document at least.
+  /// The maximum array length, given that each element takes at least eight bytes of a document.
   static let elementCountMax = BSONDocument.sizeBytesMax / 8
 
   @Sendable
@@ -240,13 +240,13 @@ extension ExpressionLibrary {
   }
 }
 
-/// Values that differ, in the order in which they came.
+/// A set of distinct values in insertion order.
 struct ValueSet {
   private(set) var values: [BSONValue] = []
   private var keys: Set<[UInt8]> = []
   private let collation: Collation?
 
-  /// - Parameter collation: what texts are the same by.
+  /// - Parameter collation: determines which strings are equal.
   init(_ values: [BSONValue] = [], _ collation: Collation? = nil) {
     self.collation = collation
     for value in values { insert(value) }
@@ -258,7 +258,7 @@ struct ValueSet {
     return encoder.bytes
   }
 
-  /// - Returns: whether it was not there.
+  /// - Returns: true if the value was not already in the set.
   @discardableResult
   mutating func insert(_ value: BSONValue) -> Bool {
     guard keys.insert(key(value)).inserted else { return false }

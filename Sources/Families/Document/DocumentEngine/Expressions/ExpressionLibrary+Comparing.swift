@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Comparisons, bits and types.
+/// Comparison, bitwise and type operators.
 extension ExpressionLibrary {
-  /// What is missing comes before null, as undefined does.
+  /// Compares two values. A missing value sorts as undefined, before null.
   @inline(__always)
   static func compare(_ a: BSONValue?, _ b: BSONValue?) -> Int {
     BSONOrder.compare(a ?? .undefined, b ?? .undefined)
   }
 
-  /// The same where texts are compared as a language has them.
+  /// Compares two values, using `collation` for strings.
   static func compare(_ a: BSONValue?, _ b: BSONValue?, _ collation: Collation?) -> Int {
     guard let collation else { return compare(a, b) }
     let keys = [a, b].map { KeyInterval.key($0 ?? .undefined, collation) }
@@ -25,7 +25,8 @@ extension ExpressionLibrary {
     "$lte": .two { (a, b) throws(EngineError) in .bool(compare(a, b) <= 0) },
   ]
 
-  /// The operator where texts are compared as a language has them; nil if it compares none.
+  /// Returns the collation-aware variant of an operator, or nil if the operator does not compare
+  /// strings.
   static func collated(_ name: String, _ collation: Collation) -> ExpressionOperator? {
     @Sendable func order(_ a: BSONValue?, _ b: BSONValue?) -> Int { compare(a, b, collation) }
     func test(_ accepts: @escaping @Sendable (Int) -> Bool) -> ExpressionOperator {

@@ -1,9 +1,9 @@
 import DateTime
 import EngineAPI
 
-/// Parts of moments: `{$year: "$at"}`, `{$year: {date: "$at", timezone: "Europe/Paris"}}`.
+/// Date operators, such as `{$year: "$at"}` and `{$year: {date: "$at", timezone: "Europe/Paris"}}`.
 extension ExpressionLibrary {
-  /// The moment that a value stands for, in milliseconds.
+  /// Converts a date, timestamp or ObjectId to milliseconds since the Unix epoch.
   static func moment(_ value: BSONValue?) throws(EngineError) -> Int64 {
     switch value {
     case .date(let milliseconds)?: return milliseconds
@@ -13,7 +13,7 @@ extension ExpressionLibrary {
     }
   }
 
-  /// - Returns: nil for null.
+  /// - Returns: the time zone, UTC if none is given, or nil if the operand is null.
   static func zone(_ value: BSONValue?, isGiven: Bool, _ name: String, code: Int = 40517)
     throws(EngineError)
     -> TimeZone?

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Documents, and what looks at many values at once.
+/// Object operators, and accumulators used as expressions.
 extension ExpressionLibrary {
   static let objects: [String: ExpressionOperator] = [
     "$mergeObjects": ExpressionOperator(ExpressionOperator.anyCount) {
       (operands, _) throws(EngineError) in
-      // A list that is the only operand has the documents in it.
+      // A single array operand supplies the documents to merge.
       let parts = operands.count == 1 ? operands[0]?.array?.map { $0 } ?? operands : operands
       var merged = DocumentMerger()
       for part in parts { try merged.add(part) }
@@ -71,7 +71,7 @@ extension ExpressionLibrary {
       throw .server(40386, "$arrayToObject requires an array input, found: \(typeName(value))")
     }
     var merger = DocumentMerger()
-    // The first element tells which of the two forms all of them have.
+    // The first element determines whether all elements are pairs or `{k, v}` documents.
     let isPairs = elements.first?.array != nil
     for element in elements {
       let (name, value): (BSONValue?, BSONValue?)
@@ -122,13 +122,13 @@ extension ExpressionLibrary {
   }
 }
 
-/// Puts documents over each other: a field keeps its first place and gets its last value.
+/// Merges documents. A repeated field keeps its first position and takes its last value.
 struct DocumentMerger {
   private var names: [String] = []
   private var values: [BSONValue] = []
   private var places: [String: Int] = [:]
 
-  /// - Throws: for what is neither a document nor null.
+  /// - Throws: if the value is neither a document nor null.
   mutating func add(_ value: BSONValue?) throws(EngineError) {
     if value?.isNull ?? true { return }
     guard let document = value?.document else {
@@ -153,7 +153,7 @@ struct DocumentMerger {
   var document: BSONDocument { BSONDocument(Array(zip(names, values))) }
 }
 
-// MARK: - Many values at once
+// MARK: - Accumulators
 
 extension ExpressionLibrary {
   static let accumulators: [String: ExpressionOperator] = [
@@ -186,7 +186,8 @@ extension ExpressionLibrary {
     "$stdDevSamp": over { (values, _) throws(EngineError) in Deviation(values).sample },
   ]
 
-  /// A list that is the only operand has the values in it.
+  /// Wraps an accumulator as an operator over its operands, or over the elements of a single array
+  /// operand.
   private static func over(
     _ body: @escaping @Sendable ([BSONValue?], Collation?) throws(EngineError) -> BSONValue?
   ) -> ExpressionOperator {
@@ -200,7 +201,7 @@ extension ExpressionLibrary {
   }
 }
 
-/// The standard deviation of values that come one by one.
+/// A running standard deviation, computed in one pass.
 ///
 /// **Source:** Welford 1962, as in Knuth, volume 2, 4.2.2.
 struct Deviation {
@@ -212,7 +213,7 @@ struct Deviation {
 
   init(_ values: [BSONValue?]) { for value in values { add(value) } }
 
-  /// Adds a number; all else is passed over.
+  /// Adds a value to the sample. Non-numeric values are ignored.
   mutating func add(_ value: BSONValue?) {
     guard let number = value?.double else { return }
     count += 1

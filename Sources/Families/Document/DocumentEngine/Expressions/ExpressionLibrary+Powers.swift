@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Powers, logarithms, angles.
+/// Power, logarithm and trigonometric operators.
 extension ExpressionLibrary {
   private static func map(
     _ number: BSONNumber, _ body: (Double) -> Double, decimal: (Decimal128) -> Decimal128
@@ -31,7 +31,7 @@ extension ExpressionLibrary {
     return .int64(whole)
   }
 
-  /// - Returns: nil for fractions and what needs more than 64 bits.
+  /// - Returns: nil if the result is fractional or does not fit in 64 bits.
   private static func wholePower(_ base: Int64, _ exponent: Int64) -> Int64? {
     if base == 1 { return 1 }
     if base == -1 { return exponent % 2 == 0 ? 1 : -1 }
@@ -105,7 +105,7 @@ extension ExpressionLibrary {
   }
 }
 
-// MARK: - Angles
+// MARK: - Trigonometry
 
 extension ExpressionLibrary {
   static let trigonometry: [String: ExpressionOperator] = [
@@ -145,8 +145,8 @@ extension ExpressionLibrary {
   }
 
   /// - Parameters:
-  ///   - isBounded: there is no value for what is infinite.
-  ///   - range: outside of it there is none either.
+  ///   - isBounded: whether infinite arguments are an error.
+  ///   - range: the function's domain. Arguments outside it are an error.
   private static func angle(
     _ name: String, isBounded: Bool = false,
     in range: ClosedRange<Double> = -.infinity ... .infinity,
@@ -171,7 +171,7 @@ extension ExpressionLibrary {
     if x.magnitude >= 1 {
       return Double(signOf: x, magnitudeOf: 1 - 2 / (Math.exp(2 * x.magnitude) + 1))
     }
-    // Kahan's form of e^t − 1, which keeps its digits near 0.
+    // Kahan's formula for e^t − 1, which stays accurate near 0.
     let power = Math.exp(-2 * x.magnitude)
     let change = power == 1 ? -2 * x.magnitude : (power - 1) * (-2 * x.magnitude / Math.log(power))
     return Double(signOf: x, magnitudeOf: change / (change + 2))
@@ -180,7 +180,7 @@ extension ExpressionLibrary {
   @Sendable
   private static func inverseSine(_ x: Double) -> Double {
     guard x.isFinite, x != 0 else { return x }
-    // Near 0 the logarithm would lose most digits.
+    // Near 0, use the Taylor series, because the logarithm would lose most of its precision.
     if x.magnitude < 1e-3 { return x - x * x * x / 6 }
     let result = Math.log(x.magnitude + (x * x + 1).squareRoot())
     return x < 0 ? -result : result

@@ -2,7 +2,7 @@ import DateTime
 import EngineAPI
 import RegularExpressions
 
-/// Texts: by their bytes, and by their characters (code points).
+/// String operators, in byte and code point variants.
 extension ExpressionLibrary {
   static let strings: [String: ExpressionOperator] = [
     "$concat": ExpressionOperator(ExpressionOperator.anyCount, concatenate),
@@ -41,7 +41,7 @@ extension ExpressionLibrary {
     "$split": .two(split),
   ]
 
-  /// What operators that want a text make of other values.
+  /// Coerces a value to a string for the operators that accept other types.
   static func coerced(_ value: BSONValue?) throws(EngineError) -> String {
     switch value {
     case nil, .null, .undefined: return ""
@@ -72,7 +72,7 @@ extension ExpressionLibrary {
       guard let text = operand?.text else {
         throw .server(16702, "$concat only supports strings, not \(typeName(operand))")
       }
-      // Texts that are joined with themselves again and again would take all memory there is.
+      // Limit the size, because repeated self-concatenation could exhaust memory.
       let size = result.utf8.count + text.utf8.count
       guard size <= textSizeBytesMax else {
         throw .server(
@@ -109,7 +109,7 @@ extension ExpressionLibrary {
     guard first > -1 else {
       throw .server(50752, "$substrBytes:  starting index must be non-negative (got: \(first))")
     }
-    // A length below 0 means all the rest.
+    // A negative length means the rest of the string.
     let start = Int(min(first, Double(text.count)))
     let end = size <= -1 ? text.count : start + min(Int(size), text.count - start)
     func isInside(_ place: Int) -> Bool { place < text.count && text[place] & 0xC0 == 0x80 }
@@ -177,15 +177,16 @@ extension ExpressionLibrary {
     }
     let (whole, part) = (units(text), units(word))
     guard let bounds = try bounds(name, operands, count: whole.count) else { return .int32(-1) }
-    // `$indexOfCP` finds nothing, not even an empty string, from the end of a nonempty one.
+    // `$indexOfCP` finds nothing, not even an empty string, when it starts at the end of a
+    // non-empty string.
     if name == "$indexOfCP", bounds.isEmpty, !whole.isEmpty { return .int32(-1) }
     let searched = Array(whole[..<bounds.upperBound])
     return .integer(
       SubstringSearch.firstIndex(of: part, in: searched, from: bounds.lowerBound) ?? -1)
   }
 
-  /// The third and the fourth operand: where to begin and where to end.
-  /// - Returns: nil if nothing lies between them.
+  /// Returns the search range given by the third and fourth operands.
+  /// - Returns: nil if the start is beyond the end.
   static func bounds(_ name: String, _ operands: [BSONValue?], count: Int) throws(EngineError)
     -> Range<Int>?
   {
@@ -227,7 +228,7 @@ extension ExpressionLibrary {
   }
 }
 
-/// Searching and replacing by bytes, as nobody's idea of equal letters has a say here.
+/// Bytewise search and replace, which ignores collation and Unicode equivalence.
 enum Texts {
   static func split(_ text: String, _ separator: String) -> [String] {
     let (whole, part) = (Array(text.utf8), Array(separator.utf8))
@@ -241,10 +242,10 @@ enum Texts {
     return parts
   }
 
-  /// - Parameter isEvery: not only the first place.
+  /// - Parameter isEvery: whether to replace all occurrences rather than only the first.
   static func replace(_ part: String, by other: String, in text: String, isEvery: Bool) -> String {
     guard !part.isEmpty else {
-      // There is nothing before each character, and behind the last.
+      // An empty pattern matches before each character and after the last.
       guard isEvery else { return other + text }
       return text.unicodeScalars.reduce(into: other) {
         $0.unicodeScalars.append($1)

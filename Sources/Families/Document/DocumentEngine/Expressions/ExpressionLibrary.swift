@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The operators whose operands are evaluated before they are, by topic.
+/// The expression operators whose operands are all evaluated eagerly, grouped by topic.
 enum ExpressionLibrary {
   static let table: [String: ExpressionOperator] = {
     var table: [String: ExpressionOperator] = [:]
@@ -12,18 +12,19 @@ enum ExpressionLibrary {
     return table
   }()
 
-  /// Whether there is no value, or one that says so.
+  /// Whether a value is missing, null or undefined.
   @inline(__always)
   static func isNull(_ value: BSONValue?) -> Bool { value?.isNull ?? true }
 
-  /// The type of an operand, as messages name it.
+  /// Returns the name of an operand's type, for error messages.
   static func typeName(_ value: BSONValue?) -> String { value?.type.name ?? "missing" }
 
   static func text(_ value: BSONValue?) -> String {
     value.map { ExtendedJSONWriter.text(of: $0) } ?? "missing"
   }
 
-  /// A whole number of 32 bits, whatever its type; nil for all else.
+  /// Returns the value as an integer if it is an integral number that fits in 32 bits, and nil
+  /// otherwise.
   static func int32(_ value: BSONValue?) -> Int? {
     value?.integer.flatMap { Int32(exactly: $0) }.map { Int($0) }
   }
@@ -162,9 +163,9 @@ extension ExpressionLibrary {
       return .decimal128(.remainder(first.decimal, second.decimal))
     }
     guard second.double != 0 else { throw .server(16610, "can't $mod by zero") }
-    // A double without a fraction divides like an integer.
+    // An integral double is treated as an integer divisor.
     if first.isWhole, let divisor = second.value.integer.map({ Int64($0) }) {
-      // -1 as divisor would overflow for the least number.
+      // `Int64.min % -1` would overflow.
       let result = divisor == -1 ? 0 : first.whole % divisor
       if case .int32 = first, second.value.type != .int64 { return .int32(Int32(result)) }
       return .int64(result)
@@ -172,7 +173,7 @@ extension ExpressionLibrary {
     return .double(first.double.truncatingRemainder(dividingBy: second.double))
   }
 
-  /// An operator that wants one number.
+  /// Returns a numeric operand, or nil if it is null or missing. Throws for any other type.
   static func number(_ value: BSONValue?, _ name: String) throws(EngineError)
     -> BSONNumber?
   {

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Makes expressions of what pipelines hold.
+/// Compiles the aggregation expressions in a pipeline.
 ///
 ///     {$add: ["$a", 1]}   "$a.b"   "$$name.c"   {x: "$a"}   [1, "$b"]   5
 ///
 /// **Source:** MongoDB 7.0, expression.cpp, Expression::parseOperand.
 struct ExpressionParser {
   let context: CommandContext
-  /// Names of variables with their slots; those defined later hide others.
+  /// The slot of each variable in scope. Later definitions shadow earlier ones.
   private(set) var variables: [String: Int]
   private var nextSlot: Int
-  /// It is read for `$redact`, which has variables of its own.
+  /// Whether the expression belongs to `$redact`, which defines its own system variables.
   var isRedacting = false
 
-  /// - Parameter variables: defined by the command (`let`), in the order of their slots.
+  /// - Parameter variables: the names from the command's `let`, in slot order.
   init(_ context: CommandContext, variables: [String] = []) {
     self.context = context
     self.variables = [:]
@@ -21,14 +21,14 @@ struct ExpressionParser {
     for name in variables { _ = define(name) }
   }
 
-  /// Gives a variable a slot of its own.
+  /// Assigns a new slot to a variable and returns it.
   mutating func define(_ name: String) -> Int {
     variables[name] = nextSlot
     nextSlot += 1
     return nextSlot - 1
   }
 
-  /// - Throws: unless a user may define such a name.
+  /// - Throws: if `name` is not a valid user variable name.
   static func checkName(_ name: String) throws(EngineError) {
     guard let first = name.utf8.first else {
       throw .server(.failedToParse, "empty variable names are not allowed")
@@ -45,7 +45,7 @@ struct ExpressionParser {
     }
   }
 
-  /// Reads an expression.
+  /// Compiles an expression.
   func parse(_ value: BSONValue) throws(EngineError) -> Expression {
     try context.checkDepth()
     switch value {
@@ -81,10 +81,11 @@ struct ExpressionParser {
     "$bitOr", "$bitXor", "$round", "$trunc",
   ]
 
-  /// Operators whose result is an operand, or part of one. Measuring it again would only cost time.
+  /// Operators that return an operand or part of one, so the result needs no new size check.
   private static let selecting: Set<String> = ["$arrayElemAt", "$first", "$last", "$slice"]
 
-  /// An operator over its evaluated operands; with only constants, it is evaluated at once.
+  /// Builds an operator over its evaluated operands. It is folded to a constant if all operands are
+  /// constant.
   ///
   /// Each evaluation polls the budget, and its result is checked against ``ValueLimits``.
   func folded(
@@ -158,7 +159,8 @@ struct ExpressionParser {
     }
   }
 
-  /// Stands before the names that `$redact` knows, so that no text of a user is taken for one.
+  /// A prefix for the values of the `$redact` system variables, so that no user string can be
+  /// mistaken for one.
   static let redactMark = "\u{0}redact:"
 
   // MARK: - Operators
@@ -185,7 +187,7 @@ struct ExpressionParser {
     return try parse(found, first.name, first.value)
   }
 
-  /// Reads the operands of an operator, which may stand in a list or, if it is one, alone.
+  /// Parses an operator's operands, given as an array or as a single bare operand.
   func operands(_ value: BSONValue) throws(EngineError) -> [Expression] {
     guard case .array(let elements) = value else { return [try parse(value)] }
     var parts: [Expression] = []
@@ -196,7 +198,7 @@ struct ExpressionParser {
   private func parse(_ found: ExpressionOperator, _ name: String, _ value: BSONValue)
     throws(EngineError) -> Expression
   {
-    // What takes no arguments is written with an empty document: `{$rand: {}}`.
+    // An operator with no arguments is written with an empty document, as in `{$rand: {}}`.
     let isBare = found.arity == 0...0 && value.document?.isEmpty == true
     // For `$toHashedIndexKey`, an array is the operand and not a list of operands.
     let parts = isBare ? [] : try operands(name == "$toHashedIndexKey" ? [value] : value)
@@ -245,7 +247,8 @@ struct ExpressionParser {
       if stopsAtNull, ExpressionLibrary.isNull(left) { return .null }
       let right = try second.evaluate(scope)
       let isMember = membership?.contains(left, in: right?.array ?? [])
-      // No operator of this form nests its operands, or returns more than a multiple of them.
+      // No size check is needed: these binary operators never nest their operands, and their
+      // results are at most a constant factor larger.
       let value =
         if let isMember { BSONValue?.some(.bool(isMember)) } else { try body(left, right) }
       try scope.context.spend(bytes: value?.shallowSizeBytes ?? 0)
@@ -255,7 +258,8 @@ struct ExpressionParser {
     return .constant(try result.evaluate(ExpressionScope(context)))
   }
 
-  /// `{x: "$a", y: 1}`; a field without a value is left out.
+  /// Compiles an object expression such as `{x: "$a", y: 1}`. Fields that evaluate to missing are
+  /// omitted.
   private func parse(object fields: [(name: String, value: BSONValue)]) throws(EngineError)
     -> Expression
   {
@@ -274,7 +278,7 @@ struct ExpressionParser {
       parts.append(try parse(value))
     }
     return try folded(parts) { (values, scope) throws(EngineError) in
-      // Encoding multiplies what the values share. A few of them can't add up to much.
+      // Encoding expands shared values, so check the total size first, unless there are only a few.
       if values.count > 8 { try scope.context.admit(all: values) }
       var writer = BSONWriter()
       for (name, value) in zip(names, values) { writer.append(name, ifThere: value) }
@@ -283,11 +287,11 @@ struct ExpressionParser {
   }
 }
 
-/// Works out an operator from its operands.
+/// Computes an operator's result from its evaluated operands.
 typealias OperatorBody =
   (_ operands: [BSONValue?], _ scope: ExpressionScope) throws(EngineError) -> BSONValue?
 
-/// An operator whose operands are all evaluated before it is.
+/// An operator whose operands are all evaluated eagerly.
 struct ExpressionOperator: Sendable {
   typealias Body =
     @Sendable (_ operands: [BSONValue?], _ scope: ExpressionScope) throws(EngineError) -> BSONValue?
@@ -295,9 +299,9 @@ struct ExpressionOperator: Sendable {
   typealias Binary = @Sendable (BSONValue?, BSONValue?) throws(EngineError) -> BSONValue?
 
   let arity: ClosedRange<Int>
-  /// Its value changes from one evaluation to the next.
+  /// Whether the result can differ between evaluations, as with `$rand`.
   var isVolatile = false
-  /// The same for exactly two operands, without a list of them.
+  /// A fast path for exactly two operands that avoids allocating an array.
   var binary: Binary?
   let body: Body
 

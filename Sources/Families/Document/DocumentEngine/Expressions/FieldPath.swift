@@ -1,17 +1,18 @@
 import EngineAPI
 
-/// `a.b` in an expression: through an array it gives the values of all its documents.
+/// A field path in an expression, such as `a.b`. Through an array, it yields the values from all
+/// the array's documents.
 ///
 ///     {a: [{b: 1}, {b: 2}, 3]}   $a.b  ─►  [1, 2]
 ///
-/// Numbers in it are names of fields only.
+/// Numeric components are treated as field names, never as array indexes.
 ///
 /// **Source:** MongoDB 7.0, expression.cpp, ExpressionFieldPath.
 final class FieldPath {
   let text: String
   let names: [FieldName]
 
-  /// The array index that a path component spells; `01` is a field name only.
+  /// Returns the array index that a path component denotes, if any. `01` is only a field name.
   static func position(_ component: String) -> Int? {
     Int(component).flatMap { $0 >= 0 && String($0) == component ? $0 : nil }
   }
@@ -19,7 +20,7 @@ final class FieldPath {
   /// The fields of a DBRef, and the field that `showRecordId` adds.
   private static let reservedNames: [Substring] = ["$ref", "$id", "$db", "$recordId"]
 
-  /// - Throws: for a path that no document can have.
+  /// - Throws: if `text` is not a valid field path.
   init(_ text: String) throws(EngineError) {
     self.text = text
     let parts = text.split(separator: ".", omittingEmptySubsequences: false)
@@ -43,7 +44,7 @@ final class FieldPath {
     names = parts.map { FieldName(String($0)) }
   }
 
-  /// The encoded value, if no array is on the way.
+  /// Returns the encoded value at the path. `isExact` is false if the path passes through an array.
   @inline(__always)
   func view(in document: UnsafeRawPointer) -> (view: BSONView?, isExact: Bool) {
     var document = document
@@ -67,7 +68,7 @@ final class FieldPath {
     return value(behind: view, index + 1)
   }
 
-  /// - Parameter next: the name that is looked for in the value.
+  /// - Parameter next: the index of the next path component to resolve in `view`.
   private func value(behind view: BSONView, _ next: Int) -> BSONValue? {
     if next == names.count { return view.value }
     switch view.type {
@@ -84,7 +85,7 @@ final class FieldPath {
     }
   }
 
-  /// The same in a value that is not encoded.
+  /// Resolves the path in a decoded value.
   func value(in value: BSONValue?) -> BSONValue? {
     switch value {
     case .document(let document): return document.withView { self.value(in: $0.start, 0) }

@@ -2,7 +2,8 @@ import DateTime
 import EngineAPI
 
 extension TimeZone {
-  /// A zone as date operators name it: `America/New_York`, `+05:30`, `-0800` or `+03`.
+  /// Parses a time zone as date operators accept it: `America/New_York`, `+05:30`, `-0800` or
+  /// `+03`.
   init(_ name: String) throws(EngineError) {
     var scanner = DateScanner(name)
     if let east = scanner.utcOffset(hourMax: nil), scanner.isAtEnd {
@@ -15,13 +16,13 @@ extension TimeZone {
   }
 }
 
-/// The parts of a local time.
+/// A local date and time of day.
 struct LocalTime {
   var date: CivilDate
-  /// Since midnight.
+  /// The time of day, in milliseconds since midnight.
   var milliseconds: Int
 
-  /// - Parameter local: as if it were UTC.
+  /// - Parameter local: milliseconds since the epoch, treating the local time as UTC.
   init(_ local: Int64) {
     let (days, rest) = Calendar.floorDivide(local, Calendar.millisecondsPerDay)
     date = CivilDate(daysSince1970: Int(days))
@@ -33,7 +34,7 @@ struct LocalTime {
     self.milliseconds = milliseconds
   }
 
-  /// As if it were UTC.
+  /// Milliseconds since the epoch, treating this local time as UTC.
   var local: Int64 {
     Int64(date.daysSince1970) * Calendar.millisecondsPerDay + Int64(milliseconds)
   }
@@ -44,11 +45,11 @@ struct LocalTime {
   var millisecond: Int { milliseconds % 1000 }
   private var julianDay: Int { date.daysSince1970 + Calendar.unixEpochDay }
   var dayOfYear: Int { Calendar.dayOfYear(year: date.year, month: date.month, day: date.day) }
-  /// 1 is Sunday.
+  /// The day of the week, from 1 (Sunday) to 7.
   var dayOfWeek: Int { Calendar.weekday(julianDay: julianDay) + 1 }
-  /// 1 is Monday.
+  /// The ISO day of the week, from 1 (Monday) to 7.
   var isoDayOfWeek: Int { dayOfWeek == 1 ? 7 : dayOfWeek - 1 }
-  /// The days before the first Sunday are in week 0.
+  /// The week of the year. Days before the first Sunday are in week 0.
   var week: Int { (dayOfYear + 7 - dayOfWeek) / 7 }
   var isoWeek: (year: Int, week: Int) { Calendar.isoWeek(julianDay: julianDay) }
 }

@@ -8,7 +8,8 @@ final class MembershipTest {
   private static let searchCountMax = 32
 
   private let collation: Collation?
-  /// Holding the array keeps its address from being reused, and its elements from changing.
+  /// The array from the previous call. Retaining it keeps its address from being reused and its
+  /// elements from changing.
   private var last: [BSONValue] = []
   private var searchCount = 0
   private var set: ValueSet?

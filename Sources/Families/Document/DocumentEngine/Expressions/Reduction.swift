@@ -43,7 +43,7 @@ struct Reduction {
     try ValueLimits.measure(suffix, adding: &sizeBytes)
     try scope.context.spend(bytes: suffix.shallowSizeBytes)
     arraySizeBytes = sizeBytes
-    // Without the variable's reference, the array is unique and is not copied.
+    // Drop the variable's reference so that the array is uniquely referenced and is not copied.
     scope.set(slot, nil)
     elements += added
     scope.set(slot, .array(elements))

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Fields by computed names, lists, functions, `$meta`.
+/// Operators for field access by name, arrays, JavaScript functions and `$meta`.
 extension SpecialExpressions {
   static let fields: [String: Parse] = [
     "$getField": { (parser, value) throws(EngineError) in
@@ -86,7 +86,7 @@ extension SpecialExpressions {
     }
   }
 
-  // MARK: - Lists
+  // MARK: - Arrays
 
   static let lists: [String: Parse] = [
     "$zip": zip,
@@ -110,7 +110,8 @@ extension SpecialExpressions {
     "$maxN": picking("$maxN"),
   ]
 
-  /// Of the numbers of a list, or of a single one.
+  /// Parses `$median` or `$percentile` as an expression over an array of numbers or a single
+  /// number.
   private static func quantiles(_ name: String) -> Parse {
     { (parser, value) throws(EngineError) in
       let quantiles = try Quantiles(name, value, parser)
@@ -192,11 +193,11 @@ extension SpecialExpressions {
       })
   }
 
-  // MARK: - Functions that users write
+  // MARK: - User-defined functions
 
   static let scripts: [String: Parse] = [
     "$function": { (parser, value) throws(EngineError) in
-      // MongoDB ignores unknown arguments here. Loupe has always refused them.
+      // MongoDB ignores unknown arguments here, but Loupe has always rejected them.
       let (body, list, language) = try parser.arguments(value, of: "$function", notObject: 31260) {
         (
           $0.required("body", missing: 31261), $0.required("args", missing: 31263),

@@ -1,7 +1,7 @@
 import EngineAPI
 import RegularExpressions
 
-/// Trimming, replacing, regular expressions.
+/// String operators for trimming, replacing and regular expressions.
 extension SpecialExpressions {
   static let texts: [String: Parse] = [
     "$trim": trimming("$trim", atStart: true, atEnd: true),
@@ -26,7 +26,7 @@ extension SpecialExpressions {
     },
   ]
 
-  /// What counts as white space where nobody says what to trim.
+  /// The whitespace characters that `$trim` removes by default.
   private static let blanks: Set<Unicode.Scalar> = [
     "\0", " ", "\t", "\n", "\u{B}", "\u{C}", "\r", "\u{A0}", "\u{1680}", "\u{2000}", "\u{2001}",
     "\u{2002}", "\u{2003}", "\u{2004}", "\u{2005}", "\u{2006}", "\u{2007}", "\u{2008}", "\u{2009}",
@@ -99,7 +99,7 @@ extension SpecialExpressions {
     _ body: @escaping @Sendable ([UInt8], Pattern) throws(EngineError) -> BSONValue
   ) -> Parse {
     { (parser, value) throws(EngineError) in
-      // A pattern that never changes is compiled once.
+      // Compile a constant pattern only once.
       let given = value.document
       var compiled: Pattern?
       if let regex = given?["regex"] {
@@ -142,7 +142,7 @@ extension SpecialExpressions {
     }
   }
 
-  /// - Returns: nil where there is no expression to look for.
+  /// - Returns: the compiled pattern, or nil if `regex` is null or missing.
   private static func pattern(
     _ name: String, _ regex: BSONValue?, _ options: BSONValue?, hasOptions: Bool,
     _ context: CommandContext
@@ -167,7 +167,7 @@ extension SpecialExpressions {
     case .string(let source)?: return try compiled(source, letters)
     default:
       if ExpressionLibrary.isNull(regex) {
-        // The options are looked at all the same.
+        // Validate the options even though there is no pattern.
         _ = try Pattern("", letters)
         return nil
       }
@@ -175,7 +175,7 @@ extension SpecialExpressions {
     }
   }
 
-  /// `idx` counts code points.
+  /// Converts matches to result documents, in which `idx` counts code points.
   private static func found(_ matches: [PCREPattern.Match], in text: [UInt8]) -> [BSONValue] {
     var (offset, index) = (0, 0)
     return matches.map { match in

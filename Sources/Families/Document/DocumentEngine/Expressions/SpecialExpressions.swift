@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Operators that read their operands in a way of their own: by name, lazily, with variables.
+/// Operators with special operand handling: named arguments, lazy evaluation or bound variables.
 enum SpecialExpressions {
   typealias Parse =
     @Sendable (_ parser: ExpressionParser, _ value: BSONValue) throws(EngineError) -> Expression
@@ -13,11 +13,11 @@ enum SpecialExpressions {
     return table
   }()
 
-  /// The operands of an operator that names them.
+  /// The evaluated operands of an operator with named arguments.
   struct Operands {
     let names: [String]
     let values: [BSONValue?]
-    /// Which were given at all, whatever their values are.
+    /// Whether each operand was specified, regardless of its value.
     let given: [Bool]
 
     subscript(name: String) -> BSONValue? { names.firstIndex(of: name).flatMap { values[$0] } }
@@ -25,16 +25,16 @@ enum SpecialExpressions {
     func has(_ name: String) -> Bool { names.firstIndex(of: name).map { given[$0] } ?? false }
   }
 
-  /// The named operands of an operator, and MongoDB's codes for the errors in them.
+  /// The named operands of an operator, and MongoDB's error codes for invalid ones.
   struct Signature: Sendable {
     let name: String
     let unknown: Options.Code
     let notObject: Options.Code
-    /// Each operand with the code for its absence.
+    /// The required operands, each with the error code reported if it is missing.
     var required: KeyValuePairs<String, Options.Code> = [:]
     var optional: [String] = []
 
-    /// Parses the operands, which `body` receives evaluated.
+    /// Parses the operands and builds an expression that passes their values to `body`.
     func parse(
       _ parser: ExpressionParser, _ value: BSONValue,
       _ body: @escaping (Operands, ExpressionScope) throws(EngineError) -> BSONValue?
@@ -91,7 +91,7 @@ extension SpecialExpressions {
     "$switch": choice,
   ]
 
-  /// What evaluates no more operands than it needs.
+  /// Builds a short-circuiting operator, folding it if all operands are constant.
   private static func lazy(
     _ parser: ExpressionParser, _ parts: [Expression], _ body: @escaping Evaluator
   ) -> Expression {
@@ -206,7 +206,7 @@ extension SpecialExpressions {
       var slots: [(slot: Int, value: Expression)] = []
       for (name, value) in definitions {
         try ExpressionParser.checkName(name)
-        // Definitions do not see each other.
+        // The variables of one `$let` cannot refer to each other.
         let value = try parser.parse(value)
         slots.append((inner.define(name), value))
       }
@@ -313,7 +313,7 @@ extension SpecialExpressions {
     },
   ]
 
-  /// What `$map` and `$filter` share: the list, and a variable for its elements.
+  /// Parses the input array and defines the element variable, for `$map` and `$filter`.
   private static func loop(
     _ parser: ExpressionParser, over list: BSONValue, as name: String?
   ) throws(EngineError) -> (Expression, Int, ExpressionParser) {
@@ -323,7 +323,7 @@ extension SpecialExpressions {
     return (input, inner.define(variable), inner)
   }
 
-  /// - Returns: nil for null.
+  /// - Returns: the array's elements, or nil if the input is null or missing.
   static func elements(
     _ input: Expression, _ scope: ExpressionScope, _ what: String, _ code: Int
   ) throws(EngineError) -> [BSONValue]? {

@@ -10,9 +10,9 @@ enum ValueLimits {
   /// MongoDB's limit for the intermediate results of an operator is 100 MiB.
   static let sizeBytesMax = 128 << 20
   static let depthMax = BSONChecker.depthMax
-  /// What an array element counts for, besides its text or nested values.
+  /// The size charged for an array element, excluding its string or nested values.
   static let elementSizeBytes = 16
-  /// The least that a level of nesting takes: type, empty name, size and terminator.
+  /// The minimum size of one nesting level: type, empty name, length prefix and terminator.
   private static let levelSizeBytesMin = 7
 
   static func check(sizeBytes: Int) throws(EngineError) {
@@ -53,7 +53,7 @@ enum ValueLimits {
     try check(sizeBytes: total)
   }
 
-  /// Looks only into values that are large enough to be too deep.
+  /// Whether a value is nested deeper than `levels`. Skips values too small to be that deep.
   static func isDeeper(_ view: BSONView, than levels: Int) -> Bool {
     guard levels > 0 else { return true }
     guard view.sizeBytes >= levels * levelSizeBytesMin else { return false }
@@ -67,7 +67,7 @@ enum ValueLimits {
 }
 
 extension BSONValue {
-  /// The memory that the value takes, without that of an array's nested values.
+  /// The memory used by the value, excluding an array's nested values.
   @inline(__always)
   var shallowSizeBytes: Int {
     switch self {
@@ -91,21 +91,21 @@ extension CommandContext {
     try spend(bytes: sizeBytes)
   }
 
-  /// The same for values that are about to be encoded together.
+  /// Checks and charges values that are about to be encoded together.
   func admit(all values: [BSONValue?]) throws(EngineError) {
     var sizeBytes = 0
     for case let value? in values { try ValueLimits.measure(value, adding: &sizeBytes) }
     try spend(bytes: sizeBytes)
   }
 
-  /// Makes sure that a value of some size may be built.
+  /// Checks that a value of the given size is allowed before it is built.
   func reserve(bytes: Int) throws(EngineError) {
     try ValueLimits.check(sizeBytes: bytes)
     try spend(bytes: bytes)
   }
 }
 
-/// Follows every stage that builds documents, and admits them.
+/// A stage that checks each document built by the previous stage against the limits and the budget.
 final class AdmittingStage: Stage {
   private let context: CommandContext
   private let next: any Stage

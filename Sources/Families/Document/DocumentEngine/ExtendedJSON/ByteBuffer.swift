@@ -1,7 +1,7 @@
-/// Bytes that are written one behind the other.
+/// An append-only byte buffer.
 ///
-/// An array asks at each byte whether it has room and is nobody else's. This asks for room once for
-/// all that ``put(_:)`` writes then.
+/// An `Array` checks capacity and uniqueness for each byte. Here the caller reserves space once,
+/// and ``put(_:)`` writes without checks.
 struct ByteBuffer: ~Copyable {
   private var start: UnsafeMutablePointer<UInt8>
   private var capacity: Int
@@ -16,7 +16,7 @@ struct ByteBuffer: ~Copyable {
 
   var bytes: UnsafeRawBufferPointer { UnsafeRawBufferPointer(start: start, count: count) }
 
-  /// Makes room for so many more bytes.
+  /// Ensures capacity for `more` additional bytes.
   @inline(__always)
   mutating func reserve(_ more: Int) { if capacity &- count < more { grow(by: more) } }
 
@@ -29,21 +29,21 @@ struct ByteBuffer: ~Copyable {
     start = larger
   }
 
-  /// Writes a byte that there is room for.
+  /// Writes one byte. Space must already be reserved.
   @inline(__always)
   mutating func put(_ byte: UInt8) {
     start[count] = byte
     count &+= 1
   }
 
-  /// Writes the first bytes of a word; there must be room for all eight.
+  /// Writes the first `size` bytes of a word. Space must be reserved for all eight.
   @inline(__always)
   mutating func put(_ word: UInt64, count size: Int) {
     put(word)
     count &-= 8 &- size
   }
 
-  /// Writes eight bytes that there is room for.
+  /// Writes eight bytes. Space must already be reserved.
   @inline(__always)
   mutating func put(_ word: UInt64) {
     UnsafeMutableRawPointer(start + count).storeBytes(of: word, as: UInt64.self)
@@ -67,6 +67,6 @@ struct ByteBuffer: ~Copyable {
     text.withUTF8 { append(UnsafeRawBufferPointer($0)) }
   }
 
-  /// Takes back what was written behind a place.
+  /// Truncates the buffer to `count` bytes.
   mutating func shorten(to count: Int) { self.count = min(count, self.count) }
 }

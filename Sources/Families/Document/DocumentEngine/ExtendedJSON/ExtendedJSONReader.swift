@@ -1,19 +1,19 @@
 import DataFormats
 import EngineAPI
 
-/// Reads Extended JSON of both versions, and plain JSON.
+/// Parses Extended JSON v1 and v2, and plain JSON.
 ///
 ///     var reader = ExtendedJSONReader(text)
-///     while let document = try reader.next() { … }      // one after the other, or in an array
+///     while let document = try reader.next() { … }      // concatenated, or in an array
 ///
-/// What plain JSON writes as a whole number becomes the smallest integer type that holds it.
+/// A plain JSON integer becomes the smallest integer type that can hold it.
 ///
 /// **Source:** MongoDB Extended JSON v2 specification; for version 1, the manual's page "MongoDB
 /// Extended JSON (v1)".
 struct ExtendedJSONReader {
   private var scanner: JSONScanner
   private var depth = 0
-  /// A list of documents was begun.
+  /// Whether the reader is inside a top-level array of documents.
   private var isInList = false
 
   private let keepsDigits: Bool
@@ -23,7 +23,7 @@ struct ExtendedJSONReader {
     (scanner, self.keepsDigits) = (JSONScanner(text), keepsDigits)
   }
 
-  /// The one value of a text.
+  /// Parses text that contains exactly one value.
   static func value(_ text: String) throws(EngineError) -> BSONValue {
     var reader = ExtendedJSONReader(Array(text.utf8))
     let value = try reader.readValue()
@@ -33,7 +33,7 @@ struct ExtendedJSONReader {
     return value
   }
 
-  /// The next of the documents that a text holds; nil at the end.
+  /// Returns the next document, or nil at the end of the input.
   mutating func next() throws(EngineError) -> BSONDocument? {
     if scanner.peek() == nil { return nil }
     if !isInList, scanner.skip(UInt8(ascii: "[")) { isInList = true }
@@ -83,7 +83,8 @@ struct ExtendedJSONReader {
     let text = String(decoding: digits, as: UTF8.self)
     if let whole = Int(text) { return .integer(whole) }
     let double = Double(text) ?? .nan
-    // Many programs print a double with 17 digits, where fewer would identify it.
+    // Whether this is a double printed with up to 17 digits, as many programs do even when fewer
+    // would identify it.
     var isPrintedDouble: Bool {
       digits.contains(UInt8(ascii: ".")) && double.isNormal
         && (digits.count <= 18 || DecimalDigits.significant(in: digits).count <= 17)
@@ -138,14 +139,14 @@ struct ExtendedJSONReader {
   }
 }
 
-// MARK: - Wrappers
+// MARK: - Type wrappers
 
 extension ExtendedJSONReader {
-  /// What a document like `{"$oid": …}` stands for.
-  /// - Returns: nil if it stands for itself.
-  /// - Throws: if it begins like a wrapper and can't be one.
+  /// Converts a type wrapper such as `{"$oid": …}` to the value that it represents.
+  /// - Returns: nil for an ordinary document.
+  /// - Throws: if the document starts like a type wrapper but is malformed.
   static func unwrapped(_ document: BSONDocument) throws(EngineError) -> BSONValue? {
-    // A name of one letter or more behind the sign.
+    // A wrapper's first field name is `$` followed by at least one character.
     guard document.sizeBytes > 8, document.bytes[5] == UInt8(ascii: "$") else { return nil }
     let fields = Array(document)
     let (name, value) = fields[0]
@@ -189,7 +190,8 @@ extension ExtendedJSONReader {
     case "$regularExpression":
       found = regex(inner?["pattern"]?.text, inner?["options"]?.text)
     case "$regex":
-      // Version 1; with an expression or a number of fields beside it, it is an operator.
+      // The v1 form has exactly `$regex` and `$options`, both strings. Anything else is the query
+      // operator.
       guard document.count == 2, let options = document["$options"]?.text, let text = value.text
       else { return nil }
       found = regex(text, options)
@@ -236,6 +238,6 @@ extension ExtendedJSONReader {
     return number.map { .binary(bytes, subtype: $0) }
   }
 
-  /// The sixteen bytes of `6ba7b810-9dad-11d1-80b4-00c04fd430c8`.
+  /// Parses a UUID such as `6ba7b810-9dad-11d1-80b4-00c04fd430c8` into its 16 bytes.
   static func uuid(_ text: String) -> [UInt8]? { UUIDText.bytes(of: text, hyphens: .anywhere) }
 }

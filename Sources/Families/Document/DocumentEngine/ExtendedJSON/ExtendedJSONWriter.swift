@@ -1,7 +1,7 @@
 import DateTime
 import EngineAPI
 
-/// Writes values as Extended JSON, straight from their encoded form.
+/// Writes values as Extended JSON directly from their BSON encoding.
 ///
 ///     canonical   {"n":{"$numberInt":"1"},"at":{"$date":{"$numberLong":"0"}}}
 ///     relaxed     {"n":1,"at":{"$date":"1970-01-01T00:00:00Z"}}
@@ -9,33 +9,33 @@ import EngineAPI
 ///
 /// **Source:** MongoDB Extended JSON v2 specification.
 package struct ExtendedJSONWriter: ~Copyable {
-  /// How much of the types is kept.
+  /// How much type information the output preserves.
   package enum Mode {
-    /// All of them.
+    /// Preserves all types exactly.
     case canonical
-    /// As much as plain JSON can say: what mongoexport writes by default.
+    /// Uses plain JSON where possible. This is mongoexport's default.
     case relaxed
-    /// The same, for people.
+    /// Like `relaxed`, but formatted for display.
     case shown
   }
 
   private let mode: Mode
   private var output: ByteBuffer
 
-  /// - Parameter sizeBytes: of what is to be written, in its encoded form.
+  /// - Parameter sizeBytes: the BSON size of the input, used to size the output buffer.
   init(_ mode: Mode, sizeBytes: Int) {
     self.mode = mode
     output = ByteBuffer(capacity: min(2 * sizeBytes + 64, 1 << 20))
   }
 
-  /// A document as text.
+  /// Returns a document as Extended JSON.
   static func text(of document: BSONDocument, _ mode: Mode = .relaxed) -> String {
     var writer = ExtendedJSONWriter(mode, sizeBytes: document.sizeBytes)
     document.withView { writer.append($0) }
     return String(decoding: writer.bytes, as: UTF8.self)
   }
 
-  /// A value as text.
+  /// Returns a value as Extended JSON.
   package static func text(of value: BSONValue, _ mode: Mode = .relaxed) -> String {
     let document: BSONDocument = ["": value]
     var writer = ExtendedJSONWriter(mode, sizeBytes: document.sizeBytes)
@@ -43,14 +43,14 @@ package struct ExtendedJSONWriter: ~Copyable {
     return String(decoding: writer.bytes, as: UTF8.self)
   }
 
-  /// What has been written.
+  /// The output so far.
   var bytes: UnsafeRawBufferPointer { output.bytes }
 
   private mutating func put(_ text: StaticString) {
     text.withUTF8Buffer { output.append(UnsafeRawBufferPointer($0)) }
   }
 
-  /// `,` or `:`, and a space where people read it.
+  /// Writes `,` or `:`, followed by a space in `shown` mode.
   @inline(__always)
   private mutating func put(mark: UInt8) {
     output.reserve(2)
@@ -58,7 +58,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     if mode == .shown { output.put(UInt8(ascii: " ")) }
   }
 
-  /// `"name":`
+  /// Writes `"name":`.
   private mutating func head(_ name: StaticString) {
     put("\"")
     put(name)
@@ -66,7 +66,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     put(mark: UInt8(ascii: ":"))
   }
 
-  /// `{"$name":"text"}`
+  /// Writes `{"$name":"text"}`.
   private mutating func wrap(_ name: StaticString, _ text: String) {
     put("{")
     head(name)
@@ -82,7 +82,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     putDigits(UInt32(truncatingIfNeeded: number))
   }
 
-  /// Writes a number of up to eight digits that there is room for.
+  /// Writes a number of up to eight digits. Space must already be reserved.
   @inline(__always)
   private mutating func putDigits(_ number: UInt32) {
     var (digits, rest) = (UInt64(0), number)
@@ -98,7 +98,7 @@ package struct ExtendedJSONWriter: ~Copyable {
 
   private mutating func append(_ document: BSONDocument) { document.withView { append($0) } }
 
-  /// A value and the end of its line.
+  /// Writes a value followed by a newline.
   mutating func append(line view: BSONView) {
     append(view)
     output.append(0x0A)
@@ -135,7 +135,7 @@ package struct ExtendedJSONWriter: ~Copyable {
         quote(element.nameBytes)
         put(mark: UInt8(ascii: ":"))
       }
-      // What most documents are made of, without a call.
+      // Handle the most common types inline, to avoid a call.
       switch element.view.type {
       case .int32 where mode != .canonical: append(whole: Int64(element.view.int32))
       case .string: quote(element.view.utf8)
@@ -153,8 +153,8 @@ package struct ExtendedJSONWriter: ~Copyable {
     if !append(hundredths: number) { output.append("\(number)") }
   }
 
-  /// Writes a number of no more than two decimals, as prices are. No other text of so few digits
-  /// stands for the same number, so it is the shortest.
+  /// Fast path for numbers with at most two fractional digits, such as prices. No other string this
+  /// short parses to the same double, so the output is the shortest representation.
   /// - Returns: false for any other number.
   @inline(__always)
   private mutating func append(hundredths number: Double) -> Bool {
@@ -171,7 +171,7 @@ package struct ExtendedJSONWriter: ~Copyable {
   }
 
   private mutating func append(date milliseconds: Int64) {
-    // Only years of four digits have a text.
+    // Only dates from 1970 through 9999 are written as ISO 8601 strings.
     let hasText = (0..<253_402_300_800_000).contains(milliseconds)
     guard mode != .canonical, hasText else {
       put("{")
@@ -220,7 +220,7 @@ package struct ExtendedJSONWriter: ~Copyable {
 
   private typealias Part = (inout ExtendedJSONWriter) -> Void
 
-  /// `{"first":…,"second":…}`
+  /// Writes `{"first":…,"second":…}`.
   private mutating func pair(
     _ first: StaticString, _ writeFirst: Part, _ second: StaticString, _ writeSecond: Part
   ) {
@@ -233,7 +233,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     put("}")
   }
 
-  /// `{"$name":…}`
+  /// Writes `{"$name":…}`.
   private mutating func wrap(_ name: StaticString, _ write: Part) {
     put("{")
     head(name)
@@ -246,7 +246,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     text.withUTF8 { quote(UnsafeRawBufferPointer($0)) }
   }
 
-  /// Writes a text in quotes. Plain ASCII is copied while it is looked at, eight bytes at once.
+  /// Writes a quoted string. Plain ASCII is checked and copied eight bytes at a time.
   @inline(__always)
   private mutating func quote(_ text: UnsafeRawBufferPointer) {
     let start = output.count
@@ -267,7 +267,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     output.put(UInt8(ascii: "\""))
   }
 
-  /// Whether no byte of a word is to be escaped.
+  /// Whether none of the eight bytes in `word` needs escaping.
   ///
   /// **Source:** Bit Twiddling Hacks, "Determine if a word has a zero byte", and "less than n".
   @inline(__always)
@@ -281,13 +281,13 @@ package struct ExtendedJSONWriter: ~Copyable {
     return (word | isControl | has(0x22) | has(0x5C) | has(0x7F)) & tops == 0
   }
 
-  /// The last bytes of a text, fewer than eight, with blanks behind them.
+  /// Loads the last bytes of a string, fewer than eight, padded with spaces.
   @inline(__always)
   private static func end(of text: UnsafeRawBufferPointer, from offset: Int) -> UInt64 {
     let count = text.count &- offset
     var word: UInt64
     if count >= 4 {
-      // The two halves overlap where they are the same.
+      // The two loads may overlap, but the overlapping bytes are identical.
       let low = text.loadUnaligned(fromByteOffset: offset, as: UInt32.self)
       let high = text.loadUnaligned(fromByteOffset: text.count &- 4, as: UInt32.self)
       word = UInt64(low) | UInt64(high) &<< UInt64(8 &* (count &- 4))
@@ -299,7 +299,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     return word | 0x2020_2020_2020_2020 &<< UInt64(8 &* count)
   }
 
-  /// The same for any text, in the place of what has been written of it.
+  /// The slow path for quoting: rewrites the string from `outputStart` with escapes.
   @inline(never)
   private mutating func escape(_ text: UnsafeRawBufferPointer, from outputStart: Int) {
     output.shorten(to: outputStart)
@@ -331,7 +331,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     output.append(UnsafeRawBufferPointer(rebasing: text[start...]))
     output.append(UInt8(ascii: "\""))
     guard bits >= 0x80, String(validating: text, as: UTF8.self) == nil else { return }
-    // Files of others may have bytes that are no text.
+    // Imported files may contain invalid UTF-8, so repair it and start over.
     output.shorten(to: outputStart)
     quote(String(decoding: text, as: UTF8.self))
   }

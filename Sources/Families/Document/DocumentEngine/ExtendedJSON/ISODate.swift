@@ -1,9 +1,10 @@
 import DateTime
 
-/// Reads moments as ISO 8601 writes them: `2024-01-15T10:30:00.000Z`, `2024-01-15`.
+/// Parses ISO 8601 dates, such as `2024-01-15T10:30:00.000Z` and `2024-01-15`.
 enum ISODate {
-  /// Milliseconds since 1970; nil if the text is no moment. Without a zone it is in UTC.
-  /// - Parameter rollsOver: February 30 is a day in March, as it is for JavaScript's `Date`.
+  /// Returns milliseconds since the Unix epoch, or nil if `text` is not a valid date. The default
+  /// time zone is UTC.
+  /// - Parameter rollsOver: whether February 30 rolls over into March, as in JavaScript's `Date`.
   static func milliseconds(of text: String, rollsOver: Bool = false) -> Int64? {
     let syntax = ISO8601(
       [

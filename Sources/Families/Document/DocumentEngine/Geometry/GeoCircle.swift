@@ -6,8 +6,8 @@ import Geo
 /// Two positions are never farther apart on the sphere than in the plane of longitude and latitude.
 /// A circle that contains positions in the plane therefore contains them on the sphere too.
 struct GeoCircle {
-  /// A circle up to this size is convex on the sphere: with the vertices of a line or a polygon, it
-  /// contains the whole shape.
+  /// Up to this radius a circle is convex on the sphere, so if it contains the vertices of a line
+  /// or polygon, it contains the whole shape.
   static let radiusMax = 32.0
 
   let center: GeoPoint
@@ -36,7 +36,8 @@ extension GeoCircle {
 }
 
 extension GeoShape {
-  /// A circle that every matching geometry overlaps, and whether it lies on the sphere.
+  /// A circle that every matching geometry overlaps, and whether that circle is spherical rather
+  /// than planar.
   var bounds: (circle: GeoCircle, isSphere: Bool)? {
     switch self {
     case .geometry(let geometry):

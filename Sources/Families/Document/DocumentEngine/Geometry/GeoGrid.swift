@@ -13,11 +13,11 @@ import Geo
 /// **Source:** Gargantini, *An Effective Way to Represent Quadtrees*, 1982. **Differs** from
 /// MongoDB, which covers a shape with several S2 cells.
 struct GeoGrid {
-  /// How many times the grid is halved.
+  /// The maximum quadtree depth: the number of times the grid is halved.
   static let stepMax = 28
   static let hashBitCount = UInt64(2 * stepMax)
   static let pointClass: UInt64 = 1
-  /// For geometries that may be anywhere. Every search examines them.
+  /// The size class of geometries with no bounding circle. Every search examines them.
   private static let unboundedClass: UInt64 = 0x40
   /// The size class of a radius of 1.
   private static let unitClass = 24
@@ -43,7 +43,7 @@ struct GeoGrid {
     return sizeClass << Self.hashBitCount | hash.bits
   }
 
-  /// A coordinate in the geohash's range; nil if it is outside of the grid.
+  /// Scales a coordinate to the geohash's range. Returns nil if it is outside the grid.
   private func scaled(_ coordinate: Double) -> Double? {
     let fraction = (coordinate - least) / width
     guard width > 0, width.isFinite, (0...1).contains(fraction) else { return nil }

@@ -6,14 +6,14 @@ import Geo
 ///
 /// Distances are in the unit of the coordinates, which is degrees on the sphere.
 ///
-/// Invariant: no record that is still to come is nearer than ``distanceMin``.
+/// Invariant: no record yet to be returned is nearer than ``distanceMin``.
 ///
 /// **Source:** Hjaltason and Samet, *Distance Browsing in Spatial Databases*, 1999.
 struct GeoSearch {
-  /// A quadrant with more keys is split.
+  /// The maximum number of keys in a quadrant before it is split.
   private static let leafCountMax = 8
 
-  /// A quadrant, or a single key.
+  /// A search queue entry: a quadrant or a single key.
   private struct Item {
     var distanceMin: Double
     var cell: UInt64
@@ -28,7 +28,7 @@ struct GeoSearch {
   private let tree: KeyTree
   private let grid: GeoGrid
   private let center: GeoPoint
-  /// nil in the plane.
+  /// The center as a point on the sphere, or nil for a planar search.
   private let sphereCenter: SpherePoint?
   private let minimum: Double
   private let maximum: Double
@@ -53,11 +53,12 @@ struct GeoSearch {
     }
   }
 
-  /// nil at the end of the search.
+  /// A lower bound on the distance of the remaining records, or nil at the end of the search.
   var distanceMin: Double? { heap.first?.distanceMin }
 
-  /// Takes one step.
-  /// - Returns: a record that may be within the bounds, unless the step opened a quadrant.
+  /// Processes the nearest entry in the search queue.
+  /// - Returns: a record that may be within the bounds, or nil if the step only expanded a
+  ///   quadrant.
   mutating func advance(_ context: CommandContext) throws(EngineError) -> Int? {
     guard let item = heap.popFirst() else { return nil }
     if item.record == nil { try open(item, context) }

@@ -7,13 +7,13 @@ import Geo
 /// match only points.
 enum GeoShape {
   case geometry(Geometry)
-  /// The radius is in radians.
+  /// A spherical cap (`$centerSphere`), with its radius in radians.
   case cap(SpherePoint, radius: Double)
   case circle(GeoPoint, radius: Double)
   case planarPolygon([GeoPoint])
   case near(NearQuery)
 
-  /// Reads the operand of `$geoWithin` or `$geoIntersects`.
+  /// Parses the operand of `$geoWithin` or `$geoIntersects`.
   init(area value: BSONValue, _ name: String) throws(EngineError) {
     func invalid(_ reason: String) -> EngineError {
       .server(.badValue, reason + ": " + Excerpt.of(ExtendedJSONWriter.text(of: value)))

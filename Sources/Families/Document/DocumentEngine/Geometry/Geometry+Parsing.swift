@@ -26,7 +26,8 @@ extension Geometry {
     .server(.badValue, reason + ": " + Excerpt.of(ExtendedJSONWriter.text(of: value)))
   }
 
-  /// The geometries of a stored value, which may be an array of them. Invalid ones are left out.
+  /// Returns the geometries in a stored value, which may be an array of them. Invalid ones are
+  /// skipped.
   static func all(in value: BSONValue) -> [(geometry: Geometry, value: BSONValue)] {
     let isSingle = value.array?.first?.isNumber ?? true
     return (isSingle ? [value] : value.array ?? []).compactMap { value in
@@ -34,11 +35,12 @@ extension Geometry {
     }
   }
 
-  /// - Parameter checksRings: refuse polygons that cross themselves or have misplaced holes.
+  /// - Parameter checksRings: whether to reject polygons that self-intersect or have misplaced
+  ///   holes.
   init(_ value: BSONValue, checksRings: Bool = true) throws(EngineError) {
     self.init()
     if let pair = GeoPoint(pair: value) {
-      // A pair may be planar, and so have any coordinates.
+      // A legacy pair may be planar, so its coordinates are not range-checked.
       (position, points) = (pair, pair.isOnEarth ? [SpherePoint(pair)] : [])
       return
     }

@@ -4,12 +4,12 @@ import Geo
 /// A GeoJSON object or a legacy coordinate pair, as points, lines and polygons on the sphere.
 ///
 /// A point on a polygon's boundary is within it. Lines and polygons that only touch a polygon do
-/// not intersect it, unless a line has one of its edges.
+/// not intersect it, unless a line shares one of its edges.
 struct Geometry {
   var points: [SpherePoint] = []
   var lines: [[SphereEdge]] = []
   var polygons: [SpherePolygon] = []
-  /// The coordinates, if it is a single point. Planar queries match nothing else.
+  /// The coordinates, if the geometry is a single point. Planar queries match only points.
   var position: GeoPoint?
 
   /// The distance in radians to the nearest point, which is 0 from within a polygon.
@@ -19,7 +19,7 @@ struct Geometry {
     return angles.min() ?? .infinity
   }
 
-  /// Whether all of it is within an angle of a center.
+  /// Whether the whole geometry is within `radius` radians of `center`.
   func isWithin(_ radius: Double, of center: SpherePoint) -> Bool {
     if points.count == 1, position != nil { return center.angle(to: points[0]) <= radius }
     return position == nil && .pi - angle(to: center * -1) <= radius
@@ -29,7 +29,7 @@ struct Geometry {
 
   private var edges: [SphereEdge] { lines.flatMap { $0 } + polygons.flatMap(\.edges) }
 
-  /// The work of comparing two geometries grows with the product of their sizes.
+  /// Charges work to the budget, because comparing two geometries costs the product of their sizes.
   private func spend(_ context: CommandContext) throws(EngineError) {
     try context.spend(bytes: polygons.reduce(points.count) { $0 + $1.rings[0].count })
   }
@@ -44,7 +44,8 @@ struct Geometry {
     return false
   }
 
-  /// Whether one of the points has the location in one of the polygons.
+  /// Whether any of the points has the given location (inside, outside or boundary) relative to any
+  /// of the polygons.
   private func has(
     _ location: SpherePolygon.Location, _ points: [SpherePoint], _ context: CommandContext
   ) throws(EngineError) -> Bool {
@@ -55,7 +56,8 @@ struct Geometry {
     return false
   }
 
-  /// Points that show on which side of another boundary the edges are, if they do not cross it.
+  /// Sample points that determine which side of another boundary the edges are on, provided that
+  /// they do not cross it.
   private var samples: [SpherePoint] { edges.flatMap { [$0.start, $0.middle, $0.end] } }
 
   // MARK: - Containment
@@ -74,7 +76,7 @@ struct Geometry {
     return !parts.isEmpty
   }
 
-  /// The same for one polygon and one part.
+  /// Whether this single polygon contains one part of another geometry.
   private func encloses(_ part: Geometry, _ context: CommandContext) throws(EngineError) -> Bool {
     let samples = part.samples
     guard try !has(.outside, part.points + samples, context), try !crosses(part.edges, context)
@@ -82,7 +84,7 @@ struct Geometry {
     guard let inner = part.polygons.first else {
       return part.lines.isEmpty ? true : try has(.inside, samples, context)
     }
-    // The outline of the part may surround a hole, or be one.
+    // The part's outline may surround a hole of the polygon, or coincide with one.
     return !polygons[0].pointsBesideRings.contains {
       polygons[0].locate($0) == .outside && inner.locate($0) == .inside
     }

@@ -19,13 +19,14 @@ final class NearProducer: DocumentProducer {
     }
   }
 
-  /// For `$geoNear`, which adds fields to each document.
+  /// Transforms each result. `$geoNear` uses it to add fields.
   var transform: ((BSONDocument, Match) throws(EngineError) -> BSONDocument)?
 
   private let query: NearQuery
   private let path: MatchPath
   private let collection: Collection
-  /// The documents as the index had them when the query began.
+  /// A snapshot of the documents from when the query began, consistent with the index being
+  /// searched.
   private let records: RecordStore
   private let context: CommandContext
   private let test: DocumentTest?

@@ -11,7 +11,7 @@ struct NearQuery {
   let isSphere: Bool
   var minimum = 0.0
   var maximum = Double.infinity
-  /// The field, which the planner fills in.
+  /// The path of the queried field, set by the planner.
   var path = ""
 
   init(around point: BSONValue, isSphere: Bool, isGeometry: Bool = false) throws(EngineError) {
@@ -59,7 +59,7 @@ struct NearQuery {
     }
   }
 
-  /// The distance that one unit of the coordinates stands for.
+  /// The factor that converts coordinate units to the query's distance unit.
   var scale: Double {
     isSphere ? GeoPoint.radians(1) * (isGeoJSON ? GeoPoint.earthRadiusMeters : 1) : 1
   }
@@ -70,10 +70,11 @@ struct NearQuery {
     return angle.isFinite ? angle * (isGeoJSON ? GeoPoint.earthRadiusMeters : 1) : nil
   }
 
-  /// A minimum may be above the maximum; then nothing matches.
+  /// Whether a distance is within the bounds. If the minimum exceeds the maximum, nothing matches.
   func allows(_ distance: Double) -> Bool { minimum <= distance && distance <= maximum }
 
-  /// The index that the query requires. A GeoJSON point needs `2dsphere`, and the plane needs `2d`.
+  /// Returns the index that the query requires: `2dsphere` for a GeoJSON point, or `2d` for a
+  /// planar query.
   func index(in collection: Collection) throws(EngineError) -> Index {
     let index = collection.indexes.first { index in
       !index.definition.isHidden

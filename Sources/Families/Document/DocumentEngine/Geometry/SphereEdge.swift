@@ -32,7 +32,8 @@ struct SphereEdge {
     side(of: point) == 0 && angle(to: point) <= SpherePoint.tolerance
   }
 
-  /// 1 for a point to the left, -1 to the right, and 0 on the great circle.
+  /// Returns 1 if the point is left of the arc, -1 if it is right of it, and 0 if it is on the
+  /// great circle.
   private func side(of point: SpherePoint) -> Int {
     let height = normal.dot(point)
     return height > SpherePoint.tolerance ? 1 : height < -SpherePoint.tolerance ? -1 : 0
@@ -41,7 +42,8 @@ struct SphereEdge {
   /// Whether the arcs pass through each other. Touching does not count.
   func crosses(_ other: SphereEdge) -> Bool {
     let first = side(of: other.start)
-    // Two great circles meet twice, and these signs tell whether both arcs reach the same point.
+    // Two great circles meet at two points. These signs determine whether both arcs reach the same
+    // one.
     return first != 0 && side(of: other.end) == -first && other.side(of: end) == first
       && other.side(of: start) == -first
   }

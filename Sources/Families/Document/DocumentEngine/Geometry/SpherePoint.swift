@@ -1,7 +1,7 @@
 import EngineAPI
 import Geo
 
-/// A point on the unit sphere, or another vector in its space.
+/// A point on the unit sphere, or a general 3D vector.
 struct SpherePoint: Equatable {
   /// Points that are closer than this angle count as the same. It is 6 µm on Earth.
   static let tolerance = 1e-12

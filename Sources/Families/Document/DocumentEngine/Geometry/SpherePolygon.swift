@@ -2,9 +2,10 @@
 struct SpherePolygon {
   enum Location { case outside, boundary, inside }
 
-  /// Closed chains of edges. The first is the outline.
+  /// The rings, each a closed chain of edges. The first is the outer ring.
   let rings: [[SphereEdge]]
-  /// The area is to the left of the outline. Otherwise it is the smaller of the two sides.
+  /// Whether the interior is to the left of the outer ring (strict winding). Otherwise it is the
+  /// smaller of the two sides.
   var isWound = false
 
   var edges: [SphereEdge] { rings.flatMap { $0 } }

@@ -4,7 +4,7 @@ import EngineAPI
 struct CollectionSnapshot: Snapshot {
   private static let pagesShownMax = 8
   private static let documentsShownMax = 4
-  /// A larger document is listed by its size only.
+  /// The size above which a document is listed only by its size.
   private static let documentSizeBytesMax = 16 << 10
 
   struct Document: Equatable, Sendable {
@@ -26,9 +26,9 @@ struct CollectionSnapshot: Snapshot {
   var pageCount: Int
   var nextRecord: Int
   var indexNames: [String]
-  /// The newest ones.
+  /// The newest pages.
   var pages: [Page]
-  /// The newest ones, oldest first.
+  /// The newest documents, oldest first.
   var documents: [Document] = []
 
   init(_ collection: Collection) {

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// What a client's last statement did last, for `\why`.
+/// The final command of a client's most recent statement, for `\why`.
 enum LastCommand {
   /// The statement sent no command.
   case script
-  /// It read or wrote documents; the client's trace has the details.
+  /// The command read or wrote documents. The client's trace has the details.
   case traced
   case other(name: String, database: String, collection: String?)
   case failed(EngineError)
@@ -48,7 +48,7 @@ extension DocumentEngine {
     "find", "count", "distinct", "aggregate", "update", "delete", "findAndModify",
   ]
 
-  /// Explains a client's last statement; nil before the first.
+  /// Explains a client's last statement. Returns nil if there has been none.
   func why(_ client: ClientSession) -> (any Snapshot)? {
     let catalog = client.transaction?.catalog ?? catalog
     switch client.lastCommand {

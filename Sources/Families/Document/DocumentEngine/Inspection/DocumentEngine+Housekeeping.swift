@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// What the shell asks of the engine between statements.
+/// Background work and lifecycle hooks that the shell calls between statements.
 extension DocumentEngine {
   func advance() throws(EngineError) {
     runTimers()
@@ -12,7 +12,8 @@ extension DocumentEngine {
     try runExpiryMonitor(now)
   }
 
-  /// A failed sync reloads the collections, which a paused write would not notice.
+  /// The time of the next journal sync. None is scheduled while a write is paused, because a failed
+  /// sync reloads the collections, which that write would not notice.
   private var nextSyncMilliseconds: Int64? {
     walFailure == nil && pausedCommands.allSatisfy(\.isReading) ? wal?.nextSyncMilliseconds : nil
   }
@@ -35,7 +36,7 @@ extension DocumentEngine {
   }
 
   func settle() throws(EngineError) {
-    // Commands write their own records, so nothing that a response depends on is left to do.
+    // Commands write their own journal records, so no pending reply depends on this flush.
     guard pausedCommands.isEmpty else { return }
     try heal()
     do throws(StorageError) { try wal?.write() } catch {

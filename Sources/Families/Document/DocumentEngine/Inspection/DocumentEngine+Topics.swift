@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What `\view` shows of the doc engine.
+/// The document engine's `\view` topics.
 extension DocumentEngine {
   var topics: [Topic] {
     [
@@ -73,7 +73,7 @@ extension DocumentEngine {
     return collections.first { $0.name == namespace } ?? collections.last
   }
 
-  /// A collection by its full name, or by its own if one database has it.
+  /// Finds a collection by its full namespace, or by its unqualified name in any database.
   private func collection(_ name: String?) throws(EngineError) -> Collection {
     guard let name else {
       throw EngineError("usage", .usage, "the view needs the name of a collection")
@@ -103,7 +103,7 @@ extension DocumentEngine {
       hint: NearestName.hint(name, among: collections.flatMap { $0.indexes.map(\.name) }))
   }
 
-  /// Names beyond these are not offered.
+  /// The maximum number of names offered for completion.
   private static let argumentCountMax = 200
 
   func arguments(of topic: String, after words: [String]) -> [String] {
@@ -122,12 +122,12 @@ extension DocumentEngine {
 }
 
 extension Excerpt {
-  /// A text on one line. Only a huge one is truncated.
+  /// Returns `text` as a single line, truncated only if it is very long.
   static func of(_ text: String) -> String { line(of: Array(text.utf8)[...], lengthMax: 200) }
 }
 
 extension Namespace {
-  /// As the shell reaches it from any database.
+  /// A shell expression that refers to this collection from any database.
   var scriptText: String {
     "db.getSiblingDB(\"\(database)\").getCollection(\"\(collection)\")"
   }

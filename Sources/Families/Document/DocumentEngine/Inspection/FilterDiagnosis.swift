@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Finds out why a filter matched nothing, or why it did not use an index.
+/// Diagnoses why a filter matched nothing, or why it did not use an index.
 ///
 /// It runs only for `\why`, changes nothing, and reads a bounded number of documents.
 struct FilterDiagnosis {
@@ -13,7 +13,7 @@ struct FilterDiagnosis {
   let trace: CommandTrace
   let collection: Collection
 
-  /// Says that a collection does not exist; nil if it does.
+  /// Returns a message that a collection does not exist, or nil if it does.
   static func absence(of name: String, in database: String, _ catalog: Catalog) -> String? {
     guard catalog.collection(Namespace(database: database, collection: name)) == nil,
       !name.hasPrefix("system."), !["local", "admin", "config"].contains(database)
@@ -25,7 +25,7 @@ struct FilterDiagnosis {
     return fact + (other.map { ", but database '\($0.namespace.database)' does" } ?? "")
   }
 
-  /// The conditions that must all hold.
+  /// Returns the filter's conjuncts: the conditions that must all hold.
   private static func terms(of filter: BSONDocument) -> [Term] {
     filter.flatMap { name, operand -> [Term] in
       guard name == "$and" else { return [(name, operand)] }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `\view doc.index [INDEX]`: the upper nodes of an index with real keys.
+/// `\view doc.index [INDEX]`: the top nodes of an index's tree, with their actual keys.
 struct IndexSnapshot: Snapshot {
   private static let childrenShownMax = 4
 
@@ -18,12 +18,12 @@ struct IndexSnapshot: Snapshot {
   var entryCount: Int
   var height: Int
   var multikeyPaths: [String]
-  /// Its keys are in value order.
+  /// Whether the index keys are ordered by value.
   var isPlain: Bool
-  /// A sort by its key pattern can read it in order.
+  /// Whether the index can satisfy a sort on its key pattern.
   var givesOrder: Bool
   var isHidden: Bool
-  /// It is sparse or partial.
+  /// Whether the index is sparse or partial.
   var omitsDocuments: Bool
   var root: Node
 

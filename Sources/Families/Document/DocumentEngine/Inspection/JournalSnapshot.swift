@@ -1,7 +1,8 @@
 import EngineAPI
 import Storage
 
-/// `\view doc.journal`: the newest records, and what a power cut would lose.
+/// `\view doc.journal`: the newest journal records, and the unsynced writes that a power failure
+/// would lose.
 struct JournalSnapshot: Snapshot {
   private static let recordsShownMax = 8
 
@@ -35,7 +36,7 @@ struct JournalSnapshot: Snapshot {
     olderRecordCount = log.segmentRecordCount - entries.count
   }
 
-  /// What a record does, in a line.
+  /// Returns a one-line summary of a journal record.
   private static func words(_ payload: [UInt8]) -> String {
     var (first, count) = ("", 0)
     OperationLog.visit(.init(timestamp: BSONTimestamp(0), count: 0, bytes: payload)) {

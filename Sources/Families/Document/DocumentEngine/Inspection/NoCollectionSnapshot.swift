@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// What a view that follows the collection written last shows while there is none.
+/// The placeholder for a view of the most recently written collection, shown when there is no such
+/// collection.
 struct NoCollectionSnapshot: Snapshot {
   var view: String
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `\view doc.oplog`: the newest operations, as change streams see them.
+/// `\view doc.oplog`: the newest oplog entries, which change streams read.
 struct OperationLogSnapshot: Snapshot {
   private static let operationsShownMax = 10
 
@@ -14,7 +14,7 @@ struct OperationLogSnapshot: Snapshot {
   var operationCount: Int
   var sizeBytes: Int
   var newest: [Entry]
-  /// A collection that is not there.
+  /// A collection name that is not in use.
   var freeName: String
 
   init(_ engine: DocumentEngine) {
@@ -55,7 +55,7 @@ struct OperationLogSnapshot: Snapshot {
   }
 
   var claim: Claim? {
-    // Close to its bound the log would forget old operations for new ones.
+    // Near its size limit, the oplog would evict old operations to make room for new ones.
     guard sizeBytes < OperationLog.sizeBytesMax / 2 else {
       return Claim("a change stream can resume after any of these operations", .observation)
     }

@@ -5,7 +5,7 @@ struct PlanSnapshot: Snapshot {
   var namespace: String
   var command: String
   var filter: String
-  /// From the outermost in.
+  /// The names of the plan's stages, outermost first.
   var stages: [String]
   var index: String?
   var bounds: [String]
@@ -15,10 +15,10 @@ struct PlanSnapshot: Snapshot {
   var returned: Int
   var collectionCount: Int
   var isCovered: Bool
-  /// The documents were sorted after they had been found.
+  /// Whether the documents needed an in-memory sort after they were found.
   var isSorted: Bool
   var isPlanOnly: Bool
-  /// Why nothing matched, and why an index did not help. Only `\why` looks for these.
+  /// Why nothing matched, and why an index was not used. Computed only for `\why`.
   var emptyReason: String?
   var indexReason: String?
 
@@ -57,7 +57,7 @@ struct PlanSnapshot: Snapshot {
     (trace.keysExamined, trace.returned) = (keysExamined, returned)
     let diagnosis = FilterDiagnosis(trace: trace, collection: collection)
     indexReason = diagnosis.indexReason
-    // An upsert or another client may have added a match since.
+    // An upsert or another client may have added a match since the query ran.
     if returned == 0, !isPlanOnly, collection.records.count == collectionCount {
       emptyReason = diagnosis.emptyReason
     }

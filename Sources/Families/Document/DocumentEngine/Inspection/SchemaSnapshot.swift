@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// `\view doc.schema COLLECTION`: which shapes the documents have, and where they differ.
+/// `\view doc.schema COLLECTION`: the shapes of a collection's documents, and the fields in which
+/// they differ.
 struct SchemaSnapshot: Snapshot {
-  /// No more documents are looked at.
+  /// The maximum number of documents to examine.
   private static let documentCountMax = 100_000
   private static let shapesShownMax = 6
   private static let fieldsShownMax = 8
@@ -15,7 +16,7 @@ struct SchemaSnapshot: Snapshot {
   struct Field: Equatable, Sendable {
     var name: String
     var documentCount: Int
-    /// `int 5, string 1`
+    /// The field's types with their counts, such as `int 5, string 1`.
     var types: String
   }
 
@@ -25,7 +26,7 @@ struct SchemaSnapshot: Snapshot {
   var lookedAtCount: Int
   var shapeCount: Int
   var shapes: [Shape]
-  /// Those that some documents lack, or have with another type.
+  /// The fields that are missing from some documents or have more than one type.
   var differing: [Field]
 
   init(_ collection: Collection) {
@@ -88,7 +89,7 @@ struct SchemaSnapshot: Snapshot {
         "the first \(agreeing(lookedAtCount, "document has", "\(lookedAtCount) documents have")) "
           + counted(shapeCount, "shape"), .observation)
     }
-    // A quoted name with a dot or a dollar would be a path.
+    // Skip names with a dot or dollar sign, which a query would read as a path.
     let missing = differing.first {
       $0.documentCount < documentCount && $0.name.utf8.allSatisfy(ASCII.isWord)
     }

@@ -9,7 +9,8 @@ struct Collation: Sendable, Equatable {
   private let locale: String
   private var rules: CollationRules
 
-  /// Locales with a region or variant. MongoDB wants all others as a bare language.
+  /// The supported locales with a region or variant. MongoDB requires all others to be a bare
+  /// language code.
   private static let variants = ["en_US", "de_AT", "fr_CA", "nb_NO", "de@collation=phonebook"]
 
   /// The sort key of a UTF-8 string.
@@ -34,8 +35,8 @@ struct Collation: Sendable, Equatable {
     self = found
   }
 
-  /// Reads the collation of a stored index, collection or view. Earlier releases stored locales
-  /// and options that are now refused. An unknown locale gets the root order.
+  /// Reads the collation of a stored index, collection or view. Earlier releases stored locales and
+  /// options that are now rejected. An unknown locale gets the root order.
   init?(stored value: BSONValue?) {
     guard let document = value?.document, let found = try? Self.read(document, isStored: true)
     else { return nil }

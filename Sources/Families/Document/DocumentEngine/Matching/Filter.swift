@@ -1,27 +1,27 @@
 import EngineAPI
 
-/// A query as a tree, from which planner and matcher are made.
+/// A parsed query filter: the input to both the planner and the matcher.
 indirect enum Filter {
   case and([Filter])
   case or([Filter])
   case nor([Filter])
   case not(Filter)
-  /// Some value at a path meets a condition.
+  /// Matches if any value at the path satisfies the condition.
   case path(String, Condition)
-  /// `$expr`, with what it says of single fields.
+  /// An `$expr`, with the bounds that it implies for individual fields.
   case expression(Expression, [ExpressionBound])
   case schema(JSONSchema)
   case text(TextQuery)
   case script(String)
   case constant(Bool)
 
-  /// All that must hold, one by one.
+  /// The filter's top-level conjuncts, with nested `$and`s flattened.
   var conjuncts: [Filter] {
     if case .and(let parts) = self { return parts.flatMap(\.conjuncts) }
     return [self]
   }
 
-  /// The bounds that its `$expr` conditions imply.
+  /// The bounds implied by the filter's `$expr` conditions.
   var expressionBounds: [ExpressionBound] {
     switch self {
     case .and(let parts): parts.flatMap(\.expressionBounds)
@@ -30,7 +30,7 @@ indirect enum Filter {
     }
   }
 
-  /// Refuses the operators that only `find` and writes may use, for `$match` and validators.
+  /// Rejects the operators that only `find` and writes may use. Called for `$match` and validators.
   func checkIsPlain(allowsText: Bool) throws(EngineError) {
     for leaf in leaves {
       switch leaf {
@@ -45,8 +45,8 @@ indirect enum Filter {
     }
   }
 
-  /// Refuses the operators that cannot apply to array elements, for `$pull`, `arrayFilters` and the
-  /// query of a positional projection.
+  /// Rejects the operators that cannot apply to array elements. Called for `$pull`, `arrayFilters`
+  /// and the query of a positional projection.
   func checkAppliesToElements() throws(EngineError) {
     try checkIsPlain(allowsText: false)
     for leaf in leaves {
@@ -60,7 +60,7 @@ indirect enum Filter {
     }
   }
 
-  /// The conditions below all logical operators.
+  /// The leaf conditions below all logical operators.
   var leaves: [Filter] {
     switch self {
     case .and(let parts), .or(let parts), .nor(let parts): parts.flatMap(\.leaves)
@@ -70,9 +70,9 @@ indirect enum Filter {
   }
 }
 
-/// What is asked of one value.
+/// A predicate on a single value.
 indirect enum Condition {
-  /// How a value stands to another one of its type.
+  /// A comparison operator, applied to values of the same type.
   enum Comparison: String { case equal, less, lessOrEqual, greater, greaterOrEqual }
 
   case compare(Comparison, BSONValue)
@@ -82,7 +82,7 @@ indirect enum Condition {
   case types(Set<BSONType>)
   case remainder(divisor: Int64, Int64)
   case bits(BitTest)
-  /// These look at an array as a whole.
+  /// `$size`. Like the `$elemMatch` and geospatial conditions, it tests an array as a whole.
   case size(Int)
   case elementMatches(Filter)
   case elementMeets([Condition])
@@ -90,7 +90,7 @@ indirect enum Condition {
   case within(GeoShape)
   case intersects(GeoShape)
 
-  /// Whether an array is looked at as a whole.
+  /// Whether the condition tests an array as a whole rather than its elements.
   var isAboutArray: Bool {
     switch self {
     case .size, .elementMatches, .elementMeets, .within, .intersects: true
@@ -99,12 +99,12 @@ indirect enum Condition {
   }
 }
 
-/// `$bitsAllSet` and its kin.
+/// A bitwise test: `$bitsAllSet`, `$bitsAllClear`, `$bitsAnySet` or `$bitsAnyClear`.
 struct BitTest {
   enum Kind { case allSet, allClear, anySet, anyClear }
 
   var kind: Kind
-  /// Positions from the lowest bit, ascending.
+  /// The bit positions to test, in ascending order, where 0 is the least significant bit.
   var positions: [Int]
 
   func passes(_ isSet: (Int) -> Bool) -> Bool {

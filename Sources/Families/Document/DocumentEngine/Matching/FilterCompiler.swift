@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An encoded value that lives as long as whoever compares with it.
+/// An encoded value that owns its memory, so that compiled tests can keep a view of it.
 final class HeldValue {
   private let memory: UnsafeMutableRawPointer
   let view: BSONView
@@ -16,12 +16,12 @@ final class HeldValue {
   deinit { memory.deallocate() }
 }
 
-/// Makes a test of encoded documents out of a filter: closures over each other, made once a query.
+/// Compiles a filter, once per query, into nested closures that test encoded documents.
 struct FilterCompiler {
   let context: CommandContext
-  /// Is told which element of an array matched; nil if nobody asks.
+  /// Records which array element matched, or nil if the caller does not need that.
   var details: MatchDetails?
-  /// What `$expr` may use; its documents are entered by the test.
+  /// The scope in which `$expr` is evaluated. The compiled test sets its current document.
   var scope: ExpressionScope
 
   init(_ context: CommandContext, details: MatchDetails? = nil, scope: ExpressionScope? = nil) {
@@ -36,7 +36,7 @@ struct FilterCompiler {
     case .and(let parts) where details == nil: return all(compile(conjuncts: parts))
     case .and: return all(compile(list: Self.inMatchOrder(filter.conjuncts)))
     case .or(let parts) where parts.count == 1: return compile(parts[0])
-    // As in MongoDB, alternatives and negations do not tell `$` which element matched.
+    // As in MongoDB, `$or` and negations do not record a matching element for the positional `$`.
     case .or(let parts): return any(withoutDetails.compile(list: parts))
     case .nor(let parts): return negated(any(withoutDetails.compile(list: parts)))
     case .not(let part): return negated(withoutDetails.compile(part))
@@ -61,8 +61,8 @@ struct FilterCompiler {
 
   private var withoutDetails: FilterCompiler { FilterCompiler(context, scope: scope) }
 
-  /// The order in which MongoDB tests conditions: by operator, then by path. The last one that
-  /// matches an array element decides what `$` stands for.
+  /// Sorts conditions into MongoDB's evaluation order: by operator, then by path. The last one that
+  /// matches an array element determines the positional `$`.
   private static func inMatchOrder(_ parts: [Filter]) -> [Filter] {
     func key(_ filter: Filter) -> (Int, String) {
       guard case .path(let path, let condition) = filter else { return (0, "") }
@@ -84,7 +84,8 @@ struct FilterCompiler {
     return parts.sorted { key($0) < key($1) }
   }
 
-  /// Each test may go through a large array, so those of a long list poll the budget.
+  /// Compiles a list of filters. Each test may scan a large array, so the tests in a long list poll
+  /// the budget.
   private func compile(list parts: [Filter]) -> [DocumentTest] {
     parts.map { parts.count > 16 ? polling(compile($0)) : compile($0) }
   }
@@ -214,7 +215,7 @@ struct FilterCompiler {
     }
   }
 
-  /// Whether one element of an array passes.
+  /// Returns a test that passes if any element of an array passes `test`.
   private func element(_ test: @escaping ValueTest) -> ValueTest {
     let details = details
     return { (view) throws(EngineError) in
@@ -248,7 +249,7 @@ struct FilterCompiler {
       return test.passes { $0 / 8 < bytes.count && bytes[$0 / 8] >> UInt8($0 % 8) & 1 == 1 }
     }
     guard view.type.isNumber, let number = view.value.integer else { return false }
-    // Beyond 64 bits the sign goes on.
+    // Positions beyond 64 bits are sign-extended.
     return test.passes { number >> min($0, 63) & 1 == 1 }
   }
 

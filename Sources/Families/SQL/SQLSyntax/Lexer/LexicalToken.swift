@@ -1,35 +1,35 @@
-/// One token, as a place in the text: what it says is read from there when it is needed.
+/// A token, stored as a range of the source text. Its value is decoded on demand.
 struct LexicalToken {
   var kind: Kind
   var keyword: Keyword
-  /// In UTF-8 offsets.
+  /// The token's start and end, as UTF-8 byte offsets.
   var start: Int32
   var end: Int32
 
   enum Kind: UInt8 {
     case end
-    /// An unquoted name that is no keyword.
+    /// An unquoted name that is not a keyword.
     case identifier
     case keyword
     case quotedIdentifier
-    /// `U&"…"`.
+    /// An identifier with Unicode escapes: `U&"…"`.
     case unicodeIdentifier
     case integer
-    /// A number with a point or an exponent, or too large for 64 bits.
+    /// A number that has a decimal point or an exponent, or does not fit in 64 bits.
     case numeric
     case string
-    /// `E'…'`.
+    /// A string with backslash escapes: `E'…'`.
     case escapeString
-    /// `U&'…'`.
+    /// A string with Unicode escapes: `U&'…'`.
     case unicodeString
     case dollarString
     /// `N'…'`: a string of type `bpchar`.
     case nationalString
     case bitString
     case hexString
-    /// `$1`.
+    /// A positional parameter, such as `$1`.
     case parameter
-    /// Any operator that the grammar gives no meaning of its own.
+    /// Any operator that has no dedicated token in the grammar.
     case operatorSymbol
     case leftParenthesis, rightParenthesis, leftBracket, rightBracket
     case comma, semicolon, colon, dot
@@ -43,7 +43,7 @@ struct LexicalToken {
     case colonEquals
     /// `=>`
     case equalsGreater
-    /// A character that no token starts with.
+    /// A character that cannot start any token.
     case other
     case unterminatedComment, unterminatedString, unterminatedBits, unterminatedHex
     case unterminatedIdentifier, unterminatedDollar
@@ -68,7 +68,7 @@ struct LexicalToken {
     }
   }
 
-  /// What PostgreSQL says of a token that could not be read; nil for all others.
+  /// PostgreSQL's error message for a malformed token, or nil if the token is valid.
   var lexicalError: String? {
     switch kind {
     case .unterminatedComment: "unterminated /* comment"

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Some of the characters below `<` but the blank, where most marks and all digits are: a search
-/// passes over letters and blanks eight at a time.
+/// A set of ASCII characters below `<`, other than the space. That range holds the digits and most
+/// punctuation, so a search can skip letters and spaces eight bytes at a time.
 struct MarkSet {
   private let bits: UInt64
 
@@ -12,7 +12,8 @@ struct MarkSet {
     self.bits = bits
   }
 
-  /// The place of the next of them, or of a backslash; the text's end if there is none.
+  /// Returns the offset of the next character in the set or the next backslash, or the end of the
+  /// text if there is none.
   @inline(__always)
   func next(in text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
     var place = start
@@ -32,12 +33,12 @@ struct MarkSet {
     return place
   }
 
-  /// The top bit of each byte that may be a mark: below `<` and no blank, or a backslash.
+  /// Sets the top bit of each byte that may match: a backslash, or any non-space byte below `<`.
   @inline(__always)
   private static func candidates(in word: UInt64) -> UInt64 {
     let one: UInt64 = 0x0101_0101_0101_0101
     let low = word & (one &* 0x7F)
-    // A sum reaches the top bit of its own byte, and never the next byte.
+    // Each addition can carry into the top bit of its byte, but never into the next byte.
     let isHigh = low &+ one &* (0x80 - 0x3C)
     let isNoBlank = (low ^ (one &* 0x20)) &+ one &* 0x7F
     let isNoBackslash = (low ^ (one &* 0x5C)) &+ one &* 0x7F

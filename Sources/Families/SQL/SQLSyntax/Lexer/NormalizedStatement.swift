@@ -9,17 +9,18 @@ import EngineAPI
 /// **Differs:** it works on tokens, not on the analyzed query, so `t` and `public.t` are different
 /// and two tables of the same name are not.
 public struct NormalizedStatement {
-  /// The same for statements that differ only in constants, case, white space and comments.
+  /// A hash that is equal for statements that differ only in constants, case, whitespace and
+  /// comments.
   public private(set) var fingerprint: UInt64 = 0
-  /// From the first token or comment to the last token.
+  /// The statement text, from the first token or comment to the last token.
   private var text: [UInt8] = []
   private var constants: [Range<Int>] = []
   private var parameterCount = 0
 
-  /// What a bare integer means within one pair of parentheses.
+  /// The meaning of a bare integer at one level of parentheses.
   private enum Place { case value, outputColumn, typeModifier }
 
-  /// - Parameter replacesConstants: false for a utility statement, which counts as it is written.
+  /// - Parameter replacesConstants: false for a utility statement, whose text is kept verbatim.
   public init(_ source: [UInt8], replacesConstants: Bool) {
     text = Array(source.drop(while: StatementShape.isBlank))
     while let last = text.last, StatementShape.isBlank(last) || last == UInt8(ascii: ";") {
@@ -116,7 +117,7 @@ public struct NormalizedStatement {
 extension LexicalToken {
   fileprivate var isNumber: Bool { kind == .integer || kind == .numeric }
 
-  /// Whether a minus sign after it is a subtraction.
+  /// Whether the token can end an operand, which makes a following minus sign a subtraction.
   fileprivate var endsOperand: Bool {
     switch kind {
     case .keyword: keyword.category != .reserved || keyword == .end || keyword == .null

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Colours for a statement, from its tokens alone, so that unfinished statements have them too.
+/// Syntax highlighting for SQL. It uses only the lexer, so it also works on incomplete statements.
 public enum SQLHighlighter {
-  /// The coloured parts of a text, in order and without overlap.
+  /// Returns the highlighted ranges of `text`, in order and non-overlapping.
   public static func tokens(in text: String) -> [Token] {
     let bytes = Array(text.utf8)
     return bytes.span.withUnsafeBufferPointer { tokens(in: $0) }
@@ -46,7 +46,8 @@ public enum SQLHighlighter {
     }
   }
 
-  /// A keyword may be a column behind a dot, or a function before a parenthesis.
+  /// Classifies a keyword, which may be a column name after a dot or a function name before a
+  /// parenthesis.
   private static func word(
     _ token: LexicalToken, after last: LexicalToken, before lexer: Lexer
   ) -> Token.Kind {
@@ -62,7 +63,7 @@ public enum SQLHighlighter {
     lexer.byte(lexer.position) == UInt8(ascii: "(")
   }
 
-  /// The comments between two tokens.
+  /// Appends the comments found between two tokens to `result`.
   private static func comments(
     in text: UnsafeBufferPointer<UInt8>, from start: Int, to end: Int, _ result: inout [Token]
   ) {

@@ -2,16 +2,16 @@ import EngineAPI
 
 /// Finds where statements end, without parsing them.
 ///
-/// A semicolon ends a statement if it stands outside of quotes, comments, parentheses and the
-/// `BEGIN ATOMIC … END` of a function's body. A backslash out there ends it, too: it begins a
-/// command
-/// of the shell, as `\gset`, which is no part of the statement.
+/// A semicolon ends a statement unless it is inside quotes, a comment, parentheses or a `BEGIN
+/// ATOMIC … END` function body. So does a backslash in such a position: it starts a meta-command
+/// such as `\gset`, which is not part of the statement.
 ///
-/// **Source:** PostgreSQL 15, `psqlscan.l`: the same rule, with the same way of telling a
-/// function's BEGIN from a transaction's.
+/// **Source:** PostgreSQL 15, `psqlscan.l`, including its heuristic for distinguishing the BEGIN of
+/// a function body from that of a transaction.
 public enum SQLStatementScanner {
-  /// The first statement of a text.
-  /// - Parameter isAtEnd: no more text will follow, so what is there must do.
+  /// Returns the extent of the first statement in `text`.
+  /// - Parameter isAtEnd: true if no more input will follow, so the end of the text also ends the
+  ///   statement.
   public static func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
     text.withUnsafeBufferPointer { extent(of: $0, isAtEnd: isAtEnd) }
   }
@@ -45,12 +45,12 @@ public enum SQLStatementScanner {
     }
   }
 
-  /// The extent of a statement of words, numbers, marks and plain quotes, which is most of what
-  /// scripts consist of; nil for one that has to be read token by token.
+  /// Fast path for the common case of a statement with only words, numbers, punctuation and plain
+  /// quotes. Returns its length, or nil if it needs the full lexer.
   private static func plainExtent(of text: UnsafeBufferPointer<UInt8>) -> Int? {
     var place = 0
     while place < text.count, StatementShape.isBlank(text[place]) { place += 1 }
-    // CREATE may begin a function.
+    // CREATE may start a function definition, whose body can contain semicolons.
     guard place + 1 < text.count,
       (text[place] | 0x20, text[place + 1] | 0x20) != (UInt8(ascii: "c"), UInt8(ascii: "r"))
     else { return nil }
@@ -66,7 +66,7 @@ public enum SQLStatementScanner {
       case UInt8(ascii: "("): depth += 1
       case UInt8(ascii: ")"): depth = max(0, depth - 1)
       case UInt8(ascii: "'"), UInt8(ascii: "\""):
-        // A letter in front gives a string its own rules.
+        // A string with a prefix, such as `E'…'`, has different quoting rules.
         guard !Lexer.continuesName(before), before != UInt8(ascii: "&") else { return nil }
         while place < text.count, text[place] != byte { place += 1 }
         guard place < text.count else { return nil }
@@ -86,11 +86,12 @@ public enum SQLStatementScanner {
     return isAtEnd ? .statement(byteCount: count) : .incomplete
   }
 
-  /// Knows whether semicolons belong to the body of a function in standard SQL.
+  /// Tracks whether the scanner is inside a SQL-standard function body, where semicolons do not end
+  /// the statement.
   private struct FunctionBody {
     var wordCount = 0
     var isFunction = false
-    /// Of BEGIN and CASE that wait for their END.
+    /// The number of BEGIN and CASE keywords not yet matched by an END.
     var depth = 0
 
     mutating func see(_ keyword: Keyword) {

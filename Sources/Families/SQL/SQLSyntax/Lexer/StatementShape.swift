@@ -1,52 +1,53 @@
 import EngineAPI
 
-/// What a statement says apart from its literals, so that statements that differ in them alone can
-/// share one plan.
+/// A statement with its literals factored out, so that statements that differ only in their
+/// literals can share a cached plan.
 ///
 ///     SELECT name FROM t WHERE id = 42 AND tag = 'x'
 ///     key       SELECT name FROM t WHERE id = ⟨1⟩ AND tag = ⟨4⟩
 ///     literals  42 at 33…35, 'x' at 46…49
 ///
-/// Only plain SELECT, INSERT, UPDATE and DELETE have a shape, without comments, dollar quotes or
-/// strings with a prefix: what is rare is parsed as ever.
+/// Only plain SELECT, INSERT, UPDATE and DELETE statements without comments, dollar quotes or
+/// prefixed strings have a shape. All others go through the parser.
 public struct StatementShape {
-  /// How a literal is written; each kind has a byte of its own in the key, so that the types that
-  /// follow from the literals are the same for all statements of a shape.
+  /// The lexical kind of a literal. Each kind is a distinct byte in the key, so all statements with
+  /// the same shape have the same literal types.
   public enum LiteralKind: UInt8, Sendable {
-    /// An integer of 32 bits.
+    /// A 32-bit integer.
     case integer = 1
-    /// An integer of 64 bits.
+    /// A 64-bit integer.
     case bigInteger = 2
     case numeric = 3
     case string = 4
   }
 
-  /// A literal and where it stands.
+  /// A literal and its position in the statement text.
   public struct Literal: Sendable {
     public var kind: LiteralKind
-    /// Offsets in the text, with the quotes.
+    /// The literal's byte offsets in the text, including any quotes.
     public var start: Int
     public var end: Int
-    /// Of an integer.
+    /// The value, if the literal is an integer.
     public var integer: Int64
-    /// Whether a string has a doubled quote in it.
+    /// Whether the string literal contains a doubled quote.
     public var hasQuotes = false
   }
 
   public private(set) var key: [UInt8] = []
   public private(set) var literals: [Literal] = []
 
-  /// Longer texts and more literals than these are not worth remembering.
+  /// Statements that exceed this length or `literalCountMax` are not worth caching.
   public static let lengthMax = 2000
   public static let literalCountMax = 64
 
-  /// What may begin a literal, a comment or a name in quotes, or leave a statement no shape.
+  /// Characters that can start a literal, a comment or a quoted identifier, or that rule out a
+  /// shape.
   private static let marks = MarkSet("0123456789'\"-/$&", hasControls: true)
 
   public init() {}
 
-  /// Finds the shape of a statement.
-  /// - Returns: whether it has one; if not, ``key`` and ``literals`` mean nothing.
+  /// Computes the shape of a statement.
+  /// - Returns: whether the statement has a shape. If not, ``key`` and ``literals`` are undefined.
   public mutating func read(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
     guard text.count <= Self.lengthMax else { return false }
     var start = 0
@@ -65,7 +66,7 @@ public struct StatementShape {
     return true
   }
 
-  /// What stands between literals is copied in one piece, blanks and all.
+  /// Builds the key. The text between literals is copied verbatim, including whitespace.
   private mutating func makeKey(_ text: UnsafeRawBufferPointer, _ range: Range<Int>) {
     let literals = literals
     key.removeAll(keepingCapacity: true)
@@ -96,7 +97,7 @@ public struct StatementShape {
     var end = start
     var value: Int64 = 0
     while end < text.count, Lexer.isDigit(text[end]) {
-      // Eighteen digits always fit; longer numbers are rare.
+      // Up to 18 digits always fit in an `Int64`. Longer numbers are rare and left to the parser.
       guard end - start < 18 else { return nil }
       value = value * 10 + Int64(text[end] & 15)
       end += 1
@@ -115,7 +116,8 @@ public struct StatementShape {
     return end
   }
 
-  /// - Returns: where what begins with a mark ends; nil if the statement has no shape.
+  /// - Returns: the end of the construct that starts at the delimiter, or nil if the statement has
+  ///   no shape.
   private mutating func mark(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Int? {
     let (byte, before) = (text[start], text[start - 1])
     let next = start + 1 < text.count ? text[start + 1] : 0
@@ -149,12 +151,12 @@ public struct StatementShape {
         hasQuotes = true
         end += 1
       }
-      // What is not ASCII has to be checked.
+      // Non-ASCII text needs UTF-8 validation, so it is left to the parser.
       if text[end] >= 0x80 { return nil }
       end += 1
     }
     guard end < text.count else { return nil }
-    // A string may go on on the next line.
+    // A string literal may continue on the next line.
     var after = end + 1
     while after < text.count, Self.isBlank(text[after]) { after += 1 }
     if after < text.count, text[after] == quote { return nil }

@@ -1,4 +1,4 @@
-/// The body of a function in PL/pgSQL.
+/// The parsed body of a PL/pgSQL function.
 ///
 ///     [#option]
 ///     [<<label>>] [DECLARE …] BEGIN … [EXCEPTION …] END
@@ -6,12 +6,12 @@
 /// **Source:** PostgreSQL 15, `pl_gram.y`; manual, chapter 43.
 public struct PLpgSQLFunction: Equatable, Sendable {
   public var block: PLpgSQLBlock
-  /// `#variable_conflict`; nil for the default, which is an error.
+  /// The `#variable_conflict` option, or nil for the default, `error`.
   public var conflict: Conflict?
-  /// How many expressions there are: their numbers are below it.
+  /// The number of expressions in the body. Each `PLpgSQLExpression.number` is less than this.
   public var expressionCount: Int
 
-  /// What a name means that is a column and a variable.
+  /// How to resolve a name that matches both a column and a variable.
   public enum Conflict: Equatable, Sendable { case error, useVariable, useColumn }
 }
 
@@ -20,7 +20,7 @@ public struct PLpgSQLBlock: Equatable, Sendable {
   public var label: Identifier?
   public var declarations: [PLpgSQLDeclaration] = []
   public var statements: [PLpgSQLStatement] = []
-  /// Empty without EXCEPTION.
+  /// The exception handlers. Empty if there is no EXCEPTION clause.
   public var handlers: [Handler] = []
 
   /// `WHEN condition OR … THEN …`.
@@ -29,20 +29,20 @@ public struct PLpgSQLBlock: Equatable, Sendable {
     public var statements: [PLpgSQLStatement]
   }
 
-  /// What a handler is for.
+  /// An error condition that a handler catches, by name or by SQLSTATE.
   public enum Condition: Equatable, Sendable {
     case named(Identifier)
     case state(String)
   }
 }
 
-/// One line of DECLARE.
+/// One declaration in a DECLARE section.
 public struct PLpgSQLDeclaration: Equatable, Sendable {
   public var name: Identifier
   public var kind: Kind
   public var line: Int
 
-  /// What is declared.
+  /// The kind of declaration: variable, alias or cursor.
   public enum Kind: Equatable, Sendable {
     case variable(Variable)
     /// `ALIAS FOR name` or `ALIAS FOR $1`.
@@ -74,7 +74,7 @@ public struct PLpgSQLDeclaration: Equatable, Sendable {
     public var query: PLpgSQLExpression
     public var isScrollable: Bool?
 
-    /// One parameter.
+    /// A parameter of a bound cursor.
     public struct Parameter: Equatable, Sendable {
       public var name: Identifier
       public var type: TypeName
@@ -82,26 +82,26 @@ public struct PLpgSQLDeclaration: Equatable, Sendable {
   }
 }
 
-/// An expression or query of a body: what stands in it is SQL.
+/// A SQL expression or query embedded in a PL/pgSQL body.
 public struct PLpgSQLExpression: Equatable, Sendable {
-  /// As written: what `query` was in errors.
+  /// The source text, reported as the `query` field of errors.
   public var text: String
-  /// The text as a statement: an expression is the SELECT of it.
+  /// The parsed text. An expression is wrapped in a SELECT.
   public var statement: Statement
-  /// Its number in the function: under it the engine keeps what it was compiled to.
+  /// The expression's index within the function, under which the engine caches its compiled form.
   public var number: Int
 }
 
-/// Where a value goes: a variable, or a part of one.
+/// An assignment target: a variable, or a field, element or slice of one.
 public struct PLpgSQLTarget: Equatable, Sendable {
   /// `variable`, `block.variable`, `record.field`.
   public var path: [Identifier]
-  /// What follows a subscript, in order.
+  /// The subscripts and the field selections that follow them, in order.
   public var parts: [Part] = []
 
   public init(path: [Identifier]) { self.path = path }
 
-  /// `[i]`, `[a:b]`, `.field` behind a subscript.
+  /// A subscript `[i]`, a slice `[a:b]`, or a `.field` after a subscript.
   public enum Part: Equatable, Sendable {
     case element(PLpgSQLExpression)
     case slice(PLpgSQLExpression?, PLpgSQLExpression?)

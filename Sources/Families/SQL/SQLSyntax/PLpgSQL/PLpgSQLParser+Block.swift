@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// Blocks: declarations, statements, handlers.
+/// Parses blocks, with their declarations and exception handlers.
 extension PLpgSQLParser {
-  /// `DECLARE … BEGIN … EXCEPTION … END [label]`, behind its label and without a semicolon.
+  /// Parses `DECLARE … BEGIN … EXCEPTION … END [label]`, starting after the opening label and
+  /// stopping before the semicolon.
   mutating func block(_ label: Identifier?) throws(EngineError) -> PLpgSQLBlock {
     try enter()
     defer { leave() }
@@ -23,7 +24,7 @@ extension PLpgSQLParser {
     return block
   }
 
-  /// A label behind END: the one at the beginning, if any.
+  /// Parses the optional label after END, which must match the opening label.
   mutating func endLabel(_ label: Identifier?) throws(EngineError) {
     guard token.kind != .semicolon, token.kind != .end else { return }
     let end = try name()
@@ -61,7 +62,7 @@ extension PLpgSQLParser {
     return .named(try name())
   }
 
-  /// Five characters that name a kind of error.
+  /// Parses a five-character SQLSTATE code.
   mutating func state() throws(EngineError) -> String {
     let start = token
     let text = try string()
@@ -77,7 +78,7 @@ extension PLpgSQLParser {
     return text
   }
 
-  // Declarations.
+  // MARK: - Declarations
 
   private mutating func declaration() throws(EngineError) -> PLpgSQLDeclaration {
     let line = line(of: token)
@@ -183,7 +184,7 @@ extension PLpgSQLParser {
     }
   }
 
-  /// `a.b.c`, or nil if no name stands here.
+  /// Parses a dotted name such as `a.b.c`. Returns nil if there is none.
   private mutating func dottedPath() -> [Identifier]? {
     guard var path = takeName().map({ [$0] }) else { return nil }
     while takeMark(.dot) {

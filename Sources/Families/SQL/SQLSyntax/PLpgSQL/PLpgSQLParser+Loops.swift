@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Loops.
+/// Parses loops and cursor statements.
 extension PLpgSQLParser {
-  /// `LOOP`, `WHILE`, `FOR`, `FOREACH`, behind their label.
+  /// Parses a `LOOP`, `WHILE`, `FOR` or `FOREACH` statement, starting after its label.
   mutating func loop(_ label: Identifier?) throws(EngineError) -> PLpgSQLStatement.Kind {
     try enter()
     defer { leave() }
@@ -56,7 +56,8 @@ extension PLpgSQLParser {
       PLpgSQLStatement.Range(isReverse: isReverse, lower: lower, upper: upper, step: step))
   }
 
-  /// `FOR row IN cursor (arguments)`; nil if no cursor of that name was declared with a query.
+  /// Parses the cursor in `FOR row IN cursor (arguments)`. Returns nil if the name is not a bound
+  /// cursor.
   private mutating func cursorHead(_ targets: [PLpgSQLTarget]) throws(EngineError)
     -> PLpgSQLStatement.Head?
   {
@@ -90,9 +91,9 @@ extension PLpgSQLParser {
     return .array(targets, slice: slice, try expression(until: .loop))
   }
 
-  // Cursors.
+  // MARK: - Cursors
 
-  /// OPEN, FETCH, MOVE, CLOSE; nil for other words.
+  /// Parses OPEN, FETCH, MOVE or CLOSE. Returns nil for any other statement.
   mutating func cursorStatement() throws(EngineError) -> PLpgSQLStatement.Kind? {
     if takeWord("open") { return try open() }
     if takeWord("close") { return .close(try target()) }
@@ -178,7 +179,7 @@ extension PLpgSQLParser {
     } else if token.kind == .integer || token.kind == .minus || token.kind == .leftParenthesis {
       result = .forward(try expression(until: from))
     } else {
-      // The cursor's name stands here.
+      // No direction is given: the current token is the cursor name.
       return next
     }
     if !takeWord("from") { _ = takeWord("in") }

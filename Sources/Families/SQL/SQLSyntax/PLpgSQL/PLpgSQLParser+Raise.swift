@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// RAISE.
+/// Parses the RAISE statement.
 extension PLpgSQLParser {
-  /// Behind RAISE.
+  /// Parses the rest of a statement after RAISE.
   mutating func raise() throws(EngineError) -> PLpgSQLStatement.Raise {
     var raise = PLpgSQLStatement.Raise()
     let levels: [(StaticString, PLpgSQLStatement.Raise.Level)] = [
@@ -41,7 +41,7 @@ extension PLpgSQLParser {
     raise.format = format
   }
 
-  /// How many `%` there are; `%%` is none.
+  /// Counts the `%` placeholders in a format string. `%%` is a literal percent sign.
   private static func placeCount(of format: String) -> Int {
     var count = 0
     var isEscaped = false

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Statements, by their first words.
+/// Parses PL/pgSQL statements, dispatching on the first keyword.
 extension PLpgSQLParser {
-  /// Statements up to END, ELSE, ELSIF, WHEN or EXCEPTION.
+  /// Parses statements up to END, ELSE, ELSIF, WHEN or EXCEPTION.
   mutating func statements() throws(EngineError) -> [PLpgSQLStatement] {
     try enter()
     defer { leave() }
@@ -22,7 +22,7 @@ extension PLpgSQLParser {
       || atWord("when") || atWord("exception")
   }
 
-  /// Whether a variable stands here with what makes it the target of an assignment.
+  /// Whether the current token starts an assignment: a variable followed by `:=`, `=`, `[` or `.`.
   private var isAssignment: Bool {
     guard token.isName || token.kind == .keyword || token.kind == .parameter else { return false }
     switch ahead().kind {
@@ -82,7 +82,7 @@ extension PLpgSQLParser {
     return .assign(target, try expression(until: .semicolon))
   }
 
-  // IF and CASE.
+  // MARK: - IF and CASE
 
   private mutating func conditional() throws(EngineError) -> PLpgSQLStatement.Kind {
     var branches = [try branch()]
@@ -126,7 +126,7 @@ extension PLpgSQLParser {
     return .cases(selector, branches, otherwise: otherwise)
   }
 
-  // RETURN, EXIT, EXECUTE, GET DIAGNOSTICS.
+  // MARK: - RETURN, EXIT, EXECUTE and GET DIAGNOSTICS
 
   private mutating func returns() throws(EngineError) -> PLpgSQLStatement.Kind {
     if takeWord("next") {
@@ -159,7 +159,7 @@ extension PLpgSQLParser {
     return .execute(text, into: into, using: values)
   }
 
-  /// Behind INTO: `STRICT a, b`.
+  /// Parses the targets after INTO: `[STRICT] a, b`.
   private mutating func into() throws(EngineError) -> PLpgSQLStatement.Into {
     let isStrict = takeWord("strict")
     return PLpgSQLStatement.Into(targets: try targets(), isStrict: isStrict)
@@ -198,9 +198,9 @@ extension PLpgSQLParser {
     "schema_name",
   ]
 
-  // SQL.
+  // MARK: - Embedded SQL
 
-  /// A statement of SQL; INTO, if it stands in it, is cut out.
+  /// Parses an embedded SQL statement, removing its INTO clause if it has one.
   private mutating func sqlStatement() throws(EngineError) -> PLpgSQLStatement.Kind {
     let start = token
     let isQuery =

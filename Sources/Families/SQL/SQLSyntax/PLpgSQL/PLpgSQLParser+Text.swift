@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What is SQL in a body: cut out, and given to the parser of statements.
+/// Extracts the SQL embedded in a function body and passes it to `SQLParser`.
 extension PLpgSQLParser {
-  /// What ends a piece of SQL.
+  /// The tokens and keywords that terminate a fragment of embedded SQL.
   struct Stop {
     var marks: [LexicalToken.Kind] = []
     var words: [StaticString] = []
@@ -14,8 +14,8 @@ extension PLpgSQLParser {
     static let using = Stop(marks: [.semicolon], words: ["using"])
   }
 
-  /// Moves to the token that ends a piece of SQL.
-  /// - Returns: the text before it.
+  /// Advances to the token that terminates a SQL fragment.
+  /// - Returns: the text of the fragment.
   mutating func text(until stop: Stop) throws(EngineError) -> String {
     let start = token
     var depth = 0
@@ -47,7 +47,7 @@ extension PLpgSQLParser {
     stop.marks.contains(token.kind) || stop.words.contains { atWord($0) }
   }
 
-  /// An expression up to what ends it; not empty.
+  /// Parses a non-empty SQL expression up to the terminator `stop`.
   mutating func expression(until stop: Stop) throws(EngineError) -> PLpgSQLExpression {
     guard !isStop(stop) else {
       throw EngineError("42601", .syntax, "missing expression", at: token.span.source)
@@ -69,8 +69,8 @@ extension PLpgSQLParser {
     return statements[0].statement
   }
 
-  /// The position in the body for one in the SQL text that was just read; nil if the text differs
-  /// from the body after that position.
+  /// Maps a span in the SQL fragment just read to its span in the function body. Returns nil if the
+  /// fragment differs from the body after that position.
   private func position(of span: SourceSpan, in text: String) -> SourceSpan? {
     let rest = text.utf8.dropFirst(span.start)
     let start = [Int(previous.end), Int(token.start)].map { $0 - rest.count }.first {
@@ -88,14 +88,14 @@ extension PLpgSQLParser {
     return PLpgSQLExpression(text: text, statement: statement, number: expressionCount)
   }
 
-  /// A whole statement as SQL up to what ends it.
+  /// Parses a complete SQL statement up to the terminator `stop`.
   mutating func query(until stop: Stop) throws(EngineError) -> PLpgSQLExpression {
     guard !isStop(stop) else { throw unexpected() }
     let text = try text(until: stop)
     return numbered(text, try parsed(text))
   }
 
-  /// `EXECUTE text USING a, b` behind its first word, or a query.
+  /// Parses either a dynamic query, `EXECUTE text USING a, b`, or a static one.
   mutating func anyQuery(until stop: Stop) throws(EngineError) -> PLpgSQLQuery {
     guard takeWord("execute") else { return .fixed(try query(until: stop)) }
     var first = stop
@@ -104,7 +104,7 @@ extension PLpgSQLParser {
     return .dynamic(text, using: try using(until: stop))
   }
 
-  /// `USING a, b`, if it stands here.
+  /// Parses an optional `USING a, b` clause.
   mutating func using(until stop: Stop) throws(EngineError) -> [PLpgSQLExpression] {
     guard takeWord("using") else { return [] }
     var item = stop
@@ -114,9 +114,9 @@ extension PLpgSQLParser {
     return values
   }
 
-  // Targets.
+  // MARK: - Assignment targets
 
-  /// A variable or a part of one.
+  /// Parses an assignment target: a variable, or a field, element or slice of one.
   mutating func target() throws(EngineError) -> PLpgSQLTarget {
     var target = PLpgSQLTarget(path: [try targetName()])
     while true {
@@ -162,7 +162,7 @@ extension PLpgSQLParser {
 }
 
 extension EngineError {
-  /// The error with PostgreSQL's "at or near" behind its message.
+  /// Returns this error with PostgreSQL's "at or near" suffix appended to its message.
   fileprivate func near(_ token: LexicalToken, _ lexer: Lexer) -> EngineError {
     .syntax(message, near: token.span, lexer)
   }

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// Reads the body of a function in PL/pgSQL by recursive descent.
+/// A recursive-descent parser for PL/pgSQL function bodies.
 ///
-/// What is SQL in it is cut out up to the word or mark that ends it, and given to the parser of
-/// statements: so every expression and query of the language may stand there.
+/// Embedded SQL is extracted up to its terminating keyword or punctuation and passed to
+/// `SQLParser`, so a body can contain any SQL expression or query.
 ///
 /// Invariants:
-/// 1. A method that parses something starts at its first token and ends behind its last.
-/// 2. Nesting is bounded by ``nestingMax``: no text makes the parser run out of stack.
+/// 1. Each parsing method starts at the first token of its construct and ends after the last.
+/// 2. Nesting is bounded by ``nestingMax``, so no input can overflow the stack.
 ///
 /// **Source:** PostgreSQL 15, `pl_gram.y`, `pl_scanner.c`.
-/// **Differs from the source:** names are not looked up here but when the body is compiled; THEN
-/// and LOOP inside of a CASE … END do not end an expression.
+/// **Differs from the source:** names are resolved when the body is compiled, not while it is
+/// parsed. THEN and LOOP inside CASE … END do not end an expression.
 public struct PLpgSQLParser {
-  /// Blocks, loops and branches in each other.
+  /// The maximum nesting depth of blocks, loops and branches.
   static let nestingMax = 100
 
   var lexer: Lexer
@@ -22,7 +22,7 @@ public struct PLpgSQLParser {
   var nesting = 0
   var expressionCount = 0
   var caseCount = 0
-  /// Names of cursors that were declared with a query, in the blocks around.
+  /// The names of the bound cursors declared in each enclosing block.
   var cursors: [Set<String>] = []
 
   private init(_ text: UnsafeBufferPointer<UInt8>) {
@@ -31,8 +31,8 @@ public struct PLpgSQLParser {
     previous = LexicalToken(kind: .end, keyword: .notKeyword, start: 0, end: 0)
   }
 
-  /// The body of a function.
-  /// - Throws: 42601 at the first place that is wrong.
+  /// Parses a function body.
+  /// - Throws: 42601 at the first syntax error.
   public static func parse(_ source: String) throws(EngineError) -> PLpgSQLFunction {
     let bytes = Array(source.utf8)
     guard bytes.count < Int(Int32.max) else {
@@ -63,7 +63,8 @@ public struct PLpgSQLParser {
       block: block, conflict: conflict, expressionCount: expressionCount)
   }
 
-  /// `#variable_conflict error`, `#print_strict_params on`, `#option dump`.
+  /// Parses a compiler option: `#variable_conflict error`, `#print_strict_params on` or `#option
+  /// dump`.
   private mutating func option() throws(EngineError) -> PLpgSQLFunction.Conflict? {
     if takeWord("variable_conflict") {
       if takeWord("error") { return .error }
@@ -79,7 +80,7 @@ public struct PLpgSQLParser {
     return nil
   }
 
-  // Looking and moving.
+  // MARK: - Token access
 
   mutating func advance() {
     previous = token
@@ -91,7 +92,7 @@ public struct PLpgSQLParser {
     return copy.next()
   }
 
-  /// Whether an unquoted word stands here, in lower case.
+  /// Whether the current token is the unquoted word `word`, which must be given in lowercase.
   func atWord(_ word: StaticString) -> Bool { isWord(token, word) }
 
   func isWord(_ token: LexicalToken, _ word: StaticString) -> Bool {
@@ -123,7 +124,7 @@ public struct PLpgSQLParser {
     guard takeMark(kind) else { throw unexpected() }
   }
 
-  /// Whether an operator of exactly these characters stands here.
+  /// Whether the current token is the operator `symbol`.
   func isSymbol(_ symbol: StaticString) -> Bool {
     guard Int(token.end - token.start) == symbol.utf8CodeUnitCount else { return false }
     return symbol.withUTF8Buffer { marks in
@@ -136,7 +137,7 @@ public struct PLpgSQLParser {
     return name
   }
 
-  /// A name if one stands here: any word will do.
+  /// Consumes a name if there is one. Keywords are accepted as names.
   mutating func takeName() -> Identifier? {
     guard token.isName || token.kind == .keyword else { return nil }
     defer { advance() }
@@ -148,7 +149,7 @@ public struct PLpgSQLParser {
     return Identifier(text, span: token.span)
   }
 
-  /// `<<label>>`.
+  /// Consumes an optional `<<label>>`.
   mutating func takeLabel() throws(EngineError) -> Identifier? {
     guard isSymbol("<<") else { return nil }
     advance()
@@ -158,7 +159,7 @@ public struct PLpgSQLParser {
     return label
   }
 
-  /// A string constant's contents.
+  /// Parses a string constant and returns its value.
   mutating func string() throws(EngineError) -> String {
     guard token.isString else { throw unexpected() }
     let text = slice(Int(token.start), Int(token.end))
@@ -169,7 +170,7 @@ public struct PLpgSQLParser {
     return value
   }
 
-  /// The line of a token, from 1.
+  /// Returns the 1-based line number of a token.
   func line(of token: LexicalToken) -> Int {
     let end = min(Int(token.start), lexer.text.count)
     return lexer.text[..<end].reduce(1) { $1 == 10 ? $0 + 1 : $0 }

@@ -1,19 +1,19 @@
-/// A statement of a body.
+/// A statement in a PL/pgSQL function body.
 public struct PLpgSQLStatement: Equatable, Sendable {
   public var kind: Kind
-  /// Counted from 1 in the body's text: what a context line tells.
+  /// The 1-based line number in the function body, as reported in an error's CONTEXT line.
   public var line: Int
 
-  /// Which kind it is.
+  /// The kind of statement, with its operands.
   public indirect enum Kind: Equatable, Sendable {
     case block(PLpgSQLBlock)
     case assign(PLpgSQLTarget, PLpgSQLExpression)
     case conditional([Branch], otherwise: [PLpgSQLStatement])
-    /// `CASE x WHEN a, b THEN`: the value of `x` goes to a variable that no text can name, and the
-    /// branches ask whether it is among theirs. nil without ELSE.
+    /// A CASE statement. In `CASE x WHEN a, b THEN`, `x` is assigned to a hidden variable, and each
+    /// branch tests whether that variable is in its list. `otherwise` is nil if there is no ELSE.
     case cases(Selector?, [Branch], otherwise: [PLpgSQLStatement]?)
     case loop(Loop)
-    /// EXIT and CONTINUE.
+    /// An EXIT or CONTINUE statement.
     case leave(isExit: Bool, label: Identifier?, condition: PLpgSQLExpression?)
     case returns(PLpgSQLExpression?)
     case returnNext(PLpgSQLExpression?)
@@ -32,39 +32,39 @@ public struct PLpgSQLStatement: Equatable, Sendable {
     case null
   }
 
-  /// What CASE compares.
+  /// The test expression of a simple CASE statement.
   public struct Selector: Equatable, Sendable {
     public var value: PLpgSQLExpression
     /// The hidden variable that holds the value.
     public var variable: String
   }
 
-  /// A condition and what it leads to.
+  /// A condition and the statements that run if it is true.
   public struct Branch: Equatable, Sendable {
     public var condition: PLpgSQLExpression
     public var statements: [PLpgSQLStatement]
   }
 
-  /// `target = ROW_COUNT` of GET DIAGNOSTICS.
+  /// One assignment in GET DIAGNOSTICS, such as `target = ROW_COUNT`.
   public struct Diagnostic: Equatable, Sendable {
     public var target: PLpgSQLTarget
     public var item: Identifier
   }
 
-  /// `INTO STRICT targets`.
+  /// An `INTO [STRICT] targets` clause.
   public struct Into: Equatable, Sendable {
     public var targets: [PLpgSQLTarget]
     public var isStrict = false
   }
 
-  /// LOOP in its forms.
+  /// A LOOP, WHILE, FOR or FOREACH statement.
   public struct Loop: Equatable, Sendable {
     public var label: Identifier?
     public var head: Head
     public var body: [PLpgSQLStatement]
   }
 
-  /// What a loop runs over.
+  /// The loop header, which determines how the loop iterates.
   public enum Head: Equatable, Sendable {
     case endless
     case whileTrue(PLpgSQLExpression)
@@ -74,7 +74,7 @@ public struct PLpgSQLStatement: Equatable, Sendable {
     case array([PLpgSQLTarget], slice: Int, PLpgSQLExpression)
   }
 
-  /// `REVERSE a .. b BY c`.
+  /// The bounds of an integer FOR loop: `[REVERSE] a .. b [BY c]`.
   public struct Range: Equatable, Sendable {
     public var isReverse: Bool
     public var lower: PLpgSQLExpression
@@ -82,13 +82,13 @@ public struct PLpgSQLStatement: Equatable, Sendable {
     public var step: PLpgSQLExpression?
   }
 
-  /// `name := value` in the parentheses behind a bound cursor.
+  /// An argument of a bound cursor: `value` or `name := value`.
   public struct CursorArgument: Equatable, Sendable {
     public var name: Identifier?
     public var value: PLpgSQLExpression
   }
 
-  /// RAISE.
+  /// A RAISE statement.
   public struct Raise: Equatable, Sendable {
     public var level = Level.exception
     public var condition: PLpgSQLBlock.Condition?
@@ -96,43 +96,43 @@ public struct PLpgSQLStatement: Equatable, Sendable {
     public var arguments: [PLpgSQLExpression] = []
     public var options: [Setting] = []
 
-    /// Nothing behind RAISE: the error that is being handled, once more.
+    /// Whether this is a bare RAISE, which rethrows the error being handled.
     public var isAgain: Bool { condition == nil && format == nil && options.isEmpty }
 
-    /// How loud it is.
+    /// The severity level of a RAISE.
     public enum Level: String, Equatable, Sendable, CaseIterable {
       case debug, log, info, notice, warning, exception
     }
 
-    /// What USING sets.
+    /// An option name in `RAISE … USING`.
     public enum Option: String, Equatable, Sendable, CaseIterable {
       case message, detail, hint, errcode, column, constraint, datatype, table, schema
     }
 
-    /// `option = value` behind USING.
+    /// One `option = value` item in `RAISE … USING`.
     public struct Setting: Equatable, Sendable {
       public var option: Option
       public var value: PLpgSQLExpression
     }
   }
 
-  /// What a cursor is opened for.
+  /// The query that OPEN runs for a cursor.
   public enum Opening: Equatable, Sendable {
-    /// The query that it was declared with.
+    /// The query in the cursor's declaration, with these arguments.
     case bound(arguments: [CursorArgument])
     /// `[NO] SCROLL FOR query`.
     case query(PLpgSQLQuery, isScrollable: Bool?)
   }
 
-  /// FETCH and MOVE.
+  /// A FETCH or MOVE statement.
   public struct Fetch: Equatable, Sendable {
     public var cursor: PLpgSQLTarget
     public var direction: Direction
-    /// Empty for MOVE.
+    /// The INTO targets of FETCH. Empty for MOVE.
     public var targets: [PLpgSQLTarget]
   }
 
-  /// Where FETCH goes.
+  /// The direction clause of FETCH or MOVE.
   public enum Direction: Equatable, Sendable {
     case relative(PLpgSQLExpression?, isBackward: Bool)
     case absolute(PLpgSQLExpression)
@@ -144,7 +144,7 @@ public struct PLpgSQLStatement: Equatable, Sendable {
   public static func == (a: PLpgSQLStatement, b: PLpgSQLStatement) -> Bool { a.kind == b.kind }
 }
 
-/// A query that stands in the body or is made when it runs.
+/// A static query written in the function body, or a dynamic one built at run time.
 public enum PLpgSQLQuery: Equatable, Sendable {
   case fixed(PLpgSQLExpression)
   /// `EXECUTE text USING values`.

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// ALTER, but for what it does to relations.
+/// Parses ALTER statements for objects other than relations.
 extension Parser {
   mutating func alter() throws(EngineError) -> Statement {
     advance()
@@ -19,7 +19,7 @@ extension Parser {
     }
   }
 
-  /// What only has a name, an owner and a schema to change.
+  /// Parses ALTER for object kinds that support only changing the name, owner or schema.
   private mutating func alterOther() throws(EngineError) -> Statement {
     let kind: ObjectKind
     if token.keyword == .operator, let special = operatorKind() {
@@ -47,8 +47,8 @@ extension Parser {
     return try unsupported("ALTER " + kind.rawValue.uppercased())
   }
 
-  /// `RENAME TO`, `SET SCHEMA`, `OWNER TO`.
-  /// - Returns: nil if none of them stands here.
+  /// Parses `RENAME TO`, `SET SCHEMA` or `OWNER TO`.
+  /// - Returns: nil if none of these clauses is present.
   mutating func alterCommon(
     _ kind: ObjectKind, _ object: ObjectAddress, ifExists: Bool
   ) throws(EngineError) -> Statement? {
@@ -68,7 +68,7 @@ extension Parser {
     return nil
   }
 
-  // Types and domains.
+  // MARK: - Types and domains
 
   private mutating func alterType() throws(EngineError) -> Statement {
     advance()
@@ -174,7 +174,7 @@ extension Parser {
     return .dropConstraint(constraint, ifExists: ifExists, dropBehavior())
   }
 
-  // Functions.
+  // MARK: - Functions
 
   private mutating func alterFunction() throws(EngineError) -> Statement {
     let kind = try objectKind()
@@ -193,7 +193,7 @@ extension Parser {
       AlterFunctionStatement(kind: kind, function: signature, options: options))
   }
 
-  // Roles and databases.
+  // MARK: - Roles and databases
 
   private mutating func alterRole() throws(EngineError) -> Statement {
     let kind: ObjectKind = token.keyword == .group ? .group : .role

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// ALTER TABLE and what works like it on other relations.
+/// Parses ALTER TABLE and its equivalents for other relations.
 extension Parser {
-  /// At the word behind ALTER.
+  /// Parses ALTER for a relation, starting at the keyword after ALTER.
   mutating func alterRelation() throws(EngineError) -> Statement {
     let kind = try objectKind()
     if take(.all) { return try unsupported("ALTER ALL IN TABLESPACE") }
@@ -64,7 +64,7 @@ extension Parser {
     return .rename(rename)
   }
 
-  /// `alter_table_cmd`, `partition_cmd`.
+  /// Parses one ALTER TABLE action (`alter_table_cmd` or `partition_cmd` in `gram.y`).
   private mutating func alterAction() throws(EngineError) -> AlterTableAction {
     let keyword = token.keyword
     switch keyword {
@@ -117,7 +117,7 @@ extension Parser {
     case .attach:
       try expect(.partition)
       let partition = try qualifiedName()
-      // Of an index's partition nothing but the name is said.
+      // `ALTER INDEX … ATTACH PARTITION` has a name but no partition bound.
       let hasBound = token.keyword == .for || token.keyword == .default
       return .attachPartition(partition, hasBound ? try partitionBound() : nil)
     default:
@@ -210,7 +210,7 @@ extension Parser {
     return .setWithoutCluster
   }
 
-  // ALTER COLUMN.
+  // MARK: - ALTER COLUMN
 
   private mutating func alterColumnAction() throws(EngineError) -> AlterTableAction {
     if take(.constraint) {

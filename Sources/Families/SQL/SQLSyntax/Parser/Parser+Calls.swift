@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Calls of functions, with all that may stand around their arguments.
+/// Parses function calls, including their aggregate and window clauses.
 extension Parser {
-  /// At the parenthesis behind a function's name.
+  /// Parses a call, starting at the parenthesis after the function name.
   mutating func functionCall(
     _ name: QualifiedName, from start: LexicalToken
   ) throws(EngineError) -> Expression {
@@ -15,7 +15,7 @@ extension Parser {
     return Expression(.call(call), span: span(from: start))
   }
 
-  /// `f(…)` where only the call itself may stand: CALL, triggers' and rules' functions.
+  /// Parses a plain `f(…)` with no trailing clauses, as in CALL (`func_application` in `gram.y`).
   mutating func functionApplication() throws(EngineError) -> FunctionCall {
     var call = FunctionCall(try functionName())
     try expectMark(.leftParenthesis)
@@ -24,7 +24,8 @@ extension Parser {
     return call
   }
 
-  /// `t(10) 'literal'`: the name was a type's, and the arguments are its modifiers.
+  /// Reinterprets a call followed by a string, `t(10) 'literal'`, as a typed literal whose type
+  /// modifiers are the arguments.
   private mutating func modifiedLiteral(_ call: FunctionCall) throws(EngineError) -> Expression {
     guard !call.arguments.isEmpty, !call.isDistinct, !call.isVariadic, call.orderBy.isEmpty,
       !call.arguments.contains(where: { $0.name != nil })
@@ -55,7 +56,7 @@ extension Parser {
     call.orderBy = try orderByIfAny()
   }
 
-  /// `value`, `name => value`, `name := value`.
+  /// Parses one argument: `value`, `name => value` or `name := value`.
   mutating func argument() throws(EngineError) -> FunctionCall.Argument {
     if isTypeOrFunctionName(token) {
       let following = ahead().kind
@@ -68,7 +69,7 @@ extension Parser {
     return FunctionCall.Argument(try expression())
   }
 
-  /// `WITHIN GROUP (…) FILTER (…) OVER …`.
+  /// Parses the optional `WITHIN GROUP (…)`, `FILTER (…)` and `OVER …` clauses.
   private mutating func callEnd(_ call: inout FunctionCall) throws(EngineError) {
     guard token.kind == .keyword else { return }
     if token.keyword == .within { try withinGroup(&call) }
@@ -99,7 +100,7 @@ extension Parser {
     call.isWithinGroup = true
   }
 
-  // Windows.
+  // MARK: - Windows
 
   private mutating func overClause() throws(EngineError) -> FunctionCall.Window {
     advance()

@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// INSERT, UPDATE, DELETE, MERGE, TRUNCATE, and queries where any of them may stand.
+/// Parses INSERT, UPDATE, DELETE, MERGE and TRUNCATE, and positions that accept either a query or
+/// DML.
 extension Parser {
-  /// `PreparableStmt`: a query or a change of rows.
+  /// Parses a query or a DML statement (`PreparableStmt` in `gram.y`).
   mutating func preparableStatement() throws(EngineError) -> Statement {
     try enter()
     let start = token
@@ -21,7 +22,7 @@ extension Parser {
     return statement
   }
 
-  // INSERT.
+  // MARK: - INSERT
 
   mutating func insert(_ with: WithClause?) throws(EngineError) -> InsertStatement {
     try expect(.insert, .into)
@@ -46,7 +47,7 @@ extension Parser {
     return insert
   }
 
-  /// Whether the parenthesis opens a query and no list of columns.
+  /// Whether the current parenthesis opens a query rather than a column list.
   private var startsInsertQuery: Bool {
     mutating get {
       let (first, second) = ahead2()
@@ -63,7 +64,8 @@ extension Parser {
     return isUser ? .user : .system
   }
 
-  /// `ColId opt_indirection`.
+  /// Parses a target column with optional fields and subscripts (`ColId opt_indirection` in
+  /// `gram.y`).
   private static func assignmentTarget(
     _ parser: inout Parser
   ) throws(EngineError) -> AssignmentTarget {
@@ -105,7 +107,7 @@ extension Parser {
       target: target, action: .update(assignments, filter: filter), span: span(from: start))
   }
 
-  // UPDATE.
+  // MARK: - UPDATE
 
   mutating func update(_ with: WithClause?) throws(EngineError) -> UpdateStatement {
     try expect(.update)
@@ -118,7 +120,7 @@ extension Parser {
     return update
   }
 
-  /// `relation_expr_opt_alias`.
+  /// Parses the target table and its optional alias (`relation_expr_opt_alias` in `gram.y`).
   private mutating func changedTable() throws(EngineError) -> TableReference {
     let start = token
     var table = try relationReference()
@@ -131,7 +133,7 @@ extension Parser {
     return table
   }
 
-  /// `WHERE condition`, `WHERE CURRENT OF cursor`.
+  /// Parses an optional `WHERE condition` or `WHERE CURRENT OF cursor`.
   private mutating func changeFilter() throws(EngineError) -> Expression? {
     guard take(.where) else { return nil }
     if at(.current, .of) {
@@ -144,7 +146,7 @@ extension Parser {
     return try expression()
   }
 
-  /// `set_clause_list`.
+  /// Parses the assignments after SET (`set_clause_list` in `gram.y`).
   private mutating func assignments() throws(EngineError) -> [Assignment] {
     try list { (parser: inout Parser) throws(EngineError) in
       if parser.atMark(.leftParenthesis) {
@@ -158,7 +160,7 @@ extension Parser {
     }
   }
 
-  // DELETE.
+  // MARK: - DELETE
 
   mutating func delete(_ with: WithClause?) throws(EngineError) -> DeleteStatement {
     try expect(.delete, .from)
@@ -169,7 +171,7 @@ extension Parser {
     return delete
   }
 
-  // MERGE.
+  // MARK: - MERGE
 
   mutating func merge(_ with: WithClause?) throws(EngineError) -> MergeStatement {
     try expect(.merge, .into)
@@ -223,7 +225,7 @@ extension Parser {
     return .insert(columns: columns, overriding: overriding, values: values)
   }
 
-  // TRUNCATE.
+  // MARK: - TRUNCATE
 
   mutating func truncate() throws(EngineError) -> Statement {
     advance()
@@ -243,7 +245,7 @@ extension Parser {
       TruncateStatement(tables: tables, restartsIdentity: restarts, behavior: behavior))
   }
 
-  /// `CASCADE`, `RESTRICT` or nothing.
+  /// Parses an optional `CASCADE` or `RESTRICT`.
   mutating func dropBehavior() -> DropBehavior? {
     if take(.cascade) { return .cascade }
     return take(.restrict) ? .restrict : nil

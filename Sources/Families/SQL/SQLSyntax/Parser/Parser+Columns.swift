@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Expressions that start with a name: columns, function calls, literals of a named type.
+/// Parses expressions that start with a name: column references, function calls and typed literals.
 extension Parser {
   mutating func nameExpression() throws(EngineError) -> Expression {
     let start = token
@@ -17,7 +17,8 @@ extension Parser {
     return try dottedExpression(first, from: start)
   }
 
-  /// A word that may name only functions and types: it must be one of them.
+  /// Parses a call or typed literal that starts with a keyword allowed only as a function or type
+  /// name.
   mutating func functionWordExpression() throws(EngineError) -> Expression {
     let start = token
     let name = try takeName()
@@ -58,13 +59,13 @@ extension Parser {
     return try qualifiedName(of: parts)
   }
 
-  /// Subscripts and fields behind a column.
+  /// Parses any subscripts and field selections after a column reference.
   private mutating func columnEnd(_ column: ColumnReference) throws(EngineError) -> Expression {
     let expression = Expression(.column(column), span: column.span)
     return atMark(.leftBracket) ? try indirection(expression) : expression
   }
 
-  /// The string behind a type's name.
+  /// Parses the string constant after a type name, as in `date '2020-01-01'`.
   mutating func typedLiteral(_ type: TypeName) throws(EngineError) -> Expression {
     let literal = token
     guard literal.isString else { throw unexpected() }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Strings and numbers where the grammar wants just those.
+/// Parses string and numeric constants where the grammar does not allow a general expression.
 extension Parser {
-  /// `Sconst`.
+  /// Parses a string constant (`Sconst` in `gram.y`).
   mutating func stringConstant() throws(EngineError) -> String {
     guard token.isString else { throw unexpected() }
     let literal = token
@@ -10,7 +10,7 @@ extension Parser {
     return try stringValue(literal)
   }
 
-  /// The contents of a string that has just been taken, and of its UESCAPE.
+  /// Decodes a string token that was just consumed, and consumes its UESCAPE clause if it has one.
   mutating func stringValue(_ literal: LexicalToken) throws(EngineError) -> String {
     switch literal.kind {
     case .string: return lexer.plainString(literal, prefixSize: 0)
@@ -24,7 +24,7 @@ extension Parser {
     }
   }
 
-  /// `U&'…' UESCAPE '!'`, the same for names.
+  /// Decodes a Unicode string or identifier, such as `U&'…' UESCAPE '!'`.
   mutating func unicodeText(_ literal: LexicalToken, isName: Bool) throws(EngineError) -> String {
     var escape = UInt8(ascii: "\\")
     if token.keyword == .uescape {
@@ -45,13 +45,13 @@ extension Parser {
     return try decoder.unicodeText(escape: escape, quote: quote)
   }
 
-  /// The text of a token as it stands.
+  /// Returns the source text of a token, verbatim.
   func text(_ token: LexicalToken) -> String {
     let range = Int(token.start)..<Int(token.end)
     return String(decoding: UnsafeBufferPointer(rebasing: lexer.text[range]), as: UTF8.self)
   }
 
-  /// The value of an integer token; nil if 64 bits can't hold it.
+  /// Returns the value of an integer token, or nil if it does not fit in 64 bits.
   func integerValue(_ token: LexicalToken) -> Int64? {
     var value: Int64 = 0
     for offset in Int(token.start)..<Int(token.end) {
@@ -64,7 +64,7 @@ extension Parser {
     return value
   }
 
-  /// `Iconst`: an integer of 32 bits.
+  /// Parses a 32-bit integer constant (`Iconst` in `gram.y`).
   mutating func integerConstant() throws(EngineError) -> Int {
     guard token.kind == .integer, let value = integerValue(token), value <= Int64(Int32.max) else {
       throw unexpected()
@@ -73,7 +73,7 @@ extension Parser {
     return Int(value)
   }
 
-  /// `SignedIconst`, and integers of 64 bits with it.
+  /// Parses a signed integer, like `SignedIconst` in `gram.y` but with a 64-bit range.
   mutating func signedInteger() throws(EngineError) -> Int64 {
     let isNegative = takeSign()
     guard token.kind == .integer else { throw unexpected() }
@@ -86,7 +86,7 @@ extension Parser {
     return Int64.min
   }
 
-  /// `NumericOnly`, as written.
+  /// Parses a signed number and returns it as written (`NumericOnly` in `gram.y`).
   mutating func signedNumber() throws(EngineError) -> String {
     let isNegative = takeSign()
     guard token.kind == .integer || token.kind == .numeric else { throw unexpected() }

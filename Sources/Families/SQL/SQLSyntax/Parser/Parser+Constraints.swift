@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Constraints of columns and of tables.
+/// Parses column and table constraints.
 extension Parser {
-  /// `ColQualList`: constraints and COLLATE in any order.
+  /// Parses column constraints and COLLATE, in any order (`ColQualList` in `gram.y`).
   mutating func columnConstraints(
     _ constraints: inout [ColumnConstraint], collation: inout QualifiedName?
   ) throws(EngineError) {
@@ -30,7 +30,7 @@ extension Parser {
     }
   }
 
-  /// `ColConstraintElem`.
+  /// Parses one column constraint, if present (`ColConstraintElem` in `gram.y`).
   private mutating func columnConstraint() throws(EngineError) -> ColumnConstraint.Kind? {
     switch token.keyword {
     case .not where ahead().keyword != .deferrable:
@@ -83,7 +83,7 @@ extension Parser {
     return .generated(value)
   }
 
-  /// `(sequence options)`, if they stand here.
+  /// Parses an optional parenthesized list of sequence options.
   mutating func sequenceOptionList() throws(EngineError) -> [SequenceOption] {
     guard takeMark(.leftParenthesis) else { return [] }
     let options = try sequenceOptions()
@@ -92,7 +92,7 @@ extension Parser {
     return options
   }
 
-  /// `UNIQUE NULLS [NOT] DISTINCT`.
+  /// Parses an optional `NULLS [NOT] DISTINCT`. Returns true for NULLS NOT DISTINCT.
   mutating func nullsNotDistinct() throws(EngineError) -> Bool {
     guard take(.nulls) else { return false }
     let isNegated = take(.not)
@@ -100,7 +100,7 @@ extension Parser {
     return isNegated
   }
 
-  /// `DEFERRABLE` and kin behind a column's constraint, to which they belong.
+  /// Parses a DEFERRABLE or INITIALLY clause and attaches it to the preceding column constraint.
   private mutating func timing(
     _ constraints: inout [ColumnConstraint]
   ) throws(EngineError) -> Bool {
@@ -141,7 +141,7 @@ extension Parser {
     return .grammar("misplaced \(clause) clause", at: span)
   }
 
-  /// Takes one clause of timing.
+  /// Consumes one DEFERRABLE, NOT DEFERRABLE or INITIALLY clause, if present.
   private mutating func oneTiming(_ timing: inout ConstraintTiming) throws(EngineError) -> Bool {
     switch token.keyword {
     case .deferrable:
@@ -160,7 +160,7 @@ extension Parser {
     return true
   }
 
-  /// What is initially deferred can be deferred.
+  /// Enforces that an INITIALLY DEFERRED constraint is DEFERRABLE.
   private func checkTiming(
     _ timing: inout ConstraintTiming, at span: SyntaxSpan
   ) throws(EngineError) {
@@ -170,7 +170,7 @@ extension Parser {
     }
   }
 
-  /// `ConstraintAttributeSpec` of a table's constraint.
+  /// Parses the attributes of a table constraint (`ConstraintAttributeSpec` in `gram.y`).
   mutating func constraintTiming(
     isNotValid: inout Bool, noInherit: inout Bool
   ) throws(EngineError) -> ConstraintTiming {
@@ -203,9 +203,9 @@ extension Parser {
     try checkTiming(&timing, at: span)
   }
 
-  // Tables.
+  // MARK: - Table constraints
 
-  /// `TableConstraint`.
+  /// Parses a table constraint (`TableConstraint` in `gram.y`).
   mutating func tableConstraint() throws(EngineError) -> TableConstraint {
     let start = token
     let name = take(.constraint) ? try columnID() : nil
@@ -225,7 +225,7 @@ extension Parser {
       name: name, kind: kind, timing: timing, isNotValid: isNotValid, span: span(from: start))
   }
 
-  /// Not every constraint may be deferred, or added without a check of what is there.
+  /// Rejects DEFERRABLE and NOT VALID on constraint kinds that do not support them.
   private func checkAttributes(
     _ kind: TableConstraint.Kind, _ timing: ConstraintTiming, isNotValid: Bool,
     at span: SyntaxSpan
@@ -298,7 +298,7 @@ extension Parser {
     token.keyword == .operator ? try operatorName() : try anyOperator()
   }
 
-  /// `INCLUDE (…) WITH (…) USING INDEX TABLESPACE s`.
+  /// Parses the optional `INCLUDE (…)`, `WITH (…)` and `USING INDEX TABLESPACE s` clauses.
   private mutating func indexSettings() throws(EngineError) -> IndexSettings {
     var settings = IndexSettings()
     if take(.include) { settings.include = try columnNames() }
@@ -312,7 +312,7 @@ extension Parser {
     return settings
   }
 
-  // Foreign keys.
+  // MARK: - Foreign keys
 
   private mutating func foreignKeyReference() throws(EngineError) -> ForeignKeyReference {
     try expect(.references)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// COPY, in its new form and the two old ones.
+/// Parses COPY, in the current syntax and the two legacy ones.
 extension Parser {
   mutating func copy() throws(EngineError) -> Statement {
     advance()
@@ -55,7 +55,7 @@ extension Parser {
     OptionSetting(name: Identifier(name, span: previous.span), value: value)
   }
 
-  /// `CSV`, `DELIMITER AS ','`, `FORCE QUOTE a, b`, …
+  /// Parses one legacy COPY option, such as `CSV`, `DELIMITER AS ','` or `FORCE QUOTE a, b`.
   private mutating func oldCopyOption() throws(EngineError) -> OptionSetting? {
     switch token.keyword {
     case .binary, .csv:

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// CREATE, by what is created.
+/// Parses CREATE statements, dispatching on the object type.
 extension Parser {
   mutating func create() throws(EngineError) -> Statement {
     let start = token
@@ -82,7 +82,7 @@ extension Parser {
     }
   }
 
-  // Views.
+  // MARK: - Views
 
   private mutating func createView(
     _ persistence: Persistence, orReplace: Bool, isRecursive: Bool
@@ -122,7 +122,7 @@ extension Parser {
       isMaterializedView: true)
   }
 
-  // Indexes.
+  // MARK: - Indexes
 
   private mutating func createIndex() throws(EngineError) -> Statement {
     let isUnique = take(.unique)
@@ -148,7 +148,7 @@ extension Parser {
     return .createIndex(index)
   }
 
-  /// `(a, lower(b) DESC, (c + 1) opclass)`.
+  /// Parses the key columns of an index, such as `(a, lower(b) DESC, (c + 1) opclass)`.
   mutating func indexElements() throws(EngineError) -> [IndexElement] {
     try parenthesised { (parser: inout Parser) throws(EngineError) in
       try parser.indexElement()
@@ -189,7 +189,7 @@ extension Parser {
     }
   }
 
-  // Sequences.
+  // MARK: - Sequences
 
   private mutating func createSequence(
     _ persistence: Persistence

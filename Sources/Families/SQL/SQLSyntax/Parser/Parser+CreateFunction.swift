@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// CREATE FUNCTION, PROCEDURE, TRIGGER and RULE.
+/// Parses CREATE FUNCTION, PROCEDURE, TRIGGER and RULE.
 extension Parser {
   mutating func createFunction(
     orReplace: Bool
@@ -23,7 +23,7 @@ extension Parser {
     return function
   }
 
-  /// `RETURN expression`, `BEGIN ATOMIC … END`.
+  /// Parses a SQL-standard function body: `RETURN expression` or `BEGIN ATOMIC … END`.
   private mutating func functionBody(
     _ function: inout CreateFunctionStatement
   ) throws(EngineError) {
@@ -42,7 +42,7 @@ extension Parser {
     }
   }
 
-  /// `RETURN x` in a body is `SELECT x`.
+  /// Parses the expression of `RETURN x` in a function body as the query `SELECT x`.
   private mutating func returnedQuery() throws(EngineError) -> Query {
     var core = SelectCore()
     let value = try expression()
@@ -51,7 +51,7 @@ extension Parser {
     return Query(.select(core), span: value.span)
   }
 
-  /// `func_args_with_defaults`.
+  /// Parses a function's parameter list (`func_args_with_defaults` in `gram.y`).
   mutating func functionParameters() throws(EngineError) -> [FunctionParameter] {
     try expectMark(.leftParenthesis)
     if takeMark(.rightParenthesis) { return [] }
@@ -62,7 +62,8 @@ extension Parser {
     return parameters
   }
 
-  /// `[IN|OUT|INOUT|VARIADIC] [name] type [DEFAULT value]`, the mode also behind the name.
+  /// Parses `[IN|OUT|INOUT|VARIADIC] [name] type [DEFAULT value]`. The mode may also follow the
+  /// name.
   private mutating func functionParameter() throws(EngineError) -> FunctionParameter {
     var mode = parameterMode()
     var name: Identifier?
@@ -77,7 +78,7 @@ extension Parser {
       name: name, mode: mode ?? .input, type: type, defaultValue: value)
   }
 
-  /// One parameter of an aggregate: without a default.
+  /// Parses one parameter of an aggregate, using the syntax of function parameters.
   mutating func aggregateParameter() throws(EngineError) -> FunctionParameter {
     try functionParameter()
   }
@@ -101,7 +102,7 @@ extension Parser {
     }
   }
 
-  /// Whether the word here is a parameter's name with its type behind it.
+  /// Whether the current token is a parameter name followed by its type.
   private var startsNamedParameter: Bool {
     guard isTypeOrFunctionName(token) else { return false }
     if token.keyword == .double, ahead().keyword == .precision { return false }
@@ -118,8 +119,8 @@ extension Parser {
     }
   }
 
-  /// `createfunc_opt_item`.
-  /// - Returns: nil if none stands here.
+  /// Parses one CREATE FUNCTION option (`createfunc_opt_item` in `gram.y`).
+  /// - Returns: nil if there is no option.
   mutating func functionOption(
     _ body: inout CreateFunctionStatement.Body?
   ) throws(EngineError) -> FunctionOption? {
@@ -147,7 +148,7 @@ extension Parser {
     }
   }
 
-  /// `common_func_opt_item`: what ALTER FUNCTION may change too.
+  /// Parses an option that ALTER FUNCTION also accepts (`common_func_opt_item` in `gram.y`).
   mutating func commonFunctionOption() throws(EngineError) -> FunctionOption? {
     let keyword = token.keyword
     switch keyword {
@@ -196,7 +197,7 @@ extension Parser {
     }
   }
 
-  // Triggers.
+  // MARK: - Triggers
 
   mutating func createTrigger(orReplace: Bool) throws(EngineError) -> CreateTriggerStatement {
     let isConstraint = take(.constraint)
@@ -275,7 +276,7 @@ extension Parser {
     return arguments
   }
 
-  // Rules.
+  // MARK: - Rules
 
   mutating func createRule(orReplace: Bool) throws(EngineError) -> CreateRuleStatement {
     advance()
@@ -315,7 +316,8 @@ extension Parser {
     return actions
   }
 
-  /// `(SELECT …; …)`: one parenthesis is the list's, not a query's.
+  /// Whether the current parenthesis opens a list of rule actions, `(SELECT …; …)`, rather than a
+  /// query.
   private var rulesList: Bool { ahead().kind != .leftParenthesis }
 
   private mutating func ruleAction() throws(EngineError) -> Statement {

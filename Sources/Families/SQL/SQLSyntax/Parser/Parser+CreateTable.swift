@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// CREATE TABLE.
+/// Parses CREATE TABLE.
 extension Parser {
-  /// Behind `CREATE … TABLE`.
+  /// Parses the rest of a statement after `CREATE … TABLE`.
   mutating func createTable(_ persistence: Persistence) throws(EngineError) -> Statement {
     let ifNotExists = try takeIfNotExists()
     let name = try qualifiedName(.newName)
@@ -27,15 +27,15 @@ extension Parser {
         try expectMark(.rightParenthesis)
       }
     } else {
-      // Only AS may follow: WITH, ON COMMIT and TABLESPACE belong to it.
+      // This must be CREATE TABLE AS, whose parser handles WITH, ON COMMIT and TABLESPACE.
       return try createTableAs(name, persistence, ifNotExists: ifNotExists, columns: [])
     }
     try tableEnd(&table)
     return .createTable(table)
   }
 
-  /// Whether `(` opens a list of names without types: `CREATE TABLE t (a, b) AS …`. The first of
-  /// them tells.
+  /// Whether `(` opens a list of column names without types, as in `CREATE TABLE t (a, b) AS …`.
+  /// Only the first item is examined.
   private var atBareColumnList: Bool {
     guard atMark(.leftParenthesis) else { return false }
     let (first, mark) = ahead2()
@@ -58,7 +58,7 @@ extension Parser {
     if take(.tablespace) { table.tablespace = try columnID() }
   }
 
-  /// `WITH (…)`, `WITHOUT OIDS`.
+  /// Parses an optional `WITH (…)` or `WITHOUT OIDS`.
   private mutating func tableOptionsIfAny() throws(EngineError) -> [OptionSetting] {
     if at(.without, .oids) {
       advance()
@@ -82,7 +82,7 @@ extension Parser {
     return .preserveRows
   }
 
-  /// `(columns) USING … WITH … ON COMMIT … TABLESPACE … AS query WITH NO DATA`.
+  /// Parses `(columns) USING … WITH … ON COMMIT … TABLESPACE … AS query WITH NO DATA`.
   mutating func createTableAs(
     _ name: QualifiedName, _ persistence: Persistence, ifNotExists: Bool, columns: [Identifier],
     isMaterializedView: Bool = false
@@ -108,7 +108,7 @@ extension Parser {
     return .createTableAs(table)
   }
 
-  // Elements.
+  // MARK: - Table elements
 
   mutating func tableElements() throws(EngineError) -> [TableElement] {
     if atMark(.leftParenthesis), ahead().kind == .rightParenthesis {
@@ -148,7 +148,8 @@ extension Parser {
     return column
   }
 
-  /// Columns of `OF type` and `PARTITION OF`: names with constraints.
+  /// Parses the optional element list of `OF type` or `PARTITION OF`, whose columns have
+  /// constraints but no types.
   private mutating func typedElementsIfAny() throws(EngineError) -> [TableElement] {
     guard atMark(.leftParenthesis) else { return [] }
     return try parenthesised { (parser: inout Parser) throws(EngineError) in
@@ -185,7 +186,7 @@ extension Parser {
     return [part]
   }
 
-  // Partitions.
+  // MARK: - Partitions
 
   private mutating func partitionKey() throws(EngineError) -> PartitionKey {
     try expect(.by)

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// CREATE SCHEMA, TYPE, DOMAIN, EXTENSION, ROLE, DATABASE, STATISTICS, CAST and what is defined by
-/// a list of settings.
+/// Parses CREATE SCHEMA, TYPE, DOMAIN, EXTENSION, ROLE, DATABASE, STATISTICS and CAST, and objects
+/// defined by an option list.
 extension Parser {
   mutating func createSchema() throws(EngineError) -> CreateSchemaStatement {
     advance()
@@ -82,7 +82,7 @@ extension Parser {
     }
   }
 
-  // Roles.
+  // MARK: - Roles
 
   mutating func createRole() throws(EngineError) -> Statement {
     let kind: ObjectKind =
@@ -98,7 +98,7 @@ extension Parser {
     return .createRole(CreateRoleStatement(name: name, kind: kind, options: try roleOptions()))
   }
 
-  /// `LOGIN`, `PASSWORD '…'`, `IN ROLE a, b`, `CONNECTION LIMIT 3`, …
+  /// Parses role options, such as `LOGIN`, `PASSWORD '…'`, `IN ROLE a, b` and `CONNECTION LIMIT 3`.
   mutating func roleOptions() throws(EngineError) -> [OptionSetting] {
     var options: [OptionSetting] = []
     while token.isName || token.kind == .keyword {
@@ -164,7 +164,7 @@ extension Parser {
     return OptionSetting(name: name)
   }
 
-  // Databases.
+  // MARK: - Databases
 
   mutating func createDatabase() throws(EngineError) -> CreateDatabaseStatement {
     advance()
@@ -195,7 +195,7 @@ extension Parser {
     return options
   }
 
-  // Statistics, casts, and the rest.
+  // MARK: - Statistics, casts and other objects
 
   mutating func createStatistics() throws(EngineError) -> CreateStatisticsStatement {
     advance()
@@ -243,7 +243,7 @@ extension Parser {
     return cast
   }
 
-  /// `CREATE AGGREGATE`, `CREATE OPERATOR`, `CREATE COLLATION`.
+  /// Parses `CREATE AGGREGATE`, `CREATE OPERATOR` or `CREATE COLLATION`.
   mutating func define(orReplace: Bool) throws(EngineError) -> Statement {
     let keyword = token.keyword
     advance()
@@ -259,7 +259,8 @@ extension Parser {
     }
     if keyword == .aggregate {
       var signature = FunctionSignature(name: try functionName())
-      // The old form has settings alone, the new one parameters before them.
+      // The old CREATE AGGREGATE syntax has only the option list. The new one has parameters before
+      // it.
       if !startsSettings { try aggregateParameters(&signature) }
       return .define(
         DefineStatement(

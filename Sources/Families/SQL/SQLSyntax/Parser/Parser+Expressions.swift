@@ -1,25 +1,26 @@
 import EngineAPI
 
-/// Expressions: precedence climbing over prefix, infix and postfix operators.
+/// Parses expressions by precedence climbing over prefix, infix and postfix operators.
 extension Parser {
-  /// `a_expr`.
+  /// Parses a general expression (`a_expr` in `gram.y`).
   mutating func expression() throws(EngineError) -> Expression {
     try expression(atLeast: .or, isRestricted: false)
   }
 
-  /// `expr_list`.
+  /// Parses a comma-separated list of expressions (`expr_list` in `gram.y`).
   mutating func expressions() throws(EngineError) -> [Expression] {
     var elements = [try expression()]
     while takeMark(.comma) { elements.append(try expression()) }
     return elements
   }
 
-  /// `b_expr`: without the operators that are words.
+  /// Parses a restricted expression, which excludes keyword operators such as AND and IN (`b_expr`
+  /// in `gram.y`).
   mutating func restrictedExpression() throws(EngineError) -> Expression {
     try expression(atLeast: .or, isRestricted: true)
   }
 
-  /// An expression whose operators bind at least this tightly.
+  /// Parses an expression whose operators have a precedence of at least `minimum`.
   mutating func expression(
     atLeast minimum: Precedence, isRestricted: Bool
   ) throws(EngineError) -> Expression {
@@ -33,7 +34,7 @@ extension Parser {
     return result
   }
 
-  /// Goes on with an expression whose first operand has been read.
+  /// Continues parsing an expression after its first operand.
   mutating func climb(
     _ first: Expression, atLeast minimum: Precedence, isRestricted: Bool
   ) throws(EngineError) -> Expression {
@@ -56,7 +57,7 @@ extension Parser {
     expect(noteAny: [.and, .or, .is, .in, .like, .ilike, .between, .not, .collate])
   }
 
-  /// One operator with what stands to its right.
+  /// Parses one infix or postfix operator and its right operand, if any.
   private mutating func infix(
     _ left: Expression, _ precedence: Precedence, isRestricted: Bool
   ) throws(EngineError) -> Expression {
@@ -79,7 +80,7 @@ extension Parser {
     }
   }
 
-  /// `a AND b AND c`, `a OR b OR c`: one node for all.
+  /// Parses `a AND b AND c` or `a OR b OR c` into a single flattened node.
   private mutating func conjunction(
     _ left: Expression, _ precedence: Precedence
   ) throws(EngineError) -> Expression {
@@ -97,7 +98,7 @@ extension Parser {
     return Expression(kind, span: span(from: left.span))
   }
 
-  /// An operator by its symbol, and `x = ANY (…)`.
+  /// Parses a symbolic operator and its right operand, including the form `x = ANY (…)`.
   private mutating func operation(
     _ left: Expression, _ precedence: Precedence, isRestricted: Bool
   ) throws(EngineError) -> Expression {
@@ -111,12 +112,12 @@ extension Parser {
     return Expression(.binary(name, left, right), span: span(from: left.span))
   }
 
-  /// `a < b < c` is an error at the second operator: these do not associate.
+  /// Rejects a chain of non-associative operators, such as `a < b < c`, at the second operator.
   mutating func refuseChain(_ precedence: Precedence, isRestricted: Bool) throws(EngineError) {
     if infixPrecedence(isRestricted: isRestricted) == precedence { throw unexpected() }
   }
 
-  /// `ANY`, `SOME` or `ALL`.
+  /// Returns the quantifier if the current token is `ANY`, `SOME` or `ALL`.
   func quantifier() -> Expression.Quantifier? {
     switch token.keyword {
     case .any, .some: .any
@@ -125,7 +126,7 @@ extension Parser {
     }
   }
 
-  /// `(SELECT …)` or `(array)` behind `= ANY`.
+  /// Parses the `(SELECT …)` or `(array)` after a quantifier, as in `= ANY`.
   mutating func quantified(
     _ left: Expression, _ name: OperatorName, _ quantifier: Expression.Quantifier
   ) throws(EngineError) -> Expression {
@@ -140,7 +141,7 @@ extension Parser {
     }
   }
 
-  /// `qual_all_Op`: a symbol or `OPERATOR(schema.symbol)`.
+  /// Parses an operator symbol or `OPERATOR(schema.symbol)` (`qual_all_Op` in `gram.y`).
   mutating func operatorName() throws(EngineError) -> OperatorName {
     let start = token
     if token.keyword == .operator {
@@ -162,7 +163,8 @@ extension Parser {
     return OperatorName(symbol, span: start.span)
   }
 
-  /// `any_operator`: `schema.+` without the word OPERATOR.
+  /// Parses an operator such as `schema.+` without the OPERATOR keyword (`any_operator` in
+  /// `gram.y`).
   mutating func anyOperator() throws(EngineError) -> OperatorName {
     let start = token
     var schema: Identifier?

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// FROM: tables, subqueries, functions and joins.
+/// Parses the FROM clause: tables, subqueries, functions and joins.
 extension Parser {
   mutating func fromList() throws(EngineError) -> [TableExpression] {
     var elements = [try tableExpression()]
@@ -8,7 +8,7 @@ extension Parser {
     return elements
   }
 
-  /// `table_ref` with all joins behind it.
+  /// Parses a FROM item and any joins that follow it (`table_ref` in `gram.y`).
   mutating func tableExpression() throws(EngineError) -> TableExpression {
     try enter()
     let start = token
@@ -30,8 +30,8 @@ extension Parser {
     return left
   }
 
-  /// One join with its right side.
-  /// - Returns: nil if no join stands here.
+  /// Parses one join operator and its right side.
+  /// - Returns: nil if no join follows.
   private mutating func join(
     _ left: TableExpression, from start: LexicalToken
   ) throws(EngineError) -> TableExpression? {
@@ -119,7 +119,7 @@ extension Parser {
     return .query(try subquery(query, isLateral: true, from: start))
   }
 
-  /// `relation_expr`: `t`, `t *`, `ONLY t`, `ONLY (t)`.
+  /// Parses `t`, `t *`, `ONLY t` or `ONLY (t)` (`relation_expr` in `gram.y`).
   mutating func relationReference() throws(EngineError) -> TableReference {
     let start = token
     if take(.only) {
@@ -139,9 +139,9 @@ extension Parser {
     return TableReference(name, span: span(from: start))
   }
 
-  // Parentheses.
+  // MARK: - Parenthesized FROM items
 
-  /// `(SELECT …) AS a`, or `(a JOIN b …) AS c`.
+  /// Parses `(SELECT …) AS a` or `(a JOIN b …) AS c`.
   private mutating func parenthesisedTable(
     from start: LexicalToken
   ) throws(EngineError) -> TableExpression {
@@ -179,7 +179,8 @@ extension Parser {
     return content
   }
 
-  /// `((SELECT …) …`: an operand of a larger query, or the first table of a join.
+  /// Parses the inside of `((SELECT …) …`, where the subquery is either an operand of a larger
+  /// query or the first table of a join.
   private mutating func innerTableParenthesis(
     from start: LexicalToken
   ) throws(EngineError) -> TableParenthesis {
@@ -201,7 +202,7 @@ extension Parser {
     return .table(joined)
   }
 
-  /// Only joins stand in parentheses, never a table alone.
+  /// Parses a parenthesized join's contents. A single table in parentheses is a syntax error.
   private mutating func joinOnly() throws(EngineError) -> TableExpression {
     let table = try tableExpression()
     guard case .join = table else { throw unexpected() }
@@ -216,9 +217,9 @@ extension Parser {
       query: query, isLateral: isLateral, alias: alias, span: span(from: start))
   }
 
-  // Aliases.
+  // MARK: - Aliases
 
-  /// `alias_clause`: `[AS] name [(columns)]`.
+  /// Parses an optional `[AS] name [(columns)]` (`alias_clause` in `gram.y`).
   mutating func tableAliasIfAny() throws(EngineError) -> TableAlias? {
     expect(noteAny: [.where, .join, .left, .inner, .cross, .group, .order, .having, .limit])
     if take(.as) {
@@ -230,9 +231,9 @@ extension Parser {
     return TableAlias(name, columns: try columnNamesIfAny())
   }
 
-  // Functions.
+  // MARK: - Table functions
 
-  /// Whether a function stands here and no relation.
+  /// Whether the current FROM item is a function rather than a relation.
   private var startsFunction: Bool {
     if token.keyword == .rows { return ahead().keyword == .from || startsCall }
     if Parser.valueFunctions(token.keyword) != nil || token.keyword == .cast { return true }
@@ -241,7 +242,7 @@ extension Parser {
     return startsCall
   }
 
-  /// Whether a name stands here with a parenthesis behind it.
+  /// Whether the current token starts a possibly qualified name followed by `(`.
   private var startsCall: Bool {
     var copy = lexer
     while true {
@@ -276,7 +277,7 @@ extension Parser {
     return .function(function)
   }
 
-  /// Only function-like expressions may stand in FROM.
+  /// Rejects expressions that are not function-like, since FROM allows no others.
   private func requireFunction(_ expression: Expression) throws(EngineError) {
     switch expression.kind {
     case .call, .value, .coalesce, .extreme, .nullIf, .cast, .xml: return
@@ -294,7 +295,7 @@ extension Parser {
     return .init(expression: call, definitions: definitions)
   }
 
-  /// `func_alias_clause`.
+  /// Parses the optional alias of a table function (`func_alias_clause` in `gram.y`).
   private mutating func functionAliasIfAny() throws(EngineError) -> TableAlias? {
     if take(.as) {
       if atMark(.leftParenthesis) {
@@ -314,7 +315,7 @@ extension Parser {
     return TableAlias(name, definitions: try functionColumns())
   }
 
-  /// `(a int COLLATE c, b text)`.
+  /// Parses a column definition list, such as `(a int COLLATE c, b text)`.
   mutating func functionColumns() throws(EngineError) -> [FunctionColumn] {
     try parenthesised { (parser: inout Parser) throws(EngineError) in
       try parser.functionColumn()

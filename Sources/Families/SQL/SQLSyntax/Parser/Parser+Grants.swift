@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// GRANT and REVOKE, of privileges and of roles.
+/// Parses GRANT and REVOKE, for both privileges and roles.
 extension Parser {
   mutating func grant() throws(EngineError) -> Statement {
     advance()
@@ -59,7 +59,7 @@ extension Parser {
     return .grant(grant)
   }
 
-  /// `ALTER DEFAULT PRIVILEGES …`, at `DEFAULT`.
+  /// Parses `ALTER DEFAULT PRIVILEGES …`, starting at `DEFAULT`.
   mutating func defaultPrivileges() throws(EngineError) -> Statement {
     advance()
     try expect(.privileges)
@@ -113,7 +113,8 @@ extension Parser {
     }
   }
 
-  /// Privileges, or roles: which of them is known only behind them.
+  /// Parses a list of privileges or role names. Only the keyword after the list determines which
+  /// they are.
   private mutating func privileges() throws(EngineError) -> [GrantStatement.Privilege] {
     if take(.all) {
       _ = take(.privileges)
@@ -192,7 +193,7 @@ extension Parser {
     }
   }
 
-  /// Moves past a word, which said what kind of thing is meant.
+  /// Consumes the keyword that names an object kind, and returns `kind`.
   private mutating func took(_ kind: ObjectKind) -> ObjectKind {
     advance()
     return kind

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// VACUUM and its kin, notifications, and the rest of the statements about the database's own life.
+/// Parses maintenance and miscellaneous utility statements, such as VACUUM, REINDEX and NOTIFY.
 extension Parser {
-  /// - Returns: nil if no such statement stands here.
+  /// - Returns: nil if the current token does not start a maintenance statement.
   mutating func housekeepingStatement() throws(EngineError) -> Statement? {
     switch token.keyword {
     case .copy: return try copy()
@@ -43,7 +43,7 @@ extension Parser {
     return try unsupported(tag)
   }
 
-  // VACUUM, ANALYZE.
+  // MARK: - VACUUM and ANALYZE
 
   private mutating func vacuum() throws(EngineError) -> VacuumStatement {
     advance()
@@ -77,7 +77,7 @@ extension Parser {
     }
   }
 
-  // REINDEX, CLUSTER, REFRESH.
+  // MARK: - REINDEX, CLUSTER and REFRESH
 
   private mutating func reindex() throws(EngineError) -> ReindexStatement {
     advance()
@@ -129,7 +129,7 @@ extension Parser {
       RefreshStatement(name: name, isConcurrent: isConcurrent, withData: withData))
   }
 
-  /// `WITH [NO] DATA`; true if it is not there.
+  /// Parses an optional `WITH [NO] DATA`. Returns false only for WITH NO DATA.
   mutating func withData() throws(EngineError) -> Bool {
     guard take(.with) else { return true }
     let isNegated = take(.no)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Expressions that start with a keyword.
+/// Parses expressions that start with a keyword.
 extension Parser {
   mutating func keywordExpression() throws(EngineError) -> Expression {
     let keyword = token.keyword
@@ -49,7 +49,8 @@ extension Parser {
     return Expression(.literal(literal), span: previous.span)
   }
 
-  /// The functions that are called without parentheses.
+  /// Maps a keyword to the SQL value function it names, such as CURRENT_DATE, which takes no
+  /// parentheses.
   static func valueFunctions(_ keyword: Keyword) -> Expression.ValueFunction? {
     switch keyword {
     case .currentDate: .currentDate
@@ -117,7 +118,7 @@ extension Parser {
     return Expression(.cast(value, type), span: span(from: start))
   }
 
-  /// `ARRAY[…]`, `ARRAY[[…], […]]`, `ARRAY(SELECT …)`.
+  /// Parses `ARRAY[…]`, `ARRAY[[…], […]]` or `ARRAY(SELECT …)`.
   private mutating func arrayExpression() throws(EngineError) -> Expression {
     let start = token
     advance()
@@ -142,7 +143,8 @@ extension Parser {
     return Expression(.array(elements), span: span(from: start))
   }
 
-  /// Words that name columns, or start a syntax of their own.
+  /// Parses an expression that starts with a `col_name_keyword`, which is either a column name or
+  /// special syntax.
   private mutating func columnNameExpression(
     _ keyword: Keyword
   ) throws(EngineError) -> Expression {
@@ -163,7 +165,7 @@ extension Parser {
     }
   }
 
-  /// A column that is named like a keyword; it can't be a function.
+  /// Parses a keyword as a column name. It cannot be a function name or the type of a literal.
   private mutating func columnOnly() throws(EngineError) -> Expression {
     let following = ahead()
     if following.kind == .leftParenthesis || following.isString {
@@ -173,7 +175,7 @@ extension Parser {
     return try nameExpression()
   }
 
-  /// Whether the word is the start of a type's name with a literal behind it.
+  /// Whether the current keyword starts a typed literal, such as `timestamp '…'`.
   private var startsTypedLiteral: Bool {
     let following = ahead()
     if following.isString || following.kind == .leftParenthesis { return true }
@@ -191,7 +193,7 @@ extension Parser {
     return try typedLiteral(type)
   }
 
-  /// `INTERVAL '1' DAY`, `INTERVAL(3) '1.5 s'`.
+  /// Parses an interval literal, such as `INTERVAL '1' DAY` or `INTERVAL(3) '1.5 s'`.
   private mutating func intervalLiteral() throws(EngineError) -> Expression {
     let following = ahead()
     guard following.isString || following.kind == .leftParenthesis else {

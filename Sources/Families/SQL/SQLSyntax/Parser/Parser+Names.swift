@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// Names, by the classes of keywords that may be used as them.
+/// Parses names. Each kind of name allows different categories of keywords.
 extension Parser {
-  /// `ColId`: tables, columns, aliases; not functions' or types' own words.
+  /// Whether the current token can name a table, column or alias (`ColId` in `gram.y`). This
+  /// excludes keywords reserved for function and type names.
   var atColumnID: Bool {
     switch token.kind {
     case .identifier, .quotedIdentifier, .unicodeIdentifier: true
@@ -11,7 +12,7 @@ extension Parser {
     }
   }
 
-  /// `type_function_name`.
+  /// Whether `token` can name a type or function (`type_function_name` in `gram.y`).
   func isTypeOrFunctionName(_ token: LexicalToken) -> Bool {
     switch token.kind {
     case .identifier, .quotedIdentifier, .unicodeIdentifier: true
@@ -21,10 +22,10 @@ extension Parser {
     }
   }
 
-  /// `ColLabel`: any word at all.
+  /// Whether `token` is an identifier or any keyword (`ColLabel` in `gram.y`).
   func isLabel(_ token: LexicalToken) -> Bool { token.isName || token.kind == .keyword }
 
-  /// `BareColLabel`: what may name an output column without AS.
+  /// Whether the current token can name an output column without AS (`BareColLabel` in `gram.y`).
   var atBareLabel: Bool {
     switch token.kind {
     case .identifier, .quotedIdentifier, .unicodeIdentifier: true
@@ -33,31 +34,31 @@ extension Parser {
     }
   }
 
-  /// `ColId`.
+  /// Parses a table, column or alias name (`ColId` in `gram.y`).
   mutating func columnID() throws(EngineError) -> Identifier {
     guard atColumnID else { throw unexpected() }
     return try takeName()
   }
 
-  /// `ColId`, for a name that is being made.
+  /// Parses the name of an object being created, as a `ColId`.
   mutating func newName() throws(EngineError) -> Identifier {
     note(.newName)
     return try columnID()
   }
 
-  /// `ColLabel`.
+  /// Parses an identifier or any keyword as a name (`ColLabel` in `gram.y`).
   mutating func label() throws(EngineError) -> Identifier {
     guard isLabel(token) else { throw unexpected() }
     return try takeName()
   }
 
-  /// `type_function_name`.
+  /// Parses a type or function name (`type_function_name` in `gram.y`).
   mutating func typeOrFunctionName() throws(EngineError) -> Identifier {
     guard isTypeOrFunctionName(token) else { throw unexpected() }
     return try takeName()
   }
 
-  /// `NonReservedWord`.
+  /// Parses an identifier or a non-reserved keyword (`NonReservedWord` in `gram.y`).
   mutating func nonReservedWord() throws(EngineError) -> Identifier {
     guard token.isName || (token.kind == .keyword && token.keyword.category != .reserved) else {
       throw unexpected()
@@ -65,7 +66,7 @@ extension Parser {
     return try takeName()
   }
 
-  /// Takes whatever word stands here as a name.
+  /// Consumes the current identifier or keyword as a name, regardless of its keyword category.
   mutating func takeName() throws(EngineError) -> Identifier {
     let word = token
     switch word.kind {
@@ -83,7 +84,7 @@ extension Parser {
     }
   }
 
-  /// `any_name`, `qualified_name`: up to three parts.
+  /// Parses a name with up to three parts (`any_name` or `qualified_name` in `gram.y`).
   mutating func qualifiedName(_ place: CompletionPlace = .relation) throws(EngineError)
     -> QualifiedName
   {
@@ -93,7 +94,7 @@ extension Parser {
     return try dotted(after: first)
   }
 
-  /// The parts behind a name's first, each after a dot.
+  /// Parses the remaining dot-separated parts of a name that starts with `first`.
   mutating func dotted(after first: Identifier) throws(EngineError) -> QualifiedName {
     var parts = [first]
     while takeMark(.dot) { parts.append(try label()) }
@@ -112,7 +113,8 @@ extension Parser {
     }
   }
 
-  /// `func_name`: a function's or type's word alone, or any name with dots.
+  /// Parses a function name: either a `type_function_name` or a qualified name (`func_name` in
+  /// `gram.y`).
   mutating func functionName() throws(EngineError) -> QualifiedName {
     note(.function)
     if ahead().kind == .dot {
@@ -122,7 +124,7 @@ extension Parser {
     return QualifiedName(try typeOrFunctionName())
   }
 
-  /// Any number of things with commas between them.
+  /// Parses one or more comma-separated elements.
   mutating func list<Element>(
     _ element: (inout Parser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
@@ -131,7 +133,7 @@ extension Parser {
     return elements
   }
 
-  /// The same in parentheses.
+  /// Parses a comma-separated list in parentheses.
   mutating func parenthesised<Element>(
     _ element: (inout Parser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
@@ -141,7 +143,7 @@ extension Parser {
     return elements
   }
 
-  /// `(a, b)`: columns of a table.
+  /// Parses a parenthesized list of column names.
   mutating func columnNames() throws(EngineError) -> [Identifier] {
     try parenthesised { (parser: inout Parser) throws(EngineError) in
       parser.note(.column)
@@ -149,7 +151,7 @@ extension Parser {
     }
   }
 
-  /// The same if there is a parenthesis.
+  /// Parses an optional parenthesized list of column names.
   mutating func columnNamesIfAny() throws(EngineError) -> [Identifier] {
     atMark(.leftParenthesis) ? try columnNames() : []
   }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Things as DROP, COMMENT ON and ALTER name them.
+/// Parses references to database objects in DROP, COMMENT ON and ALTER.
 extension Parser {
-  /// The kind of thing that a keyword, or several, stand for; they are taken.
+  /// Consumes the one or more keywords that name an object kind, such as MATERIALIZED VIEW.
   mutating func objectKind() throws(EngineError) -> ObjectKind {
     let keyword = token.keyword
     if let kind = Parser.simpleKinds(keyword) {
@@ -96,7 +96,7 @@ extension Parser {
     }
   }
 
-  /// A thing of a kind, as DROP and ALTER name it.
+  /// Parses a reference to an object of the given kind, as written in DROP and ALTER.
   mutating func objectAddress(_ kind: ObjectKind) throws(EngineError) -> ObjectAddress {
     switch kind {
     case .function, .procedure, .routine: return .function(try functionSignature())
@@ -148,7 +148,7 @@ extension Parser {
     take(.none) ? nil : try typeName()
   }
 
-  /// `function_with_argtypes`.
+  /// Parses a function name and its optional parameter list (`function_with_argtypes` in `gram.y`).
   mutating func functionSignature() throws(EngineError) -> FunctionSignature {
     var signature = FunctionSignature(name: try functionName())
     if atMark(.leftParenthesis) { signature.parameters = try functionParameters() }
@@ -165,7 +165,7 @@ extension Parser {
     return signature
   }
 
-  /// `(*)`, `(types)`, `(direct ORDER BY aggregated)`.
+  /// Parses an aggregate's parameters: `(*)`, `(types)` or `(direct ORDER BY aggregated)`.
   mutating func aggregateParameters(_ signature: inout FunctionSignature) throws(EngineError) {
     if atMark(.leftParenthesis), ahead().kind == .star {
       advance()
@@ -201,7 +201,7 @@ extension Parser {
     try expectMark(.rightParenthesis)
   }
 
-  // DROP.
+  // MARK: - DROP
 
   mutating func drop() throws(EngineError) -> Statement {
     advance()
@@ -255,7 +255,8 @@ extension Parser {
     }
   }
 
-  /// `OPERATOR CLASS`, `OPERATOR FAMILY`.
+  /// Returns the object kind for `OPERATOR CLASS` or `OPERATOR FAMILY`, or nil for a plain
+  /// operator.
   func operatorKind() -> ObjectKind? {
     switch ahead().keyword {
     case .class: .operatorClass
@@ -271,7 +272,7 @@ extension Parser {
     return true
   }
 
-  // COMMENT ON.
+  // MARK: - COMMENT ON
 
   mutating func comment() throws(EngineError) -> Statement {
     advance()

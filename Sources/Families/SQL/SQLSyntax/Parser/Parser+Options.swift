@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// Lists of settings: `WITH (fillfactor = 70)`, `EXPLAIN (ANALYZE, FORMAT json)`.
+/// Parses option lists, such as `WITH (fillfactor = 70)` and `EXPLAIN (ANALYZE, FORMAT json)`.
 extension Parser {
-  /// `(name value, …)`: EXPLAIN, VACUUM, COPY and others; values without `=`.
+  /// Parses `(name value, …)`, the option syntax without `=` used by EXPLAIN, VACUUM, COPY and
+  /// others.
   mutating func optionList() throws(EngineError) -> [OptionSetting] {
     try parenthesised { (parser: inout Parser) throws(EngineError) in
       let name = try parser.optionName()
@@ -30,7 +31,7 @@ extension Parser {
     return .word(try optionWord())
   }
 
-  /// `opt_boolean_or_string` as a word.
+  /// Parses a word or string as an option value (`opt_boolean_or_string` in `gram.y`).
   private mutating func optionWord() throws(EngineError) -> String {
     if token.isString { return try stringConstant() }
     if token.keyword == .true || token.keyword == .false || token.keyword == .on {
@@ -39,14 +40,14 @@ extension Parser {
     return try nonReservedWord().text
   }
 
-  /// `WITH (…)`, if it stands here.
+  /// Parses an optional `WITH (…)` clause.
   mutating func withOptionsIfAny() throws(EngineError) -> [OptionSetting] {
     guard at(.with), ahead().kind == .leftParenthesis else { return [] }
     advance()
     return try settings()
   }
 
-  /// `(name = value, namespace.name = value, name)`.
+  /// Parses `(name = value, namespace.name = value, name)`.
   mutating func settings() throws(EngineError) -> [OptionSetting] {
     try parenthesised { (parser: inout Parser) throws(EngineError) in
       var namespace: Identifier?
@@ -60,7 +61,8 @@ extension Parser {
     }
   }
 
-  /// `def_arg`: a type, word, number, string, operator or NONE.
+  /// Parses an option value: a type, word, number, string, operator or NONE (`def_arg` in
+  /// `gram.y`).
   mutating func definitionValue() throws(EngineError) -> OptionValue {
     if atSignedNumber, !startsOperator { return .number(try signedNumber()) }
     if token.isString { return .string(try stringConstant()) }
@@ -79,13 +81,14 @@ extension Parser {
     return isWord ? .word(type.name.name.text) : .type(type)
   }
 
-  /// A sign with no number behind it is an operator.
+  /// Whether the current token is a `+` or `-` that is not followed by a number, and so is an
+  /// operator.
   private var startsOperator: Bool {
     guard token.kind == .plus || token.kind == .minus else { return false }
     let following = ahead().kind
     return following != .integer && following != .numeric
   }
 
-  /// `func_type`: a type, or `name%TYPE`.
+  /// Parses a type name or `name%TYPE` (`func_type` in `gram.y`).
   mutating func functionType() throws(EngineError) -> TypeName { try typeName() }
 }

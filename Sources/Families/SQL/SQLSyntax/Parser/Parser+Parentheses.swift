@@ -1,17 +1,17 @@
 import EngineAPI
 
-/// What stands between two parentheses where both a query and expressions may.
+/// The contents of parentheses that may hold either a query or expressions.
 enum Parenthesis {
   case query(Query)
-  /// One or more.
+  /// A non-empty list of expressions.
   case expressions([Expression])
 }
 
 extension Parser {
-  /// Whether a query starts here, behind any number of parentheses.
+  /// Whether a query starts at the current token, after any number of opening parentheses.
   var startsQuery: Bool {
     mutating get {
-      // Each level of a run of parentheses asks again, which would take quadratic time.
+      // Each nesting level repeats this check, so without the cache it would take quadratic time.
       if let run = parenthesisRun, run.offsets.contains(token.start) { return run.startsQuery }
       var copy = lexer
       var next = token
@@ -29,7 +29,7 @@ extension Parser {
     }
   }
 
-  /// `( … )`, whichever it turns out to be. `((SELECT 1) + 2)` starts as both.
+  /// Parses `( … )` as a query or as expressions. A prefix such as `((SELECT 1)` can start either.
   mutating func parenthesis() throws(EngineError) -> Parenthesis {
     try enter()
     try expectMark(.leftParenthesis)
@@ -47,10 +47,10 @@ extension Parser {
     return content
   }
 
-  /// `VALUES (` is a query; `values` alone is a name.
+  /// Whether VALUES is followed by `(` and so starts a query. Otherwise it is a name.
   private var valuesIsQuery: Bool { ahead().kind == .leftParenthesis }
 
-  /// Behind `(`, at another that may hold a query.
+  /// Parses the contents of parentheses that start with a nested `(`, which may hold a query.
   private mutating func innerParenthesis() throws(EngineError) -> Parenthesis {
     let start = token
     let first: Expression
@@ -69,7 +69,7 @@ extension Parser {
     return .expressions(elements)
   }
 
-  /// Whether what stands behind a query in parentheses makes it a part of a larger one.
+  /// Whether the token after a parenthesized query makes it part of a larger query.
   private var continuesQuery: Bool {
     switch token.keyword {
     case .union, .intersect, .except, .order, .limit, .offset, .fetch, .for: true
@@ -77,7 +77,7 @@ extension Parser {
     }
   }
 
-  /// `select_with_parens`, where nothing else may stand.
+  /// Parses a query in required parentheses (`select_with_parens` in `gram.y`).
   mutating func parenthesisedQuery() throws(EngineError) -> Query {
     guard atMark(.leftParenthesis), startsQuery else {
       if takeMark(.leftParenthesis) { expect(noteAny: [.select, .with, .values]) }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Policies, languages, and what text search is configured by.
+/// Parses statements for row security policies, procedural languages and text search objects.
 extension Parser {
-  /// Behind `CREATE` or `ALTER`, at `POLICY`.
+  /// Parses CREATE POLICY or ALTER POLICY, starting at `POLICY`.
   mutating func policy(isAlter: Bool) throws(EngineError) -> Statement {
     advance()
     let name = try columnID()
@@ -35,7 +35,7 @@ extension Parser {
     return .policy(policy)
   }
 
-  /// At `TRUSTED`, `PROCEDURAL` or `LANGUAGE`.
+  /// Parses CREATE LANGUAGE, starting at `TRUSTED`, `PROCEDURAL` or `LANGUAGE`.
   mutating func createLanguage(orReplace: Bool) throws(EngineError) -> Statement {
     _ = take(.trusted)
     _ = take(.procedural)
@@ -47,7 +47,7 @@ extension Parser {
     return .createLanguage(CreateLanguageStatement(name: name, orReplace: orReplace))
   }
 
-  /// At `TEXT` behind `CREATE`.
+  /// Parses CREATE TEXT SEARCH, starting at `TEXT`.
   mutating func createTextSearch() throws(EngineError) -> Statement {
     let kind = try objectKind()
     return .define(
@@ -55,7 +55,8 @@ extension Parser {
         kind: kind, object: .name(try qualifiedName(.newName)), options: try settings()))
   }
 
-  /// Behind the name of a configuration; nil if no change of its mappings stands here.
+  /// Parses ADD, ALTER or DROP MAPPING after the name of a text search configuration. Returns nil
+  /// if none follows.
   mutating func searchMapping(_ name: QualifiedName) throws(EngineError) -> Statement? {
     let action: SearchMappingStatement.Action
     switch token.keyword {

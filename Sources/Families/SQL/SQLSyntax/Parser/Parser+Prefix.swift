@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What an expression may start with.
+/// Parses prefix operators and primary expressions.
 extension Parser {
   mutating func prefix(isRestricted: Bool) throws(EngineError) -> Expression {
     let start = token
@@ -31,7 +31,7 @@ extension Parser {
     }
   }
 
-  /// A minus before a number is a part of the number.
+  /// Applies unary minus, folding it into the operand if that is a numeric literal.
   private func negated(_ operand: Expression, sign: LexicalToken) -> Expression {
     let place = span(from: sign)
     if case .literal(let literal) = operand.kind {
@@ -52,7 +52,7 @@ extension Parser {
     return Expression(.unary(OperatorName("-", span: sign.span), operand), span: place)
   }
 
-  /// `c_expr`.
+  /// Parses a primary expression (`c_expr` in `gram.y`).
   mutating func primary() throws(EngineError) -> Expression {
     let start = token
     switch token.kind {
@@ -110,7 +110,7 @@ extension Parser {
     return Expression(.parameter(number), span: start.span)
   }
 
-  /// `(…)`: a query, an expression, or a row.
+  /// Parses a parenthesized query, expression or row.
   private mutating func parenthesisedExpression() throws(EngineError) -> Expression {
     let start = token
     switch try parenthesis() {
@@ -122,7 +122,7 @@ extension Parser {
     }
   }
 
-  /// `.field`, `.*` and subscripts behind a primary.
+  /// Parses any `.field`, `.*` and subscripts after a primary expression.
   mutating func indirection(_ base: Expression) throws(EngineError) -> Expression {
     var result = base
     var stepCount = 0
@@ -145,7 +145,7 @@ extension Parser {
     }
   }
 
-  /// `[1][2:3]`.
+  /// Parses a sequence of subscripts and slices, such as `[1][2:3]`.
   mutating func subscripts() throws(EngineError) -> [Expression.Subscript] {
     var subscripts: [Expression.Subscript] = []
     while takeMark(.leftBracket) {

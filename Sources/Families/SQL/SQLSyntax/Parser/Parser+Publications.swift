@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// CREATE PUBLICATION and ALTER PUBLICATION.
+/// Parses CREATE PUBLICATION and ALTER PUBLICATION.
 extension Parser {
-  /// At `PUBLICATION`.
+  /// Parses CREATE PUBLICATION, starting at `PUBLICATION`.
   mutating func createPublication() throws(EngineError) -> Statement {
     advance()
     var statement = PublicationStatement(name: try columnID(), action: .create)
@@ -14,7 +14,7 @@ extension Parser {
     return .publication(statement)
   }
 
-  /// After the name.
+  /// Parses the rest of ALTER PUBLICATION after the name.
   mutating func alterPublication(_ name: Identifier) throws(EngineError) -> Statement {
     var statement = PublicationStatement(name: name, action: .set)
     if take(.add) {

@@ -1,15 +1,16 @@
 import EngineAPI
 
-/// Queries: what stands around SELECT.
+/// Parses the query structure around SELECT: set operations, ORDER BY, LIMIT and locking clauses.
 extension Parser {
-  /// `select_no_parens`, and a query in parentheses where both may stand.
+  /// Parses a query, with or without parentheses (`select_no_parens` or `select_with_parens` in
+  /// `gram.y`).
   mutating func query() throws(EngineError) -> Query {
     let start = token
     let with = try withClauseIfAny()
     return try query(with: with, from: start)
   }
 
-  /// Behind WITH.
+  /// Parses the rest of a query after its optional WITH clause.
   mutating func query(
     with: WithClause?, from start: LexicalToken
   ) throws(EngineError) -> Query {
@@ -17,7 +18,8 @@ extension Parser {
     return try queryEnd(body, with: with, from: start)
   }
 
-  /// Goes on behind a query in parentheses, which has turned out to be an operand of a larger one.
+  /// Continues after a parenthesized query that turned out to be the first operand of a larger
+  /// query.
   mutating func query(
     startingWith inner: Query, from start: LexicalToken
   ) throws(EngineError) -> Query {
@@ -25,7 +27,8 @@ extension Parser {
     return try queryEnd(body, with: nil, from: start)
   }
 
-  /// A query in parentheses as an operand: its parentheses matter if it has clauses of its own.
+  /// Converts a parenthesized query to an operand. It stays nested only if it has WITH, ORDER BY,
+  /// LIMIT, OFFSET or locking clauses.
   private func operand(_ inner: Query) -> QueryBody {
     let isPlain =
       inner.with == nil && inner.orderBy.isEmpty && inner.limit == nil && inner.offset == nil
@@ -33,7 +36,7 @@ extension Parser {
     return isPlain ? inner.body : .nested(inner)
   }
 
-  /// ORDER BY, LIMIT and their kin.
+  /// Parses the ORDER BY, LIMIT, OFFSET, FETCH and locking clauses after a query body.
   private mutating func queryEnd(
     _ body: QueryBody, with: WithClause?, from start: LexicalToken
   ) throws(EngineError) -> Query {
@@ -64,7 +67,8 @@ extension Parser {
     }
   }
 
-  /// `(SELECT … LIMIT 1) ORDER BY x` is one query whose clauses were written in two places.
+  /// Merges the clauses inside and outside the parentheses of a query such as `(SELECT … LIMIT 1)
+  /// ORDER BY x`.
   private func merged(_ outer: Query) throws(EngineError) -> Query {
     guard case .nested(var inner) = outer.body else { return outer }
     if outer.with != nil {
@@ -95,7 +99,7 @@ extension Parser {
     return inner
   }
 
-  /// `select_clause`: operands joined by UNION, INTERSECT, EXCEPT.
+  /// Parses operands joined by UNION, INTERSECT or EXCEPT (`select_clause` in `gram.y`).
   mutating func queryBody(atLeastIntersect: Bool) throws(EngineError) -> QueryBody {
     let first = try queryOperand()
     return try setOperations(first, atLeastIntersect: atLeastIntersect)
@@ -151,7 +155,7 @@ extension Parser {
     }
   }
 
-  /// `TABLE t`.
+  /// Parses `TABLE t` as `SELECT * FROM t`.
   private mutating func tableQuery() throws(EngineError) -> SelectCore {
     let start = token
     advance()
@@ -163,7 +167,7 @@ extension Parser {
     return core
   }
 
-  // LIMIT and OFFSET.
+  // MARK: - LIMIT and OFFSET
 
   private mutating func limitClause(_ query: inout Query) throws(EngineError) {
     let start = token.span
@@ -195,7 +199,7 @@ extension Parser {
     }
   }
 
-  /// A number with a sign, or a `c_expr`.
+  /// Parses the row count of FETCH FIRST: a signed number or a primary expression.
   private mutating func fetchCount() throws(EngineError) -> Expression {
     if atMark(.plus) || atMark(.minus) { return try prefix(isRestricted: false) }
     return try primary()
@@ -208,7 +212,7 @@ extension Parser {
     if !take(.row) { _ = take(.rows) }
   }
 
-  // FOR UPDATE.
+  // MARK: - Locking clauses
 
   private mutating func lockingClauses(_ query: inout Query) throws(EngineError) {
     if !query.locking.isEmpty { throw unexpected() }

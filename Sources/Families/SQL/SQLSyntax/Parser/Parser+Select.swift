@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// SELECT and its clauses.
+/// Parses SELECT and its clauses.
 extension Parser {
-  /// `simple_select`.
+  /// Parses one SELECT up to its WINDOW clause (`simple_select` in `gram.y`).
   mutating func selectCore() throws(EngineError) -> SelectCore {
     try enter()
     let start = token
@@ -35,7 +35,7 @@ extension Parser {
     try parser.expression()
   }
 
-  /// Whether there is no output at all: `SELECT FROM t`.
+  /// Whether the current token ends the select list, which may be empty, as in `SELECT FROM t`.
   private var endsSelectList: Bool {
     switch token.kind {
     case .end, .semicolon, .rightParenthesis: return true
@@ -50,7 +50,7 @@ extension Parser {
     }
   }
 
-  /// `target_list`, also behind RETURNING.
+  /// Parses a select list or RETURNING list (`target_list` in `gram.y`).
   mutating func selectItems() throws(EngineError) -> [SelectItem] {
     var items: [SelectItem] = []
     repeat {
@@ -72,19 +72,19 @@ extension Parser {
     return items
   }
 
-  /// `RETURNING …`, if it stands here.
+  /// Parses an optional RETURNING clause.
   mutating func returningIfAny() throws(EngineError) -> [SelectItem] {
     take(.returning) ? try selectItems() : []
   }
 
-  /// `OptTempTableName`.
+  /// Parses the target table of SELECT INTO (`OptTempTableName` in `gram.y`).
   private mutating func intoClause() throws(EngineError) -> IntoClause {
     let persistence = try persistenceIfAny()
     _ = take(.table)
     return IntoClause(name: try qualifiedName(), persistence: persistence)
   }
 
-  /// `TEMP`, `LOCAL TEMPORARY`, `UNLOGGED`, or nothing.
+  /// Parses an optional persistence modifier, such as `TEMP`, `LOCAL TEMPORARY` or `UNLOGGED`.
   mutating func persistenceIfAny() throws(EngineError) -> Persistence {
     switch token.keyword {
     case .temp, .temporary:
@@ -112,7 +112,7 @@ extension Parser {
     }
   }
 
-  // GROUP BY.
+  // MARK: - GROUP BY
 
   private mutating func groupBy() throws(EngineError) -> GroupByClause {
     try expect(.group, .by)
@@ -153,7 +153,7 @@ extension Parser {
     return .expression(try expression())
   }
 
-  // ORDER BY.
+  // MARK: - ORDER BY
 
   mutating func orderByIfAny() throws(EngineError) -> [SortKey] {
     guard take(.order) else { return [] }
@@ -186,7 +186,7 @@ extension Parser {
     return .last
   }
 
-  // WITH.
+  // MARK: - WITH
 
   mutating func withClauseIfAny() throws(EngineError) -> WithClause? {
     guard at(.with) else { return nil }
@@ -200,7 +200,7 @@ extension Parser {
     return WithClause(isRecursive: isRecursive, items: items, span: span(from: start))
   }
 
-  /// Whether RECURSIVE stands here, and not as the first query's name.
+  /// Whether the current token is the RECURSIVE keyword rather than a CTE named `recursive`.
   private var startsRecursive: Bool {
     guard token.keyword == .recursive else { return false }
     let following = ahead()

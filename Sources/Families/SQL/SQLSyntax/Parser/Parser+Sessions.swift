@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// EXPLAIN, prepared statements, cursors, CALL and DO.
+/// Parses EXPLAIN, prepared statement and cursor commands, CALL and DO.
 extension Parser {
-  /// - Returns: nil if no such statement stands here.
+  /// - Returns: nil if the current token does not start a session statement.
   mutating func sessionStatement() throws(EngineError) -> Statement? {
     switch token.keyword {
     case .set: return try setStatement()
@@ -28,7 +28,7 @@ extension Parser {
     }
   }
 
-  // EXPLAIN.
+  // MARK: - EXPLAIN
 
   private mutating func explain() throws(EngineError) -> ExplainStatement {
     advance()
@@ -44,7 +44,7 @@ extension Parser {
     return ExplainStatement(options: options, statement: statement, span: span(from: start))
   }
 
-  /// Takes a word of an old form as an option without a value.
+  /// Consumes a keyword of the legacy syntax, such as ANALYZE, as an option without a value.
   private mutating func flag(_ name: String) -> OptionSetting {
     advance()
     return OptionSetting(name: Identifier(name, span: previous.span))
@@ -65,7 +65,7 @@ extension Parser {
     }
   }
 
-  // Prepared statements.
+  // MARK: - Prepared statements
 
   private mutating func prepare() throws(EngineError) -> PrepareStatement {
     advance()
@@ -105,7 +105,7 @@ extension Parser {
     return .deallocate(try columnID())
   }
 
-  // Cursors.
+  // MARK: - Cursors
 
   private mutating func declareCursor() throws(EngineError) -> DeclareCursorStatement {
     advance()
@@ -156,7 +156,8 @@ extension Parser {
     return FetchStatement(isMove: isMove, direction: direction, cursor: try columnID())
   }
 
-  /// The direction, if a word of one stands here that is not the cursor's name.
+  /// Parses the optional direction of FETCH or MOVE. A keyword that ends the statement is the
+  /// cursor name instead.
   private mutating func fetchDirection() throws(EngineError) -> FetchStatement.Direction {
     if atSignedNumber { return .forward(try signedInteger()) }
     let following = ahead()
@@ -199,7 +200,7 @@ extension Parser {
     return atSignedNumber ? try signedInteger() : 1
   }
 
-  // DO.
+  // MARK: - DO
 
   private mutating func doStatement() throws(EngineError) -> DoStatement {
     advance()
@@ -227,7 +228,8 @@ extension Parser {
     .grammar("conflicting or redundant options", at: token.span)
   }
 
-  /// `NonReservedWord_or_Sconst`.
+  /// Parses a language name, written as a word or a string (`NonReservedWord_or_Sconst` in
+  /// `gram.y`).
   mutating func languageName() throws(EngineError) -> Identifier {
     let start = token
     if token.isString { return Identifier(try stringConstant(), span: start.span) }

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// SET, SHOW, RESET, DISCARD.
+/// Parses SET, SHOW, RESET and DISCARD.
 extension Parser {
   mutating func setStatement() throws(EngineError) -> Statement {
     advance()
@@ -41,7 +41,8 @@ extension Parser {
     return .setConstraints(SetConstraintsStatement(constraints: names, isDeferred: isDeferred))
   }
 
-  /// `set_rest_more`, and the settings that have a syntax of their own.
+  /// Parses the target of SET, including settings with special syntax such as TIME ZONE
+  /// (`set_rest_more` in `gram.y`).
   mutating func setTarget() throws(EngineError) -> SetStatement.Target {
     let start = token
     let following = ahead()
@@ -120,14 +121,14 @@ extension Parser {
     return .variable(name, try assignedValues())
   }
 
-  /// `TO a, b` or `= a, b`; none for `DEFAULT`.
+  /// Parses `TO a, b` or `= a, b`. Returns an empty array for `DEFAULT`.
   private mutating func assignedValues() throws(EngineError) -> [SettingValue] {
     guard take(.to) || takeMark(.equals) else { throw unexpected() }
     if take(.default) { return [] }
     return try list { (parser: inout Parser) throws(EngineError) in try parser.settingValue() }
   }
 
-  /// Starts at `SYSTEM`.
+  /// Parses ALTER SYSTEM, starting at `SYSTEM`.
   mutating func alterSystem() throws(EngineError) -> Statement {
     advance()
     if take(.reset) { return .alterSystem(take(.all) ? nil : try settingName(), []) }
@@ -136,7 +137,7 @@ extension Parser {
     return .alterSystem(name, try assignedValues())
   }
 
-  /// `var_name`: names with dots between them.
+  /// Parses a possibly dotted setting name (`var_name` in `gram.y`).
   mutating func settingName() throws(EngineError) -> Identifier {
     note(.setting)
     var name = try columnID()
@@ -160,7 +161,7 @@ extension Parser {
     }
   }
 
-  // SHOW, RESET, DISCARD.
+  // MARK: - SHOW, RESET and DISCARD
 
   mutating func showStatement() throws(EngineError) -> Statement {
     advance()
@@ -181,7 +182,8 @@ extension Parser {
     return .variable(try settingName())
   }
 
-  /// `TIME ZONE`, `TRANSACTION ISOLATION LEVEL`, `SESSION AUTHORIZATION`.
+  /// Parses `TIME ZONE`, `TRANSACTION ISOLATION LEVEL` or `SESSION AUTHORIZATION` as the name of
+  /// its setting.
   private mutating func specialSettingName() throws(EngineError) -> Identifier? {
     let start = token
     if take(.time, .zone) { return Identifier("timezone", span: span(from: start)) }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Functions with a syntax of their own.
+/// Parses functions with special syntax, such as EXTRACT, SUBSTRING and TRIM.
 extension Parser {
-  /// At a keyword of a special function with a parenthesis behind it.
+  /// Parses a special-syntax call, starting at its keyword, which must be followed by `(`.
   mutating func specialCall(_ keyword: Keyword) throws(EngineError) -> Expression {
     let start = token
     switch keyword {
@@ -56,7 +56,7 @@ extension Parser {
       let value = try expression()
       try expect(.as)
       let type = try typeName()
-      // TREAT is a cast by function: it calls the function that is named like the type.
+      // TREAT is converted to a call of the function that has the same name as the type.
       return special(type.name.name.text, [value], span)
     }
   }
@@ -70,7 +70,8 @@ extension Parser {
         isSpecialSyntax: true))
   }
 
-  /// The ordinary call of a function whose name is a keyword: `substring('abc', 1)`.
+  /// Parses the arguments of a special-syntax function called with ordinary syntax, as in
+  /// `substring('abc', 1)`.
   private mutating func ordinary(
     _ name: String, _ span: SyntaxSpan, first: Expression?
   ) throws(EngineError) -> Expression.Kind {
@@ -84,7 +85,7 @@ extension Parser {
     return .call(call)
   }
 
-  /// Whether the first argument has a name: `substring(string => 'abc')`.
+  /// Whether the current token starts a named argument, as in `substring(string => 'abc')`.
   private var startsNamedArgument: Bool {
     guard isTypeOrFunctionName(token) else { return false }
     let following = ahead().kind
@@ -143,7 +144,8 @@ extension Parser {
     if take(.for) {
       let count = try expression()
       if take(.from) { return special("substring", [text, try expression(), count], span) }
-      // Only integers may count here: the function with a pattern is not meant.
+      // Cast the count to `int4` so that the call cannot resolve to the pattern-matching
+      // `substring`.
       let one = Expression(.literal(.integer(1)))
       let cast = Expression(.cast(count, .system("int4")), span: count.span)
       return special("substring", [text, one, cast], span)

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Statements, by their first words.
+/// Parses statements, dispatching on the first keyword.
 extension Parser {
-  /// All statements of the text.
+  /// Parses all statements in the text.
   mutating func statements() throws(EngineError) -> [ParsedStatement] {
     var statements: [ParsedStatement] = []
     while true {
@@ -25,7 +25,7 @@ extension Parser {
       statement: statement, span: span(from: start), parameterCount: parameterCount)
   }
 
-  /// `stmt`.
+  /// Parses one statement (`stmt` in `gram.y`).
   mutating func statement() throws(EngineError) -> Statement {
     switch token.keyword {
     case .select, .insert, .update, .delete, .values, .with, .table, .merge:
@@ -43,7 +43,7 @@ extension Parser {
     throw unexpected()
   }
 
-  /// What a statement may start with; for hints and completion.
+  /// The keywords that can start a statement, used for error hints and completion.
   static let statementKeywords: [Keyword] = [
     .select, .insert, .update, .delete, .values, .with, .table, .merge, .create, .alter, .drop,
     .begin, .commit, .rollback, .start, .savepoint, .release, .abort, .end, .set, .show, .reset,
@@ -52,7 +52,7 @@ extension Parser {
     .refresh, .listen, .notify, .unlisten, .grant, .revoke,
   ]
 
-  /// Passes over a statement of which only the first words are known, up to its end.
+  /// Skips to the end of a statement that is recognized by its first keywords but not supported.
   mutating func unsupported(_ tag: String) throws(EngineError) -> Statement {
     var depth = 0
     while !atMark(.end), depth > 0 || !atMark(.semicolon) {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `IS …`, `IN`, `LIKE`, `BETWEEN` and what else words do between operands.
+/// Parses predicates and other keyword operators, such as `IS …`, `IN`, `LIKE` and `BETWEEN`.
 extension Parser {
   mutating func test(_ left: Expression, isRestricted: Bool) throws(EngineError) -> Expression {
     if take(.isnull) { return tested(left, .null, isNegated: false) }
@@ -39,7 +39,7 @@ extension Parser {
     Expression(.test(left, test, isNegated: isNegated), span: span(from: left.span))
   }
 
-  /// `NFC` and kin, in upper case.
+  /// Returns the Unicode normalization form at the current token, such as `NFC`, in uppercase.
   func normalizationForm() -> String? {
     switch token.keyword {
     case .nfc: "NFC"
@@ -142,7 +142,7 @@ extension Parser {
     return Expression(.call(function), span: place)
   }
 
-  /// `(a, b) OVERLAPS (c, d)`.
+  /// Parses the rest of `(a, b) OVERLAPS (c, d)`, starting at OVERLAPS.
   mutating func overlaps(_ left: Expression) throws(EngineError) -> Expression {
     let word = token
     guard case .row(let first, _) = left.kind else { throw unexpected() }
@@ -166,7 +166,7 @@ extension Parser {
     }
   }
 
-  /// A call of a function of `pg_catalog`, spanning its arguments.
+  /// Builds a call to a `pg_catalog` function, with a span that covers its arguments.
   func call(_ name: String, _ arguments: [Expression], isSpecialSyntax: Bool) -> Expression {
     let place = arguments.first?.span ?? .none
     let function = FunctionCall(

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Transactions, savepoints, SET CONSTRAINTS and LOCK.
+/// Parses transaction control statements, savepoints, SET CONSTRAINTS and LOCK.
 extension Parser {
-  /// - Returns: nil if no such statement stands here.
+  /// - Returns: nil if the current token does not start a transaction statement.
   mutating func transactionStatement() throws(EngineError) -> Statement? {
     switch token.keyword {
     case .begin:
@@ -31,7 +31,7 @@ extension Parser {
     }
   }
 
-  /// `WORK`, `TRANSACTION`, or nothing.
+  /// Consumes an optional `WORK` or `TRANSACTION`.
   private mutating func takeTransactionWord() {
     if !take(.work) { _ = take(.transaction) }
   }
@@ -78,7 +78,7 @@ extension Parser {
     }
   }
 
-  /// With or without commas between them.
+  /// Parses one or more transaction modes. The commas between them are optional.
   mutating func transactionModes() throws(EngineError) -> [TransactionMode] {
     var modes: [TransactionMode] = []
     repeat {
@@ -114,7 +114,7 @@ extension Parser {
     return .readUncommitted
   }
 
-  // LOCK.
+  // MARK: - LOCK
 
   private mutating func lock() throws(EngineError) -> Statement {
     advance()

@@ -1,8 +1,9 @@
 import EngineAPI
 
-/// Names of types.
+/// Parses type names.
 extension Parser {
-  /// `Typename`: `[SETOF] simple [][3] | ARRAY[n]`.
+  /// Parses a type name with optional SETOF and array bounds, written `[][3]` or `ARRAY[n]`
+  /// (`Typename` in `gram.y`).
   mutating func typeName() throws(EngineError) -> TypeName {
     let start = token
     note(.type)
@@ -29,14 +30,15 @@ extension Parser {
     try list { (parser: inout Parser) throws(EngineError) in try parser.typeName() }
   }
 
-  /// A type without array bounds.
+  /// Parses a type name without array bounds.
   mutating func simpleTypeName() throws(EngineError) -> TypeName {
     if token.keyword == .interval { return try intervalType() }
     if let type = try keywordType() { return type }
     return try genericType()
   }
 
-  /// `type_function_name attributes modifiers`.
+  /// Parses a possibly qualified type name and its modifiers (`GenericType` in `gram.y`), or
+  /// `table.column%TYPE`.
   private mutating func genericType() throws(EngineError) -> TypeName {
     let start = token
     guard isTypeOrFunctionName(token) || (atColumnID && ahead().kind == .dot) else {
@@ -56,7 +58,7 @@ extension Parser {
     return TypeName(name, modifiers: modifiers, span: span(from: start))
   }
 
-  /// `(10, 2)`.
+  /// Parses optional type modifiers, such as `(10, 2)`.
   mutating func typeModifiers() throws(EngineError) -> [Expression] {
     guard takeMark(.leftParenthesis) else { return [] }
     let modifiers = try expressions()
@@ -64,8 +66,8 @@ extension Parser {
     return modifiers
   }
 
-  /// Types whose names are keywords.
-  /// - Returns: nil if none stands here.
+  /// Parses a built-in type whose name is a keyword, such as INTEGER or DOUBLE PRECISION.
+  /// - Returns: nil if the current token does not start such a type.
   mutating func keywordType() throws(EngineError) -> TypeName? {
     let start = token
     switch token.keyword {
@@ -121,7 +123,7 @@ extension Parser {
     let start = previous.span
     let isVarying = take(.varying)
     var modifiers = try typeModifiers()
-    // A lone BIT is BIT(1), as CHAR is CHAR(1).
+    // BIT without a length means BIT(1), just as CHAR means CHAR(1).
     if modifiers.isEmpty, !isVarying { modifiers = [Expression(.literal(.integer(1)))] }
     return TypeName(.system(isVarying ? "varbit" : "bit", span: start), modifiers: modifiers)
   }
@@ -182,7 +184,7 @@ extension Parser {
     return type
   }
 
-  /// `(6)` behind INTERVAL or SECOND.
+  /// Parses an optional precision, such as `(6)`, after INTERVAL or SECOND.
   mutating func intervalPrecision() throws(EngineError) -> Expression? {
     guard takeMark(.leftParenthesis) else { return nil }
     let digits = token
@@ -191,7 +193,7 @@ extension Parser {
     return Expression(.literal(.integer(precision)), span: digits.span)
   }
 
-  /// `DAY TO SECOND(3)`, if anything of the kind stands here.
+  /// Parses optional interval fields, such as `DAY TO SECOND(3)`.
   mutating func intervalFields(of type: inout TypeName) throws(EngineError) {
     guard let first = fieldName(token.keyword) else { return }
     advance()

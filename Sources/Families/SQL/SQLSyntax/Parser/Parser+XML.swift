@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The XML functions: read for their shape, so that they can be refused by name.
+/// Parses the XML functions, only so that they can later be rejected by name as unsupported.
 extension Parser {
   mutating func xmlExpression() throws(EngineError) -> Expression {
     let start = token
@@ -86,7 +86,7 @@ extension Parser {
     try passingMechanism()
   }
 
-  /// `BY REF`, `BY VALUE`.
+  /// Consumes an optional `BY REF` or `BY VALUE`.
   mutating func passingMechanism() throws(EngineError) {
     guard take(.by) else { return }
     if take(.ref) { return }

@@ -1,35 +1,38 @@
 import EngineAPI
 
-/// Reads statements by recursive descent, expressions by precedence climbing.
+/// Parses statements by recursive descent and expressions by precedence climbing.
 ///
-/// The parser looks at one token (``token``) and, where the grammar asks for it, at those behind it
-/// by copying the lexer. It stops at the first error.
+/// The parser holds one current token (``token``) and, where the grammar requires it, looks further
+/// ahead by copying the lexer. It stops at the first error.
 ///
 /// Invariants:
-/// 1. A method that parses something starts at its first token and ends behind its last.
-/// 2. Nesting is bounded by the stack, the height of any expression or join by ``heightMax``:
-///    no text makes the parser, or one who walks the tree, run out of stack.
+/// 1. Each parsing method starts at the first token of its construct and ends after the last.
+/// 2. Nesting is bounded by the available stack, and the height of any expression or join by
+///    ``heightMax``, so no input can overflow the stack in the parser or in code that walks the
+///    tree.
 ///
 /// **Source:** PostgreSQL 15, `gram.y`.
 struct Parser {
-  /// Parentheses, subqueries and statements in statements, if nothing is known of the stack.
+  /// The maximum nesting depth of parentheses, subqueries and statements when the stack size is
+  /// unknown.
   static let nestingMax = 400
 
   var lexer: Lexer
-  /// The token that is looked at.
+  /// The current token.
   var token: LexicalToken
-  /// The token before it.
+  /// The most recently consumed token.
   var previous: LexicalToken
   var nesting = 0
-  /// The last run of opening parentheses that was looked past, and whether a query follows it.
+  /// Caches the last lookahead past a run of opening parentheses: their offsets, and whether a
+  /// query follows.
   var parenthesisRun: (offsets: Range<Int32>, startsQuery: Bool)?
   var stack: StackMeter?
   var heightMax = SQLParser.smallHeightMax
-  /// Of the highest expression parsed since this was last reset.
+  /// The height of the tallest expression tree parsed since the last reset.
   var height = 0
   /// The highest `$n` seen.
   var parameterCount = 0
-  /// What could stand at one place, if somebody asked.
+  /// Collects the valid continuations at the cursor position. Nil unless parsing for completion.
   var expectations: Expectations?
 
   init(_ text: UnsafeBufferPointer<UInt8>, from position: Int = 0) {
@@ -38,7 +41,7 @@ struct Parser {
     previous = LexicalToken(kind: .end, keyword: .notKeyword, start: 0, end: 0)
   }
 
-  // Looking.
+  // MARK: - Lookahead
 
   @inline(__always)
   mutating func at(_ keyword: Keyword) -> Bool {
@@ -50,7 +53,7 @@ struct Parser {
   @inline(__always)
   func atMark(_ kind: LexicalToken.Kind) -> Bool { token.kind == kind }
 
-  /// The tokens behind the one that is looked at.
+  /// Returns the token after the current one without consuming anything.
   func ahead() -> LexicalToken {
     var copy = lexer
     return copy.next()
@@ -62,12 +65,12 @@ struct Parser {
     return (first, copy.next())
   }
 
-  /// Whether this keyword stands here and that one behind it.
+  /// Whether the current token is the keyword `first` and the next one is `second`.
   mutating func at(_ first: Keyword, _ second: Keyword) -> Bool {
     at(first) && ahead().keyword == second
   }
 
-  // Moving.
+  // MARK: - Consuming tokens
 
   @inline(__always)
   mutating func advance() {
@@ -82,7 +85,7 @@ struct Parser {
     return true
   }
 
-  /// Both keywords or neither.
+  /// Consumes the two keywords if both are present, and otherwise neither.
   mutating func take(_ first: Keyword, _ second: Keyword) -> Bool {
     guard at(first, second) else { return false }
     advance()
@@ -110,9 +113,9 @@ struct Parser {
     guard takeMark(kind) else { throw unexpected() }
   }
 
-  // Spans.
+  // MARK: - Spans
 
-  /// From a token's start to the end of the last token that was taken.
+  /// Returns the span from `start` to the end of the last consumed token.
   func span(from start: LexicalToken) -> SyntaxSpan {
     SyntaxSpan(Int(start.start), Int(previous.end))
   }
@@ -121,14 +124,14 @@ struct Parser {
     SyntaxSpan(Int(start.start), Int(previous.end))
   }
 
-  // Failing.
+  // MARK: - Errors
 
-  /// The error that the token stands where none of its kind may.
+  /// Returns a syntax error at the current token.
   func unexpected() -> EngineError {
     .syntax(token.lexicalError ?? "syntax error", near: token.span, lexer)
   }
 
-  /// Goes one level down; ``leave()`` comes back.
+  /// Enters a nesting level and checks the depth limit. Balanced by ``leave()``.
   mutating func enter() throws(EngineError) {
     nesting += 1
     if nesting > Parser.nestingMax, stack?.isExhausted ?? true {

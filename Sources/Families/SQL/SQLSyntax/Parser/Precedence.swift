@@ -1,20 +1,20 @@
-/// How tightly operators bind, from loosest to tightest.
+/// Operator precedence levels, from lowest to highest.
 ///
-/// **Source:** PostgreSQL 15, `gram.y`, the `%left` and `%nonassoc` lines. UNION and its kin are
-/// not here: ``Parser/queryBody(_:)`` has two levels of its own for them.
+/// **Source:** PostgreSQL 15, the `%left` and `%nonassoc` declarations in `gram.y`. Set operations
+/// such as UNION are not listed: ``Parser/queryBody(_:)`` handles their two levels.
 enum Precedence: UInt8, Comparable {
-  /// No operator.
+  /// The token is not an operator.
   case none
   case or
   case and
   case not
-  /// IS, ISNULL, NOTNULL. Does not associate.
+  /// IS, ISNULL and NOTNULL. Non-associative.
   case test
-  /// Does not associate.
+  /// Comparison operators, such as `=` and `<`. Non-associative.
   case comparison
-  /// BETWEEN, IN, LIKE, ILIKE, SIMILAR. Does not associate.
+  /// BETWEEN, IN, LIKE, ILIKE and SIMILAR. Non-associative.
   case membership
-  /// All operators that have no other place.
+  /// All operators not listed at another level, such as `||`.
   case other
   case additive
   case multiplicative
@@ -31,8 +31,8 @@ enum Precedence: UInt8, Comparable {
 }
 
 extension Parser {
-  /// How tightly the operator binds that stands here as an infix or postfix.
-  /// - Parameter isRestricted: among the operators of `b_expr` only.
+  /// Returns the precedence of the current token as an infix or postfix operator.
+  /// - Parameter isRestricted: whether to consider only the operators allowed in `b_expr`.
   mutating func infixPrecedence(isRestricted: Bool) -> Precedence {
     switch token.kind {
     case .comma, .rightParenthesis, .semicolon, .end: return .none
@@ -55,7 +55,8 @@ extension Parser {
     }
   }
 
-  /// `IS [NOT] DISTINCT FROM` and `IS [NOT] DOCUMENT` are all that `b_expr` tests.
+  /// Returns the precedence of IS in `b_expr`, which allows only `IS [NOT] DISTINCT FROM` and `IS
+  /// [NOT] DOCUMENT`.
   private func restrictedTest() -> Precedence {
     let (first, second) = ahead2()
     let word = first.keyword == .not ? second.keyword : first.keyword

@@ -1,14 +1,14 @@
 import EngineAPI
 
-/// Texts to trees: the module's front door.
+/// The module's entry point: parses SQL text into syntax trees.
 public enum SQLParser {
-  /// All statements of a text, without the empty ones between semicolons.
+  /// Parses all statements in `text`, skipping empty ones.
   /// - Parameters:
-  ///   - heightMax: levels of operators that whoever walks the trees has the stack for.
-  ///   - stack: lets parentheses stand in each other as long as there is room; nil for as many as
-  ///     fit on any stack.
-  /// - Throws: 42601 and the other errors of PostgreSQL's grammar, at the first place that is
-  ///   wrong.
+  ///   - heightMax: the maximum expression tree height, chosen so that the caller can walk the tree
+  ///     without overflowing its stack.
+  ///   - stack: allows nesting for as long as stack space remains. If nil, a fixed limit that is
+  ///     safe on any stack applies.
+  /// - Throws: 42601, or another error of PostgreSQL's grammar, at the first invalid token.
   public static func parse(
     _ text: Span<UInt8>, heightMax: Int = smallHeightMax, stack: StackMeter? = nil
   ) throws(EngineError) -> [ParsedStatement] {
@@ -17,7 +17,8 @@ public enum SQLParser {
     }
   }
 
-  /// What any thread has the stack for: `1 + 1 + …` is a tree as high as it is long.
+  /// A tree height limit that is safe on any thread's stack. The height of `1 + 1 + …` equals its
+  /// length.
   public static let smallHeightMax = 1000
 
   public static func parse(_ text: String) throws(EngineError) -> [ParsedStatement] {
@@ -25,7 +26,8 @@ public enum SQLParser {
     return try parse(bytes.span)
   }
 
-  /// A text that is an expression and nothing else: a default, a check.
+  /// Parses text that consists of a single expression, such as a column default or a CHECK
+  /// condition.
   /// - Parameters: see ``parse(_:heightMax:stack:)``.
   public static func parseExpression(
     _ text: String, heightMax: Int = smallHeightMax, stack: StackMeter? = nil
@@ -37,7 +39,7 @@ public enum SQLParser {
     }
   }
 
-  /// A text that is a type's name and nothing else: what `to_regtype` takes.
+  /// Parses text that consists of a single type name, such as the argument of `to_regtype`.
   public static func parseTypeName(_ text: String) throws(EngineError) -> TypeName {
     try whole(text) { (parser: inout Parser) throws(EngineError) in try parser.typeName() }
   }

@@ -1,4 +1,4 @@
-/// What kind of thing a statement names.
+/// The kind of database object that a statement refers to.
 public enum ObjectKind: String, Equatable, Sendable, CaseIterable {
   case accessMethod = "access method"
   case aggregate, cast, collation, column, constraint, conversion, database, domain
@@ -23,7 +23,7 @@ public enum ObjectKind: String, Equatable, Sendable, CaseIterable {
   case view
 }
 
-/// A thing as one names it to change, drop or comment on it.
+/// A reference to a database object in ALTER, DROP or COMMENT ON.
 public enum ObjectAddress: Equatable, Sendable {
   case name(QualifiedName)
   case function(FunctionSignature)
@@ -34,25 +34,27 @@ public enum ObjectAddress: Equatable, Sendable {
   /// A trigger, rule, policy or constraint on a table.
   case on(Identifier, table: QualifiedName)
   case constraintOnDomain(Identifier, TypeName)
-  /// `+ (integer, integer)`; a missing side is `NONE`.
+  /// An operator and its operand types, such as `+ (integer, integer)`. A nil operand is written
+  /// `NONE`.
   case operatorName(OperatorName, left: TypeName?, right: TypeName?)
   /// `CAST (a AS b)`.
   case cast(TypeName, TypeName)
-  /// An operator class or family, or a transform's language.
+  /// An operator class or family with its access method, or a transform with its language.
   case using(QualifiedName, method: Identifier)
   case number(Int64)
 }
 
 /// `ALTER TABLE | INDEX | VIEW | … name action, …`.
 public struct AlterTableStatement: Equatable, Sendable {
-  /// table, index, view, materialized view, sequence, foreign table or composite type.
+  /// The relation kind: table, index, view, materialized view, sequence, foreign table or composite
+  /// type.
   public var kind: ObjectKind
   public var table: TableReference
   public var ifExists = false
   public var actions: [AlterTableAction]
 }
 
-/// Alter table action, as the statement has it.
+/// One subcommand of ALTER TABLE.
 public indirect enum AlterTableAction: Equatable, Sendable {
   case addColumn(ColumnDefinition, ifNotExists: Bool)
   case dropColumn(Identifier, ifExists: Bool, DropBehavior?)
@@ -93,46 +95,47 @@ public indirect enum AlterTableAction: Equatable, Sendable {
   case rowSecurity(RowSecurity)
   case attachPartition(QualifiedName, PartitionBound?)
   case detachPartition(QualifiedName, isConcurrent: Bool, isFinalize: Bool)
-  /// Composite types: `ALTER TYPE t ADD | ALTER | DROP ATTRIBUTE … CASCADE`.
+  /// Attribute changes to a composite type: `ALTER TYPE t ADD | ALTER | DROP ATTRIBUTE … CASCADE`.
   case addAttribute(FunctionColumn, DropBehavior?)
   case dropAttribute(Identifier, ifExists: Bool, DropBehavior?)
   case alterAttribute(Identifier, TypeName, collation: QualifiedName?, DropBehavior?)
 
-  /// Column or number, as the statement has it.
+  /// The column in SET STATISTICS, identified by name or by number.
   public enum ColumnOrNumber: Equatable, Sendable {
     case column(Identifier)
-    /// A column of an index, from 1.
+    /// The 1-based number of an index column.
     case number(Int)
   }
 
-  /// Identity change, as the statement has it.
+  /// One change to an identity column: SET GENERATED or a sequence option.
   public enum IdentityChange: Equatable, Sendable {
     case generated(always: Bool)
     case option(SequenceOption)
   }
 
-  /// Trigger scope, as the statement has it.
+  /// The triggers that ENABLE or DISABLE TRIGGER applies to.
   public enum TriggerScope: Equatable, Sendable {
     case named(Identifier)
     case all, user
   }
 
-  /// Trigger state, as the statement has it.
+  /// The firing mode of a trigger or rule, set by ENABLE or DISABLE.
   public enum TriggerState: Equatable, Sendable { case enabled, disabled, replica, always }
 
-  /// Replica identity, as the statement has it.
+  /// The argument of REPLICA IDENTITY.
   public enum ReplicaIdentity: Equatable, Sendable {
     case nothing, full, isDefault
     case index(Identifier)
   }
 
-  /// Row security, as the statement has it.
+  /// A change to a table's row-level security.
   public enum RowSecurity: Equatable, Sendable { case enable, disable, force, noForce }
 }
 
 /// `ALTER … RENAME TO`, `RENAME COLUMN … TO`, `RENAME CONSTRAINT … TO`.
 public struct RenameStatement: Equatable, Sendable {
-  /// What is renamed: for a column `column`, with its relation's kind beside it.
+  /// The kind of the renamed object. For a column this is `column`, and `relationKind` describes
+  /// its relation.
   public var kind: ObjectKind
   /// For columns, attributes and constraints, the kind of the relation.
   public var relationKind: ObjectKind?
@@ -140,7 +143,7 @@ public struct RenameStatement: Equatable, Sendable {
   public var isOnly = false
   public var ifExists = false
   public var newName: Identifier
-  /// For attributes of composite types.
+  /// CASCADE or RESTRICT, when renaming an attribute of a composite type.
   public var behavior: DropBehavior?
 }
 
@@ -152,7 +155,7 @@ public struct SetSchemaStatement: Equatable, Sendable {
   public var schema: Identifier
 }
 
-/// `ALTER … OWNER TO r`, but for relations, whose owner is changed by ``AlterTableStatement``.
+/// `ALTER … OWNER TO r` for objects other than relations, which use ``AlterTableStatement``.
 public struct SetOwnerStatement: Equatable, Sendable {
   public var kind: ObjectKind
   public var object: ObjectAddress
@@ -174,13 +177,13 @@ public struct DropStatement: Equatable, Sendable {
 public struct CommentStatement: Equatable, Sendable {
   public var kind: ObjectKind
   public var object: ObjectAddress
-  /// nil: NULL, the comment is dropped.
+  /// The comment text, or nil for `IS NULL`, which removes the comment.
   public var text: String?
 }
 
-/// `ALTER ROLE r …`, with options or with a setting.
+/// An ALTER ROLE statement, which changes role options or sets or resets a setting.
 public struct AlterRoleStatement: Equatable, Sendable {
-  /// nil: `ALL`.
+  /// The role to alter, or nil for `ALL`.
   public var role: RoleName?
   public var options: [OptionSetting] = []
   public var database: Identifier?
@@ -188,7 +191,7 @@ public struct AlterRoleStatement: Equatable, Sendable {
   public var reset: ResetStatement?
 }
 
-/// `ALTER DATABASE d …`, with options or with a setting.
+/// An ALTER DATABASE statement, which changes database options or sets or resets a setting.
 public struct AlterDatabaseStatement: Equatable, Sendable {
   public var name: Identifier
   public var options: [OptionSetting] = []
@@ -200,22 +203,22 @@ public struct AlterDatabaseStatement: Equatable, Sendable {
 /// `GRANT privileges ON … TO …`, `REVOKE privileges ON … FROM …`.
 public struct GrantStatement: Equatable, Sendable {
   public var isGrant: Bool
-  /// Empty: ALL.
+  /// The listed privileges. Empty means ALL PRIVILEGES.
   public var privileges: [Privilege]
-  /// nil kind with names: tables.
+  /// The kind of the target objects. Defaults to `table` if the statement does not specify one.
   public var kind: ObjectKind
   public var objects: [ObjectAddress]
-  /// `ON ALL TABLES IN SCHEMA`: ``objects`` are schemas.
+  /// True for `ON ALL TABLES IN SCHEMA`, in which case ``objects`` are schemas.
   public var isAllInSchema: Bool
   public var grantees: [RoleName]
-  /// `WITH GRANT OPTION`, `GRANT OPTION FOR`.
+  /// True for `WITH GRANT OPTION` in GRANT or `GRANT OPTION FOR` in REVOKE.
   public var withGrantOption: Bool
   public var grantor: RoleName?
   public var behavior: DropBehavior?
 
-  /// Privilege, as the statement has it.
+  /// A privilege in GRANT or REVOKE, optionally limited to some columns.
   public struct Privilege: Equatable, Sendable {
-    /// `select`; `all` with columns.
+    /// The privilege name, such as `select`. It is `all` for ALL with a column list.
     public var name: String
     public var columns: [Identifier]
   }

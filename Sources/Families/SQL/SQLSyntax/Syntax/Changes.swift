@@ -3,38 +3,38 @@ public struct InsertStatement: Equatable, Sendable {
   public var with: WithClause?
   public var table: QualifiedName
   public var alias: Identifier?
-  /// Empty: all, in the table's order.
+  /// The target columns. Empty means all columns, in table order.
   public var columns: [AssignmentTarget] = []
   public var overriding: Overriding?
   public var source: Source
   public var onConflict: OnConflict?
   public var returning: [SelectItem] = []
 
-  /// Overriding, as the statement has it.
+  /// The `OVERRIDING USER VALUE` or `OVERRIDING SYSTEM VALUE` clause.
   public enum Overriding: Equatable, Sendable { case user, system }
 
-  /// Source, as the statement has it.
+  /// The source of the inserted rows.
   public enum Source: Equatable, Sendable {
     case defaultValues
-    /// `VALUES …` or any other query; `DEFAULT` may stand in it as a value.
+    /// `VALUES …` or any other query. `DEFAULT` is allowed as a value.
     case query(Query)
   }
 
-  /// On conflict, as the statement has it.
+  /// An ON CONFLICT clause.
   public struct OnConflict: Equatable, Sendable {
-    /// nil: whatever the conflict.
+    /// The conflict target, or nil to handle any conflict.
     public var target: Target?
     public var action: Action
     public var span: SyntaxSpan
 
-    /// What it is aimed at.
+    /// The conflict target: the columns of a unique index, or a named constraint.
     public enum Target: Equatable, Sendable {
-      /// `(a, lower(b)) WHERE …`.
+      /// Index columns with an optional predicate, such as `(a, lower(b)) WHERE …`.
       case index([IndexElement], filter: Expression?)
       case constraint(Identifier)
     }
 
-    /// What is done.
+    /// The conflict action: DO NOTHING or DO UPDATE.
     public enum Action: Equatable, Sendable {
       case nothing
       case update([Assignment], filter: Expression?)
@@ -42,12 +42,12 @@ public struct InsertStatement: Equatable, Sendable {
   }
 }
 
-/// `a`, `a[1]`, `a.field`: what an assignment changes.
+/// The target of an assignment, such as `a`, `a[1]` or `a.field`.
 public struct AssignmentTarget: Equatable, Sendable {
   public var column: Identifier
   public var path: [Step] = []
 
-  /// Step, as the statement has it.
+  /// One field selection or subscript applied to the target column.
   public enum Step: Equatable, Sendable {
     case field(Identifier)
     case subscripted(Expression.Subscript)
@@ -56,12 +56,12 @@ public struct AssignmentTarget: Equatable, Sendable {
   public var span: SyntaxSpan { column.span }
 }
 
-/// One item of SET.
+/// One assignment in a SET clause.
 public enum Assignment: Equatable, Sendable {
   /// `a = value`; the value may be DEFAULT.
   case single(AssignmentTarget, Expression)
-  /// `(a, b) = (1, 2)`, `(a, b) = (SELECT …)`, `(a, b) = ROW (…)`: the source is a row, a subquery,
-  /// or whatever else was written.
+  /// A multiple-column assignment, such as `(a, b) = (1, 2)` or `(a, b) = (SELECT …)`. The parser
+  /// accepts any expression as the source.
   case multiple([AssignmentTarget], Expression)
 }
 
@@ -71,7 +71,7 @@ public struct UpdateStatement: Equatable, Sendable {
   public var table: TableReference
   public var assignments: [Assignment]
   public var from: [TableExpression] = []
-  /// May be ``Expression/Kind/currentOf(_:)``.
+  /// The WHERE condition, which may be ``Expression/Kind/currentOf(_:)``.
   public var filter: Expression?
   public var returning: [SelectItem] = []
 }
@@ -81,7 +81,7 @@ public struct DeleteStatement: Equatable, Sendable {
   public var with: WithClause?
   public var table: TableReference
   public var using: [TableExpression] = []
-  /// May be ``Expression/Kind/currentOf(_:)``.
+  /// The WHERE condition, which may be ``Expression/Kind/currentOf(_:)``.
   public var filter: Expression?
   public var returning: [SelectItem] = []
 }
@@ -94,7 +94,7 @@ public struct MergeStatement: Equatable, Sendable {
   public var condition: Expression
   public var branches: [Branch]
 
-  /// Branch, as the statement has it.
+  /// One `WHEN [NOT] MATCHED` clause of MERGE.
   public struct Branch: Equatable, Sendable {
     public var isMatched: Bool
     public var filter: Expression?
@@ -102,12 +102,12 @@ public struct MergeStatement: Equatable, Sendable {
     public var span: SyntaxSpan
   }
 
-  /// What is done.
+  /// The action of a WHEN clause in MERGE.
   public enum Action: Equatable, Sendable {
     case doNothing
     case delete
     case update([Assignment])
-    /// An empty list of values: DEFAULT VALUES.
+    /// The INSERT action. An empty `values` list means DEFAULT VALUES.
     case insert(
       columns: [AssignmentTarget], overriding: InsertStatement.Overriding?, values: [Expression])
   }
@@ -118,22 +118,22 @@ public struct CopyStatement: Equatable, Sendable {
   public var source: Source
   public var direction: Direction
   public var endpoint: Endpoint
-  /// Both forms of options, the old one turned into the new.
+  /// The COPY options. Legacy option syntax is converted to the current form.
   public var options: [OptionSetting] = []
-  /// For `FROM`.
+  /// The WHERE condition of COPY FROM.
   public var filter: Expression?
 
-  /// Source, as the statement has it.
+  /// The table or query that COPY operates on.
   public enum Source: Equatable, Sendable {
     case table(QualifiedName, columns: [Identifier])
-    /// A query, or a change with RETURNING.
+    /// A query, or a DML statement with RETURNING.
     case statement(Statement)
   }
 
-  /// Which way it goes.
+  /// The direction of the copy: COPY FROM or COPY TO.
   public enum Direction: Equatable, Sendable { case from, to }
 
-  /// Endpoint, as the statement has it.
+  /// The file, program or standard stream that COPY reads or writes.
   public enum Endpoint: Equatable, Sendable {
     /// STDIN or STDOUT.
     case standard

@@ -9,7 +9,7 @@ public struct CreateViewStatement: Equatable, Sendable {
   public var query: Query
   public var checkOption: CheckOption?
 
-  /// Check option, as the statement has it.
+  /// The mode of a view's `WITH [LOCAL | CASCADED] CHECK OPTION`.
   public enum CheckOption: Equatable, Sendable { case local, cascaded }
 }
 
@@ -28,24 +28,24 @@ public struct AlterSequenceStatement: Equatable, Sendable {
   public var options: [SequenceOption] = []
 }
 
-/// Sequence option, as the statement has it.
+/// One option of CREATE SEQUENCE, ALTER SEQUENCE or an identity column.
 public struct SequenceOption: Equatable, Sendable {
   public var kind: Kind
   public var span: SyntaxSpan
 
-  /// Which kind it is.
+  /// The sequence option and its value.
   public enum Kind: Equatable, Sendable {
     case type(TypeName)
     case increment(Int64)
-    /// nil: NO MINVALUE.
+    /// MINVALUE, or NO MINVALUE if nil.
     case minimum(Int64?)
     case maximum(Int64?)
     case start(Int64)
-    /// nil: with the start value.
+    /// RESTART. If nil, the sequence restarts at its start value.
     case restart(Int64?)
     case cache(Int64)
     case cycle(Bool)
-    /// nil: OWNED BY NONE.
+    /// OWNED BY, or OWNED BY NONE if nil.
     case ownedBy(ColumnReference?)
     case sequenceName(QualifiedName)
   }
@@ -53,11 +53,11 @@ public struct SequenceOption: Equatable, Sendable {
 
 /// `CREATE SCHEMA s AUTHORIZATION r …`.
 public struct CreateSchemaStatement: Equatable, Sendable {
-  /// nil: named like the role.
+  /// The schema name. If nil, the schema is named after the AUTHORIZATION role.
   public var name: Identifier?
   public var ifNotExists = false
   public var authorization: RoleName?
-  /// Statements that make what the schema holds.
+  /// Nested statements that create objects in the new schema.
   public var elements: [Statement] = []
 }
 
@@ -66,9 +66,9 @@ public struct CreateTypeStatement: Equatable, Sendable {
   public var name: QualifiedName
   public var kind: Kind
 
-  /// Which kind it is.
+  /// The kind of type being created, with its definition.
   public enum Kind: Equatable, Sendable {
-    /// `CREATE TYPE t`.
+    /// A shell type, created by `CREATE TYPE t` with no definition.
     case shell
     case composite([FunctionColumn])
     case enumeration([EnumLabel])
@@ -78,7 +78,7 @@ public struct CreateTypeStatement: Equatable, Sendable {
   }
 }
 
-/// Enum label, as the statement has it.
+/// One label of an enum type.
 public struct EnumLabel: Equatable, Sendable {
   public var text: String
   public var span: SyntaxSpan
@@ -89,13 +89,13 @@ public struct AlterEnumStatement: Equatable, Sendable {
   public var name: QualifiedName
   public var action: Action
 
-  /// What is done.
+  /// The change to the enum type: ADD VALUE or RENAME VALUE.
   public enum Action: Equatable, Sendable {
     case add(EnumLabel, ifNotExists: Bool, place: Place)
     case rename(EnumLabel, to: EnumLabel)
   }
 
-  /// Place, as the statement has it.
+  /// The position of a new label in the enum's sort order.
   public enum Place: Equatable, Sendable {
     case last
     case before(EnumLabel)
@@ -116,7 +116,7 @@ public struct AlterDomainStatement: Equatable, Sendable {
   public var name: QualifiedName
   public var action: Action
 
-  /// What is done.
+  /// The change that ALTER DOMAIN makes.
   public enum Action: Equatable, Sendable {
     case setDefault(Expression)
     case dropDefault
@@ -138,17 +138,17 @@ public struct CreateFunctionStatement: Equatable, Sendable {
   public var options: [FunctionOption] = []
   public var body: Body?
 
-  /// Returns, as the statement has it.
+  /// The RETURNS clause of a function.
   public enum Returns: Equatable, Sendable {
     case unspecified
-    /// May be SETOF.
+    /// `RETURNS type`, including `RETURNS SETOF type`.
     case type(TypeName)
     case table([FunctionColumn])
   }
 
-  /// Body, as the statement has it.
+  /// The body of a function or procedure.
   public enum Body: Equatable, Sendable {
-    /// `AS 'source'`, or an object file and a symbol in it.
+    /// `AS 'source'`, or `AS 'obj_file', 'link_symbol'` for a C function.
     case source([String])
     /// `RETURN expression`.
     case expression(Expression)
@@ -157,18 +157,18 @@ public struct CreateFunctionStatement: Equatable, Sendable {
   }
 }
 
-/// Function parameter, as the statement has it.
+/// One parameter in a function definition or signature.
 public struct FunctionParameter: Equatable, Sendable {
   public var name: Identifier?
   public var mode: Mode
   public var type: TypeName
   public var defaultValue: Expression?
 
-  /// How it works.
+  /// The parameter mode: IN, OUT, INOUT or VARIADIC.
   public enum Mode: Equatable, Sendable { case input, output, inputOutput, variadic }
 }
 
-/// Function option, as the statement has it.
+/// One option of CREATE FUNCTION or ALTER FUNCTION.
 public enum FunctionOption: Equatable, Sendable {
   case language(Identifier)
   case immutable, stable, volatile
@@ -193,12 +193,13 @@ public struct AlterFunctionStatement: Equatable, Sendable {
   public var options: [FunctionOption]
 }
 
-/// `f (integer, OUT text)`: a function as one names it to change or drop it.
+/// A reference to a function in ALTER or DROP, such as `f (integer, OUT text)`.
 public struct FunctionSignature: Equatable, Sendable {
   public var name: QualifiedName
-  /// nil: only the name was written. For aggregates, the direct arguments.
+  /// The parameters, or nil if only the name was given. For an aggregate, these are the direct
+  /// arguments.
   public var parameters: [FunctionParameter]?
-  /// `agg (direct ORDER BY aggregated)`.
+  /// The aggregated arguments of an ordered-set aggregate: `agg (direct ORDER BY aggregated)`.
   public var orderedParameters: [FunctionParameter] = []
 
   public init(name: QualifiedName, parameters: [FunctionParameter]? = nil) {
@@ -223,16 +224,16 @@ public struct CreateTriggerStatement: Equatable, Sendable {
   public var function: QualifiedName
   public var arguments: [String] = []
 
-  /// Timing, as the statement has it.
+  /// When the trigger fires, relative to the event.
   public enum Timing: Equatable, Sendable { case before, after, insteadOf }
 
-  /// Event, as the statement has it.
+  /// An operation that fires the trigger.
   public enum Event: Equatable, Sendable {
     case insert, delete, truncate
     case update(of: [Identifier])
   }
 
-  /// `REFERENCING OLD TABLE AS o`.
+  /// A transition relation, such as `REFERENCING OLD TABLE AS o`.
   public struct Transition: Equatable, Sendable {
     public var name: Identifier
     public var isNew: Bool
@@ -248,14 +249,14 @@ public struct CreateRuleStatement: Equatable, Sendable {
   public var table: QualifiedName
   public var condition: Expression?
   public var isInstead = false
-  /// Empty: NOTHING.
+  /// The rule's actions. Empty for DO NOTHING.
   public var actions: [Statement] = []
 
-  /// Event, as the statement has it.
+  /// The command that the rule applies to.
   public enum Event: Equatable, Sendable { case select, insert, update, delete }
 }
 
-/// Create extension statement, as the statement has it.
+/// A CREATE EXTENSION statement.
 public struct CreateExtensionStatement: Equatable, Sendable {
   public var name: Identifier
   public var ifNotExists = false
@@ -265,12 +266,12 @@ public struct CreateExtensionStatement: Equatable, Sendable {
 /// `CREATE ROLE | USER | GROUP r …`.
 public struct CreateRoleStatement: Equatable, Sendable {
   public var name: RoleName
-  /// `ROLE`, `USER` or `GROUP`: a user may log in.
+  /// `ROLE`, `USER` or `GROUP`. CREATE USER implies LOGIN.
   public var kind: ObjectKind
   public var options: [OptionSetting] = []
 }
 
-/// Create database statement, as the statement has it.
+/// A CREATE DATABASE statement.
 public struct CreateDatabaseStatement: Equatable, Sendable {
   public var name: Identifier
   public var options: [OptionSetting] = []
@@ -298,11 +299,11 @@ public struct DefineStatement: Equatable, Sendable {
 public struct CreateCastStatement: Equatable, Sendable {
   public var source: TypeName
   public var target: TypeName
-  /// nil: WITHOUT FUNCTION or WITH INOUT.
+  /// The cast function, or nil for WITHOUT FUNCTION and WITH INOUT.
   public var function: FunctionSignature?
   public var isInOut = false
   public var context: Context
 
-  /// Context, as the statement has it.
+  /// The coercion context in which the cast can be applied.
   public enum Context: Equatable, Sendable { case explicit, assignment, implicit }
 }

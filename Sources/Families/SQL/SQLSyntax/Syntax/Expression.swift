@@ -1,14 +1,15 @@
-/// An expression, as written but for what PostgreSQL's grammar itself rewrites:
+/// An expression as written, except for the rewrites that PostgreSQL's grammar itself performs:
 ///
-/// - `LIKE`, `ILIKE` and `SIMILAR TO` are the operators `~~`, `~~*` and `~`; their `ESCAPE` is a
-///   call of `like_escape` or `similar_to_escape`.
+/// - `LIKE`, `ILIKE` and `SIMILAR TO` become the operators `~~`, `~~*` and `~`. An `ESCAPE` clause
+///   becomes a call to `like_escape` or `similar_to_escape`.
 /// - `EXTRACT`, `POSITION`, `SUBSTRING`, `OVERLAY`, `TRIM`, `AT TIME ZONE`, `OVERLAPS`, `NORMALIZE`
-///   and `COLLATION FOR` are calls of functions of `pg_catalog`, marked as special syntax.
+///   and `COLLATION FOR` become calls to `pg_catalog` functions, marked as special syntax.
 /// - `CAST(x AS t)`, `x::t` and `t 'literal'` are all casts.
-/// - `- 5` is the literal −5, and `a AND b AND c` is one conjunction of three.
+/// - `- 5` becomes the literal −5, and `a AND b AND c` becomes one conjunction with three operands.
 public struct Expression: Equatable, Sendable {
   public var kind: Kind
-  /// All of it, with its operands but without parentheses around it.
+  /// The source range of the whole expression, including its operands but not enclosing
+  /// parentheses.
   public var span: SyntaxSpan
 
   public init(_ kind: Kind, span: SyntaxSpan = .none) {
@@ -16,45 +17,46 @@ public struct Expression: Equatable, Sendable {
     self.span = span
   }
 
-  /// Which kind it is.
+  /// The kind of expression node, with its operands.
   public indirect enum Kind: Equatable, Sendable {
     case literal(Literal)
     case column(ColumnReference)
     /// `*` or `t.*`.
     case star(QualifiedName?)
-    /// `$1`.
+    /// A positional parameter, such as `$1`.
     case parameter(Int)
-    /// `DEFAULT`: in VALUES of INSERT and in SET only; elsewhere the binder refuses it.
+    /// `DEFAULT`, which is valid only in the VALUES of an INSERT and in SET. The binder rejects it
+    /// elsewhere.
     case defaultValue
-    /// `-x`, `@ x`, `~ x`.
+    /// A prefix operator, such as `-x`, `@ x` or `~ x`.
     case unary(OperatorName, Expression)
     case binary(OperatorName, Expression, Expression)
-    /// At least two.
+    /// A conjunction of two or more operands.
     case and([Expression])
-    /// At least two.
+    /// A disjunction of two or more operands.
     case or([Expression])
     case not(Expression)
-    /// `IS NULL`, `IS NOT TRUE`, … .
+    /// An IS predicate, such as `IS NULL` or `IS NOT TRUE`.
     case test(Expression, Test, isNegated: Bool)
     /// `a IS [NOT] DISTINCT FROM b`.
     case distinctFrom(Expression, Expression, isNegated: Bool)
     case between(Between)
     case inList(Expression, [Expression], isNegated: Bool)
-    /// `x IN (SELECT …)`; a row to the left for several columns.
+    /// `x IN (SELECT …)`. To compare several columns, the left operand is a row.
     case inQuery(Expression, Query, isNegated: Bool)
     /// `x = ANY (array)`, `x <= ALL (array)`.
     case quantifiedArray(Expression, OperatorName, Quantifier, Expression)
     /// `x = ANY (SELECT …)`.
     case quantifiedQuery(Expression, OperatorName, Quantifier, Query)
     case exists(Query)
-    /// `(SELECT …)`.
+    /// A scalar subquery: `(SELECT …)`.
     case subquery(Query)
     /// `ARRAY(SELECT …)`.
     case arrayQuery(Query)
     case cast(Expression, TypeName)
     case collate(Expression, QualifiedName)
     case call(FunctionCall)
-    /// `CURRENT_DATE` and kin: functions without parentheses.
+    /// A SQL value function, such as `CURRENT_DATE`, which takes no parentheses.
     case value(ValueFunction, precision: Int?)
     case caseExpression(CaseExpression)
     case coalesce([Expression])
@@ -62,7 +64,7 @@ public struct Expression: Equatable, Sendable {
     case nullIf(Expression, Expression)
     case row([Expression], isExplicit: Bool)
     case array([Expression])
-    /// `x[1]`, `x[1:2][3:4]`, at least one.
+    /// One or more subscripts or slices, such as `x[1]` or `x[1:2][3:4]`.
     case subscripts(Expression, [Subscript])
     /// `(x).field`.
     case field(Expression, Identifier)
@@ -75,17 +77,17 @@ public struct Expression: Equatable, Sendable {
     case xml(XMLExpression)
   }
 
-  /// What `IS …` asks.
+  /// The condition that an `IS …` predicate tests.
   public enum Test: Equatable, Sendable {
     case null, isTrue, isFalse, unknown, document
     /// `IS NFC NORMALIZED`; NFC if no form is given.
     case normalized(form: String?)
   }
 
-  /// Quantifier, as the statement has it.
+  /// The quantifier of a comparison: ANY (or SOME) or ALL.
   public enum Quantifier: Equatable, Sendable { case any, all }
 
-  /// Extreme, as the statement has it.
+  /// Selects between the GREATEST and LEAST functions.
   public enum Extreme: Equatable, Sendable { case greatest, least }
 
   /// `x BETWEEN low AND high`.
@@ -97,10 +99,10 @@ public struct Expression: Equatable, Sendable {
     public var isNegated: Bool
   }
 
-  /// Subscript, as the statement has it.
+  /// An array subscript or slice.
   public enum Subscript: Equatable, Sendable {
     case element(Expression)
-    /// `[low:high]`, with either missing.
+    /// `[low:high]`. Either bound may be omitted.
     case slice(Expression?, Expression?)
   }
 
@@ -110,14 +112,14 @@ public struct Expression: Equatable, Sendable {
     public var branches: [Branch]
     public var otherwise: Expression?
 
-    /// Branch, as the statement has it.
+    /// One `WHEN … THEN …` branch of a CASE expression.
     public struct Branch: Equatable, Sendable {
       public var condition: Expression
       public var result: Expression
     }
   }
 
-  /// Value function, as the statement has it.
+  /// A SQL value function that takes no parentheses, such as CURRENT_DATE.
   public enum ValueFunction: String, Equatable, Sendable, CaseIterable {
     case currentDate = "current_date"
     case currentTime = "current_time"
@@ -133,18 +135,18 @@ public struct Expression: Equatable, Sendable {
   }
 }
 
-/// A constant.
+/// A literal constant.
 public enum Literal: Equatable, Sendable {
   case null
   case boolean(Bool)
-  /// `integer` if it fits in 32 bits, `bigint` if not.
+  /// An integer, typed as `integer` if it fits in 32 bits and as `bigint` otherwise.
   case integer(Int64)
-  /// The digits of a number that is no `bigint`: a `numeric`.
+  /// The text of a number that does not fit `bigint`, typed as `numeric`.
   case numeric(String)
-  /// A string of a type yet to be found (`unknown`).
+  /// A string literal, which has type `unknown` until it is resolved.
   case string(String)
-  /// `B'0101'`: the digits.
+  /// The digits of a bit string such as `B'0101'`.
   case bits(String)
-  /// `X'1FF'`: the digits. A bit string, four bits to each.
+  /// The digits of a hexadecimal bit string such as `X'1FF'`, four bits per digit.
   case hexBits(String)
 }

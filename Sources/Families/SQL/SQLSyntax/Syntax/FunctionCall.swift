@@ -1,19 +1,22 @@
-/// `f(a, b => 1)`, `count(*) FILTER (…) OVER w`, and the special syntaxes that stand for functions.
+/// A function call, such as `f(a, b => 1)` or `count(*) FILTER (…) OVER w`, or special syntax that
+/// is rewritten to one.
 public struct FunctionCall: Equatable, Sendable {
   public var name: QualifiedName
   public var arguments: [Argument]
-  /// `f(*)`.
+  /// True for `f(*)`.
   public var isStar = false
-  /// `f(DISTINCT …)`.
+  /// True for `f(DISTINCT …)`.
   public var isDistinct = false
-  /// `f(a, VARIADIC b)`: the last argument.
+  /// Whether the last argument is marked VARIADIC, as in `f(a, VARIADIC b)`.
   public var isVariadic = false
-  /// `f(… ORDER BY …)`, or with ``isWithinGroup`` `f(…) WITHIN GROUP (ORDER BY …)`.
+  /// The sort keys of `f(… ORDER BY …)`, or of `f(…) WITHIN GROUP (ORDER BY …)` if
+  /// ``isWithinGroup`` is set.
   public var orderBy: [SortKey] = []
   public var isWithinGroup = false
   public var filter: Expression?
   public var over: Window?
-  /// Written as `EXTRACT(… FROM …)`, `x AT TIME ZONE …` and the like: a function of `pg_catalog`.
+  /// Whether this is a `pg_catalog` function written with special syntax, such as `EXTRACT(… FROM
+  /// …)` or `x AT TIME ZONE …`.
   public var isSpecialSyntax = false
 
   public init(_ name: QualifiedName, _ arguments: [Argument] = [], isSpecialSyntax: Bool = false) {
@@ -22,9 +25,9 @@ public struct FunctionCall: Equatable, Sendable {
     self.isSpecialSyntax = isSpecialSyntax
   }
 
-  /// One argument, named or not.
+  /// A positional or named argument.
   public struct Argument: Equatable, Sendable {
-    /// `name => value`.
+    /// The parameter name in `name => value`, or nil for a positional argument.
     public var name: Identifier?
     public var value: Expression
 
@@ -34,53 +37,54 @@ public struct FunctionCall: Equatable, Sendable {
     }
   }
 
-  /// What stands after OVER.
+  /// The window in an OVER clause.
   public enum Window: Equatable, Sendable {
-    /// `OVER w`: exactly the window of that name.
+    /// `OVER w`, which uses the named window unchanged.
     case named(Identifier)
     /// `OVER (…)`.
     case specification(WindowSpecification)
   }
 }
 
-/// `(base PARTITION BY … ORDER BY … frame)`.
+/// A window definition: `(base PARTITION BY … ORDER BY … frame)`.
 public struct WindowSpecification: Equatable, Sendable {
-  /// The window that this one refines.
+  /// The name of an existing window that this one extends.
   public var base: Identifier?
   public var partitionBy: [Expression] = []
   public var orderBy: [SortKey] = []
-  /// nil: the default frame, from the first row to the current row's last peer.
+  /// The frame clause, or nil for the default frame, from the first row through the current row's
+  /// last peer.
   public var frame: WindowFrame?
   public var span: SyntaxSpan = .none
 
   public init() {}
 }
 
-/// `ROWS BETWEEN … AND … EXCLUDE …`.
+/// A window frame clause, such as `ROWS BETWEEN … AND … EXCLUDE …`.
 public struct WindowFrame: Equatable, Sendable {
   public var mode: Mode
   public var start: Bound
-  /// The current row if BETWEEN was not written.
+  /// The frame end. Defaults to CURRENT ROW if there is no BETWEEN.
   public var end: Bound
   public var hasBetween: Bool
   public var exclusion: Exclusion
   public var span: SyntaxSpan = .none
 
-  /// How it works.
+  /// The frame mode: ROWS, RANGE or GROUPS.
   public enum Mode: Equatable, Sendable { case rows, range, groups }
 
-  /// Where a frame begins or ends.
+  /// The start or end of a window frame.
   public enum Bound: Equatable, Sendable {
     case unboundedPreceding, unboundedFollowing, currentRow
     case preceding(Expression)
     case following(Expression)
   }
 
-  /// What is left out.
+  /// The EXCLUDE option of a window frame.
   public enum Exclusion: Equatable, Sendable { case none, currentRow, group, ties }
 }
 
-/// One key of ORDER BY.
+/// One ORDER BY key.
 public struct SortKey: Equatable, Sendable {
   public var expression: Expression
   public var direction: Direction
@@ -94,30 +98,32 @@ public struct SortKey: Equatable, Sendable {
     self.nulls = nulls
   }
 
-  /// Which way it goes.
+  /// The sort direction.
   public enum Direction: Equatable, Sendable {
-    /// Ascending.
+    /// No direction was given, which means ascending.
     case unspecified
     case ascending, descending
-    /// `USING >`.
+    /// An explicit ordering operator, such as `USING >`.
     case using(OperatorName)
   }
 
-  /// Where nulls are sorted.
+  /// The NULLS FIRST or NULLS LAST option.
   public enum Nulls: Equatable, Sendable {
-    /// Last if ascending, first if descending.
+    /// The default: nulls sort last in ascending order and first in descending order.
     case unspecified
     case first, last
   }
 }
 
-/// The XML functions that have a syntax of their own; parsed so that they can be refused by name.
+/// An XML function with special syntax. It is parsed only so that it can be rejected by name as
+/// unsupported.
 public struct XMLExpression: Equatable, Sendable {
-  /// `xmlelement`, `xmlforest`, `xmlparse`, …
+  /// The function name, such as `xmlelement`, `xmlforest` or `xmlparse`.
   public var name: String
   public var arguments: [Expression]
   public var attributes: [FunctionCall.Argument]
-  /// The element's or instruction's name, `DOCUMENT`, `CONTENT`, and so on.
+  /// Names and keywords in the call, such as the element or processing instruction name, `DOCUMENT`
+  /// or `CONTENT`.
   public var words: [String]
   public var type: TypeName?
 }

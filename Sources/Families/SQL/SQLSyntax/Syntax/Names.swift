@@ -1,4 +1,4 @@
-/// A name: folded to lower case unless it was quoted, and cut to 63 bytes.
+/// An identifier, folded to lowercase unless quoted and truncated to 63 bytes.
 public struct Identifier: Equatable, Sendable {
   public var text: String
   public var span: SyntaxSpan
@@ -9,7 +9,7 @@ public struct Identifier: Equatable, Sendable {
   }
 }
 
-/// The name of a relation, type, function or other object, with its schema if that was written.
+/// The optionally schema-qualified name of a relation, type, function or other object.
 public struct QualifiedName: Equatable, Sendable {
   public var catalog: Identifier?
   public var schema: Identifier?
@@ -21,7 +21,8 @@ public struct QualifiedName: Equatable, Sendable {
     self.name = name
   }
 
-  /// A name of `pg_catalog`, as the grammar itself makes them: `int` is `pg_catalog.int4`.
+  /// Returns a name in `pg_catalog`, as the grammar generates for built-ins. For example, `int`
+  /// becomes `pg_catalog.int4`.
   public static func system(_ name: String, span: SyntaxSpan = .none) -> QualifiedName {
     QualifiedName(schema: Identifier("pg_catalog", span: span), Identifier(name, span: span))
   }
@@ -31,8 +32,8 @@ public struct QualifiedName: Equatable, Sendable {
   }
 }
 
-/// `column`, `table.column`, `schema.table.column`. A lone name may also turn out to be a whole
-/// row.
+/// A reference such as `column`, `table.column` or `schema.table.column`. An unqualified name may
+/// also resolve to a whole-row reference.
 public struct ColumnReference: Equatable, Sendable {
   public var table: QualifiedName?
   public var column: Identifier
@@ -45,11 +46,12 @@ public struct ColumnReference: Equatable, Sendable {
   public var span: SyntaxSpan { (table?.span ?? column.span).through(column.span) }
 }
 
-/// An operator's symbol: `+`, `~~`, `OPERATOR(pg_catalog.=)`. `!=` is `<>` here, as in PostgreSQL.
+/// An operator name, such as `+`, `~~` or `OPERATOR(pg_catalog.=)`. As in PostgreSQL, `!=` is
+/// normalized to `<>`.
 public struct OperatorName: Equatable, Sendable {
   public var schema: Identifier?
   public var symbol: String
-  /// Of the symbol: where PostgreSQL points if no such operator exists.
+  /// The span of the symbol, which is the error position if the operator does not exist.
   public var span: SyntaxSpan
 
   public init(schema: Identifier? = nil, _ symbol: String, span: SyntaxSpan = .none) {

@@ -6,13 +6,13 @@ public struct PublicationStatement: Equatable, Sendable {
   public var objects: [Object] = []
   public var options: [OptionSetting] = []
 
-  /// `set` without objects changes the options only.
+  /// The operation on the publication. `set` with no objects changes only the options.
   public enum Action: Equatable, Sendable { case create, add, set, drop }
 
   /// A table or a schema whose changes are published.
   public enum Object: Equatable, Sendable {
     case table(TableReference, columns: [Identifier], filter: Expression?)
-    /// nil for CURRENT_SCHEMA.
+    /// The tables in a schema. A nil name means CURRENT_SCHEMA.
     case schema(Identifier?)
   }
 }

@@ -1,4 +1,4 @@
-/// A query with all that may stand around it: `WITH … SELECT … ORDER BY … LIMIT … FOR UPDATE`.
+/// A complete query with its outer clauses: `WITH … SELECT … ORDER BY … LIMIT … FOR UPDATE`.
 public struct Query: Equatable, Sendable {
   public var with: WithClause?
   public var body: QueryBody
@@ -15,34 +15,34 @@ public struct Query: Equatable, Sendable {
   }
 }
 
-/// What gives the rows of a query.
+/// The part of a query that produces rows: SELECT, VALUES, a set operation or a nested query.
 public indirect enum QueryBody: Equatable, Sendable {
-  /// `TABLE t` is `SELECT * FROM t`.
+  /// A SELECT. `TABLE t` is parsed as `SELECT * FROM t`.
   case select(SelectCore)
-  /// Rows of as many expressions each as their writer chose: the binder checks that they agree.
+  /// A VALUES list. The binder, not the parser, checks that all rows have the same length.
   case values([[Expression]])
   case setOperation(SetOperation)
-  /// A query in parentheses that has WITH, ORDER BY, LIMIT or locking of its own.
+  /// A parenthesized query with its own WITH, ORDER BY, LIMIT or locking clause.
   case nested(Query)
 }
 
-/// `left UNION ALL right`.
+/// A set operation on two queries, such as `left UNION ALL right`.
 public struct SetOperation: Equatable, Sendable {
   public var kind: Kind
   public var isAll: Bool
   public var left: QueryBody
   public var right: QueryBody
-  /// Of the operator's word.
+  /// The span of the UNION, INTERSECT or EXCEPT keyword.
   public var span: SyntaxSpan
 
-  /// Which kind it is.
+  /// The set operator.
   public enum Kind: Equatable, Sendable { case union, intersect, except }
 }
 
 /// `SELECT … FROM … WHERE … GROUP BY … HAVING … WINDOW …`.
 public struct SelectCore: Equatable, Sendable {
   public var distinct: Distinct = .all
-  /// May be empty.
+  /// The select list, which may be empty.
   public var items: [SelectItem] = []
   public var into: IntoClause?
   public var from: [TableExpression] = []
@@ -54,7 +54,7 @@ public struct SelectCore: Equatable, Sendable {
 
   public init() {}
 
-  /// Distinct, as the statement has it.
+  /// The ALL, DISTINCT or DISTINCT ON option of SELECT.
   public enum Distinct: Equatable, Sendable {
     case all
     case distinct
@@ -63,9 +63,10 @@ public struct SelectCore: Equatable, Sendable {
   }
 }
 
-/// One output of SELECT or RETURNING.
+/// One item of a select list or RETURNING list.
 public struct SelectItem: Equatable, Sendable {
-  /// May be ``Expression/Kind/star(_:)`` or ``Expression/Kind/fields(_:)``.
+  /// The output expression, which may be ``Expression/Kind/star(_:)`` or
+  /// ``Expression/Kind/fields(_:)``.
   public var expression: Expression
   public var alias: Identifier?
 
@@ -81,19 +82,19 @@ public struct IntoClause: Equatable, Sendable {
   public var persistence: Persistence
 }
 
-/// Group by clause, as the statement has it.
+/// A GROUP BY clause.
 public struct GroupByClause: Equatable, Sendable {
   public var elements: [GroupingElement]
-  /// `GROUP BY DISTINCT`.
+  /// True for `GROUP BY DISTINCT`.
   public var isDistinct: Bool
 }
 
-/// Grouping element, as the statement has it.
+/// One item of a GROUP BY clause.
 public indirect enum GroupingElement: Equatable, Sendable {
   case expression(Expression)
-  /// `()`.
+  /// The empty grouping set, `()`.
   case empty
-  /// Each element is an expression or a row of them: `ROLLUP (a, (b, c))`.
+  /// ROLLUP. Each element is an expression or a row of expressions, as in `ROLLUP (a, (b, c))`.
   case rollup([Expression])
   case cube([Expression])
   case sets([GroupingElement])
@@ -107,7 +108,7 @@ public struct NamedWindow: Equatable, Sendable {
 
 /// `LIMIT n`, `FETCH FIRST n ROWS WITH TIES`.
 public struct LimitClause: Equatable, Sendable {
-  /// nil: `LIMIT ALL`.
+  /// The maximum number of rows, or nil for `LIMIT ALL`.
   public var count: Expression?
   public var withTies: Bool
 }
@@ -115,15 +116,15 @@ public struct LimitClause: Equatable, Sendable {
 /// `FOR UPDATE OF t NOWAIT`.
 public struct LockingClause: Equatable, Sendable {
   public var strength: Strength
-  /// Empty: all tables.
+  /// The tables after OF. Empty means all tables in the query.
   public var tables: [QualifiedName]
   public var wait: Wait
   public var span: SyntaxSpan
 
-  /// How strong a lock is.
+  /// The row lock strength, from FOR KEY SHARE to FOR UPDATE.
   public enum Strength: Equatable, Sendable { case keyShare, share, noKeyUpdate, update }
 
-  /// What happens where a lock is held by another.
+  /// The wait policy when another transaction has locked a row.
   public enum Wait: Equatable, Sendable { case block, skipLocked, noWait }
 }
 
@@ -144,9 +145,9 @@ public struct WithClause: Equatable, Sendable {
 public struct CommonTableExpression: Equatable, Sendable {
   public var name: Identifier
   public var columns: [Identifier]
-  /// nil: the planner's choice.
+  /// Whether `[NOT] MATERIALIZED` was specified. If nil, the planner decides.
   public var isMaterialized: Bool?
-  /// A query, INSERT, UPDATE or DELETE.
+  /// The body of the CTE: a query, INSERT, UPDATE or DELETE.
   public var statement: Statement
   public var search: SearchClause?
   public var cycle: CycleClause?
@@ -176,9 +177,9 @@ public struct SearchClause: Equatable, Sendable {
 public struct CycleClause: Equatable, Sendable {
   public var columns: [Identifier]
   public var markColumn: Identifier
-  /// `true` if not written.
+  /// The value after TO, which marks a cycle. Defaults to `true`.
   public var markValue: Expression
-  /// `false` if not written.
+  /// The value after DEFAULT, used when there is no cycle. Defaults to `false`.
   public var markDefault: Expression
   public var pathColumn: Identifier
   public var span: SyntaxSpan

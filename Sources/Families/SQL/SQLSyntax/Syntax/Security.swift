@@ -6,12 +6,12 @@ public struct PolicyStatement: Equatable, Sendable {
   public var isAlter = false
   public var isRestrictive = false
   public var command = Command.all
-  /// Empty: not written, which is PUBLIC for a new policy.
+  /// The roles after TO. Empty if the clause is omitted, which means PUBLIC for a new policy.
   public var roles: [RoleName] = []
   public var filter: Expression?
   public var check: Expression?
 
-  /// Which statements a policy is about.
+  /// The command that a policy applies to.
   public enum Command: String, Equatable, Sendable, CaseIterable {
     case all, select, insert, update, delete
   }
@@ -19,11 +19,11 @@ public struct PolicyStatement: Equatable, Sendable {
 
 /// `ALTER DEFAULT PRIVILEGES FOR ROLE r IN SCHEMA s GRANT … ON TABLES TO …`.
 public struct DefaultPrivilegesStatement: Equatable, Sendable {
-  /// Whose new things it is about; empty: those of whoever says it.
+  /// The roles whose future objects are affected. Empty means the current role.
   public var roles: [RoleName] = []
-  /// Empty: in all schemas.
+  /// The schemas after IN SCHEMA. Empty means all schemas.
   public var schemas: [Identifier] = []
-  /// Its objects are empty.
+  /// The GRANT or REVOKE to apply to future objects. Its `objects` list is empty.
   public var grant: GrantStatement
 }
 
@@ -41,6 +41,6 @@ public struct SearchMappingStatement: Equatable, Sendable {
   public var dictionaries: [QualifiedName] = []
   public var ifExists = false
 
-  /// What is done.
+  /// The change to a text search configuration's mappings.
   public enum Action: Equatable, Sendable { case add, alter, replace, drop }
 }

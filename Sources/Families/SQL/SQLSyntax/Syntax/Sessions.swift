@@ -1,4 +1,4 @@
-/// Transactions and savepoints.
+/// A transaction control or savepoint statement.
 public enum TransactionStatement: Equatable, Sendable {
   /// BEGIN and START TRANSACTION.
   case begin([TransactionMode])
@@ -14,14 +14,14 @@ public enum TransactionStatement: Equatable, Sendable {
   case rollbackPrepared(String)
 }
 
-/// Transaction mode, as the statement has it.
+/// One transaction characteristic in BEGIN or SET TRANSACTION.
 public enum TransactionMode: Equatable, Sendable {
   case isolation(IsolationLevel)
   case readOnly, readWrite
   case deferrable, notDeferrable
 }
 
-/// Isolation level, as the statement has it.
+/// A transaction isolation level.
 public enum IsolationLevel: String, Equatable, Sendable, CaseIterable {
   case readUncommitted = "read uncommitted"
   case readCommitted = "read committed"
@@ -31,7 +31,7 @@ public enum IsolationLevel: String, Equatable, Sendable, CaseIterable {
 
 /// `SET CONSTRAINTS ALL | names DEFERRED`.
 public struct SetConstraintsStatement: Equatable, Sendable {
-  /// Empty: ALL.
+  /// The named constraints. Empty means ALL.
   public var constraints: [QualifiedName]
   public var isDeferred: Bool
 }
@@ -42,7 +42,7 @@ public struct LockStatement: Equatable, Sendable {
   public var mode: Mode
   public var noWait: Bool
 
-  /// How it works.
+  /// A table-level lock mode.
   public enum Mode: String, Equatable, Sendable, CaseIterable {
     case accessShare = "access share"
     case rowShare = "row share"
@@ -65,15 +65,16 @@ public struct SetStatement: Equatable, Sendable {
     self.target = target
   }
 
-  /// How far it reaches.
+  /// The scope of SET: SESSION, LOCAL or unspecified.
   public enum Scope: Equatable, Sendable { case session, local, unspecified }
 
-  /// What it is aimed at.
+  /// The setting or transaction property that SET changes.
   public enum Target: Equatable, Sendable {
-    /// A setting's name, with dots for namespaced ones; `SET TIME ZONE`, `SCHEMA`, `NAMES`, `ROLE`,
-    /// `SEED` and `XML OPTION` are the settings that they stand for. An empty list: DEFAULT.
+    /// A setting, whose name may be dotted, and its values. An empty list means DEFAULT. `SET TIME
+    /// ZONE`, `SCHEMA`, `NAMES`, `ROLE`, `SEED` and `XML OPTION` are converted to their equivalent
+    /// settings.
     case variable(Identifier, [SettingValue])
-    /// `FROM CURRENT`, in functions.
+    /// `SET name FROM CURRENT`, used in function definitions.
     case fromCurrent(Identifier)
     /// `SET TRANSACTION …`.
     case transaction([TransactionMode])
@@ -81,17 +82,17 @@ public struct SetStatement: Equatable, Sendable {
     case snapshot(String)
     /// `SET SESSION CHARACTERISTICS AS TRANSACTION …`.
     case characteristics([TransactionMode])
-    /// `SET SESSION AUTHORIZATION r`; nil: DEFAULT.
+    /// `SET SESSION AUTHORIZATION r`. A nil role means DEFAULT.
     case sessionAuthorization(String?)
   }
 }
 
-/// Setting value, as the statement has it.
+/// One value in a SET statement.
 public enum SettingValue: Equatable, Sendable {
   /// A bare word: `on`, `utc`, `public`.
   case word(String)
   case string(String)
-  /// As written, with its sign.
+  /// A number as written, including its sign.
   case number(String)
   /// `SET TIME ZONE INTERVAL '-08:00' HOUR TO MINUTE`.
   case interval(String, IntervalFields?)
@@ -110,15 +111,15 @@ public enum ResetStatement: Equatable, Sendable {
   case sessionAuthorization
 }
 
-/// What DISCARD lets go of.
+/// The session state that DISCARD releases.
 public enum DiscardTarget: Equatable, Sendable { case all, plans, sequences, temporary }
 
 /// `EXPLAIN ANALYZE VERBOSE …`, `EXPLAIN (ANALYZE, FORMAT json) …`.
 public struct ExplainStatement: Equatable, Sendable {
-  /// The old form's words are turned into options.
+  /// The EXPLAIN options. Keywords in the legacy syntax are converted to options.
   public var options: [OptionSetting]
   public var statement: Statement
-  /// Of the statement that is explained.
+  /// The span of the explained statement.
   public var span: SyntaxSpan
 }
 
@@ -127,7 +128,7 @@ public struct PrepareStatement: Equatable, Sendable {
   public var name: Identifier
   public var types: [TypeName]
   public var statement: Statement
-  /// Of the statement that is prepared.
+  /// The span of the prepared statement.
   public var span: SyntaxSpan
 }
 
@@ -141,13 +142,13 @@ public struct ExecuteStatement: Equatable, Sendable {
 public struct DeclareCursorStatement: Equatable, Sendable {
   public var name: Identifier
   public var isBinary = false
-  /// nil: not written.
+  /// True for SCROLL, false for NO SCROLL, and nil if neither is given.
   public var isScrollable: Bool?
   public var isInsensitive = false
   public var isAsensitive = false
   public var isHeld = false
   public var query: Query
-  /// Of the query.
+  /// The span of the cursor's query.
   public var span: SyntaxSpan = .none
 }
 
@@ -157,12 +158,12 @@ public struct FetchStatement: Equatable, Sendable {
   public var direction: Direction
   public var cursor: Identifier
 
-  /// Which way it goes.
+  /// The direction and row count of FETCH or MOVE.
   public enum Direction: Equatable, Sendable {
-    /// NEXT is one, ALL is nil; BACKWARD gives `backward`.
+    /// Moves forward by a number of rows. NEXT is 1, and ALL is nil.
     case forward(Int64?)
     case backward(Int64?)
-    /// FIRST is 1, LAST is −1.
+    /// Moves to an absolute row number. FIRST is 1, and LAST is −1.
     case absolute(Int64)
     case relative(Int64)
   }
@@ -171,19 +172,19 @@ public struct FetchStatement: Equatable, Sendable {
 /// `DO LANGUAGE l 'source'`.
 public struct DoStatement: Equatable, Sendable {
   public var source: String
-  /// nil: plpgsql.
+  /// The language of the code block, or nil for the default, `plpgsql`.
   public var language: Identifier?
 }
 
 /// `VACUUM (options) t (columns), …`.
 public struct VacuumStatement: Equatable, Sendable {
-  /// The old form's words are turned into options.
+  /// The VACUUM options. Keywords in the legacy syntax are converted to options.
   public var options: [OptionSetting]
-  /// Empty: all.
+  /// The tables to vacuum. Empty means all tables.
   public var tables: [VacuumTarget]
 }
 
-/// Vacuum target, as the statement has it.
+/// A table, with an optional column list, in VACUUM or ANALYZE.
 public struct VacuumTarget: Equatable, Sendable {
   public var table: QualifiedName
   public var columns: [Identifier]
@@ -201,7 +202,8 @@ public struct ReindexStatement: Equatable, Sendable {
   public var options: [OptionSetting]
   public var isConcurrent: Bool
 
-  /// Whether it must stand outside of transaction blocks, whatever the tables are.
+  /// Whether the statement cannot run inside a transaction block, regardless of which tables it
+  /// affects.
   public var isAlone: Bool {
     switch target {
     case .index, .table: isConcurrent
@@ -209,7 +211,7 @@ public struct ReindexStatement: Equatable, Sendable {
     }
   }
 
-  /// What it is aimed at.
+  /// The object whose indexes are rebuilt.
   public enum Target: Equatable, Sendable {
     case index(QualifiedName)
     case table(QualifiedName)
@@ -222,7 +224,7 @@ public struct ReindexStatement: Equatable, Sendable {
 /// `CLUSTER (options) t USING i`.
 public struct ClusterStatement: Equatable, Sendable {
   public var options: [OptionSetting]
-  /// nil: all that were clustered before.
+  /// The table to cluster, or nil for all previously clustered tables.
   public var table: QualifiedName?
   public var index: Identifier?
 }

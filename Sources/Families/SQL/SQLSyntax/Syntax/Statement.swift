@@ -1,15 +1,15 @@
-/// A statement with its place in the text.
+/// A parsed statement and its position in the source text.
 public struct ParsedStatement: Equatable, Sendable {
   public var statement: Statement
-  /// From its first token to its last, without the semicolon.
+  /// The range from the statement's first token to its last, excluding the semicolon.
   public var span: SyntaxSpan
-  /// The highest `$n` in it, 0 if there is none.
+  /// The highest `$n` in the statement, or 0 if it has no parameters.
   public var parameterCount: Int
 }
 
-/// Any statement of the language.
+/// The syntax tree of a SQL statement.
 public indirect enum Statement: Equatable, Sendable {
-  // Queries and changes of rows.
+  // Queries and DML
   case query(Query)
   case insert(InsertStatement)
   case update(UpdateStatement)
@@ -17,7 +17,7 @@ public indirect enum Statement: Equatable, Sendable {
   case merge(MergeStatement)
   case copy(CopyStatement)
   case truncate(TruncateStatement)
-  // Definitions.
+  // DDL
   case createTable(CreateTableStatement)
   case createTableAs(CreateTableAsStatement)
   case createView(CreateViewStatement)
@@ -36,7 +36,7 @@ public indirect enum Statement: Equatable, Sendable {
   /// `ALTER STATISTICS s SET STATISTICS 100`.
   case alterStatistics(QualifiedName, ifExists: Bool, target: Int64)
   case publication(PublicationStatement)
-  /// `CREATE AGGREGATE | OPERATOR | COLLATION | …`: a name and a list of settings.
+  /// `CREATE AGGREGATE | OPERATOR | COLLATION | …`, which take a name and an option list.
   case define(DefineStatement)
   case createCast(CreateCastStatement)
   case createLanguage(CreateLanguageStatement)
@@ -55,28 +55,28 @@ public indirect enum Statement: Equatable, Sendable {
   case setOwner(SetOwnerStatement)
   case drop(DropStatement)
   case comment(CommentStatement)
-  // Transactions.
+  // Transaction control
   case transaction(TransactionStatement)
   case setConstraints(SetConstraintsStatement)
   case lock(LockStatement)
-  // Settings.
+  // Run-time settings
   case set(SetStatement)
   case show(ShowStatement)
   case reset(ResetStatement)
   case discard(DiscardTarget)
-  // Prepared statements, cursors, calls.
+  // EXPLAIN, prepared statements, cursors and procedure calls
   case explain(ExplainStatement)
   case prepare(PrepareStatement)
   case execute(ExecuteStatement)
-  /// nil: `DEALLOCATE ALL`.
+  /// DEALLOCATE. A nil name means `DEALLOCATE ALL`.
   case deallocate(Identifier?)
   case declareCursor(DeclareCursorStatement)
   case fetch(FetchStatement)
-  /// nil: `CLOSE ALL`.
+  /// CLOSE. A nil name means `CLOSE ALL`.
   case closeCursor(Identifier?)
   case call(FunctionCall)
   case doBlock(DoStatement)
-  // Housekeeping.
+  // Maintenance and other utility statements
   case vacuum(VacuumStatement)
   case analyze(AnalyzeStatement)
   case reindex(ReindexStatement)
@@ -87,49 +87,52 @@ public indirect enum Statement: Equatable, Sendable {
   case refresh(RefreshStatement)
   case listen(Identifier)
   case notify(channel: Identifier, payload: String?)
-  /// nil: `UNLISTEN *`.
+  /// UNLISTEN. A nil channel means `UNLISTEN *`.
   case unlisten(Identifier?)
   case grant(GrantStatement)
   case grantRole(GrantRoleStatement)
   case defaultPrivileges(DefaultPrivilegesStatement)
   case reassignOwned(from: [RoleName], to: RoleName)
   case dropOwned(by: [RoleName], DropBehavior?)
-  /// A statement that PostgreSQL has and this parser only recognises: `CREATE SERVER`, … .
+  /// A PostgreSQL statement that is recognized but not parsed, such as `CREATE SERVER`.
   case unsupported(UnsupportedStatement)
 }
 
-/// A statement that is known by its first words; the rest is only seen to be balanced.
+/// A statement recognized only by its first keywords. The rest is checked only for balanced
+/// parentheses.
 public struct UnsupportedStatement: Equatable, Sendable {
-  /// `CREATE PUBLICATION`.
+  /// The command tag, such as `CREATE SERVER`.
   public var tag: String
 }
 
-/// Whether a thing outlives the session, and whether its changes are logged.
+/// A relation's persistence: whether it outlives the session, and whether its changes are
+/// WAL-logged.
 public enum Persistence: Equatable, Sendable { case permanent, temporary, unlogged }
 
 /// `CASCADE` or `RESTRICT`.
 public enum DropBehavior: Equatable, Sendable { case restrict, cascade }
 
-/// A role as named in a statement.
+/// A role reference: a name, or a special role such as CURRENT_USER or PUBLIC.
 public enum RoleName: Equatable, Sendable {
   case named(Identifier)
   case currentRole, currentUser, sessionUser, isPublic
 }
 
-/// One setting of a list: `fillfactor = 70`, `toast.autovacuum_enabled = false`, `FORMAT csv`.
+/// One item of an option list, such as `fillfactor = 70`, `toast.autovacuum_enabled = false` or
+/// `FORMAT csv`.
 public struct OptionSetting: Equatable, Sendable {
   public var namespace: Identifier?
   public var name: Identifier
-  /// nil: the name alone.
+  /// The option's value, or nil if only its name is given.
   public var value: OptionValue?
 }
 
-/// Option value, as the statement has it.
+/// The value of an option in an option list.
 public indirect enum OptionValue: Equatable, Sendable {
-  /// A word, as an identifier is: `on`, `false`, `csv`.
+  /// An identifier or keyword, such as `on`, `false` or `csv`.
   case word(String)
   case string(String)
-  /// As written, with its sign.
+  /// A number as written, including its sign.
   case number(String)
   case star
   case list([OptionValue])

@@ -1,20 +1,21 @@
-/// A change of a tree, node by node: what renames a column in a stored expression, or looks for
-/// the tables that a query reads.
+/// Rewrites or visits a syntax tree node by node, for example to rename a column in a stored
+/// expression or to find the tables that a query reads.
 ///
-/// The hooks are asked before a node's parts; what an expression's hook gives is not looked into.
+/// Each hook is called on a node before its children. A replacement returned by the expression hook
+/// is not traversed.
 public struct SyntaxMapping {
-  /// Replaces an expression; nil: its parts are looked at.
+  /// Returns a replacement for an expression, or nil to traverse its children.
   public var expression: (Expression) -> Expression? = { _ in nil }
-  /// Replaces a table of FROM.
+  /// Returns a replacement for a table reference in FROM.
   public var table: (TableReference) -> TableReference = { $0 }
-  /// Replaces the name of a type.
+  /// Returns a replacement for a type name.
   public var type: (TypeName) -> TypeName = { $0 }
-  /// Replaces a SELECT before its parts are looked at.
+  /// Returns a replacement for a SELECT, before its children are traversed.
   public var select: (SelectCore) -> SelectCore = { $0 }
 
   public init() {}
 
-  // Expressions.
+  // MARK: - Expressions
 
   public func map(_ node: Expression) -> Expression {
     if let replaced = expression(node) { return replaced }
@@ -138,7 +139,7 @@ public struct SyntaxMapping {
   }
 }
 
-// Queries.
+// MARK: - Queries and statements
 extension SyntaxMapping {
   public func map(_ query: Query) -> Query {
     var result = query
@@ -217,7 +218,7 @@ extension SyntaxMapping {
     }
   }
 
-  /// Queries and changes of rows; other statements stay as they are.
+  /// Maps a query or DML statement. Other statements are returned unchanged.
   public func map(_ statement: Statement) -> Statement {
     switch statement {
     case .query(let query): return .query(map(query))

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Where a node stands in the statement's text, in UTF-8 offsets.
+/// The range of a node in the statement text, in UTF-8 byte offsets.
 ///
-/// All spans are equal, so that two trees are equal if they say the same, wherever they say it.
+/// All spans compare equal, so that tree equality ignores source positions.
 public struct SyntaxSpan: Equatable, Sendable {
   public var start: Int32
   public var end: Int32
@@ -12,15 +12,15 @@ public struct SyntaxSpan: Equatable, Sendable {
     self.end = Int32(truncatingIfNeeded: end)
   }
 
-  /// The span of what nobody wrote.
+  /// The span of a synthesized node, which has no source text.
   public static let none = SyntaxSpan(0, 0)
 
-  /// For errors; nil for what nobody wrote.
+  /// The span to report in errors, or nil for a synthesized node.
   public var source: SourceSpan? {
     end > start ? SourceSpan(Int(start)..<Int(end)) : nil
   }
 
-  /// From the start of this span to the end of another.
+  /// Returns the span from the start of this one to the end of `last`.
   public func through(_ last: SyntaxSpan) -> SyntaxSpan {
     SyntaxSpan(Int(start), Int(max(end, last.end)))
   }

@@ -1,4 +1,4 @@
-/// One element of FROM.
+/// One item of a FROM clause.
 public indirect enum TableExpression: Equatable, Sendable {
   case table(TableReference)
   case query(SubqueryReference)
@@ -9,7 +9,7 @@ public indirect enum TableExpression: Equatable, Sendable {
 /// `[ONLY] schema.table [*] [AS] alias (columns) TABLESAMPLE …`.
 public struct TableReference: Equatable, Sendable {
   public var name: QualifiedName
-  /// Without the tables that inherit from it.
+  /// True for ONLY, which excludes tables that inherit from this one.
   public var isOnly: Bool = false
   public var alias: TableAlias?
   public var sample: TableSample?
@@ -24,7 +24,8 @@ public struct TableReference: Equatable, Sendable {
 
 /// `alias (a, b)` or, for functions, `alias (a int, b text)`.
 public struct TableAlias: Equatable, Sendable {
-  /// nil only for a function's `AS (a int, b text)`.
+  /// The alias name. Nil only for a function with just a column definition list, `AS (a int, b
+  /// text)`.
   public var name: Identifier?
   public var columns: [Identifier]
   /// Column definitions of a function that returns `record`.
@@ -39,7 +40,7 @@ public struct TableAlias: Equatable, Sendable {
   }
 }
 
-/// `a int COLLATE c`: a column that a function's caller or its declaration names.
+/// A column definition such as `a int COLLATE c`, in a function call or declaration.
 public struct FunctionColumn: Equatable, Sendable {
   public var name: Identifier
   public var type: TypeName
@@ -64,7 +65,7 @@ public struct SubqueryReference: Equatable, Sendable {
 
 /// `[LATERAL] f(…) [WITH ORDINALITY] AS alias`, `ROWS FROM (f(…), g(…) AS (a int))`.
 public struct FunctionReference: Equatable, Sendable {
-  /// One, unless ``isRowsFrom``.
+  /// The function calls. There is exactly one unless ``isRowsFrom`` is set.
   public var functions: [Item]
   public var isRowsFrom: Bool
   public var isLateral: Bool
@@ -72,9 +73,9 @@ public struct FunctionReference: Equatable, Sendable {
   public var alias: TableAlias?
   public var span: SyntaxSpan
 
-  /// Item, as the statement has it.
+  /// One function call in FROM or ROWS FROM, with its column definitions.
   public struct Item: Equatable, Sendable {
-    /// A call, or one of the expressions with a syntax of their own (`CURRENT_DATE`, `COALESCE`).
+    /// A function call, or a function-like expression such as `CURRENT_DATE` or `COALESCE`.
     public var expression: Expression
     public var definitions: [FunctionColumn]
   }
@@ -86,16 +87,16 @@ public struct Join: Equatable, Sendable {
   public var left: TableExpression
   public var right: TableExpression
   public var condition: Condition
-  /// `(a JOIN b …) AS alias`: hides the names of what it joins.
+  /// The alias in `(a JOIN b …) AS alias`, which hides the names of the joined tables.
   public var alias: TableAlias?
   public var span: SyntaxSpan
 
-  /// Which kind it is.
+  /// The join type.
   public enum Kind: Equatable, Sendable { case inner, left, right, full, cross }
 
-  /// What joins the two sides.
+  /// The join condition.
   public enum Condition: Equatable, Sendable {
-    /// CROSS JOIN only.
+    /// No condition, which is valid only for CROSS JOIN.
     case none
     case natural
     case on(Expression)

@@ -3,33 +3,34 @@ public struct CreateTableStatement: Equatable, Sendable {
   public var name: QualifiedName
   public var persistence: Persistence = .permanent
   public var ifNotExists = false
-  /// Columns, table constraints and LIKE clauses in the order in which they were written.
+  /// Columns, table constraints and LIKE clauses, in source order.
   public var elements: [TableElement] = []
   public var inherits: [QualifiedName] = []
-  /// `OF type`.
+  /// The composite type in `OF type`.
   public var ofType: QualifiedName?
-  /// `PARTITION OF parent`.
+  /// The parent table in `PARTITION OF parent`.
   public var partitionOf: QualifiedName?
   public var partitionBound: PartitionBound?
   public var partitionBy: PartitionKey?
-  /// `USING method`.
+  /// The table access method in `USING method`.
   public var accessMethod: Identifier?
   public var options: [OptionSetting] = []
   public var onCommit: OnCommit?
   public var tablespace: Identifier?
 
-  /// On commit, as the statement has it.
+  /// The ON COMMIT behavior of a temporary table.
   public enum OnCommit: Equatable, Sendable { case preserveRows, deleteRows, drop }
 }
 
-/// Table element, as the statement has it.
+/// One item in the parentheses of CREATE TABLE.
 public enum TableElement: Equatable, Sendable {
   case column(ColumnDefinition)
   case constraint(TableConstraint)
   case like(LikeClause)
 }
 
-/// `name type constraints`. In `CREATE TABLE OF` and partitions a column has no type of its own.
+/// A column definition, `name type constraints`. The type is nil in `CREATE TABLE OF` and
+/// `PARTITION OF`.
 public struct ColumnDefinition: Equatable, Sendable {
   public var name: Identifier
   public var type: TypeName?
@@ -39,14 +40,14 @@ public struct ColumnDefinition: Equatable, Sendable {
   public var span: SyntaxSpan
 }
 
-/// `CONSTRAINT name …` on a column.
+/// A column constraint, optionally named with `CONSTRAINT name`.
 public struct ColumnConstraint: Equatable, Sendable {
   public var name: Identifier?
   public var kind: Kind
   public var timing = ConstraintTiming()
   public var span: SyntaxSpan
 
-  /// Which kind it is.
+  /// The kind of column constraint.
   public enum Kind: Equatable, Sendable {
     case notNull
     case null
@@ -61,16 +62,16 @@ public struct ColumnConstraint: Equatable, Sendable {
   }
 }
 
-/// `CONSTRAINT name …` on a table.
+/// A table constraint, optionally named with `CONSTRAINT name`.
 public struct TableConstraint: Equatable, Sendable {
   public var name: Identifier?
   public var kind: Kind
   public var timing = ConstraintTiming()
-  /// `NOT VALID`.
+  /// True for `NOT VALID`, which skips checking existing rows.
   public var isNotValid = false
   public var span: SyntaxSpan
 
-  /// Which kind it is.
+  /// The kind of table constraint.
   public enum Kind: Equatable, Sendable {
     case check(Expression, noInherit: Bool)
     case unique([Identifier], IndexSettings, nullsNotDistinct: Bool)
@@ -82,7 +83,7 @@ public struct TableConstraint: Equatable, Sendable {
     case exclude(method: Identifier?, [Exclusion], IndexSettings, filter: Expression?)
   }
 
-  /// What is left out.
+  /// One `element WITH operator` item of an exclusion constraint.
   public struct Exclusion: Equatable, Sendable {
     public var element: IndexElement
     public var operatorName: OperatorName
@@ -96,7 +97,7 @@ public struct IndexSettings: Equatable, Sendable {
   public var tablespace: Identifier?
 }
 
-/// `DEFERRABLE INITIALLY DEFERRED`. nil: not written.
+/// A constraint's DEFERRABLE and INITIALLY options. Each is nil if not specified.
 public struct ConstraintTiming: Equatable, Sendable {
   public var isDeferrable: Bool?
   public var isInitiallyDeferred: Bool?
@@ -110,19 +111,19 @@ public struct ConstraintTiming: Equatable, Sendable {
 /// `REFERENCES t (…) MATCH FULL ON DELETE … ON UPDATE …`.
 public struct ForeignKeyReference: Equatable, Sendable {
   public var table: QualifiedName
-  /// Empty: the primary key.
+  /// The referenced columns. Empty means the primary key.
   public var columns: [Identifier] = []
   public var match: Match = .simple
   public var onDelete: Action = .noAction
   public var onUpdate: Action = .noAction
 
-  /// How much of a key may be null.
+  /// The MATCH type, which determines how nulls in a multicolumn foreign key are handled.
   public enum Match: Equatable, Sendable { case simple, full, partial }
 
-  /// What is done.
+  /// The referential action for ON DELETE or ON UPDATE.
   public enum Action: Equatable, Sendable {
     case noAction, restrict, cascade
-    /// Of some columns only, if any are named (ON DELETE).
+    /// SET NULL. In ON DELETE, a non-empty list limits it to those columns.
     case setNull([Identifier])
     case setDefault([Identifier])
   }
@@ -131,10 +132,11 @@ public struct ForeignKeyReference: Equatable, Sendable {
 /// `LIKE t INCLUDING DEFAULTS EXCLUDING INDEXES`.
 public struct LikeClause: Equatable, Sendable {
   public var table: QualifiedName
-  /// What is copied besides names, types and NOT NULL, after all INCLUDING and EXCLUDING.
+  /// The properties to copy besides column names, types and NOT NULL, after applying all INCLUDING
+  /// and EXCLUDING options.
   public var includes: Set<Part> = []
 
-  /// One part of it.
+  /// A table property that INCLUDING or EXCLUDING can name.
   public enum Part: String, Equatable, Sendable, CaseIterable {
     case comments, compression, constraints, defaults, generated, identity, indexes, statistics,
       storage
@@ -143,16 +145,16 @@ public struct LikeClause: Equatable, Sendable {
 
 /// `PARTITION BY RANGE (a, lower(b))`.
 public struct PartitionKey: Equatable, Sendable {
-  /// `list`, `range` or `hash`; the binder refuses others.
+  /// The partitioning strategy: `list`, `range` or `hash`. The binder rejects any other.
   public var strategy: Identifier
   public var elements: [IndexElement]
 }
 
-/// What a partition holds.
+/// The bound of a partition: `FOR VALUES …` or DEFAULT.
 public enum PartitionBound: Equatable, Sendable {
   case isDefault
   case values([Expression])
-  /// `MINVALUE` and `MAXVALUE` are columns of those names.
+  /// A range bound. `MINVALUE` and `MAXVALUE` are represented as column references.
   case range(from: [Expression], to: [Expression])
   case hash(modulus: Int, remainder: Int)
 }
@@ -168,14 +170,14 @@ public struct CreateTableAsStatement: Equatable, Sendable {
   public var options: [OptionSetting] = []
   public var onCommit: CreateTableStatement.OnCommit?
   public var tablespace: Identifier?
-  /// A query or EXECUTE.
+  /// The query or EXECUTE statement that supplies the rows.
   public var source: Statement
   public var withData = true
 }
 
-/// One key of an index: a column or an expression, with how it is ordered.
+/// One index key: a column or expression, with its ordering options.
 public struct IndexElement: Equatable, Sendable {
-  /// A ``Expression/Kind/column(_:)`` if a lone name was written.
+  /// The key expression, which is ``Expression/Kind/column(_:)`` for a plain column name.
   public var expression: Expression
   public var collation: QualifiedName?
   public var operatorClass: QualifiedName?
@@ -186,7 +188,7 @@ public struct IndexElement: Equatable, Sendable {
 
 /// `CREATE [UNIQUE] INDEX i ON t USING m (…) INCLUDE (…) WITH (…) WHERE …`.
 public struct CreateIndexStatement: Equatable, Sendable {
-  /// nil: made up from the table and the columns.
+  /// The index name, or nil to generate one from the table and column names.
   public var name: Identifier?
   public var table: QualifiedName
   public var isOnly = false
@@ -194,7 +196,7 @@ public struct CreateIndexStatement: Equatable, Sendable {
   public var isConcurrent = false
   public var ifNotExists = false
   public var nullsNotDistinct = false
-  /// nil: btree.
+  /// The index access method, or nil for the default, `btree`.
   public var method: Identifier?
   public var elements: [IndexElement] = []
   public var include: [IndexElement] = []
@@ -204,12 +206,12 @@ public struct CreateIndexStatement: Equatable, Sendable {
 }
 
 extension ColumnConstraint {
-  /// A constraint that the engine adds itself.
+  /// Creates a constraint generated by the engine, with no source span.
   public init(_ kind: Kind) { self.init(kind: kind, span: .none) }
 }
 
 extension TableConstraint {
-  /// A check that the engine adds itself.
+  /// Creates a CHECK constraint generated by the engine.
   public init(check: Expression, named name: Identifier, isNotValid: Bool) {
     self.init(
       name: name, kind: .check(check, noInherit: false), isNotValid: isNotValid, span: .none)

@@ -1,19 +1,20 @@
 /// A type as written: `integer`, `varchar(20)[]`, `interval day to second(3)`, `setof app.point`.
 ///
-/// Names that the grammar knows have become catalog names, as in PostgreSQL: `int` is
-/// `pg_catalog.int4`, `char` is `pg_catalog.bpchar` of length 1, `float(10)` is
-/// `pg_catalog.float4`, `timestamp with time zone` is `pg_catalog.timestamptz`.
+/// As in PostgreSQL, built-in type keywords are converted to catalog names: `int` to
+/// `pg_catalog.int4`, `char` to `pg_catalog.bpchar` of length 1, `float(10)` to
+/// `pg_catalog.float4`, and `timestamp with time zone` to `pg_catalog.timestamptz`.
 public struct TypeName: Equatable, Sendable {
   public var name: QualifiedName
-  /// `(20)`, `(10, 2)`: constants for the types that exist, names for types yet to be made.
+  /// The type modifiers, such as `(20)` or `(10, 2)`. Built-in types take constants, but the
+  /// grammar also allows names, for user-defined types.
   public var modifiers: [Expression]
   /// One element for each `[]`, with its bound if one was written. PostgreSQL ignores both the
   /// bounds and the number of dimensions.
   public var arrayBounds: [Int?]
   public var isSetOf: Bool
-  /// `table.column%TYPE`: ``name`` is the table, this is the column.
+  /// The column in `table.column%TYPE`, in which case ``name`` is the table.
   public var columnOfTable: Identifier?
-  /// For `interval`.
+  /// The field restriction of an `interval` type, such as DAY TO SECOND.
   public var intervalFields: IntervalFields?
   public var span: SyntaxSpan
 
@@ -33,7 +34,7 @@ public struct TypeName: Equatable, Sendable {
 
   public var isArray: Bool { !arrayBounds.isEmpty }
 
-  /// A type of `pg_catalog` without modifiers.
+  /// Returns the named `pg_catalog` type, without modifiers.
   public static func system(_ name: String, span: SyntaxSpan = .none) -> TypeName {
     TypeName(.system(name, span: span), span: span)
   }
