@@ -1,12 +1,12 @@
 import Samples
 
-/// Collections whose documents hold what is read together.
+/// The sample data as collections. Data that is read together is embedded in one document.
 struct DocumentSample: SampleWriter {
   private func quoted(_ text: String) -> String { "\"\(text)\"" }
 
   private func list(_ items: [String]) -> String { "[" + items.joined(separator: ", ") + "]" }
 
-  /// One statement for all documents of a collection. Their `_id`s keep it from being made twice.
+  /// One `insertMany` for a whole collection. The fixed `_id`s prevent loading the sample twice.
   private func insert(_ documents: [String], into collection: String) -> String {
     "db.\(collection).insertMany([\n  " + documents.joined(separator: ",\n  ") + "\n])"
   }

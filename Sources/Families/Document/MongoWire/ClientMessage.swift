@@ -13,19 +13,19 @@ import EngineAPI
 ///
 /// **Source:** MongoDB manual, "MongoDB Wire Protocol"; specifications/source/message/OP_MSG.md.
 struct ClientMessage {
-  /// As in MongoDB.
+  /// MongoDB's `maxMessageSizeBytes`.
   static let sizeBytesMax = 48_000_000
   static let headSizeBytes = 16
   private static let emptyRequest = DocumentRequest([:])
 
-  /// What is wrong with a message; the connection ends with it.
+  /// A malformed message, which closes the connection.
   struct Fault: Error {
-    /// What the answer is an answer to.
+    /// The `requestID` of the message, used as `responseTo` in the error reply.
     var id: Int32 = 0
     var reason: String
   }
 
-  /// Which form the answer has.
+  /// The message's opcode, which determines the format of the reply.
   enum Form: Int32 {
     case query = 2004
     case message = 2013
@@ -34,7 +34,7 @@ struct ClientMessage {
   private enum Flag {
     static let hasChecksum: UInt32 = 1
     static let needsNoAnswer: UInt32 = 2
-    /// Bits that a server must know, or refuse.
+    /// The required flag bits: a server must reject a message that sets one it does not recognize.
     static let required: UInt32 = 0xFFFF
   }
 
@@ -44,8 +44,8 @@ struct ClientMessage {
   var request: Result<DocumentRequest, EngineError> = .success(Self.emptyRequest)
   var wantsAnswer = true
 
-  /// Takes the first message.
-  /// - Returns: nil if it is not whole yet.
+  /// Parses the first message in `input`.
+  /// - Returns: nil if the message is incomplete.
   static func read(_ input: Span<UInt8>) throws(Fault) -> (message: ClientMessage, sizeBytes: Int)?
   {
     guard input.count >= headSizeBytes else { return nil }
@@ -143,7 +143,8 @@ struct ClientMessage {
     }
   }
 
-  /// What old drivers greet with, and new ones that do not know whom they talk to.
+  /// Parses `OP_QUERY`, which legacy drivers use, and current drivers use for the initial
+  /// handshake.
   private mutating func readQuery(_ content: ArraySlice<UInt8>) throws(Fault) {
     guard let nameEnd = content.dropFirst(4).firstIndex(of: 0),
       content.endIndex - nameEnd > 9 + 4,

@@ -7,16 +7,16 @@ import Workbench
 
 /// The server side of MongoDB's wire protocol. Each command and each response is a BSON document.
 ///
-///     hello ──► answered here, held back while a monitor waits for news
-///     rest  ──► session of the copy that `$db` names ──► engine
-///     getMore of a change stream with nothing new ──► held back until there is, or time is over
+///     hello ──► handled here; delayed while a monitor awaits a topology change
+///     other ──► session of the copy that `$db` names ──► engine
+///     getMore of an idle change stream ──► delayed until there is a change or a timeout
 ///
 /// Drivers use one logical session over several connections, so the engine stores a session's
 /// transaction and cursors under the session ID.
 final class MessageHandler: ProtocolHandler {
-  /// Databases about the server: which copy they mean is decided by who asks.
+  /// System databases. The client's session, not the database name, selects the copy of the data.
   private static let serverDatabases: Set<String> = ["admin", "config", "local", ""]
-  /// As long as MongoDB waits for a change if nobody says how long.
+  /// MongoDB's default `maxAwaitTimeMS` for a change stream.
   private static let waitLimitMilliseconds: Int64 = 1000
 
   private unowned let connection: Connection
@@ -28,12 +28,13 @@ final class MessageHandler: ProtocolHandler {
   /// The database of the last command.
   private var database = DatabaseName("")
 
-  /// An answer that waits for a reason to be given.
+  /// A reply that is delayed until something changes or its deadline passes.
   private struct HeldAnswer {
     var message: ClientMessage
     var request: DocumentRequest
     var untilMilliseconds: Int64
-    /// Nil for a greeting, which waits for a change of the topology instead of the data.
+    /// The delayed reply; nil for `hello`, which waits for a topology change instead of a data
+    /// change.
     var answer: [UInt8]?
     var changeCount: Int?
   }
@@ -84,7 +85,7 @@ final class MessageHandler: ProtocolHandler {
       document, to: message.id, message.form, number: answerCount, output: &connection.output)
   }
 
-  // Logins.
+  // MARK: - Authentication
 
   private func loginReply(to request: DocumentRequest) -> BSONDocument? {
     guard MongoLogin.commands.contains(request.name) else { return nil }
@@ -120,7 +121,7 @@ final class MessageHandler: ProtocolHandler {
     return greeting.setting("saslSupportedMechs", MongoLogin.mechanisms(of: user))
   }
 
-  // Greetings.
+  // MARK: - Handshake
 
   private func greet(_ request: DocumentRequest, in message: ClientMessage) {
     let hello: HelloRequest
@@ -158,7 +159,7 @@ final class MessageHandler: ProtocolHandler {
     write(addingMechanisms(to: answer, for: request).bytes, to: message)
   }
 
-  // Commands.
+  // MARK: - Commands
 
   private func run(_ request: DocumentRequest, in message: ClientMessage) {
     do throws(EngineError) {
@@ -178,18 +179,18 @@ final class MessageHandler: ProtocolHandler {
     }
   }
 
-  /// The session of the copy that a command is about.
+  /// Opens the session for the copy of the data that a command addresses.
   private func openSession(for request: DocumentRequest) throws(EngineError) -> ClientSession {
     let text = request.database ?? ""
     if text != database.text { database = try DatabaseName(text, for: client) }
     let id = request.sessionID
     var copy = database.copy
     if copy == nil, Self.serverDatabases.contains(database.name) {
-      // A transaction is committed in `admin`, wherever it has written.
+      // `commitTransaction` is sent to `admin`, so use the copy that the logical session last used.
       copy = id.flatMap { connection.notes[$0] } ?? client.copyName
       if copy == "" { copy = nil }
     } else if let id, connection.notes[id] != copy ?? "" {
-      // An empty note stands for the data itself: a pooled connection may have last used a copy.
+      // An empty note means the original data, since a pooled connection may have last used a copy.
       connection.notes[id] = copy ?? ""
     }
     if let session, copy == client.copyName { return session }
@@ -223,7 +224,7 @@ final class MessageHandler: ProtocolHandler {
     return cursor["nextBatch"]?.array?.isEmpty == true && cursor["id"]?.integer != 0
   }
 
-  // Waiting.
+  // MARK: - Delayed replies
 
   private func hold(_ answer: HeldAnswer) {
     held = answer
@@ -243,7 +244,7 @@ final class MessageHandler: ProtocolHandler {
     guard let answer = held.answer else { return writeGreeting(held.request, to: held.message) }
     if isOver { return write(answer, to: held.message) }
     run(held.request, in: held.message)
-    // The time goes on from where it began.
+    // Keep the original deadline if the reply is delayed again.
     guard self.held != nil else { return }
     self.held?.untilMilliseconds = held.untilMilliseconds
     client.wakeMilliseconds = held.untilMilliseconds

@@ -5,8 +5,8 @@ import RemoteClient
 import TLS
 import UnicodeText
 
-/// The client's side of MongoDB's protocol: one command per message. In a replica set it talks to
-/// the primary, and looks for the new one after a failover.
+/// The client side of MongoDB's wire protocol, with one command per message. In a replica set it
+/// connects to the primary, and finds the new one after a failover.
 ///
 /// **Source:** MongoDB specifications, "OP_MSG", "Authentication" and "Retryable Reads".
 final class MongoDBClient: ProtocolClient {
@@ -60,7 +60,7 @@ final class MongoDBClient: ProtocolClient {
     }
   }
 
-  /// Says hello, and logs in where the address names a user.
+  /// Performs the `hello` handshake, and authenticates if the address has a user name.
   private static func greet(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> BSONDocument {
     let address = dialer.address
     let settings = dialer.settings.mongoDB
@@ -132,7 +132,7 @@ final class MongoDBClient: ProtocolClient {
       let reply = try send(command)
       let code = reply["ok"]?.isTrue == true ? 0 : reply["code"]?.integer ?? 0
       hasLostPrimary = MongoDBSettings.suggestsFailover(code)
-      // Waiting does not make a secondary writable, nor initiate a replica set.
+      // Retrying cannot make a directly connected secondary writable, or initiate a replica set.
       let isHopeless = !member.isWritable && (settings.isDirect || member.hello["setName"] == nil)
       if !isHopeless,
         settings.isRetriable(command, code: code, message: reply["errmsg"]?.text ?? ""),
@@ -161,11 +161,11 @@ final class MongoDBClient: ProtocolClient {
     return try Self.exchange(command, over: wire)
   }
 
-  /// Sends a document and reads the one that answers it.
+  /// Sends a command and reads its reply.
   fileprivate static func exchange(_ command: BSONDocument, over wire: Wire) throws(EngineError)
     -> BSONDocument
   {
-    // Size, the request's number, the one that it answers, the code, flags; then a section's kind.
+    // `messageLength`, `requestID`, `responseTo`, `opCode` and flags, followed by the section kind.
     var head: [UInt8] = []
     for number in [Int32(truncatingIfNeeded: command.bytes.count + 21), 1, 0, messageCode, 0] {
       head.append(littleEndian: number)
@@ -181,7 +181,7 @@ final class MongoDBClient: ProtocolClient {
 }
 
 extension Wire {
-  /// - Throws: what a reply says with `ok: 0`.
+  /// - Throws: the server's error if the reply has `ok: 0`.
   fileprivate func run(_ command: BSONDocument) throws(EngineError) -> BSONDocument {
     let reply = try MongoDBClient.exchange(command, over: self)
     guard reply["ok"]?.isTrue == true else {

@@ -132,7 +132,7 @@ struct MongoDBSettings: Sendable {
     if Self.isPlainRead(command) { return retriesReads && Self.suggestsFailover(code) }
     // A command that has already started reports a rejection's code as "Not primary while …".
     guard !message.split(separator: " ").contains("while") else { return false }
-    // A transaction lives on one member, and a cursor too.
+    // A transaction or a cursor is pinned to one member.
     let isBound = command["autocommit"] != nil && command["startTransaction"] == nil
     return retriesWrites && Self.rejections.contains(code) && !isBound
       && command.firstName != "getMore" && !Self.writesOutput(command)

@@ -3,7 +3,8 @@ import DocumentEngine
 import EngineAPI
 import TLS
 
-/// The login of one connection. As on a server without `--auth`, it is optional.
+/// The authentication state of one connection. As on a server without `--auth`, logging in is
+/// optional.
 ///
 ///     saslStart ─► challenge ─► saslContinue ─► signature ─► (an empty saslContinue)
 ///
@@ -19,13 +20,13 @@ struct MongoLogin {
   static let commands: Set<String> = ["saslStart", "saslContinue", "logout", "connectionStatus"]
 
   private var exchange: Exchange?
-  /// The stored document of the user who has logged in.
+  /// The stored document of the authenticated user.
   private var user: BSONDocument?
 
   /// - Parameters:
-  ///   - nonce: unpredictable.
+  ///   - nonce: random bytes for the SCRAM server nonce.
   ///   - findUser: returns the stored document for a user name.
-  /// - Returns: nil unless the command is about the login.
+  /// - Returns: nil unless the request is an authentication command.
   mutating func reply(
     to request: DocumentRequest, nonce: [UInt8],
     findUser: (String) throws(EngineError) -> BSONDocument?
@@ -51,7 +52,7 @@ struct MongoLogin {
     }
   }
 
-  /// The value of `saslSupportedMechs` in a greeting.
+  /// The value of `saslSupportedMechs` in the `hello` reply.
   static func mechanisms(of user: BSONDocument) -> BSONValue {
     let names = Credentials.mechanisms.map(\.name)
     return .array(names.filter { user["credentials"]?.document?[$0] != nil }.map { .string($0) })

@@ -1,15 +1,15 @@
 import DocumentEngine
 
-/// The answer to `hello`: a replica set of one node, at the address where the client has found it.
+/// The reply to `hello`: a single-node replica set, at the address that the client connected to.
 ///
-/// Drivers want a replica set for transactions, change streams and writes that may be sent again.
-/// They go on to the addresses that this names, so it names the one that has just worked.
+/// Drivers require a replica set for transactions, change streams and retryable writes. They
+/// reconnect to the hosts listed here, so the reply lists the address that is known to work.
 ///
 /// **Source:** MongoDB specifications, "Server Discovery And Monitoring".
 struct ServerGreeting {
   static let commands: Set<String> = ["hello", "isMaster", "ismaster"]
 
-  /// It has changed since when this differs: never, while the process lives.
+  /// The `topologyVersion`. It is constant, because a single server's topology never changes.
   private static let version: BSONValue = [
     "processId": .objectID(ObjectID(high: 0x6C6F_7570_652D_646F, low: 0x632D_3031)),
     "counter": .int64(0),
@@ -20,8 +20,8 @@ struct ServerGreeting {
   var nowMilliseconds: Int64
 
   /// - Parameters:
-  ///   - command: the name that was asked for decides what the first field is called.
-  ///   - knowsHello: the driver has asked whether it may say `hello` from now on.
+  ///   - command: the command name, which selects `isWritablePrimary` or `ismaster` in the reply.
+  ///   - supportsHello: whether the driver sent `helloOk`.
   func answer(to command: String, knowsHello: Bool) -> BSONDocument {
     let time = BSONValue.timestamp(
       BSONTimestamp(seconds: UInt32(truncatingIfNeeded: nowMilliseconds / 1000), increment: 1))
@@ -42,13 +42,13 @@ struct ServerGreeting {
       ("maxMessageSizeBytes", .int32(Int32(ClientMessage.sizeBytesMax))),
       ("maxWriteBatchSize", 100_000), ("localTime", date), ("logicalSessionTimeoutMinutes", 30),
       ("connectionId", .int32(Int32(truncatingIfNeeded: connectionNumber))), ("minWireVersion", 0),
-      // That of MongoDB 7.0.
+      // Wire version 21 is MongoDB 7.0.
       ("maxWireVersion", 21), ("readOnly", false), ("ok", 1.0),
     ]
     return BSONDocument(fields)
   }
 
-  /// How long a driver wants to wait for news; nil if it wants to know at once.
+  /// How long an awaitable `hello` waits for a topology change; nil to reply immediately.
   /// - Parameter version: the topology version of a cluster's node; nil for a single server.
   static func waitLimitMilliseconds(of hello: HelloRequest, version: BSONValue?) -> Int64? {
     guard let wait = hello.wait, .document(wait.version) == version ?? Self.version else {

@@ -8,7 +8,7 @@ enum ServerMessage {
     static let message: Int32 = 2013
   }
 
-  /// Appends a document in the form that its request came in.
+  /// Appends a reply document, framed as `OP_MSG` or `OP_REPLY` to match the request.
   static func write(
     _ document: [UInt8], to id: Int32, _ form: ClientMessage.Form, number: Int32,
     output: inout [UInt8]
@@ -20,11 +20,11 @@ enum ServerMessage {
     output.append(littleEndian: id)
     output.append(littleEndian: isMessage ? Operation.message : Operation.reply)
     if isMessage {
-      // No flags, and a section that is a document.
+      // No flags, followed by one body section (kind 0).
       output.append(littleEndian: Int32(0))
       output.append(0)
     } else {
-      // The server knows how to wait; there is no cursor; from 0 on comes one document.
+      // The `AwaitCapable` flag, cursor ID 0, `startingFrom` 0, and one document.
       output.append(littleEndian: Int32(8))
       output.append(littleEndian: Int64(0))
       output.append(littleEndian: Int32(0))
@@ -33,10 +33,10 @@ enum ServerMessage {
     output.append(contentsOf: document)
   }
 
-  /// Errors that end a command from outside, by the names that the engine has for them.
+  /// MongoDB's codes for errors that interrupt a command, by the engine's error name.
   private static let codes: [String: Int32] = ["Interrupted": 11601, "MaxTimeMSExpired": 50]
 
-  /// `{ok: 0, …}` for what is no answer of the engine.
+  /// The `{ok: 0, …}` reply for an error that the engine did not turn into a reply itself.
   static func refusal(_ error: EngineError) -> BSONDocument {
     let name = error.code == EngineError.interrupted().code ? "Interrupted" : error.code
     let code = codes[name]
@@ -49,7 +49,7 @@ enum ServerMessage {
     ]
   }
 
-  /// What browsers get that are sent here.
+  /// The HTTP response for a browser that connects to this port.
   static let page = Array(
     ("HTTP/1.0 200 OK\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n"
       + "It looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n")

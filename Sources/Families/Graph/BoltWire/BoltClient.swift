@@ -2,16 +2,17 @@ import EngineAPI
 import GraphEngine
 import RemoteClient
 
-/// The client's side of Bolt, versions 4.4 to 5.4.
+/// The client side of Bolt, versions 4.4 to 5.4.
 ///
 /// With `bolt://` it stays with the server that the address names. With `neo4j://` it sends every
 /// query to the database's leader, which it looks up again when a server refuses a write.
 ///
 /// **Source:** Neo4j documentation, "Bolt message specification".
 final class BoltClient: ProtocolClient {
-  /// 5.4 to 5.0, and 4.4.
+  /// The Bolt versions offered in the handshake: 5.4 down to 5.0, and 4.4.
   private static let proposals: [UInt8] = [0, 4, 4, 5, 0, 0, 4, 4] + [0, 0, 0, 0, 0, 0, 0, 0]
-  /// The leader in the routing table does not respond. Nothing was sent to it.
+  /// The error code for a leader in the routing table that does not respond. Nothing was sent to
+  /// it.
   private static let unreachableLeader = "ServiceUnavailable"
   /// Errors that mean that the routing table is out of date.
   private static let staleRoute: Set = [
@@ -27,7 +28,7 @@ final class BoltClient: ProtocolClient {
   private(set) var wire: Wire
   private(set) var product = "Neo4j"
   private(set) var isInTransaction = false
-  /// Whether ``wire`` is known to lead to the leader of the current database.
+  /// Whether ``wire`` is known to be connected to the leader of the current database.
   private var isAtLeader = false
 
   init(_ dialer: Dialer) throws(EngineError) {
@@ -42,7 +43,8 @@ final class BoltClient: ProtocolClient {
     }
   }
 
-  /// Moves to the leader. During an election there is none, and the current server gets the query.
+  /// Connects to the leader. During an election there is none, and the current server gets the
+  /// query.
   private func routeIfNeeded() throws(EngineError) {
     guard dialer.settings.isRouted, !isAtLeader, !isInTransaction else { return }
     let request = [dialer.settings.routingContext(at: wire.place), .array([]), database]
@@ -83,7 +85,7 @@ final class BoltClient: ProtocolClient {
     dialer.address.path.isEmpty ? [:] : ["db": .text(dialer.address.path)]
   }
 
-  /// - Returns: what the server says it is.
+  /// - Returns: the server's agent string from the reply to HELLO.
   private static func logIn(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> String? {
     try wire.send(BoltVersion.magic + proposals)
     guard
@@ -116,7 +118,7 @@ final class BoltClient: ProtocolClient {
   /// - Parameter words: `begin`, `commit`, `rollback`, `use NAME` or `run QUERY PARAMETERS`.
   func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let name = (words.first ?? []).text
-    // A message that does not fit the state would end the connection.
+    // Check the transaction state here, because an out-of-state message would close the connection.
     if name != "run", isInTransaction != ["commit", "rollback"].contains(name) {
       throw isInTransaction
         ? EngineError("TransactionStartFailed", .usage, "There is already an open transaction")
@@ -193,8 +195,8 @@ final class BoltClient: ProtocolClient {
     return .tag(name.uppercased(), notices: [])
   }
 
-  /// - Returns: the field of each RECORD, and that of the SUCCESS behind them.
-  /// - Throws: what a FAILURE says.
+  /// - Returns: the field of each RECORD, followed by that of the final SUCCESS.
+  /// - Throws: the error in a FAILURE response.
   private static func exchange(_ request: BoltRequest, _ fields: [[UInt8]], over wire: Wire)
     throws(EngineError) -> [[UInt8]]
   {
@@ -205,7 +207,7 @@ final class BoltClient: ProtocolClient {
       while case let size = try wire.number(UInt16.self), size > 0 {
         message += try wire.take(size)
       }
-      // An empty one is a sign of life.
+      // An empty message is a NOOP keep-alive.
       if message.isEmpty { continue }
       answers.append(Array(message.dropFirst(2)))
       switch message.dropFirst().first.flatMap(BoltResponse.init) {

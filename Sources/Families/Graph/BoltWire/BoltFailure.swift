@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Errors as Neo4j's drivers tell them apart: `Neo.ClientError.Statement.SyntaxError`.
+/// Maps engine errors to Neo4j status codes, such as `Neo.ClientError.Statement.SyntaxError`.
 ///
 /// **Source:** Neo4j documentation, "Status codes".
 enum BoltFailure {
@@ -31,7 +31,7 @@ enum BoltFailure {
     ("Neo.TransientError.Transaction", ["LockAcquisitionTimeout"]),
   ]
 
-  /// Errors that have another name there.
+  /// Engine error codes whose Neo4j status code has a different name.
   private static let others = [
     "ConstraintVerificationFailed": "Neo.ClientError.Schema.ConstraintValidationFailed",
     "IndexBelongsToConstraint": "Neo.ClientError.Schema.ForbiddenOnConstraintIndex",
@@ -65,7 +65,7 @@ enum BoltFailure {
     }
   }
 
-  /// The message, with the place where it has one, as Neo4j points to it:
+  /// The error message, with its position in the query (if any) in Neo4j's format:
   ///
   ///     Variable `m` not defined (line 1, column 18 (offset: 17))
   ///     "MATCH (n) RETURN m"

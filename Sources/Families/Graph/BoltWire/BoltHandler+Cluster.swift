@@ -30,7 +30,7 @@ extension BoltHandler {
     }.max() ?? 0
   }
 
-  /// Answers ROUTE with the result of the routing procedure.
+  /// Responds to ROUTE with the result of the routing procedure.
   ///
   /// Neo4j names the home database if the request names none. Drivers then resolve it again for
   /// each session, and only at their initial address, which must therefore lead to several servers.

@@ -3,9 +3,9 @@ import GraphEngine
 import Server
 import Workbench
 
-// Queries and transactions.
+// Handles the Bolt messages for queries and transactions.
 extension BoltHandler {
-  /// What may stand for the one database that there is.
+  /// The names that are accepted for the single database.
   private static let databaseNames: Set<String> = ["", "neo4j", "system"]
 
   static func refusal(ofDatabase text: String) -> EngineError? {
@@ -16,7 +16,7 @@ extension BoltHandler {
       hint: "There is one database, neo4j; `\(text)@test` is a copy of it.")
   }
 
-  /// The session of the copy that a database's name asks for.
+  /// Opens the session for the copy of the data that the `db` option names.
   func openSession(_ options: Value) throws(EngineError) -> ClientSession {
     let text = options["db"]?.string ?? ""
     database = text
@@ -43,9 +43,10 @@ extension BoltHandler {
       var request = try CypherRequest(&reader)
       let options = try reader.metadata()
       query = request.query
-      // A transaction stays where it has begun, whatever its queries say.
+      // A transaction keeps the database that it began in, regardless of the options of its
+      // queries.
       let session = try openSession(transaction == nil ? options : ["db": .text(database)])
-      // What a client has left unread of its last query, it will not ask for.
+      // Outside a transaction, a new query discards the unread results of earlier ones.
       if transaction == nil { results = [:] }
       request.options = if let transaction { transaction } else { try queryOptions(options) }
       session.run(request: request) { [unowned self] answer in
@@ -55,7 +56,7 @@ extension BoltHandler {
         case .failure(let error): fail(error)
         }
       }
-      // A cluster has several kinds of waits, and ends each of them itself.
+      // A cluster has several kinds of waits, and times them out itself.
       if session.isWaiting, !isInCluster() {
         connection.client.wakeMilliseconds =
           connection.client.nowMilliseconds + Int64(CypherRequest.lockTimeoutSeconds) * 1000
@@ -65,7 +66,7 @@ extension BoltHandler {
     }
   }
 
-  /// Tells of the columns; the rows are asked for.
+  /// Responds to RUN with the column names. The client fetches the rows with PULL.
   private func begin(_ outcome: Outcome) {
     guard let result = BoltResult(outcome) else {
       return fail(
@@ -78,7 +79,7 @@ extension BoltHandler {
     succeed(PackStreamWriter.map(adding: fields))
   }
 
-  /// - Parameter number: of the result; nil or -1 for the last one.
+  /// - Parameter number: the query ID (`qid`) of the result; nil or -1 for the last one.
   func hand(out count: Int64, of number: Int64?, isRead: Bool) {
     let number = number.flatMap { $0 < 0 ? nil : $0 } ?? lastResult
     guard var result = results.removeValue(forKey: number) else {
@@ -97,7 +98,7 @@ extension BoltHandler {
     succeed(PackStreamWriter.map(result.summary, adding: fields))
   }
 
-  // Transactions.
+  // MARK: - Transactions
 
   func begin(_ options: Value) {
     query = []
@@ -138,7 +139,7 @@ extension BoltHandler {
     }
   }
 
-  /// Rolls back what is open; the engine may have done so already.
+  /// Rolls back the open transaction, which the engine may have aborted already.
   func finishTransaction(then resume: @escaping () -> Void) {
     guard let session, transaction != nil else { return resume() }
     transaction = nil
@@ -146,7 +147,7 @@ extension BoltHandler {
     session.run(statement.span) { _ in resume() }
   }
 
-  // Waiting for another transaction.
+  // MARK: - Lock waits
 
   func pollPending() {
     guard let deadline = connection.client.wakeMilliseconds,

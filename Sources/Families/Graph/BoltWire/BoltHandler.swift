@@ -5,8 +5,8 @@ import Workbench
 
 /// The server side of Neo4j's Bolt protocol, versions 4.4 and 5.0 to 5.4.
 ///
-///     handshake ─► HELLO, LOGON ─► RUN, PULL, PULL …      ─► answers in the order of the requests
-///                                  BEGIN, RUN …, COMMIT        a failure: ignored up to RESET
+///     handshake ─► HELLO, LOGON ─► RUN, PULL, PULL …      ─► responses in request order
+///                                  BEGIN, RUN …, COMMIT        on failure: IGNORED until RESET
 ///
 /// **Source:** Neo4j documentation, "Bolt protocol": Message specification, Server state.
 final class BoltHandler: ProtocolHandler {
@@ -14,19 +14,19 @@ final class BoltHandler: ProtocolHandler {
 
   unowned let connection: Connection
   private var version: BoltVersion?
-  /// What HELLO has set for all requests.
+  /// The default options for all requests, set by HELLO.
   private(set) var defaults = CypherRequest.Options()
   private var isGreeted = false
-  /// Something has failed, and nothing is done until the client says that it knows.
+  /// Whether the connection is in the FAILED state, in which requests are ignored until RESET.
   private var hasFailed = false
   /// The options of the open transaction; nil if there is none.
   var transaction: CypherRequest.Options?
   var results: [Int64: BoltResult] = [:]
   var lastResult: Int64 = -1
-  /// What runs, for the place of an error.
+  /// The text of the running query, used to report error positions.
   var query: [UInt8] = []
   var session: ClientSession?
-  /// The name that was last asked for.
+  /// The database name of the last request.
   var database = ""
 
   init(_ connection: Connection) { self.connection = connection }
@@ -62,8 +62,8 @@ final class BoltHandler: ProtocolHandler {
     return bytes.count
   }
 
-  /// Joins the chunks of the first message.
-  /// - Returns: nil if it is not whole yet; an empty one is a sign of life.
+  /// Reassembles the first message in `input` from its chunks.
+  /// - Returns: nil if the message is incomplete. An empty message is a NOOP keep-alive.
   private static func message(in input: Span<UInt8>) throws(EngineError)
     -> (message: [UInt8], sizeBytes: Int)?
   {
@@ -145,7 +145,7 @@ final class BoltHandler: ProtocolHandler {
     succeed(PackStreamWriter.encoded(.document(answer)))
   }
 
-  /// Where the servers are: here, as the client has called it.
+  /// Handles ROUTE. A single server lists itself, at the address that the client used.
   private func route(_ context: Value, _ options: Value) {
     let request: (address: String?, policy: String?, database: String?)
     do throws(EngineError) {
@@ -165,7 +165,7 @@ final class BoltHandler: ProtocolHandler {
     succeed(PackStreamWriter.encoded(["rt": table]))
   }
 
-  // Answers.
+  // MARK: - Responses
 
   func write(_ response: BoltResponse, _ field: [UInt8]? = nil) {
     connection.output.append(boltMessage: response.rawValue, field.map { [$0[...]] } ?? [])
@@ -182,7 +182,7 @@ final class BoltHandler: ProtocolHandler {
     write(.failure, PackStreamWriter.encoded(["code": .text(code), "message": .text(message)]))
   }
 
-  /// Forgets all that is open, and goes on.
+  /// Handles RESET: discards open results, rolls back the transaction and clears the FAILED state.
   private func reset() {
     results = [:]
     finishTransaction { [unowned self] in

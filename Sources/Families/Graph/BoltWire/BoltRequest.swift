@@ -1,4 +1,4 @@
-/// Requests by their tags.
+/// The tags of a Bolt client's messages.
 enum BoltRequest: UInt8 {
   case hello = 0x01
   case goodbye = 0x02

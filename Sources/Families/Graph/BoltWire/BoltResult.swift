@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// Rows that a client takes as it likes.
+/// A buffered query result that the client consumes with PULL or DISCARD.
 struct BoltResult {
   private let rows: [UInt8]
   private var place = 0
-  /// What follows the last row, as a map.
+  /// The summary metadata sent after the last row, as an encoded map.
   let summary: [UInt8]
-  /// Names of the columns, as a list.
+  /// The column names, as an encoded list.
   let columns: [UInt8]
 
-  /// - Returns: nil unless the engine's answer has the three parts that it should.
+  /// - Returns: nil unless the engine's reply consists of columns, rows and a summary.
   init?(_ outcome: Outcome) {
     guard case .reply(.array(let parts)) = outcome, parts.count == 3,
       case .bulk(let columns) = parts[0], case .bulk(let rows) = parts[1],
@@ -23,10 +23,10 @@ struct BoltResult {
   /// The encoded rows, starting at the first one's list of values.
   var firstRow: [UInt8] { Array(rows.dropFirst(4)) }
 
-  /// Sends rows.
+  /// Consumes rows, sending each as a RECORD message.
   /// - Parameters:
-  ///   - count: negative for all.
-  ///   - isRead: they are left out otherwise.
+  ///   - count: the number of rows, or a negative value for all.
+  ///   - sendsRecords: true for PULL; false for DISCARD, which skips the rows.
   mutating func take(_ count: Int64, isRead: Bool, to output: inout [UInt8]) {
     var left = count
     while !isAtEnd, left != 0 {

@@ -1,4 +1,4 @@
-/// The version that client and server agree on before the first message.
+/// The Bolt protocol version, negotiated in the handshake before the first message.
 ///
 ///     60 60 B0 17 │ 00 00 01 FF │ 00 08 08 05 │ 00 02 04 04 │ 00 00 00 03
 ///                                  5.8 to 5.0    4.4 to 4.2    3.0
@@ -7,7 +7,7 @@
 struct BoltVersion: Equatable {
   static let sizeBytes = 20
   static let magic: [UInt8] = [0x60, 0x60, 0xB0, 0x17]
-  /// By their major numbers, the minor ones that are spoken.
+  /// The supported minor versions, by major version.
   private static let spoken: [Int: ClosedRange<Int>] = [4: 4...4, 5: 0...4]
 
   var major: Int
@@ -15,7 +15,8 @@ struct BoltVersion: Equatable {
 
   static func isGreeting(_ input: [UInt8]) -> Bool { input.starts(with: magic) }
 
-  /// The best of the first proposal that is spoken at all: they come in the client's order.
+  /// Chooses the highest supported version in the first acceptable proposal. Proposals are in the
+  /// client's order of preference.
   init?(choosingFrom input: [UInt8]) {
     for start in stride(from: 4, to: Self.sizeBytes, by: 4) {
       let (range, minor, major) = (Int(input[start + 1]), Int(input[start + 2]), input[start + 3])
@@ -28,9 +29,9 @@ struct BoltVersion: Equatable {
     return nil
   }
 
-  /// The answer.
+  /// The server's handshake response.
   var bytes: [UInt8] { [0, 0, UInt8(minor), UInt8(major)] }
 
-  /// Who logs on does so by a message of its own.
+  /// Whether authentication uses a separate LOGON message, as it does from version 5.1 on.
   var hasLogon: Bool { major == 5 && minor > 0 }
 }

@@ -13,7 +13,7 @@ public let boltWire: WireProtocol = {
       return [("NEO4J_URI", address), ("NEO4J_URL", address)]
     },
     clusterVariables: { cluster in
-      // The driver asks this node for the routing table.
+      // The driver fetches the routing table from this node.
       let address = "neo4j://\(cluster.all[0])"
       return [("NEO4J_URI", address), ("NEO4J_URL", address)]
     })
@@ -51,8 +51,8 @@ extension ConnectionSettings {
   /// Whether the scheme is `neo4j`, which asks for a routing table.
   var isRouted: Bool { address.scheme.hasPrefix("neo4j") }
 
-  /// The `routing` field of HELLO and ROUTE. A single server returns its `address` as the leader,
-  /// so of the hosts that the user has named, it must be the one that responds.
+  /// The `routing` field of HELLO and ROUTE. A single server returns this `address` as the leader,
+  /// so it must be the host that responded, among those that the user listed.
   func routingContext(at place: ServerAddress.Place) -> Value {
     let named = address.places.contains(place) ? place : address.places[0]
     var fields: [Value.Field] = [.init("address", .text("\(named)"))]
@@ -62,7 +62,7 @@ extension ConnectionSettings {
 }
 
 extension CatalogQuery {
-  /// Cells are literals in single quotes.
+  /// Result cells are single-quoted literals, so each query strips the quotes.
   fileprivate static let all = [
     CatalogQuery("CALL db.labels()", each: { "CREATE (:`\($0.dropFirst().dropLast())`)" }),
     CatalogQuery(

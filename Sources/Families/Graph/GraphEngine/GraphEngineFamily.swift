@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Neo4j 5 in one process: the `cypher` family.
+/// The `cypher` family: an in-process graph engine that is compatible with Neo4j 5.
 public let graphEngineFamily = Family(
   graphNames, system: "Neo4j 5",
   summary: "a property graph, queried with Cypher patterns",

@@ -1,2 +1,2 @@
-/// The Neo4j version that clients are told. Libraries choose their queries by it.
+/// The Neo4j version reported to clients. Libraries choose their queries based on it.
 package let cypherServerVersion = "5.24.0"

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What stands behind an operator: `$in`, `$type`, `$mod`, `$elemMatch` and their kin.
+/// Parses the operands of `$in`, `$type`, `$mod`, `$elemMatch` and similar operators.
 extension FilterParser {
   func oneOf(_ name: String, _ value: BSONValue) throws(EngineError) -> Condition {
     guard let elements = value.array else { throw .server(.badValue, "\(name) needs an array") }
@@ -94,7 +94,7 @@ extension FilterParser {
     return .remainder(divisor: numbers[0], numbers[1])
   }
 
-  /// A number without its decimals; nil if it is none or has no room in 64 bits.
+  /// Truncates a number toward zero. Returns nil if it is NaN or does not fit in 64 bits.
   static func truncated(_ number: BSONNumber) -> Int64? {
     switch number {
     case .int32(let value): Int64(value)
@@ -131,7 +131,7 @@ extension FilterParser {
       throw .server(.badValue, "$elemMatch needs an Object")
     }
     let first = document.firstName ?? ""
-    // These ask something of documents, the others of values.
+    // These operators apply to whole documents; all others apply to values.
     let isAboutDocuments = ["$and", "$or", "$nor", "$where", "$expr", "$comment"].contains(first)
     guard Self.hasOperators(document), !isAboutDocuments else {
       if first == "$where" {

@@ -1,13 +1,13 @@
 import EngineAPI
 
-/// Reads queries: `{age: {$gt: 5}, $or: […]}`.
+/// Parses query filters such as `{age: {$gt: 5}, $or: […]}`.
 ///
 /// **Source:** MongoDB 7.0, db/matcher/expression_parser.cpp.
 struct FilterParser {
   let context: CommandContext
-  /// Variables that `$expr` may use.
+  /// The parser for `$expr`, with the variables that are in scope.
   var expressions: ExpressionParser
-  /// The values of those variables, if the planner needs the bounds of `$expr`.
+  /// The values of the `$expr` variables, if the planner needs index bounds for `$expr`.
   private let scope: ExpressionScope?
 
   init(
@@ -31,7 +31,7 @@ struct FilterParser {
     return parts.count == 1 ? parts[0] : .and(parts)
   }
 
-  // MARK: - Operators over whole documents
+  // MARK: - Top-level operators
 
   private func parse(operator name: String, _ value: BSONValue) throws(EngineError) -> Filter? {
     switch name {
@@ -88,7 +88,7 @@ struct FilterParser {
     }
   }
 
-  /// Equalities with one path are a single condition: `{$or: [{a: 1}, {a: 2}]}` is `$in`.
+  /// Rewrites an `$or` of equalities on one path, such as `{$or: [{a: 1}, {a: 2}]}`, to `$in`.
   private static func merged(_ parts: [Filter]) -> Filter {
     var (path, values) = (String?.none, [BSONValue]())
     for part in parts {
@@ -119,10 +119,10 @@ struct FilterParser {
 
   // MARK: - Fields
 
-  /// Whether a document is a list of operators and no value to compare with.
+  /// Whether a document is a set of operators rather than a literal to compare with.
   static func hasOperators(_ document: BSONDocument) -> Bool {
     guard document.sizeBytes > 6, document.bytes[5] == UInt8(ascii: "$") else { return false }
-    // References are values.
+    // A DBRef is a literal value, although its field names start with `$`.
     let first = document.firstName ?? ""
     return !["$ref", "$id", "$db"].contains(first)
   }
@@ -140,9 +140,9 @@ struct FilterParser {
 
   /// One operator on a path.
   enum Part {
-    /// Some value of the path meets the condition.
+    /// At least one value at the path satisfies the condition.
     case met(Condition)
-    /// At least one of the parts does not hold. Each of them looks at all values of the path.
+    /// At least one of the parts is false. Each part is evaluated over all values at the path.
     case not([Part])
 
     init(condition: Condition, isNegated: Bool = false) {
@@ -157,7 +157,7 @@ struct FilterParser {
       }
     }
 
-    /// The same test of a single value, for `$elemMatch`.
+    /// This operator as a condition on a single value, for `$elemMatch`.
     var condition: Condition {
       switch self {
       case .met(let condition): condition
@@ -166,7 +166,7 @@ struct FilterParser {
     }
   }
 
-  /// Reads `{$gt: 5, $lt: 10}`.
+  /// Parses an operator document such as `{$gt: 5, $lt: 10}`.
   func conditions(_ document: BSONDocument, _ path: String) throws(EngineError) -> [Part] {
     var parts: [Part] = []
     for (name, value) in document {
@@ -176,7 +176,7 @@ struct FilterParser {
           throw .server(.badValue, "$options needs a $regex")
         }
       case "$maxDistance", "$minDistance", "$uniqueDocs":
-        // The near operator reads them.
+        // These options are parsed together with `$near`, `$nearSphere` or `$geoNear`.
         guard document.names.contains(where: ["$near", "$nearSphere", "$geoNear"].contains) else {
           try context.refuseUnlessStored(.server(.badValue, "\(name) needs $near or $nearSphere"))
           continue

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// What documents must look like: `$jsonSchema`, and validators made of it.
+/// A parsed `$jsonSchema`, used in filters and collection validators.
 ///
 /// **Source:** JSON Schema, draft 4, with MongoDB's `bsonType`; MongoDB 7.0 manual, "$jsonSchema".
 final class JSONSchema {
@@ -25,7 +25,7 @@ final class JSONSchema {
   private let one: [JSONSchema]
   private let not: JSONSchema?
 
-  /// A number that something is held against.
+  /// A minimum or maximum for a number, a string length, or a count of items or properties.
   struct Bound {
     enum Kind { case minimum, maximum, length, items, properties }
 
@@ -56,13 +56,13 @@ final class JSONSchema {
     (all, any, one, not) = (parts.all, parts.any, parts.one, parts.not)
   }
 
-  // MARK: - Checking
+  // MARK: - Validation
 
   func accepts(_ document: UnsafeRawPointer) throws(EngineError) -> Bool {
     try complaint(BSONView(.document, document)) == nil
   }
 
-  /// What is wrong with a value: `name: fails 'minimum'`; nil if nothing is.
+  /// Describes the first rule that a value violates, or returns nil if the value is valid.
   func complaint(_ view: BSONView, at path: String = "") throws(EngineError) -> String? {
     let place = path.isEmpty ? "the document" : "'\(path)'"
     if let types, !types.contains(view.type) {

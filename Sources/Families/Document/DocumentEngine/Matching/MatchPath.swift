@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// Asks something of an encoded document.
+/// A predicate over an encoded document.
 typealias DocumentTest = (_ document: UnsafeRawPointer) throws(EngineError) -> Bool
-/// Asks something of a value; nil where there is none.
+/// A predicate over a value, which is nil for a missing field.
 typealias ValueTest = (_ value: BSONView?) throws(EngineError) -> Bool
 
-/// A dotted path in a query: it goes through arrays by itself.
+/// A dotted path in a filter, with implicit array traversal.
 ///
 ///     {a: [{b: 1}, {b: [2, 3]}]}   a.b  ─►  1, 2, 3, [2, 3]
 ///
-/// A number in it names an element as well as a field. Where the path leads to no value outside of
-/// arrays, the test is asked about nil, once.
+/// A numeric component matches an array index as well as a field name. If the path is missing
+/// outside any array, the predicate is called once with nil.
 ///
 /// **Source:** MongoDB 7.0, db/matcher/path.cpp.
 final class MatchPath {
   let text: String
   let names: [FieldName]
   private let numbers: [Int?]
-  /// An array at the end is looked into; the test sees its elements, then the whole.
+  /// Whether a leaf array is traversed: the predicate sees each element, then the whole array.
   private let looksIntoLast: Bool
-  /// Is told which element of an array it was; nil if nobody asks.
+  /// Receives the index of the matching array element; nil if the caller does not need it.
   private let details: MatchDetails?
 
   init(_ text: String, looksIntoLast: Bool = true, details: MatchDetails? = nil) {
@@ -31,7 +31,7 @@ final class MatchPath {
     numbers = parts.map(FieldPath.position)
   }
 
-  /// Whether any value at the path passes a test.
+  /// Whether any value at the path satisfies the predicate.
   @inline(__always)
   func any(in document: UnsafeRawPointer, _ test: ValueTest) throws(EngineError) -> Bool {
     guard names.count == 1 else { return try any(in: document, 0, test) }
@@ -59,15 +59,15 @@ final class MatchPath {
     return try test(nil)
   }
 
-  /// - Parameter next: the name that is looked for in the array's elements; behind the last for the
-  ///   elements themselves.
+  /// - Parameter next: the index of the path component to look up in each element, or `names.count`
+  ///   to test the elements themselves.
   private func any(of array: BSONView, _ next: Int, _ test: ValueTest) throws(EngineError) -> Bool {
     var elements = array.elements
     var index = 0
     while let element = elements.next() {
       if try any(at: element.view, index, next, test) {
-        // The outermost array counts: it is left last.
-        // An element that the path names by its position does not count.
+        // The outermost array returns last, so its index wins. An element that the path selects by
+        // position is not recorded.
         if let details, next == names.count || numbers[next] != index {
           details.elementIndex = index
         }
@@ -84,7 +84,7 @@ final class MatchPath {
     if next == names.count { return try test(element) }
     if element.type == .document, try any(in: element.start, next, test) { return true }
     guard numbers[next] == index else { return false }
-    // An element that is named by its position is tested as a whole, also if it is an array.
+    // An element selected by position is tested as a whole, even if it is an array.
     if next == names.count - 1 { return try test(element) }
     switch element.type {
     case .document: return try any(in: element.start, next + 1, test)
@@ -94,8 +94,8 @@ final class MatchPath {
   }
 }
 
-/// What a filter found out while it matched, for `$` in updates and projections.
+/// Details recorded during a match, for the positional `$` operator in updates and projections.
 final class MatchDetails {
-  /// The element of the outermost array that made the last test pass.
+  /// The index, in the outermost array, of the element that satisfied the last predicate.
   var elementIndex: Int?
 }

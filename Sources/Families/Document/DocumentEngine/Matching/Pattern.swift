@@ -11,7 +11,7 @@ struct Pattern {
   let source: String
   let options: String
   private let expression: PCREPattern
-  /// The text that it stands for, if all of it is plain: `^abc`, `abc`.
+  /// The literal text at the start of the pattern: `abc` for both `^abc` and `abc`.
   private let literal: [UInt8]
   private let isAnchored: Bool
   private let isLiteral: Bool
@@ -19,7 +19,7 @@ struct Pattern {
 
   private var budget: StatementBudget? { context?.isInterruptible == true ? context?.budget : nil }
 
-  /// - Parameter context: its budget can stop a search.
+  /// - Parameter context: supplies the statement budget, which can interrupt a search.
   /// - Parameter name: the aggregation operator, which has its own error for an invalid pattern.
   init(
     _ source: String, _ options: String, _ context: CommandContext? = nil,
@@ -53,19 +53,20 @@ struct Pattern {
     isAnchored = source.hasPrefix("^")
     let body = Array(source.utf8.dropFirst(isAnchored ? 1 : 0))
     let count = Self.plainCount(body)
-    // An `x` would pass over blanks, an `m` look behind each line.
+    // Options `x` (ignores whitespace) and `m` (`^` matches on every line) rule out a literal
+    // prefix.
     let isPlain = options.allSatisfy { $0 == "s" || $0 == "u" }
     literal = isPlain ? Array(body.prefix(count)) : []
     isLiteral = isPlain && count == body.count
   }
 
-  /// How many bytes at the start stand for themselves. A quantifier takes the last one with it.
+  /// The length in bytes of the literal prefix, excluding a last character that has a quantifier.
   private static func plainCount(_ body: [UInt8]) -> Int {
     for (index, byte) in body.enumerated() {
       let isPlain = ASCII.isWord(byte) || byte >= 0x80 || " -_:;,@/=&%#'\"!<>~`".utf8.contains(byte)
       if isPlain { continue }
       if body.contains(UInt8(ascii: "|")) { return 0 }
-      // A quantifier also reaches across a comment or an empty quotation.
+      // A quantifier also applies across a comment or an empty `\Q\E`.
       let marks = ["*", "?", "{", "(?#", "\\E", "\\Q"]
       guard marks.contains(where: { body[index...].starts(with: $0.utf8) }) else { return index }
       return body[..<index].lastIndex { !UTF8.isContinuation($0) } ?? 0
@@ -73,7 +74,7 @@ struct Pattern {
     return body.count
   }
 
-  /// What every match begins with; nil if that can't be told.
+  /// The prefix that every matching string starts with, or nil if there is no known prefix.
   var prefix: [UInt8]? { isAnchored && !literal.isEmpty ? literal : nil }
 
   func matches(_ text: UnsafeRawBufferPointer) throws(EngineError) -> Bool {
@@ -86,7 +87,7 @@ struct Pattern {
     } catch { throw Self.error(error) }
   }
 
-  /// All matches, or the first one.
+  /// Returns up to `limit` matches in `text`.
   func matches(in text: [UInt8], limit: Int) throws(EngineError) -> [PCREPattern.Match] {
     do throws(RegularExpressionFault) {
       return try expression.matches(in: text, limit: limit, budget: budget)

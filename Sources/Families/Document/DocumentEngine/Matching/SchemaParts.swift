@@ -39,7 +39,7 @@ struct SchemaParts {
       any = try list("anyOf", options)
       one = try list("oneOf", options)
       if let value = options.value("not") { not = try schema(value, "not") }
-      // Validation reports quote these two.
+      // Validation reports include the title and description.
       for name in ["title", "description"] { _ = try options.string(name) }
       for name in ["encrypt", "encryptMetadata"] { try options.refuse(name) }
     }
@@ -147,7 +147,7 @@ struct SchemaParts {
     isUnique = try flag("uniqueItems", options)
   }
 
-  /// Earlier releases took any value for a boolean, so a stored schema may have a number here.
+  /// Earlier releases accepted any value as a boolean, so a stored schema may have a number here.
   private func flag(_ name: String, _ options: Options) throws(EngineError) -> Bool {
     try (options.isStored ? options.value(name)?.isTrue : options.bool(name)) ?? false
   }

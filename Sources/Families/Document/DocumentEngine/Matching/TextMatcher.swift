@@ -1,14 +1,14 @@
 import EngineAPI
 import RegularExpressions
 
-/// Answers a `$text` query: through the keys of the index, and for a single document.
+/// Evaluates a `$text` query, either through the text index or against a single document.
 ///
 /// **Source:** MongoDB 7.0 manual, "$text".
 final class TextMatcher {
   private let terms: TextTerms
   private let index: Int
   private let sensitivity: TextTokenizer.Sensitivity
-  /// The terms to look up, which are folded as the keys are.
+  /// The terms to look up, with case and diacritics folded as in the index keys.
   private var keys: Set<String> = []
   /// The terms that must and must not occur, with the query's sensitivity.
   private var words: Set<String> = []
@@ -58,7 +58,7 @@ final class TextMatcher {
     ]
   }
 
-  /// How well a document matches; 0 if it does not.
+  /// The text score of a document, or 0 if it does not match.
   func score(_ document: UnsafeRawPointer) -> Double {
     let texts = terms.texts(of: document)
     let scores = terms.scores(of: texts)
@@ -78,7 +78,7 @@ final class TextMatcher {
     return keys.sorted().reduce(0) { $0 + (scores[$1] ?? 0) }
   }
 
-  /// The matching documents with their scores, in the order in which they were inserted.
+  /// Returns the matching documents with their scores, in insertion order.
   /// - Parameter others: the records that the other branches of an `$or` found.
   func search(
     _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,

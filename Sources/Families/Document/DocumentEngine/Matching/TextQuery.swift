@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// `{$text: {$search: "coffee -decaf \"fresh beans\""}}`
+/// A parsed text search, such as `{$text: {$search: "coffee -decaf \"fresh beans\""}}`.
 ///
-/// It is answered through the text index of the collection, which the planner binds to it.
+/// It is evaluated through the collection's text index, which the planner binds to it.
 final class TextQuery {
   let search: String
   let language: String?
   let sensitivity: TextTokenizer.Sensitivity
-  /// Tells whether a document matches, and how well.
+  /// Matches and scores documents. The planner sets it.
   var matcher: TextMatcher?
-  /// If it is a branch of an `$or`, the scans of the other branches.
+  /// The index scans of the other branches, if this query is a branch of an `$or`.
   var alternatives: [IndexScan] = []
 
   init(_ document: BSONDocument) throws(EngineError) {

@@ -51,7 +51,7 @@ final class TextTerms {
       case .document:
         if let value = view.field(languageField)?.value {
           checkLanguage(value)
-          // An earlier release stored documents without checking this field.
+          // Earlier releases stored documents without validating the language field.
           if let name = value.text, TextTokenizer.supports(language: name) { language = name }
         }
         var elements = view.elements
@@ -77,7 +77,7 @@ final class TextTerms {
       var counts: [String: Int] = [:]
       for term in terms { counts[term, default: 0] += 1 }
       for (term, count) in counts {
-        // Each further occurrence counts half of the one before it.
+        // Each repeated occurrence of a term scores half as much as the previous one.
         let frequency = 2 - 1 / Math.pow(2, Double(count - 1))
         let share = 0.5 * Double(count) / Double(terms.count) + 0.5
         let boost = terms.count == 1 && text.text.lowercased() == term ? 1.1 : 1

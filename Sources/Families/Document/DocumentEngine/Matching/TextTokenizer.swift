@@ -7,7 +7,7 @@ import TextAnalysis
 ///
 /// **Source:** MongoDB 7.0 manual, "Text Index Properties", for version 3.
 final class TextTokenizer {
-  /// What a term keeps of its word.
+  /// Whether terms preserve case and diacritics.
   struct Sensitivity: Equatable {
     var keepsCase = false
     var keepsDiacritics = false
@@ -22,7 +22,7 @@ final class TextTokenizer {
   private let stemmer: Stemmer?
   private let stopWords: Set<[UInt8]>
 
-  /// Any other name than a supported language's, such as `none`, gives no stems and no stop words.
+  /// An unsupported language name, such as `none`, disables stemming and stop words.
   init(language name: String) {
     language = Language(named: name)
     stemmer = language.flatMap(Stemmer.init(for:))

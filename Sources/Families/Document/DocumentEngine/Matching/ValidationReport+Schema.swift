@@ -32,7 +32,8 @@ extension ValidationReport {
   /// Keywords whose meaning depends on another one in the same schema.
   private static let companions = ["minimum": "exclusiveMinimum", "maximum": "exclusiveMaximum"]
 
-  /// `head`, followed by the schema's title and description, and the violations as `name`.
+  /// Builds a report from `head`, the schema's title and description, and the violations under
+  /// `name`.
   func report(
     _ head: BSONDocument, _ schema: BSONValue, _ value: BSONValue, as name: String = "details"
   ) -> BSONDocument {
@@ -49,7 +50,7 @@ extension ValidationReport {
 
   private func violations(of given: BSONValue, _ value: BSONValue) -> BSONValue {
     let schema = given.document ?? [:]
-    // With a single stated type, the keywords for other types do not count.
+    // If the schema declares a single type, keywords for other types are ignored.
     let stated = (schema["type"] ?? schema["bsonType"])?.text.map {
       ["int", "long", "double", "decimal"].contains($0) ? "number" : $0
     }

@@ -8,7 +8,7 @@ import EngineAPI
 struct ValidationReport {
   let context: CommandContext
 
-  /// For each operator, the reason if it did not match, and if it did although it is negated.
+  /// For each operator, the reason to report when it fails, and when it matches under a negation.
   private static let reasons: [String: (failure: String, success: String)] = [
     "$in": ("no matching value found in array", "matching value found in array"),
     "$nin": ("matching value found in array", "no matching value found in array"),
@@ -34,7 +34,7 @@ struct ValidationReport {
     "$bits": ["binData", "decimal", "double", "int", "long"],
   ]
 
-  /// - Parameter isNegated: the filter matched, although it must not.
+  /// - Parameter isNegated: the filter is negated, so matching it is the violation.
   func details(of filter: BSONDocument, _ document: BSONDocument, isNegated: Bool = false)
     -> BSONDocument
   {

@@ -20,7 +20,7 @@ extension Options {
     }
   }
 
-  /// The codes and wording with which an owner refuses its options.
+  /// The error codes and wording with which a command, stage or operator rejects its options.
   package struct Errors: Sendable {
     /// MongoDB's generated parsers: commands and the newer stages. Null counts as absent.
     package static let standard = Errors(

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Typed reads. Each returns nil for an absent field; `wrongType` overrides the owner's code.
+/// Typed reads. Each returns nil for an absent field; `wrongType` overrides the default error code.
 extension Options {
   /// Reads a field with `convert`, which returns nil for a value of the wrong type.
   package func typed<Value>(
@@ -127,9 +127,9 @@ extension Options {
     try array(name, wrongType: wrongType) ?? missing(name, code, placeholder: [])
   }
 
-  // MARK: - Options without an effect
+  // MARK: - Ignored and unsupported options
 
-  /// What ``ignoreHint(_:_:)`` checks.
+  /// The value type that ``ignoreHint(_:_:)`` requires.
   package enum HintType { case bool, flag, number, string, document, any }
 
   /// Accepts an option that cannot change a result on one node. `docs/families/doc.md` lists them.
@@ -144,8 +144,8 @@ extension Options {
     }
   }
 
-  /// Refuses an option that MongoDB has and Loupe lacks.
-  /// - Parameter harmless: a value that asks for what Loupe does anyway.
+  /// Rejects a MongoDB option that Loupe does not support.
+  /// - Parameter harmless: a value that is accepted because it matches Loupe's behavior.
   package func refuse(_ name: String, unless harmless: BSONValue? = nil, hint: String? = nil)
     throws(EngineError)
   {

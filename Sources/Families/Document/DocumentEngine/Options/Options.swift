@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads a document of named options, and refuses every field that was not read.
+/// Reads a document of named options and rejects every field that was not read.
 ///
 ///     let size = try Options.read(value, of: "$sample") { (options) throws(EngineError) in
 ///       try options.requiredInteger("size")
@@ -26,7 +26,8 @@ package final class Options {
   /// A Bloom filter of the field names, so that most absent fields need no search.
   private var nameBits: UInt64 = 0
   private var takesRemainder = false
-  /// For the spelling hint and for telling a duplicate from an unknown field.
+  /// The option names requested so far, for spelling hints and to distinguish duplicate from
+  /// unknown fields.
   private var knownNames: [String] = []
   private var missingError: EngineError?
 
@@ -100,7 +101,7 @@ package final class Options {
     }
   }
 
-  /// Whether no field is left. Frequent commands then skip their rare options.
+  /// Whether all fields have been consumed, which lets frequent commands skip their rare options.
   package var isFullyRead: Bool { consumed == all }
 
   /// Whether a field is present. This does not consume it.

@@ -1,24 +1,24 @@
 import EngineAPI
 import Storage
 
-/// A checkpoint: everything at one LSN of the journal, in a file of ``CheckpointFormat``.
+/// A checkpoint file: the whole database as of one journal LSN, in ``CheckpointFormat``.
 ///
-/// A body is a kind and a list of things of that kind; numbers are varints:
+/// A chunk's body is a kind followed by items of that kind. Numbers are varints.
 ///
-/// | kind | things |
+/// | kind | items |
 /// | --- | --- |
-/// | 1 counters | one: next collection, timestamp of the newest operation, of the newest forgotten one |
-/// | 2 collection | number, uuid, database, name, next record, options, the documents of its indexes |
-/// | 3 document | record, document; they belong to the collection that came last |
-/// | 4 operations | timestamp, count, a record of the journal: what change streams may still ask for |
+/// | 1 counters | one item: next collection ID, timestamps of the newest and the last evicted operation |
+/// | 2 collection | ID, UUID, database, name, next record ID, options, index specifications |
+/// | 3 document | record ID, document; they belong to the preceding collection |
+/// | 4 operations | timestamp, count, journal record: the oplog, kept for change streams |
 /// | 5 session | an entry of the ``SessionTable`` |
-/// | 6 stable | one: the timestamp of the documents. Recovery applies the later operations of kind 4 |
+/// | 6 stable | one item: the timestamp of the documents. Recovery replays later operations of kind 4 |
 ///
 /// Only a member of a replica set writes kinds 5 and 6.
 enum CheckpointFile {
   static let format = CheckpointFormat(name: "checkpoint", magic: "LOUPEDO1")
 
-  /// What a chunk's things are.
+  /// The type of the items in a checkpoint chunk.
   enum Kind: UInt8 { case counters = 1, collection, document, operations, session, stable }
 
   static func write(
@@ -68,7 +68,7 @@ enum CheckpointFile {
 }
 
 extension CheckpointRecordWriter {
-  /// Adds a thing.
+  /// Appends one item of the given kind to the checkpoint.
   fileprivate mutating func add(_ kind: CheckpointFile.Kind, _ write: (inout [UInt8]) -> Void)
     throws(StorageError)
   { try add(kind.rawValue, write) }

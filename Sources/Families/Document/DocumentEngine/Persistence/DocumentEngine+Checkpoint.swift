@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// Checkpoints, and what a disk that refuses has left to do.
+/// Checkpointing, and recovery from failed journal writes.
 extension DocumentEngine {
   /// MongoDB calls its write-ahead log the journal.
   static let walPrefix = "journal"
@@ -11,7 +11,7 @@ extension DocumentEngine {
 
   func syncWAL() throws(StorageError) { try wal?.sync(at: environment.time.nowMilliseconds) }
 
-  /// Writes a checkpoint and drops the journal before it.
+  /// Writes a checkpoint and truncates the journal up to it.
   func checkpoint() throws(EngineError) {
     try heal()
     let stable = try stableCatalog()
@@ -30,7 +30,7 @@ extension DocumentEngine {
     do throws(EngineError) { try checkpoint() } catch { wal?.postponeCheckpoint() }
   }
 
-  /// Reads everything from the disk, as opening does.
+  /// Loads the catalog and the oplog from disk by running recovery, as at startup.
   func read() throws(StorageError) {
     let recovery = Recovery(self)
     let log = try recovery.run()
@@ -47,15 +47,15 @@ extension DocumentEngine {
     expiryIdle = nil
   }
 
-  /// A change could not be made durable and is not to be acknowledged: everything is read anew from
-  /// the disk, which never held the change.
+  /// Rolls back a change that could not be made durable by reloading the state from disk. The
+  /// change must not be acknowledged.
   func takeBack(after error: StorageError) {
     walFailure = error
     if case .interrupted = error {} else { replica?.failure = error.engineError }
     do throws(StorageError) {
       try readBack()
     } catch {
-      // It is tried again before the next command.
+      // The reload is retried before the next command.
     }
   }
 
@@ -65,7 +65,7 @@ extension DocumentEngine {
     walFailure = nil
   }
 
-  /// Does what a disk that refused has left to do.
+  /// Retries the reload from disk if a journal failure is still pending.
   func heal() throws(EngineError) {
     guard walFailure != nil else { return }
     do throws(StorageError) { try readBack() } catch { throw error.engineError }

@@ -1,12 +1,13 @@
-/// The bookkeeping of a collection's record pages in earlier releases, with its miscount.
+/// A model of how earlier releases accounted for a collection's record pages, including their
+/// counting bug.
 ///
-/// Those releases did not count a document that made its page grow, so they freed the page while
-/// it still held that many documents. The journal has the documents. Replaying it through this
-/// model as well tells which of them the user has been missing.
+/// Those releases did not count a document that made its page grow, so they freed the page while it
+/// still held that many documents. The journal still has the documents. Replaying it through this
+/// model identifies the ones that were lost.
 struct LegacyPages {
   private struct Page {
     var sizes = [Int](repeating: 0, count: 64)
-    /// These leave out the header.
+    /// The page's byte counts exclude its header.
     var capacityBytes: Int
     var usedSizeBytes = 0
     var liveSizeBytes = 0

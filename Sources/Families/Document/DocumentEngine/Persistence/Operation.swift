@@ -1,36 +1,36 @@
 import EngineAPI
 
-/// One change, as the journal keeps it.
+/// One logged change in a journal record.
 enum Operation {
   case insert(record: Int, BSONDocument)
   /// - Parameters:
   ///   - key: `{_id: …}`
-  ///   - change: what differs (``DocumentDiff``), or the whole new document.
-  ///   - before: the document as it was, where a collection keeps those.
+  ///   - change: a ``DocumentDiff``, or the whole new document.
+  ///   - before: the pre-image, if the collection records pre-images.
   case update(
     record: Int, key: BSONDocument, change: BSONDocument, isDiff: Bool, before: BSONDocument?)
   case delete(record: Int, key: BSONDocument, before: BSONDocument?)
-  /// A definition: `{create: "users", …}`, run in a database.
+  /// A DDL command such as `{create: "users", …}`, and the database that it ran in.
   case command(database: String, BSONDocument)
 }
 
-/// What one statement or transaction did, written as one record of the journal: all or nothing.
+/// The operations of one statement or transaction, written atomically as one journal record.
 ///
-/// Integers are varints, documents have their size in front:
+/// Integers are varints, and documents are length-prefixed:
 ///
 /// | field | |
 /// | --- | --- |
 /// | time | milliseconds since 1970 (signed) |
-/// | timestamp | of the first operation, 8 bytes; each that follows is one further |
+/// | timestamp | of the first operation, 8 bytes; incremented by one for each later operation |
 /// | flags | 1: a transaction; 2: always set, except by releases that ``RecordRepair`` is for; 4: has a term |
 /// | term | only in a replica set: the election term of the primary that wrote the record |
 /// | operations | kind, then by kind: |
-/// | 1 collection | its number, uuid (16 bytes), name: those that follow are about it |
+/// | 1 collection | ID, UUID (16 bytes), name: the target of the following operations |
 /// | 2 insert | record, document |
-/// | 3 replace, 4 change | record, `{_id: …}`, document or difference |
+/// | 3 replace, 4 change | record, `{_id: …}`, document or diff |
 /// | 5 delete | record, `{_id: …}` |
 /// | 6 command | database, document |
-/// | 7 before | document: as it was before the next operation |
+/// | 7 before | document: the pre-image for the next operation |
 /// | 8 session | document: an entry of the ``SessionTable``; it is not counted as an operation |
 ///
 /// A transaction's record begins with the session entry `{txnNumber, lsid}` for change events.
@@ -44,7 +44,7 @@ struct OperationBatch {
   static let exactCountsFlag: UInt8 = 2
   static let termFlag: UInt8 = 4
 
-  /// What a change of one document takes, about.
+  /// The typical encoded size of a single-document change, used as the initial capacity.
   private static let usualSizeBytes = 256
 
   private(set) var bytes: [UInt8] = []
@@ -53,7 +53,7 @@ struct OperationBatch {
 
   var isEmpty: Bool { count == 0 }
 
-  /// - Parameter timestamp: of the first operation.
+  /// - Parameter timestamp: the timestamp of the batch's first operation.
   mutating func begin(
     atMilliseconds time: Int64, _ timestamp: BSONTimestamp, isTransaction: Bool, term: Int? = nil
   ) {
@@ -69,10 +69,10 @@ struct OperationBatch {
     bytes.append(number: term)
   }
 
-  /// Makes room at once for operations that are about to come.
+  /// Reserves buffer capacity for upcoming operations.
   mutating func reserve(sizeBytes: Int) { bytes.reserveCapacity(bytes.count + sizeBytes) }
 
-  /// Gives the bytes away.
+  /// Returns the encoded bytes and leaves the batch empty.
   mutating func take() -> [UInt8] {
     var taken: [UInt8] = []
     swap(&taken, &bytes)
@@ -141,7 +141,7 @@ struct OperationBatch {
     bytes.append(sized: entry.bytes)
   }
 
-  /// `{_id: …}`
+  /// Appends the document key, `{_id: …}`.
   private mutating func appendKey(_ document: UnsafeRawPointer) {
     var elements = BSONElements(document)
     while let element = elements.next() {
@@ -156,20 +156,20 @@ struct OperationBatch {
   }
 }
 
-/// Reads the operations of a journal's record.
+/// Decodes the operations of one journal record.
 struct OperationReader {
   let milliseconds: Int64
   let timestamp: BSONTimestamp
   let isTransaction: Bool
-  /// Written by a release whose record pages could lose documents.
+  /// Whether the record was written by a release whose record pages could lose documents.
   let isLegacy: Bool
-  /// Nil for a record that was not written in a replica set.
+  /// The election term, or nil for a record that was not written in a replica set.
   let term: Int?
   /// The record's entry for the ``SessionTable``, once all operations have been read.
   private(set) var session: BSONDocument?
   /// `{txnNumber, lsid}` of a transaction, once its first operation has been read.
   private(set) var transaction: BSONDocument?
-  /// What the operation that was read last is about.
+  /// The target collection of the last operation read.
   private(set) var collection = 0
   private(set) var namespace = ""
   private(set) var uuid: [UInt8] = []
@@ -190,7 +190,7 @@ struct OperationReader {
     BSONDocument(trusting: try reader.array())
   }
 
-  /// - Returns: nil behind the last.
+  /// - Returns: the next operation, or nil after the last one.
   mutating func next() throws(RecordFault) -> Operation? {
     var before: BSONDocument?
     while !reader.isAtEnd {

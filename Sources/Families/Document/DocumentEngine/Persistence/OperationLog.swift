@@ -1,13 +1,14 @@
 import EngineAPI
 
-/// The newest operations in their order: `local.oplog.rs`, and what change streams read.
+/// The oplog: recent operations in timestamp order, exposed as `local.oplog.rs` and read by change
+/// streams.
 ///
-/// It holds the journal's records as they were written, up to a size; older ones are forgotten.
+/// It stores raw journal records up to a size limit, and evicts the oldest ones.
 struct OperationLog {
   static let sizeBytesMax = 16 << 20
 
   struct Entry {
-    /// Of its first operation.
+    /// The timestamp of the entry's first operation.
     var timestamp: BSONTimestamp
     var count: Int
     var bytes: [UInt8]
@@ -18,16 +19,16 @@ struct OperationLog {
   private(set) var entries: [Entry] = []
   private(set) var sizeBytes = 0
   private var first = 0
-  /// The timestamp of the newest operation ever.
+  /// The timestamp of the newest operation ever logged.
   private(set) var last = BSONTimestamp(0)
-  /// Operations up to here are forgotten.
+  /// Operations up to this timestamp have been evicted from the oplog.
   private(set) var forgotten = BSONTimestamp(0)
   /// In a replica set, the entries from this timestamp on are kept whatever their size.
   var retained = BSONTimestamp(.max)
   /// In a replica set, the highest cluster time seen. New operations come after it.
   var clock = BSONTimestamp(0)
 
-  /// What the next operation gets.
+  /// The timestamp to assign to the next operation.
   func next(atMilliseconds time: Int64) -> BSONTimestamp {
     let seconds = UInt32(clamping: time / 1000)
     let last = max(last, clock)
@@ -56,7 +57,7 @@ struct OperationLog {
     }
   }
 
-  /// What a checkpoint has kept.
+  /// Restores the oplog's timestamps from a checkpoint.
   mutating func restore(last: BSONTimestamp, forgotten: BSONTimestamp) {
     self.last = max(self.last, last)
     self.forgotten = max(self.forgotten, forgotten)
@@ -72,7 +73,7 @@ struct OperationLog {
 
   var live: ArraySlice<Entry> { entries[first...] }
 
-  /// Entries that have an operation behind a timestamp.
+  /// The entries that contain an operation later than `timestamp`.
   func entries(after timestamp: BSONTimestamp) -> ArraySlice<Entry> {
     let low = entries[first...].partitionPoint {
       $0.timestamp.word + UInt64(max($0.count, 1) - 1) <= timestamp.word
@@ -91,7 +92,7 @@ struct OperationLog {
     return found
   }
 
-  /// Reads the operations of an entry.
+  /// Calls `body` for each operation of an entry.
   static func visit(
     _ entry: Entry, _ body: (Operation, OperationReader, BSONTimestamp) -> Void
   ) {
@@ -104,7 +105,7 @@ struct OperationLog {
           timestamp.increment += 1
         }
       } catch {
-        // What was written here is read here; recovery has told of anything else.
+        // This engine wrote the entry, and recovery has already reported any corruption.
       }
     }
   }

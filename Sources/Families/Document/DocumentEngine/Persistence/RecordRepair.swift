@@ -1,25 +1,25 @@
 import EngineAPI
 
-/// Repairs a folder in which an earlier release lost documents (see ``LegacyPages``).
+/// Repairs a data directory in which an earlier release lost documents (see ``LegacyPages``).
 ///
 /// | damage | repair |
 /// | --- | --- |
 /// | a lost document is in the journal | replay has restored it |
 /// | a checkpoint lacks it | it is rebuilt from the checkpoint's oplog, if that reaches back |
-/// | a later write took its `_id` or a unique key | the later write stands; the document moves |
+/// | a later write took its `_id` or a unique key | the later write wins; the document is moved |
 ///
 /// Documents move to `local.lost_and_found.DATABASE.COLLECTION`, which has no indexes. The repair
-/// is one journal record, so it is atomic, and the next opening finds nothing to do.
+/// is one journal record, so it is atomic, and the next startup has nothing to repair.
 ///
 /// **Source:** MongoDB 7.0, `mongod --repair`, which moves duplicates to `local.lost_and_found`.
 struct RecordRepair {
-  /// A notice names so many documents of a collection.
+  /// The maximum number of documents per collection that a repair notice lists.
   private static let namedCountMax = 5
 
   private let engine: DocumentEngine
   private let catalog: Catalog
   private(set) var batch = OperationBatch()
-  /// One for each repaired collection.
+  /// One notice for each repaired collection.
   private(set) var notices: [String] = []
   /// By collection: documents that the oplog has inserted and not deleted, and the store lacks.
   private var missing: [Int: [Int: BSONDocument]] = [:]
@@ -97,7 +97,7 @@ struct RecordRepair {
     notices.append(notice + " rebuilt its indexes and counts")
   }
 
-  /// Builds the indexes. Of documents that conflict in one, the newest stays.
+  /// Builds the indexes. When documents conflict in an index, the newest one is kept.
   /// - Returns: the documents that had to be removed.
   private func buildIndexes(of collection: Collection) -> [(record: Int, document: BSONDocument)] {
     if (try? collection.rebuildIndexes()) != nil { return [] }
@@ -120,7 +120,7 @@ struct RecordRepair {
   {
     let namespace = Namespace(database: "local", collection: "lost_and_found." + source.name)
     if catalog.collection(namespace) == nil {
-      // Opening draws no random numbers, so the UUID is derived from that of the source.
+      // Startup uses no random numbers, so the UUID is derived from the source collection's.
       let creation: BSONDocument = [
         "create": .string(namespace.collection), "id": .integer(catalog.takeID()),
         "uuid": .binary(source.uuid.dropLast(6) + source.uuid.suffix(6).map(~), subtype: 4),
@@ -146,7 +146,7 @@ struct RecordRepair {
     return target
   }
 
-  /// `2 documents (_id 3, 70)`
+  /// Describes documents for a notice, as in `2 documents (_id 3, 70)`.
   private static func list(_ documents: [BSONDocument]) -> String {
     let ids = documents.prefix(namedCountMax).map {
       String(ExtendedJSONWriter.text(of: $0["_id"] ?? .null).prefix(60))

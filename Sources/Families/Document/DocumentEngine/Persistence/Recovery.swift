@@ -1,20 +1,20 @@
 import EngineAPI
 import Storage
 
-/// Brings the collections to what the disk holds: the newest checkpoint, then the journal behind
-/// it, then the keys of all indexes.
+/// Recovers the collections from disk: loads the newest checkpoint, replays the journal after it,
+/// and rebuilds all indexes.
 ///
-/// A record of the journal is a whole statement or transaction, so there is nothing to undo.
+/// Each journal record is a whole statement or transaction, so no undo is needed.
 final class Recovery {
   private let engine: DocumentEngine
   private let disk: any Disk
   let catalog = Catalog()
   private(set) var operations = OperationLog()
   private(set) var report = RecoverySnapshot()
-  /// Of a replica set member: the checkpoint's collections, with empty indexes.
+  /// For a replica set member, the checkpoint's catalog (with empty indexes) and its timestamp.
   private(set) var stable: (Catalog, BSONTimestamp)?
   private var current: Collection?
-  /// By collection, while the journal's records are those of an earlier release.
+  /// The page model of each collection, kept while replaying records from an earlier release.
   private var legacyPages: [Int: LegacyPages] = [:]
 
   init(_ engine: DocumentEngine) {
@@ -43,7 +43,7 @@ final class Recovery {
     return log
   }
 
-  // MARK: - Folders of earlier releases
+  // MARK: - Data written by earlier releases
 
   /// Whether the last write was that of a release that could lose documents.
   private var isLegacy: Bool {
@@ -65,7 +65,7 @@ final class Recovery {
     report.repairs = repair.notices
   }
 
-  // MARK: - The journal
+  // MARK: - Journal replay
 
   private func redo(_ payload: [UInt8]) throws(RecordFault) {
     let result = payload.withUnsafeBytes { bytes -> Result<(BSONTimestamp, Int), RecordFault> in
@@ -118,7 +118,7 @@ final class Recovery {
     }
   }
 
-  // MARK: - The checkpoint
+  // MARK: - Checkpoint loading
 
   private func load(_ reader: inout RecordReader) throws(RecordFault) {
     guard let kind = CheckpointFile.Kind(rawValue: try reader.byte()) else {

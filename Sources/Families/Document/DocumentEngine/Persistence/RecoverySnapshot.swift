@@ -1,15 +1,15 @@
 import EngineAPI
 import Storage
 
-/// What opening found on the disk: shown by `\crash`.
+/// The recovery report that `\crash` shows.
 struct RecoverySnapshot: Snapshot {
   var checkpointFile: String?
   var log = LogRecovery()
-  /// Operations that were done again from the journal.
+  /// The number of operations replayed from the journal.
   var operationCount = 0
   var collectionCount = 0
   var documentCount = 0
-  /// What ``RecordRepair`` did, one sentence for each collection.
+  /// The repairs made by ``RecordRepair``, one sentence per collection.
   var repairs: [String] = []
 
   var claim: Claim? {

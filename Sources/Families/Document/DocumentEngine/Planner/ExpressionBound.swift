@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// What an `$expr` requires of a document's value: `{$gt: ["$a", 5]}`, `{$eq: ["$a", "$$key"]}`.
+/// A constraint that an `$expr` places on a document's value, such as `{$gt: ["$a", 5]}` or `{$eq:
+/// ["$a", "$$key"]}`.
 ///
 /// Expressions compare values of all types, and arrays as a whole. An index interval therefore
 /// extends to the ends of the index, and a multikey field cannot be used.
@@ -17,7 +18,7 @@ struct ExpressionBound {
 
   /// The operand that reads the document.
   let key: BSONValue
-  /// Set if the key is a field that an index can have.
+  /// The field path, if the key is an indexable field.
   let path: String?
   let relation: Relation
   /// A missing value is `undefined`, to which it compares equal.
@@ -53,14 +54,14 @@ struct ExpressionBound {
           ExpressionBound(key: key, path: path(key), relation: relation, value: value ?? .undefined)
         )
       } catch {
-        // The filter reports any other error, if a document gets as far as this operand.
+        // Any other error is raised by the filter, if evaluation reaches this operand.
         if error.category == .interrupted { throw error }
       }
     }
     return bounds
   }
 
-  /// For the key as the first operand, and as the second.
+  /// The relation for each operator, with the key as its first operand and as its second.
   private static let relations: [String: [Relation]] = [
     "$eq": [.compares(.equal), .compares(.equal)],
     "$gt": [.compares(.greater), .compares(.less)],
@@ -74,7 +75,7 @@ struct ExpressionBound {
     guard case .string(let text) = operand, text.hasPrefix("$"), !text.hasPrefix("$$") else {
       return nil
     }
-    // `a.0` is the first element to an index, and a field named 0 to an expression.
+    // In an index, `a.0` is the first array element; in an expression, it is a field named 0.
     let steps = text.utf8.dropFirst().split(separator: UInt8(ascii: "."))
     let hasNumber = steps.contains { $0.allSatisfy { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 } }
     return hasNumber ? nil : String(text.dropFirst())

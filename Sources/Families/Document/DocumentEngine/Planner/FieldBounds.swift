@@ -4,11 +4,11 @@
 ///
 /// **Source:** MongoDB 7.0, db/query/index_bounds_builder.cpp.
 struct FieldBounds {
-  /// What must still be checked for a key within the bounds.
+  /// The residual check needed for a key within the bounds.
   enum Check: Comparable {
     /// The bounds are exact: the document matches.
     case nothing
-    /// The key's value decides.
+    /// The condition must be tested on the key's value.
     case key
     case document
   }
@@ -26,8 +26,8 @@ struct FieldBounds {
   /// Whether documents without the field have no key.
   var omitsMissing = false
 
-  /// - Parameter filter: it has conditions on a single path.
-  /// - Returns: nil if the filter says nothing about keys.
+  /// - Parameter filter: conditions on a single path.
+  /// - Returns: nil if the filter does not constrain the keys.
   func bounds(of filter: Filter) -> Bounds? {
     switch filter {
     case .path(_, let condition): return bounds(of: condition)
@@ -61,7 +61,7 @@ struct FieldBounds {
             : Bounds(intervals: [KeyInterval(type: type)], check: .key)
         })
     case .elementMeets(let conditions):
-      // All conditions are about the same element, whose value is a key.
+      // All conditions apply to the same array element, whose value is an index key.
       var element = self
       element.isMultikey = false
       return intersection(conditions.compactMap(element.bounds(ofElement:)), atLeast: .document)
@@ -112,7 +112,8 @@ struct FieldBounds {
       let points = [elements.first ?? .undefined, value].map { KeyInterval(point: $0, collation) }
       return Bounds(intervals: KeyInterval.union(points), check: .document)
     case .minKey, .maxKey:
-      // These compare with all types, and an array as a whole may match where its keys do not.
+      // MinKey and MaxKey compare with all types, and a whole array may match although its keys do
+      // not.
       guard comparison == .equal || !isMultikey else { return nil }
       return Bounds(intervals: domain.restricted(comparison, value, nil), check: .document)
     default: break
@@ -142,7 +143,7 @@ struct FieldBounds {
         "\"\(String(decoding: strings.upper.dropFirst(), as: UTF8.self))\"", isInside: false)
       if pattern.source.utf8.count == prefix.count + 1 { check = .nothing }
     }
-    // A stored regular expression matches an equal one.
+    // A regular expression also matches an identical one stored as a value.
     var itself = KeyInterval(point: .regex(pattern: pattern.source, options: pattern.options), nil)
     itself.lowerEnd = .limit("/\(pattern.source)/\(pattern.options)")
     itself.upperEnd = itself.lowerEnd

@@ -12,9 +12,9 @@ struct IndexScan {
 
   /// How the scan produces the order that the query asks for.
   enum Order: Equatable {
-    /// It does not, or the query has no sort.
+    /// The scan does not provide the order, or the query has no sort.
     case none
-    /// The keys are stored in that order.
+    /// The index stores its keys in the requested order.
     case index
     /// One scan for each combination of values of the first fields, merged (`SORT_MERGE`).
     case merge(prefixCount: Int)
@@ -97,17 +97,17 @@ enum AccessPath {
   /// A collection scan, in insertion order or in reverse.
   case scan(isForward: Bool)
   indirect case index(IndexScan)
-  /// The document with one `_id`; nil if there is none.
+  /// A point lookup by `_id`; `record` is nil if no document has that `_id`.
   case identity(record: Int?)
   /// One scan for each branch of an `$or`.
   case union([IndexScan])
-  /// Through a text index.
+  /// A search of a text index.
   case text(TextQuery)
-  /// The nearest first.
+  /// A geospatial search that returns documents by increasing distance.
   indirect case near(NearQuery, indexName: String)
   /// The records that a geospatial index has near an area, in insertion order.
   case area(records: [Int], keysExamined: Int, indexName: String)
-  /// There is no collection.
+  /// The collection does not exist, so there are no results.
   case nothing
 
   var scans: [IndexScan] {

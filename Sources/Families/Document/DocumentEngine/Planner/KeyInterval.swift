@@ -6,7 +6,7 @@ struct KeyInterval {
   var lowerEnd: End
   var upperEnd: End
 
-  /// An end as `explain` prints it. The text is made only on demand.
+  /// An interval endpoint as `explain` prints it. The text is built on demand.
   struct End {
     var value: BSONValue
     /// Replaces the value's text, for the limits of a type.
@@ -69,7 +69,7 @@ struct KeyInterval {
       lower: KeyRange.successor(of: upper.map(~)), upper: KeyRange.successor(of: lower.map(~)))
   }
 
-  /// The same for a single encoded value.
+  /// The stored byte range for a single encoded value.
   static func stored(point key: [UInt8], isDescending: Bool) -> KeyRange {
     var point = all
     (point.lower, point.upper) = (key, key + [afterValue])

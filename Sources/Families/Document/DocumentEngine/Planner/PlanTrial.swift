@@ -17,10 +17,10 @@ struct PlanTrial {
     let producer: IndexProducer
     let counts = ReadingCounts()
     let results = CountingStage()
-    /// It sorts in memory, so it has no results before it has read everything.
+    /// Whether the plan sorts in memory, and so returns nothing until it has read all its input.
     let isBlocking: Bool
     let isCovered: Bool
-    /// The work that it needed; nil while it has not finished.
+    /// The work that the plan needed to finish, or nil while it is still running.
     var totalWork: Int?
 
     init(_ path: AccessPath, _ planner: Planner, _ test: DocumentTest?) {

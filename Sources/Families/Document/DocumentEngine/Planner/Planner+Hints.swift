@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The plans that a user dictates: `hint()`, `$natural`, `min()` and `max()`.
+/// Plans that the user forces with `hint()`, `$natural`, `min()` or `max()`.
 extension Planner {
   /// A collection scan in the direction that the hint or the sort gives.
   func naturalPlan() throws(EngineError) -> QueryPlan? {

@@ -44,7 +44,7 @@ extension Planner {
     return found
   }
 
-  /// A scan of all keys, if the hint asks for it or if it gives the order or the distinct values.
+  /// A full index scan, if the index is hinted or provides the sort order or the distinct values.
   func wholeScan(of position: Int, isHinted: Bool) -> IndexScan? {
     guard isHinted || !sort.isEmpty || options.distinctPath != nil else { return nil }
     let index = collection.indexes[position]
@@ -116,7 +116,7 @@ extension Planner {
     case .path(_, .oneOf(let found, let patterns)) where patterns.isEmpty: values = found
     default: return nil
     }
-    // The hash knows no collation.
+    // A hashed index ignores the collation.
     let hasStrings = values.contains { $0.text != nil || $0.document != nil }
     guard !values.contains(where: { $0.array != nil }), !hasStrings || context.collation == nil
     else { return nil }

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The plans of `$text` and `$near`, each of which requires its own kind of index, and of queries
-/// for an area.
+/// Plans for `$text` and `$near`, which each require a special index, and for geospatial area
+/// queries.
 extension Planner {
   func specialPlan() throws(EngineError) -> QueryPlan? {
     let operators = filter.specialOperators
@@ -88,7 +88,7 @@ extension Condition {
 }
 
 extension Filter {
-  /// Its `$text` and `$near` operators, at any depth.
+  /// The filter's `$text` and `$near` operators, at any depth.
   fileprivate var specialOperators: [Filter] {
     switch self {
     case .text, .path(_, .within(.near)): [self]

@@ -27,7 +27,8 @@ struct Planner {
   let terms: [QueryTerm]
   /// The bounds of `$expr` that an index can serve.
   let expressionBounds: [ExpressionBound]
-  /// What an `$or` implies for the fields of the sort, so that an ordered scan can start there.
+  /// The conditions that an `$or` implies for the sort fields, so that an ordered scan can start at
+  /// those bounds.
   let sortBounds: [(path: String, filter: Filter)]
 
   init(
@@ -100,7 +101,7 @@ struct Planner {
     let positions = hinted.map { [$0] } ?? visibleIndexes
     var found = positions.flatMap { scans(of: $0, isHinted: hinted != nil) }.map(AccessPath.index)
     found += try unions(positions)
-    // An index without bounds helps only by its order.
+    // An index without bounds is useful only for its sort order.
     if !found.contains(where: { $0.scans.count == 1 && $0.scans[0].order == .index }) {
       let whole = positions.lazy.compactMap { wholeScan(of: $0, isHinted: false) }
       if let scan = whole.first { found.append(.index(scan)) }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// A part of a filter that must hold, and that is about a single path.
+/// A required condition of a filter that applies to a single path.
 struct QueryTerm {
-  /// An `$elemMatch` on documents. All terms in it are about the same array element.
+  /// An `$elemMatch` on documents. All of its terms apply to the same array element.
   struct Element: Equatable {
     let id: Int
     /// The number of names in the array's path.
@@ -11,7 +11,7 @@ struct QueryTerm {
 
   let path: String
   let filter: Filter
-  /// The position of the filter's conjunct that it comes from.
+  /// The index of the filter conjunct that this term comes from.
   let conjunct: Int
   let element: Element?
 
@@ -33,7 +33,8 @@ struct QueryTerm {
 }
 
 extension Filter {
-  /// The path of all its conditions; nil if there are several, or other operators.
+  /// The one path that all conditions of the filter use; nil if there are several paths or other
+  /// operators.
   var singlePath: String? {
     switch self {
     case .path(let path, _): return path
@@ -55,7 +56,8 @@ extension Filter {
     }
   }
 
-  /// Whether it has only conditions on paths, which run no script and draw no random number.
+  /// Whether the filter has only path conditions, so that it runs no script and uses no random
+  /// number.
   var hasOnlyPaths: Bool {
     switch self {
     case .path: true

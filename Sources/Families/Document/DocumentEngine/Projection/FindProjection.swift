@@ -1,10 +1,11 @@
 import EngineAPI
 
-/// The projection of `find`: the same as that of pipelines, and what it alone has for arrays.
+/// A `find` projection: a pipeline projection plus the array operators `$slice`, `$elemMatch` and
+/// positional `$`.
 final class FindProjection {
   private let projection: Projection
   private let finders: [(finder: FindOperator, test: ValueTest?)]
-  /// Matches a document once more, to tell which element it was.
+  /// Re-runs the filter on a document to find the array element for the positional `$` operator.
   private let position: DocumentTest?
   private let details = MatchDetails()
 
@@ -96,13 +97,13 @@ final class FindProjection {
       for element in value.array ?? [] {
         let held = HeldValue(element)
         guard try test(held.view) else { continue }
-        // In an inclusion, the field follows all others.
+        // In an inclusion projection, this field is output last.
         let rest = projection.kind == .inclusion ? document.removing(path) : document
         return rest.setting(path, .array([element]))
       }
       return document.removing(path)
     case .positional(let path):
-      // The position applies to the first array on the path.
+      // The positional operator applies to the first array on the path.
       let parts = path.split(separator: ".").map(String.init)
       let count = parts.indices.first {
         document.value(at: parts[...$0].joined(separator: "."))?.type == .array
@@ -137,7 +138,7 @@ final class FindProjection {
     return Array(elements.dropFirst(start).prefix(numbers[1]))
   }
 
-  /// Changes the value at a path; in an array, that of each document.
+  /// Transforms the value at a path, descending into each document of an array.
   private static func changing(
     _ document: BSONDocument, _ path: ArraySlice<String>,
     _ body: (BSONValue) throws(EngineError) -> BSONValue

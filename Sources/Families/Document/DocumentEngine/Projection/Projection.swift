@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// What `$project`, `$addFields`, `$unset` and the second argument of `find` make of documents: a
-/// tree over the names of fields.
+/// A compiled projection for `$project`, `$addFields`, `$unset` or `find`, as a tree of field
+/// names.
 ///
 ///     {_id: 0, "a.b": 1, total: {$sum: "$items.price"}}
 ///
@@ -9,10 +9,10 @@ import EngineAPI
 ///           ├─ a ── b: included
 ///           └─ total: computed
 ///
-/// Fields that stay are copied as they are encoded; computed ones come behind them, in the order of
-/// the projection.
+/// Retained fields are copied in encoded form. Computed fields follow them, in the order of the
+/// specification.
 final class Projection {
-  /// What becomes of the fields that a node does not name.
+  /// The projection type, which decides whether fields that are not listed are kept.
   enum Kind { case inclusion, exclusion, addition }
 
   final class Node {
@@ -25,7 +25,7 @@ final class Projection {
 
     var names: [FieldName] = []
     var contents: [Content] = []
-    /// Somewhere below is something computed.
+    /// Whether this subtree contains a computed field.
     var hasComputed = false
 
     func index(of name: String) -> Int? { names.firstIndex { $0.text == name } }
@@ -42,7 +42,8 @@ final class Projection {
     self.scope = scope
   }
 
-  /// Makes a document and lets somebody look at it, in memory that is used again.
+  /// Projects a document and passes it to `body`. The buffer is reused, so the pointer must not
+  /// escape.
   func project<Result>(
     _ document: UnsafeRawPointer, _ metadata: DocumentMetadata,
     _ body: (UnsafeRawPointer) throws(EngineError) -> Result
@@ -51,7 +52,7 @@ final class Projection {
     scope.metadata = metadata
     writer.clear()
     try write(root, BSONView(.document, document))
-    // The consumer may come back here, through a stage that runs a pipeline of its own.
+    // `body` may re-enter this method through a stage with a subpipeline, so detach the buffer.
     var own = BSONWriter(capacity: 0)
     swap(&own, &writer)
     defer { swap(&own, &writer) }
@@ -70,13 +71,14 @@ final class Projection {
       case .kept: writer.append(element)
       case .removed: break
       case .computed(let expression):
-        // A computed field takes the place of the old one, but in an inclusion it comes last.
+        // A computed field replaces the existing one in place, except in an inclusion, where it
+        // comes last.
         if kind == .inclusion { continue }
         guard let value = try expression.evaluate(scope) else { break }
         try spend(on: value)
         writer.append(element.nameBytes, value)
       case .inner(let inner):
-        // An inclusion drops a scalar, so what is computed below it comes last.
+        // An inclusion drops a scalar, so computed fields nested under it are output last.
         if kind == .inclusion, element.view.type != .document, element.view.type != .array {
           continue
         }
@@ -98,7 +100,7 @@ final class Projection {
     try scope.context.spend(bytes: value.shallowSizeBytes)
   }
 
-  /// A field that the document does not have.
+  /// Writes a computed field that the input document does not have.
   private func writeNew(_ content: Node.Content, _ name: String) throws(EngineError) {
     switch content {
     case .computed(let expression):
@@ -127,7 +129,7 @@ final class Projection {
       writer.end()
     default:
       if kind == .exclusion { return writer.append(element) }
-      // A plain value gives way to what is computed below it.
+      // A scalar is replaced by the computed fields nested under it.
       if node.hasComputed { return try writeNew(.inner(node), element.name) }
       if kind == .addition { writer.append(element) }
     }

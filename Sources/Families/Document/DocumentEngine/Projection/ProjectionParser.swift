@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads projections of pipelines and of `find`.
+/// Parses projections for pipeline stages and for `find`.
 ///
 /// **Source:** MongoDB 7.0, db/query/projection_parser.cpp.
 struct ProjectionParser {
@@ -10,7 +10,7 @@ struct ProjectionParser {
   private var kind: Projection.Kind?
   /// Set by `_id: 1` or `_id: 0`, which fit both kinds of projection.
   private var includesID: Bool?
-  /// What `find` does behind the projection: `$slice`, `$elemMatch`, `a.$`.
+  /// The `find`-only operators applied after the projection: `$slice`, `$elemMatch` and `a.$`.
   private(set) var finders: [FindOperator] = []
   private let isFind: Bool
   private var hasMeta = false
@@ -24,7 +24,7 @@ struct ProjectionParser {
     self.isFind = isFind
   }
 
-  /// Reads `{a: 1, b: {$add: …}}`.
+  /// Parses a projection such as `{a: 1, b: {$add: …}}`.
   mutating func parse(_ document: BSONDocument) throws(EngineError) -> Projection {
     if document.isEmpty, !isFind {
       throw .server(
@@ -44,7 +44,7 @@ struct ProjectionParser {
     return Projection(kind, root, scope)
   }
 
-  /// Reads `$addFields`, whose values are all expressions.
+  /// Parses `$addFields`, whose values are all expressions.
   mutating func parse(adding document: BSONDocument, _ name: String) throws(EngineError)
     -> Projection
   {
@@ -58,7 +58,7 @@ struct ProjectionParser {
     return Projection(.addition, root, scope)
   }
 
-  /// `$unset`
+  /// Builds the exclusion projection for `$unset`.
   static func excluding(_ paths: [String], _ scope: ExpressionScope) throws(EngineError)
     -> Projection
   {
@@ -69,7 +69,7 @@ struct ProjectionParser {
     return Projection(.exclusion, root, scope)
   }
 
-  /// What it is if only `_id` and the operators of `find` are named.
+  /// The projection type if the specification lists only `_id` and `find` operators.
   private var usualKind: Projection.Kind {
     if includesID == true { return .inclusion }
     for case .slice in finders { return .exclusion }
@@ -133,7 +133,7 @@ struct ProjectionParser {
   private mutating func put(
     computed value: BSONValue, _ parts: [String], in node: Projection.Node, _ whole: String
   ) throws(EngineError) {
-    // `find` adds what `$meta` tells to whatever else it gives.
+    // In `find`, a `$meta` field is allowed in both inclusion and exclusion projections.
     let isMeta = isFind && value.document?["$meta"] != nil
     if isMeta { hasMeta = true }
     if kind == .exclusion, !isMeta {
@@ -173,7 +173,7 @@ struct ProjectionParser {
     .server(31250, "Path collision at \(path)")
   }
 
-  /// The node that a path leads to; made if it is not there.
+  /// Returns the node at a path, creating missing nodes.
   private static func inner(
     _ parts: [String], in node: Projection.Node, path: String
   ) throws(EngineError) -> Projection.Node {
@@ -210,7 +210,7 @@ struct ProjectionParser {
     target.contents.append(content)
   }
 
-  /// Tells the nodes on the way that something below them is computed.
+  /// Propagates `hasComputed` up to the ancestors along a path.
   private func refresh(_ node: Projection.Node, _ parts: [String]) {
     var path = [node]
     for part in parts {
@@ -224,9 +224,9 @@ struct ProjectionParser {
     }
   }
 
-  // MARK: - What only find has
+  // MARK: - Operators specific to find
 
-  /// A whole number within 32 bits.
+  /// Converts a value to an integer, clamped to the 32-bit range.
   private static func clamped(_ value: BSONValue) -> Int {
     let number = value.double ?? 0
     return number.isNaN ? 0 : Int(max(-2_147_483_648, min(2_147_483_647, number)))
@@ -240,7 +240,7 @@ struct ProjectionParser {
     guard document.count == 1 else { throw Self.dollarPrefix }
     switch name {
     case "$slice":
-      // With an expression in it, it is the operator of pipelines.
+      // With expression arguments, `$slice` is the aggregation operator instead.
       let numbers = value.array ?? [value]
       if value.array?.count == 1 {
         throw .server(
@@ -278,7 +278,7 @@ struct ProjectionParser {
   }
 }
 
-/// What `find` does to the arrays that its projection leaves.
+/// An array operator that `find` applies to the projected document.
 enum FindOperator {
   case slice(String, [Int])
   case elementMatch(String, BSONDocument)

@@ -22,7 +22,7 @@ package final class ClientEngine {
     (documents.interceptor, documents.clientDidClose) = (interceptor, didClose)
   }
 
-  /// For opening sessions.
+  /// The engine on which client sessions are opened.
   package var engine: any Engine { documents }
 
   /// The generator of object IDs. A statement that is run again must generate the same ones.

@@ -10,15 +10,16 @@ package struct OpTime: Comparable, Sendable {
     (a.term, a.timestamp.word) < (b.term, b.timestamp.word)
   }
 
-  /// As status commands report it.
+  /// The optime in the form that status commands report.
   package var value: BSONValue { ["ts": .timestamp(timestamp), "t": .int64(Int64(term))] }
 
-  /// The second of its timestamp.
+  /// The timestamp as a date, with a resolution of one second.
   package var date: BSONValue { .date(Int64(timestamp.seconds) * 1000) }
 }
 
 extension OperationLog.Entry {
-  /// Of its last operation. Entries from before the replica set was initiated have term 0.
+  /// The optime of the entry's last operation. Entries from before the replica set was initiated
+  /// have term 0.
   var opTime: OpTime {
     let term = bytes.withUnsafeBytes { (try? OperationReader($0))?.term }
     return OpTime(term: term ?? 0, timestamp: lastTimestamp)

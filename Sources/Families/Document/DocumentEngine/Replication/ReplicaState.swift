@@ -16,7 +16,7 @@ import EngineAPI
 ///
 /// **Source:** MongoDB's stable timestamp and its "recover to a timestamp" rollback.
 final class ReplicaState {
-  /// Beyond this size of unapplied entries, the stable catalog catches up without being needed.
+  /// When unapplied entries exceed this size, the stable catalog catches up eagerly.
   static let unappliedSizeBytesMax = 1 << 20
 
   private(set) var stable = Catalog()
@@ -29,7 +29,7 @@ final class ReplicaState {
   var commitPoint = OpTime.zero
   /// Set while the member is the primary.
   var primaryTerm: Int?
-  /// Set once the disk has refused a write. The member may have lost entries that it has sent.
+  /// Set after a disk write fails. The member may have lost entries that it already sent.
   var failure: EngineError?
   /// Called after the TTL monitor has written to the oplog.
   var didExpireDocuments: () -> Void = {}

@@ -16,7 +16,7 @@ extension ReplicaStore {
   }
 
   /// Runs a command on this member, unless it is the retry of a write that the member has applied.
-  /// - Throws: what the reply would say with `ok: 0`.
+  /// - Throws: the error that a reply with `ok: 0` would carry.
   package func run(
     _ command: BSONDocument, in database: String, for caller: Caller,
     check: DocumentShard.UpdateCheck? = nil

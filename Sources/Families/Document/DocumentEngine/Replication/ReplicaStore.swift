@@ -6,7 +6,7 @@ import Storage
 /// The oplog is the engine's journal. A secondary appends the primary's records unchanged, so the
 /// members have the same record numbers, and one statement or transaction is applied atomically.
 package final class ReplicaStore {
-  /// Consecutive oplog entries on their way to a secondary.
+  /// A batch of consecutive oplog entries sent to a secondary.
   package struct Batch {
     fileprivate var entries: [OperationLog.Entry] = []
 
@@ -39,7 +39,7 @@ package final class ReplicaStore {
     try engine.close()
   }
 
-  /// For views and maintenance.
+  /// The underlying engine, for views and maintenance.
   package var engine: any Engine { documents }
   /// False until the initial sync is complete.
   package var hasData: Bool { documents.replica != nil }
@@ -110,7 +110,7 @@ package final class ReplicaStore {
   /// Whether the oplog has an entry that ends at a position.
   package func contains(_ point: OpTime) -> Bool { entry(at: point.timestamp)?.opTime == point }
 
-  /// The entries that follow one; nil if the oplog does not contain that one.
+  /// The entries after `point`, or nil if the oplog does not contain `point`.
   package func batch(after point: OpTime) -> Batch? {
     guard contains(point) else { return nil }
     var (batch, sizeBytes) = (Batch(), 0)
@@ -144,7 +144,7 @@ package final class ReplicaStore {
     try sync()
   }
 
-  /// The newest entry that another oplog has too; nil if a rollback cannot reach it.
+  /// The newest entry shared with another member's oplog; nil if a rollback cannot reach it.
   /// - Parameter ends: the other member's ``termEnds``.
   package func commonPoint(with ends: [OpTime]) -> OpTime? {
     guard let stable = documents.replica?.stableTimestamp else { return nil }

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The replies to each logical session's last retryable write or commit. The entries travel in the
-/// oplog with their writes, so a new primary answers a retry without applying it again.
+/// The replies to each logical session's last retryable write or commit. The entries are replicated
+/// in the oplog with their writes, so a new primary can reply to a retry without applying it again.
 ///
 /// An entry is `{id, txnNumber, stmtId, date, reply}`. A router that splits a batch gives each part
 /// its own `stmtId`.

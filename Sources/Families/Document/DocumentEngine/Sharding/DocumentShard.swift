@@ -21,7 +21,7 @@ package struct DocumentShard {
     (self.engine, self.client) = (engine, client)
   }
 
-  /// All collections and views, in the order of their creation.
+  /// All collections and views, in creation order.
   package var namespaces: [Namespace] { engine.catalog.sorted.map(\.namespace) }
 
   /// A collection's definition, without documents.
@@ -34,7 +34,7 @@ package struct DocumentShard {
     engine.interceptor = interceptor
   }
 
-  /// - Throws: what the reply would say with `ok: 0`.
+  /// - Throws: the error that a reply with `ok: 0` would carry.
   @discardableResult
   package func run(_ command: BSONDocument, in database: String, check: UpdateCheck?)
     throws(EngineError) -> BSONDocument

@@ -20,8 +20,8 @@ package struct GatheredCollection {
 
   /// Builds a collection with the same indexes, so that hints, `$text` and `$near` work.
   ///
-  /// Shards do not know the global insertion order. Documents are stored in `_id` order, which is
-  /// the insertion order for generated and ascending IDs.
+  /// There is no global insertion order across shards. Documents are stored in `_id` order, which
+  /// is the insertion order for generated and ascending IDs.
   func build(in engine: DocumentEngine) throws(EngineError) -> Collection {
     let collection = Collection(
       id: source.id, source.namespace, uuid: source.uuid, options: options)

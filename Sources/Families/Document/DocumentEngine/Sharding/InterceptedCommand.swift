@@ -33,7 +33,7 @@ package struct InterceptedCommand {
   /// Whether the command comes from a causally consistent session of the shell.
   package var isCausal: Bool { client.isCausal }
 
-  /// Whether the command reads or changes users and roles.
+  /// Whether the command reads or changes users or roles.
   package var isAboutAccess: Bool { AccessControl.table[name] != nil }
 
   /// Runs the command in the intercepting engine.

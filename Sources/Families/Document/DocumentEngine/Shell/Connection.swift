@@ -1,16 +1,16 @@
-/// What a script's objects run their commands with: the shell's own connection, or one that
-/// `startSession()` has made, which may have a transaction open.
+/// The connection on which a script's objects run commands: the shell's default one, or one created
+/// by `startSession()`, which may have an open transaction.
 final class Connection {
   let client: ClientSession
-  /// The number of the transaction that is open; nil if there is none.
+  /// The `txnNumber` of the open transaction, or nil if there is none.
   private(set) var transaction: Int?
   private var hasBegun = false
   private var lastTransaction = 0
-  /// What `setReadPref`, `setReadConcern` and `setWriteConcern` have said for all commands.
+  /// Default command fields set by `setReadPref`, `setReadConcern` and `setWriteConcern`.
   var defaults: [(field: String, value: BSONValue)] = []
   /// The read concern of the open transaction, as a field of its first command.
   var startingFields: BSONDocument = [:]
-  /// What a real server knows the session by; made with the first command that it gets.
+  /// The logical session ID (`lsid`) on a remote server, generated for the first relayed command.
   var remoteID: [UInt8]?
 
   init(_ client: ClientSession) { self.client = client }
@@ -37,10 +37,10 @@ final class Connection {
     }
   }
 
-  /// Adds what holds for all commands, and what one within a transaction says.
+  /// Returns the command with the connection's defaults or its transaction fields added.
   func completing(_ command: BSONDocument) -> BSONDocument {
     var command = command
-    // A transaction has concerns of its own.
+    // Commands in a transaction use the transaction's read and write concerns, not the defaults.
     if !defaults.isEmpty, transaction == nil { addDefaults(to: &command) }
     guard let transaction else { return command }
     command.append("txnNumber", .int64(Int64(transaction)))

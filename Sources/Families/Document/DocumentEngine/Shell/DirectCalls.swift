@@ -1,38 +1,38 @@
 import EngineAPI
 import JavaScript
 
-/// Calls on collections whose arguments are data. They need no script:
+/// A fast path for collection calls with literal arguments, which bypasses the script interpreter:
 ///
-///     db.users.find(   ─► known: a collection and what is done to it   ┐
-///     {age: 5}         ─► BSON, where the reader has left it           ┴─► engine ─► answer
+///     db.users.find(   ─► cached: the collection and the method        ┐
+///     {age: 5}         ─► BSON, already encoded by the reader          ┴─► engine ─► result
 ///
-/// What a name stands for is looked up as a script would, and anew after each script that has run,
-/// as it may have changed any of them. Answers and errors are those of the script.
+/// Names are resolved as a script would resolve them, and again after any script has run, since it
+/// may have rebound them. Results and errors are the same as the interpreter's.
 final class DirectCalls {
   enum Method: String, CaseIterable {
     case find, findOne, insertOne, updateOne, updateMany, deleteOne, deleteMany
   }
 
   private struct Call {
-    /// `db.users.find(`
+    /// The statement text up to the opening parenthesis, such as `db.users.find(`.
     let head: [UInt8]
     let method: Method
     let object: CollectionObject
     let collection: Collection
   }
 
-  /// More are not kept.
+  /// The maximum number of cached calls.
   private static let callCountMax = 16
 
   private unowned let shell: Shell
   private var calls: [Call] = []
-  /// How many scripts had run, and what collections there were, when the calls were looked up.
+  /// The script count and the catalog when the calls were cached. A change invalidates the cache.
   private var scriptCount: Int32 = -1
   private var catalog: Catalog?
   private var catalogVersion = 0
-  /// What the methods are before a script puts others in their place.
+  /// The built-in collection methods, kept to detect when a script has overridden one.
   private var functions: [Method: ScriptObject] = [:]
-  /// Most updates have the same answer as the one before.
+  /// The last update result, cached because most updates return the same counts.
   private var lastResult = (matched: -1, modified: 0, document: BSONDocument())
 
   private var engine: DocumentEngine { shell.engine }
@@ -40,17 +40,17 @@ final class DirectCalls {
 
   init(_ shell: Shell) { self.shell = shell }
 
-  /// Takes note of the methods of collections as they were made.
+  /// Records the built-in methods of the collection prototype.
   func note(methodsOf prototype: ScriptObject) {
     for method in Method.allCases { functions[method] = prototype.own(method.rawValue)?.object }
   }
 
-  /// A name may stand for something else now.
+  /// Clears the cached calls, because a name may have been rebound.
   func forget() { calls = [] }
 
-  // Looking up.
+  // MARK: - Lookup
 
-  /// The call that a statement begins with.
+  /// Resolves the collection call that a statement begins with.
   private func call(_ statement: StatementReader) -> Call? {
     let realm = shell.realm
     if scriptCount != realm.scriptCount || catalog !== engine.catalog
@@ -88,7 +88,7 @@ final class DirectCalls {
       guard let next = try? shell.realm.get(value, name) else { return nil }
       value = next
     }
-    // A collection of a session belongs to its connection, and to its transaction.
+    // A collection obtained from a session must use that session's connection and transaction.
     guard let object = value.object?.host as? CollectionObject,
       object.database.connection === shell.connection,
       let function = try? shell.realm.get(value, word), let known = functions[method],
@@ -100,14 +100,14 @@ final class DirectCalls {
     return Call(head: head, method: method, object: object, collection: collection)
   }
 
-  // Running.
+  // MARK: - Execution
 
-  /// Runs a statement that has been read.
-  /// - Returns: nil if it needs a script.
+  /// Runs a parsed statement on the fast path.
+  /// - Returns: nil if the statement needs the script interpreter.
   func run(_ statement: StatementReader) throws(EngineError) -> Outcome? {
-    // Reading the log back makes the collections anew.
+    // Recovery rebuilds the collections, so it must run before the call is resolved.
     try engine.heal()
-    // The profiler, a router and a real server need to see commands as documents.
+    // The profiler, a router and a remote server need commands in document form.
     guard statement.isSingleCall, !engine.profiler.isOn, shell.server == nil,
       engine.interceptor == nil,
       let call = call(statement)
@@ -128,8 +128,8 @@ final class DirectCalls {
     }
   }
 
-  /// Looks for a document by its `_id`.
-  /// - Returns: nil if the filter asks for more; nil within if there is no such document.
+  /// Looks up a document by `_id`.
+  /// - Returns: nil if the filter is not a plain `_id` match; `.some(nil)` if no document matches.
   private func document(_ filter: BSONView, _ call: Call) throws(EngineError) -> BSONDocument?? {
     let collection = call.collection
     guard let record = Command.find(filter, collection, nil) else { return nil }
@@ -174,7 +174,7 @@ final class DirectCalls {
     -> Outcome?
   {
     var elements = change.elements
-    // The script finds the words for anything else.
+    // Without an update operator, fall back to the interpreter, which reports the error.
     guard let first = elements.next(), first.nameBytes.first == UInt8(ascii: "$") else {
       return nil
     }
@@ -204,7 +204,7 @@ final class DirectCalls {
 
   private func answer(_ document: BSONDocument) -> Outcome { .value(.encoded(.init(document))) }
 
-  /// Runs a single write. What is wrong with it is told as scripts tell it: with its place.
+  /// Runs a single write. Errors get a source span, as they do in a script.
   private func write<Result>(
     _ name: String, _ call: Call, _ body: (Command) throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
@@ -226,7 +226,7 @@ final class DirectCalls {
   }
 }
 
-/// What `find` has found by its `_id`: one document, or none.
+/// The result of a `find` by `_id`: zero or one document.
 private final class FoundDocument: DocumentSource {
   private var document: BSONDocument?
 

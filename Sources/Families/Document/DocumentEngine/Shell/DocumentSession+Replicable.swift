@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Write concerns and read concerns, for a cluster that runs this engine.
+/// Read and write concerns for a cluster that hosts this engine.
 extension DocumentSession: Replicable {
-  /// A script may run many commands; the most that one of them asked for holds for all.
+  /// The strongest read and write concerns among the commands of the last statement.
   var replicationDemand: ReplicationDemand? {
     let demands = shell.connection.client.demands
     if demands.contains(where: \.wantsFollower) {
@@ -13,7 +13,7 @@ extension DocumentSession: Replicable {
     var joined = ReplicationDemand()
     joined.reading = demands.compactMap(\.reading).max { $0.strength < $1.strength }
     let writes = demands.filter { $0.reading == nil }
-    // A write that says nothing leaves it to the cluster, which may want more than others do.
+    // A write without a concern uses the cluster's default, which may be stronger than the others.
     if !writes.contains(where: { $0.copies == nil }) {
       let largest = writes.max { ($0.copies?.strength ?? 0) < ($1.copies?.strength ?? 0) }
       (joined.copies, joined.timeoutMilliseconds) = (largest?.copies, largest?.timeoutMilliseconds)
@@ -31,7 +31,7 @@ extension DocumentSession: Replicable {
 }
 
 extension DocumentSession {
-  /// What a statement begins with that a follower may have to begin again.
+  /// Saves the session state before a statement that may have to be rerun on a follower.
   func stateToRepeat(_ statement: Span<UInt8>) -> [UInt8]? {
     let places = shell.connection.client.places
     guard !places.readable.isEmpty, !places.isFollower else { return nil }
@@ -42,25 +42,25 @@ extension DocumentSession {
     return isForFollower ? savedState : nil
   }
 
-  /// Takes back what a statement has done to variables before it turned out that it is to run
-  /// elsewhere.
+  /// Undoes a statement's changes to variables if it must be rerun on a follower.
   func takeBack(to state: [UInt8]?) {
     guard let state, shell.connection.client.demands.contains(where: \.wantsFollower) else {
       return
     }
-    // They were made of these values a moment ago.
+    // Restoring cannot fail, since the state was just saved from these variables.
     try? restore(state)
   }
 }
 
 extension ClientSession {
-  /// So many demands are told apart; a script that writes more has said what it wants.
+  /// The maximum number of replication requirements recorded per statement; later ones are ignored.
   private static let demandCountMax = 64
 
   private static let reading: Set<String> = ["find", "aggregate", "count", "distinct"]
 
-  /// Sees to it that a read runs where it is to run.
-  /// - Throws: if this is not there. The cluster has it run elsewhere then, if there is a place.
+  /// Checks that this node can serve a read, given its read preference and read concern.
+  /// - Throws: if it cannot. The cluster then reruns the statement on a secondary, if one is
+  ///   requested and available.
   func checkPlace(of command: BSONDocument, _ name: String) throws(EngineError) {
     guard places != .single, Self.reading.contains(name) else { return }
     if places.isFollower {
@@ -90,11 +90,11 @@ extension ClientSession {
     var demand = ReplicationDemand()
     demand.wantsFollower = true
     demands.append(demand)
-    // No script may catch it: it goes on elsewhere, from its beginning.
+    // Scripts cannot catch this error. The statement restarts from the beginning on a secondary.
     throw EngineError("moved", .interrupted, "this read must run on a secondary")
   }
 
-  /// Takes note of what a command says of the nodes around this one.
+  /// Records a command's read and write concerns for the cluster.
   func note(concernsOf command: BSONDocument, hasWritten: Bool) {
     guard places != .single, demands.count < Self.demandCountMax else { return }
     if let level = command["readConcern"]?.document?["level"]?.text {
@@ -131,7 +131,7 @@ extension ReplicationDemand.Copies {
   fileprivate var strength: Double {
     switch self {
     case .nodes(let count): Double(count)
-    // More than any one, and less than all.
+    // A majority ranks between `w: 1` and `w: 2`.
     case .majority: 1.5
     case .inSync(let least): Double(least)
     }

@@ -1,10 +1,10 @@
 import EngineAPI
 import JavaScript
 
-/// What a session would lose with its engine: its database and its variables.
+/// Session state that must survive an engine restart: the current database and the variables.
 extension DocumentSession {
-  /// nil while there is something that no text brings back: an open transaction, a cursor, a
-  /// function that keeps variables of another one.
+  /// Statements that restore the session; nil if it has state that cannot be restored, such as an
+  /// open transaction, a cursor or a closure.
   var preamble: [String]? {
     guard shell.sessions.isEmpty, !engine.hasLogicalTransaction(of: self.name),
       let variables = savedVariables
@@ -19,7 +19,7 @@ extension DocumentSession {
     var fields = variables.map { ($0.name, $0.value) }
     let defaults = shell.connection.defaults
     if !defaults.isEmpty {
-      // No variable is called so.
+      // The empty field name cannot collide with a variable name.
       fields.append(("", .document(BSONDocument(defaults.map { ($0.field, $0.value) }))))
     }
     if let savedWrites { fields.append((" ", savedWrites)) }
@@ -39,7 +39,7 @@ extension DocumentSession {
         continue
       }
       do throws(ScriptFault) {
-        // A value, or the text that makes it.
+        // A variable is saved either as a value or as source text that recreates it.
         var restored = ScriptValue.undefined
         if let data = value.document?["value"] {
           restored = try shell.script(data)
@@ -53,7 +53,7 @@ extension DocumentSession {
     }
   }
 
-  /// Each variable as data or as the text that makes it; nil if one is neither.
+  /// Each variable as a value or as source text; nil if any variable cannot be saved.
   private var savedVariables: [(name: String, value: BSONValue)]? {
     var result: [(name: String, value: BSONValue)] = []
     for (name, value) in shell.realm.ownVariables where name != "db" {

@@ -11,9 +11,9 @@ final class DocumentSession: Session {
   let shell: Shell
   /// The client that ran the last command of the last statement.
   private var explainedClient: ClientSession?
-  /// Nil for a script, and between statements.
+  /// The running statement; nil for a script and between statements.
   var running: RunningStatement?
-  /// The command of a driver that is running.
+  /// The driver command that is currently running.
   var runningRequest: DocumentRequest?
 
   init(name: String, engine: DocumentEngine) {
@@ -105,13 +105,13 @@ final class DocumentSession: Session {
     }
   }
 
-  /// What a script wrote is shown before its value.
+  /// Prepends the script's printed output to its result.
   private func withOutput(_ outcome: Outcome) -> Outcome {
     let written = shell.realm.takeOutput()
     return written.isEmpty ? outcome : .written(written, then: outcome.isNothing ? nil : outcome)
   }
 
-  /// What a script wrote before it failed is shown with its error.
+  /// Attaches the output that a script printed before failing to its error.
   private func withOutput(_ error: EngineError) -> EngineError {
     let written = shell.realm.takeOutput()
     guard !written.isEmpty else { return error }
@@ -120,7 +120,7 @@ final class DocumentSession: Session {
     return error
   }
 
-  /// Named parameters are variables.
+  /// Binds named parameters as global variables.
   private func bind(_ parameters: Parameters) throws(EngineError) {
     guard case .named(let members) = parameters else { return }
     shell.calls.forget()
@@ -132,7 +132,7 @@ final class DocumentSession: Session {
     }
   }
 
-  /// What a statement's value is shown as.
+  /// Converts a statement's value to the outcome that is displayed.
   private func outcome(of value: ScriptValue) throws(EngineError) -> Outcome {
     do throws(ScriptFault) {
       if case .undefined = value { return .tag("", notices: []) }

@@ -1,7 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// The options of shell methods. A method passes them on to its command, which refuses unknown
+/// The options of shell methods. A method passes them on to its command, which rejects unknown
 /// ones, or reads them itself through ``Options``.
 extension Shell {
   /// The fields of an argument with options; none if the argument is absent.

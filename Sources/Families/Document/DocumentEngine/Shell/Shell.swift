@@ -1,7 +1,8 @@
 import EngineAPI
 import JavaScript
 
-/// What a session types to: a script's world with `db` in it, over the engine's commands.
+/// The mongosh-style shell of a session: a script realm whose `db` object sends commands to the
+/// engine.
 ///
 ///     db.users.find({age: 5}).limit(1)
 ///        └─ CollectionObject ─► CursorObject ─► {find: "users", filter: {age: 5}, limit: 1}
@@ -10,39 +11,40 @@ import JavaScript
 ///
 /// **Source:** MongoDB Shell 2, "Methods".
 final class Shell {
-  /// Documents that are shown at once, and fetched at once for showing.
+  /// The number of documents fetched and displayed per batch.
   static let batchCount = 20
 
   let engine: DocumentEngine
-  /// The connection behind `db`.
+  /// The connection that `db` uses.
   let connection: Connection
   let realm: Realm
-  /// The statement that is asked for, or runs.
+  /// The reader for the statement being checked or run.
   let statement = StatementReader()
   private(set) lazy var calls = DirectCalls(self)
-  /// Databases whose object there is, so that `db.getSiblingDB("a")` is the same each time.
+  /// Cached database objects, so that `db.getSiblingDB("a")` always returns the same object.
   private var databases: [String: ScriptObject] = [:]
   private var prototypes: [ShellType: ScriptObject] = [:]
   var classes: [BSONClass: ScriptObject] = [:]
-  /// What `it` goes on with.
+  /// The cursor that `it` continues.
   var lastCursor: CursorObject?
-  /// The files that the running statement reads, by their names.
+  /// The contents of the files that the running statement reads, by file name.
   var files: [String: [UInt8]] = [:]
   /// The `\import` that is in progress.
   var activeImport: CollectionImport?
-  /// How deep the value that is being turned into a document has been gone down.
+  /// The current nesting depth of the script value being converted to BSON.
   var nesting = 0
-  /// The size of that value so far.
+  /// The encoded size so far of the script value being converted to BSON.
   var encodedSizeBytes = 0
-  /// How many sessions `startSession()` has made, and those that are open.
+  /// The number of sessions that `startSession()` has created; `sessions` holds the open ones.
   var sessionCount = 0
   var sessions: [Connection] = []
-  /// Gets the commands in place of the engine, while the shell is connected to one.
+  /// The remote server that receives commands instead of the engine, while the shell is connected.
   weak var server: (any RemoteServer)?
-  /// The numbers of the errors that the real server has named; it knows more than ``ErrorCode``.
+  /// Error numbers by code name, as reported by the remote server, which has more than
+  /// ``ErrorCode``.
   var relayedCodes: [String: Int] = [:]
 
-  /// - Parameter stackShare: the part of the stack that scripts may use is one of so many.
+  /// - Parameter stackShare: scripts may use `1 / stackShare` of the stack.
   init(_ engine: DocumentEngine, _ client: ClientSession, stackShare: Int = 1) {
     self.engine = engine
     connection = Connection(client)
@@ -59,9 +61,9 @@ final class Shell {
     realm.setGlobal("db", .object(database("test", connection)))
   }
 
-  // Databases.
+  // MARK: - Databases
 
-  /// The database that `db` stands for.
+  /// The current database, the value of `db`.
   var current: DatabaseObject? {
     guard let value = try? realm.global("db"), case .object(let object) = value else { return nil }
     return object.host as? DatabaseObject
@@ -75,14 +77,14 @@ final class Shell {
     return object
   }
 
-  /// `use NAME`
+  /// Switches the current database, as `use NAME` does.
   func use(_ name: String) throws(EngineError) {
     try Namespace.check(database: name)
     calls.forget()
     realm.setGlobal("db", .object(database(name, connection)))
   }
 
-  /// The prototype of a type: its methods, made when the first object of it is.
+  /// The prototype that holds a shell type's methods, created on first use.
   func prototype(_ type: ShellType) -> ScriptObject {
     if let known = prototypes[type] { return known }
     let made = ScriptObject(in: realm)
@@ -95,9 +97,9 @@ final class Shell {
     return made
   }
 
-  // Commands.
+  // MARK: - Commands
 
-  /// Runs a command; what it refuses, a script can catch.
+  /// Runs a command and converts a failure into an error that scripts can catch.
   func run(_ command: BSONDocument, in database: String, _ connection: Connection? = nil)
     throws(ScriptFault) -> BSONDocument
   {
@@ -108,7 +110,7 @@ final class Shell {
     }
   }
 
-  /// Hands a command to the engine, or to the real server.
+  /// Sends a command to the engine, or to the remote server if there is one.
   func send(_ command: BSONDocument, in database: String, _ connection: Connection)
     throws(EngineError) -> BSONDocument
   {
@@ -123,7 +125,7 @@ final class Shell {
     throw error
   }
 
-  /// An error of the server as scripts catch it.
+  /// Converts a server error into a script exception with `code` and `codeName`.
   func refusal(_ error: EngineError, named name: String = "MongoServerError") -> ScriptFault {
     let fault = realm.throwing(error, named: name)
     guard case .thrown = fault, case .object(let object) = realm.thrown else { return fault }
@@ -135,7 +137,7 @@ final class Shell {
     return fault
   }
 
-  /// An element of `writeErrors` as scripts catch it, with `errInfo` or `keyValue`.
+  /// Converts an element of `writeErrors` into a script exception, with `errInfo` or `keyValue`.
   func refusal(writeError entry: BSONDocument, named name: String = "MongoServerError")
     -> ScriptFault
   {
@@ -151,14 +153,14 @@ final class Shell {
     }
   }
 
-  /// A mistake that mongosh itself finds.
+  /// A client-side `MongoshInvalidInputError`.
   func invalid(_ message: String) -> ScriptFault {
     let error = EngineError("MongoshInvalidInputError", .usage, message)
     return realm.throwing(error, named: "MongoshInvalidInputError")
   }
 }
 
-/// The objects that scripts get from the shell.
+/// The types of host object that the shell exposes to scripts.
 enum ShellType: String, CaseIterable {
   case database = "Database"
   case collection = "Collection"
@@ -190,7 +192,7 @@ enum ShellType: String, CaseIterable {
 }
 
 extension Shell {
-  /// For functions that queries bring along: without `db`, and with the stack that is left.
+  /// Creates the shell for server-side JavaScript in queries. It has no `db` and a smaller stack.
   convenience init(serverOf engine: DocumentEngine) {
     self.init(engine, engine.openClient(named: "server"), stackShare: 4)
     realm.setGlobal("db", .undefined)

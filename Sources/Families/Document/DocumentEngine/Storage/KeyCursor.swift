@@ -1,6 +1,6 @@
 import Core
 
-/// A stretch of keys: from one on, and up to another that is not in it.
+/// A half-open range of keys, from `lower`, inclusive, to `upper`, exclusive.
 struct KeyRange: Equatable {
   var lower: [UInt8]
   var upper: [UInt8]
@@ -12,30 +12,31 @@ struct KeyRange: Equatable {
     self.upper = upper
   }
 
-  /// All keys that begin with some bytes.
+  /// The range of all keys with the given prefix.
   init(prefix: [UInt8]) { self.init(lower: prefix, upper: Self.successor(of: prefix)) }
 
-  /// What comes behind all that begins with some bytes.
+  /// The exclusive upper bound of all keys with the given prefix.
   static func successor(of prefix: [UInt8]) -> [UInt8] {
     ByteSearch.upperBound(ofPrefix: prefix) ?? [0xFF]
   }
 }
 
-/// Goes along the entries of a tree, as it was when the cursor was made.
+/// A cursor over a ``KeyTree`` as it was when the cursor was created.
 struct KeyCursor {
   private var path: [(node: KeyNode, index: Int)] = []
   private var leaf: KeyNode
   private var index = 0
 
-  /// Stands at the first entry with a key from some bytes on, and behind one record if several
-  /// have that key.
+  /// Seeks to the first entry at or after `key`. Among entries with that key, `record` selects the
+  /// position.
   init(_ tree: KeyTree, from key: [UInt8], record: Int = 0) {
     leaf = tree.root
     key.withUnsafeBytes { seek(KeyEntry($0, record: record)) }
     if index == leaf.count { advanceLeaf() }
   }
 
-  /// Stands at the last entry before some bytes; or, with a record, before that one's entry.
+  /// Seeks to the last entry before `key` or, with `record`, before that record's entry for the
+  /// key.
   init(_ tree: KeyTree, below key: [UInt8], record: Int = 0) {
     leaf = tree.root
     key.withUnsafeBytes { seek(KeyEntry($0, record: record)) }
@@ -51,7 +52,7 @@ struct KeyCursor {
     index = leaf.lowerBound(target)
   }
 
-  /// The entry here; nil behind the last, or before the first.
+  /// The current entry; nil if the cursor is past either end.
   @inline(__always)
   var entry: KeyEntry? { index >= 0 && index < leaf.count ? leaf.key(index) : nil }
 
@@ -76,7 +77,7 @@ struct KeyCursor {
     index = leaf.count
   }
 
-  /// Steps back.
+  /// Moves to the previous entry.
   mutating func previous() {
     index -= 1
     if index >= 0 { return }

@@ -1,39 +1,39 @@
 import EngineAPI
 
-/// Values as bytes whose order, compared byte by byte, is that of ``BSONOrder``: what keys of
-/// indexes are made of, and what groups, sets and joins find equal values by.
+/// Encodes values as bytes that compare bytewise in ``BSONOrder``. Used for index keys, and for
+/// equality in groups, sets and joins.
 ///
 /// | value | bytes |
 /// | --- | --- |
-/// | every one | ``BSONType/order`` first |
-/// | number | the greatest double not above it, 8 bytes; if that is less, FE and its decimals |
-/// | text | each 00 as 00 FF, closed by 00 |
-/// | document | of each element: order, name as a text, value; closed by 00 |
+/// | any | ``BSONType/order`` first |
+/// | number | the greatest double not above it, 8 bytes; if inexact, FE and its decimal digits |
+/// | string | each 00 escaped as 00 FF, terminated by 00 |
+/// | document | for each element: type order, name as a string, value; terminated by 00 |
 /// | array | the same without names |
-/// | bytes | size (4), subtype, bytes |
+/// | binary | size (4), subtype, bytes |
 ///
-/// A part that descends has all its bits turned, and a key that ends with one is closed by 04. No
-/// key is the beginning of another unless it has fewer parts.
+/// A descending field has all its bits inverted, and a key that ends with one is terminated by 04.
+/// No key is a prefix of another unless it has fewer fields.
 ///
-/// **Source:** the idea of MongoDB's key_string.cpp; OrderedCode for texts. **Differs:** types of
-/// numbers are not kept, and all doubles take as many bytes.
+/// **Source:** modeled on MongoDB's key_string.cpp; OrderedCode for strings. **Differs:** numeric
+/// types are not preserved, and all doubles have the same encoded size.
 struct KeyEncoder {
   var bytes: [UInt8] = []
-  /// Replaces texts by what sorts as their language has it; nil for their own bytes.
+  /// Replaces strings with their collation keys; nil for binary comparison.
   var collation: Collation?
 
-  /// Follows a double that is less than the number it stands for.
+  /// Marks a double that is less than the exact number it approximates.
   static let isInexact: UInt8 = 0xFE
-  /// Closes a key whose last part descends.
+  /// Terminates a key whose last field is descending.
   static let end: UInt8 = 0x04
 
   init(collation: Collation? = nil) { self.collation = collation }
 
-  /// Begins anew and keeps the memory.
+  /// Empties the key and keeps the buffer's capacity.
   @inline(__always)
   mutating func clear() { bytes.removeAll(keepingCapacity: true) }
 
-  /// Adds an encoded value.
+  /// Appends the key encoding of a BSON-encoded value.
   mutating func append(_ view: BSONView) {
     let order = view.type.order
     bytes.append(order)
@@ -44,7 +44,7 @@ struct KeyEncoder {
     for index in start..<bytes.count { bytes[index] = ~bytes[index] }
   }
 
-  /// Adds a value; one that is missing counts as null.
+  /// Appends a value. A missing value is encoded as null.
   mutating func append(_ value: BSONValue?) {
     switch value {
     case nil, .null: bytes.append(BSONType.null.order)
@@ -59,7 +59,7 @@ struct KeyEncoder {
       text.withUTF8 { append(text: UnsafeRawBufferPointer($0)) }
     case let value?:
       let document: BSONDocument = ["": value]
-      // Behind the size, the type and the zero of the name.
+      // Skip the document size, the type byte and the terminator of the empty name.
       document.withView { append(BSONView(value.type, $0.start + 6)) }
     }
   }
@@ -101,10 +101,10 @@ struct KeyEncoder {
   @inline(__always)
   private mutating func append(_ number: Double) { bytes.append(bigEndian: Self.word(of: number)) }
 
-  /// A number as a word whose order is that of numbers.
+  /// Maps a double to an unsigned integer with the same sort order.
   @inline(__always)
   static func word(of number: Double) -> UInt64 {
-    // Minus zero is zero, and what is no number comes first.
+    // Negative zero equals zero, and NaN sorts first.
     let bits = number == 0 ? 0 : number.bitPattern
     return number.isNaN ? 0 : bits >> 63 == 0 ? bits | 1 << 63 : ~bits
   }

@@ -1,20 +1,21 @@
 import EngineAPI
 
-/// A node of a ``KeyTree``: entries of a leaf, or what separates the children of an inner node.
+/// A ``KeyTree`` node. A leaf holds entries; an inner node holds the separators between its
+/// children.
 ///
-/// An entry's first eight bytes stand in its slot, so that most searches look at nothing else; the
-/// others lie in the node's heap.
+/// The first eight bytes of each key are stored inline in its slot, so most searches read only
+/// slots. The suffix is stored in the node's heap.
 final class KeyNode {
   static let countMax = 128
 
-  /// An entry but for the end of its key.
+  /// The fixed-size part of an entry: everything except the key's suffix.
   struct Slot {
-    /// The key's first eight bytes, big-endian; zeros behind a shorter one.
+    /// The key's first eight bytes, big-endian, zero-padded if the key is shorter.
     var prefix: UInt64
     var record: Int
-    /// Of the bytes behind the prefix, in the heap.
+    /// The heap offset of the key's suffix.
     var offset: UInt32
-    /// Of the key; the upper eight bits are ``KeyEntry/kinds``.
+    /// The key length in the low 24 bits, and ``KeyEntry/kinds`` in the high eight.
     var size: UInt32
   }
 
@@ -25,10 +26,10 @@ final class KeyNode {
   private var heap: UnsafeMutableRawPointer
   private var heapCapacity: Int
   private var heapUsed = 0
-  /// One more than entries; none in a leaf.
+  /// An inner node has one more child than it has entries. A leaf has no children.
   var children: [KeyNode] = []
 
-  /// - Parameter heapSizeBytes: expected for the ends of all keys.
+  /// - Parameter heapSizeBytes: the expected total size of the key suffixes.
   init(heapSizeBytes: Int = 0) {
     slots = .allocate(capacity: Self.countMax)
     heapCapacity = heapSizeBytes
@@ -49,7 +50,7 @@ final class KeyNode {
     return node
   }
 
-  /// An entry as others take it.
+  /// The entry at `index`. Its suffix points into this node's heap.
   @inline(__always)
   func key(_ index: Int) -> KeyEntry {
     let slot = slots[index]
@@ -59,10 +60,10 @@ final class KeyNode {
       rest: UnsafeRawPointer(heap + Int(slot.offset)), record: slot.record)
   }
 
-  /// The first place whose entry is not before another: `0 ... count`.
+  /// The index, in `0 ... count`, of the first entry that is not less than `entry`.
   @inline(__always)
   func lowerBound(_ entry: KeyEntry) -> Int {
-    // Keys that ascend come behind all others.
+    // Fast path for ascending inserts, where the new key sorts after all existing ones.
     if count == 0 || key(count - 1).isBefore(entry) { return count }
     var low = 0
     var high = count
@@ -76,7 +77,8 @@ final class KeyNode {
     return low
   }
 
-  /// Where to go down for an entry: what equals a separator is to its right.
+  /// The child to descend into for an entry. An entry equal to a separator belongs to the right
+  /// child.
   @inline(__always)
   func childIndex(_ entry: KeyEntry) -> Int {
     let index = lowerBound(entry)
@@ -85,9 +87,9 @@ final class KeyNode {
 
   func append(_ entry: KeyEntry) { insert(entry, at: count) }
 
-  /// Puts an entry at a place; there must be room for one.
+  /// Inserts an entry at `index`. The node must not be full.
   func insert(_ entry: KeyEntry, at index: Int) {
-    // Making room moves what the slots point to, so it comes before they move.
+    // Storing the suffix may compact the heap and update the slots, so do it before shifting them.
     let offset = store(entry)
     (slots + index + 1).update(from: slots + index, count: count - index)
     slots[index] = Slot(
@@ -105,7 +107,7 @@ final class KeyNode {
     return UInt32(truncatingIfNeeded: heapUsed - size)
   }
 
-  /// Moves the ends of all keys together, into more memory if they need it.
+  /// Compacts the key suffixes into a new heap with room for `size` more bytes.
   private func makeRoom(_ size: Int) {
     let live = (0..<count).reduce(0) { $0 + max(0, Int(slots[$1].size & Self.sizeMask) - 8) }
     let capacity = max(256, (live + size) * 2)
@@ -129,23 +131,23 @@ final class KeyNode {
     if count == 0 { heapUsed = 0 }
   }
 
-  /// Moves what is from a place on to an empty node.
+  /// Moves the entries from `index` onward to an empty node.
   func moveTail(from index: Int, to other: KeyNode) {
     for place in index..<count { other.append(key(place)) }
     count = index
   }
 
-  /// Bytes that the node takes.
+  /// The node's memory usage.
   var sizeBytes: Int { Self.countMax * MemoryLayout<Slot>.stride + heapCapacity }
 }
 
-/// A key and the record that has it, where it lies.
+/// An index entry: a key, referenced without copying, and its record ID.
 struct KeyEntry: Equatable {
   let prefix: UInt64
   let size: Int
-  /// What the key does not tell of its values: see ``KeyDecoder``.
+  /// Type information that the key encoding drops; see ``KeyDecoder``.
   let kinds: UInt8
-  /// The bytes behind the first eight.
+  /// The key's suffix: the bytes after the first eight.
   let rest: UnsafeRawPointer
   let record: Int
 
@@ -157,8 +159,7 @@ struct KeyEntry: Equatable {
     self.record = record
   }
 
-  /// Zeros at the end of a key say nothing, as no key is the beginning of another: they are left
-  /// out.
+  /// Trailing zeros are dropped. They are redundant, because no key is a prefix of another.
   @inline(__always)
   init(_ key: UnsafeRawBufferPointer, kinds: UInt8 = 0, record: Int) {
     guard let base = key.baseAddress else { preconditionFailure("a key has a byte at least") }
@@ -177,7 +178,7 @@ struct KeyEntry: Equatable {
     self.record = record
   }
 
-  /// Compares the keys alone, whose prefixes are the same.
+  /// Compares the suffixes of two keys that have the same prefix, ignoring record IDs.
   @inline(__always)
   private func orderOfRest(_ other: KeyEntry) -> Int {
     let (first, second) = (max(0, size - 8), max(0, other.size - 8))
@@ -207,7 +208,7 @@ struct KeyEntry: Equatable {
 
   static func == (a: KeyEntry, b: KeyEntry) -> Bool { a.record == b.record && a.hasSameKey(as: b) }
 
-  /// The whole key, without zeros at its end.
+  /// The whole key, without trailing zeros.
   var bytes: [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(bigEndian: prefix)

@@ -1,32 +1,32 @@
-/// The keys of an index in their order, each with its record: a B+tree.
+/// A copy-on-write B+tree of index keys and their record IDs.
 ///
 ///                      [ m… ]
 ///              ┌─────────┴─────────┐
-///         [ d… │ g… ]           [ s… ]            inner: the first entry of each child but one
+///         [ d… │ g… ]           [ s… ]            inner: the first entry of each later child
 ///      ┌──────┼──────┐        ┌────┴────┐
 ///     a b c  d e f  g h      m n p    s t z       leaves
 ///
-/// A copy shares all nodes with its original; whoever changes one copies it first. So cursors and
-/// transactions see the tree as it was when they began.
+/// A copy shares all nodes with the original, and a node is copied before it is modified. Cursors
+/// and transactions therefore see the tree as it was when they began.
 ///
 /// Invariants:
-/// 1. Entries ascend by key, those with equal keys by record.
-/// 2. All leaves are equally deep, and none is empty but that of an empty tree.
+/// 1. Entries are sorted by key, then by record ID.
+/// 2. All leaves are at the same depth, and a leaf is empty only in an empty tree.
 ///
 /// **Source:** Comer, "The Ubiquitous B-Tree", 1979; copy-on-write as in LMDB. **Differs:** nodes
-/// are split in halves but at the right edge, which ascending keys fill, and are given back when
-/// they are empty, not merged before.
+/// split in half, except at the right edge, so that ascending keys fill them. Underfull nodes are
+/// not merged; a node is freed when it becomes empty.
 struct KeyTree {
   private(set) var root = KeyNode()
   private(set) var count = 0
-  /// Levels from the root to the leaves.
+  /// The number of levels, including the root and the leaves.
   private(set) var height = 1
 
   private static func own(_ node: inout KeyNode) {
     if !isKnownUniquelyReferenced(&node) { node = node.copy() }
   }
 
-  // MARK: - Changing
+  // MARK: - Insertion and removal
 
   mutating func insert(_ entry: KeyEntry) {
     Self.own(&root)
@@ -39,8 +39,8 @@ struct KeyTree {
     height += 1
   }
 
-  /// - Parameter node: owned.
-  /// - Returns: the new right neighbour if the node was split.
+  /// - Parameter node: must be uniquely referenced.
+  /// - Returns: the new right sibling if the node was split.
   private static func insert(_ entry: KeyEntry, into node: KeyNode, isRightmost: Bool) -> KeyNode? {
     if node.isLeaf {
       let place = node.lowerBound(entry)
@@ -70,7 +70,8 @@ struct KeyTree {
     else { return nil }
     var (target, place, right) = (node, child, KeyNode?.none)
     if node.count == KeyNode.countMax {
-      // The separator in the middle goes up, and is found again as the first entry of the right.
+      // The middle separator moves up. The parent recovers it from the right sibling's first leaf
+      // entry.
       let middle = isRightmost && isLast ? KeyNode.countMax - 1 : KeyNode.countMax / 2
       let neighbour = KeyNode()
       node.moveTail(from: middle + 1, to: neighbour)
@@ -91,8 +92,8 @@ struct KeyTree {
     return node.key(0)
   }
 
-  /// Takes an entry out.
-  /// - Returns: whether it was there.
+  /// Removes an entry.
+  /// - Returns: whether the entry existed.
   @discardableResult
   mutating func remove(_ entry: KeyEntry) -> Bool {
     Self.own(&root)
@@ -124,9 +125,9 @@ struct KeyTree {
     return true
   }
 
-  // MARK: - Looking up
+  // MARK: - Lookup
 
-  /// The first record that has a key.
+  /// The lowest record ID with the given key.
   func record(of key: UnsafeRawBufferPointer) -> Int? {
     let target = KeyEntry(key, record: 0)
     if isBehindAll(target) { return nil }
@@ -137,23 +138,23 @@ struct KeyTree {
       let found = node.key(place)
       return found.hasSameKey(as: target) ? found.record : nil
     }
-    // The key may be the first of the leaf to the right.
+    // The key may be the first entry of the next leaf.
     let found = KeyCursor(self, from: Array(key)).entry
     return found.flatMap { $0.hasSameKey(as: target) ? $0.record : nil }
   }
 
-  /// Where keys ascend, each new one is.
+  /// Whether `entry` sorts after every entry in the tree: the fast path for ascending keys.
   private func isBehindAll(_ entry: KeyEntry) -> Bool {
     var node = root
     while let child = node.children.last { node = child }
     return node.count == 0 || node.key(node.count - 1).isBefore(entry)
   }
 
-  // MARK: - Building
+  // MARK: - Bulk loading
 
-  /// Makes a tree of entries that ascend.
+  /// Bulk-loads a tree from sorted entries.
   init(ascending entries: some Swift.Collection<KeyEntry>) {
-    // Nine tenths full, so that the first insertions do not split every node.
+    // Use a 90% fill factor, so that the first insertions do not split every node.
     let fill = KeyNode.countMax * 9 / 10
     count = entries.count
     var level: [KeyNode] = []
@@ -171,7 +172,7 @@ struct KeyTree {
       var above: [KeyNode] = []
       var start = 0
       while start < level.count {
-        // No inner node has a single child.
+        // Avoid leaving the last inner node with a single child.
         let left = level.count - start
         let taken = left == fill + 1 ? fill - 1 : min(left, fill)
         let node = KeyNode()
@@ -187,8 +188,8 @@ struct KeyTree {
 
   init() {}
 
-  /// What must hold between two calls; for tests.
-  /// - Returns: what does not, nil if all does.
+  /// Checks the tree's invariants, for tests.
+  /// - Returns: a description of the first violation, or nil.
   func checkInvariants() -> String? {
     var last: KeyEntry?
     var found = 0

@@ -1,25 +1,24 @@
-/// Up to 64 documents in one piece of memory.
+/// A page that stores up to 64 documents in one allocation.
 ///
-///      0   64 × 4   where each document begins; 0: there is none
-///    256   …        documents, in the order in which they were put here
+///      0   64 × 4   the offset of each slot's document; 0 for an empty slot
+/// 256   …        documents, in the order in which they were written
 ///
-/// A document that grows moves behind the others; what it leaves is reclaimed when the page is
-/// full.
+/// A document that grows is moved to the end. Its old space is reclaimed when the page is full.
 final class RecordPage {
   static let countMax = 64
   private static let headerSizeBytes = 4 * countMax
-  /// A reader may look at eight bytes where only one is left.
+  /// Padding that lets a reader load eight bytes starting at the last byte.
   private static let paddingSizeBytes = 8
 
   private(set) var memory: UnsafeMutableRawPointer
   private var capacity: Int
-  /// Up to here the memory is used.
+  /// The offset at which free space begins.
   private(set) var usedSizeBytes = headerSizeBytes
-  /// Of the documents that are there.
+  /// The total size of the live documents.
   private(set) var liveSizeBytes = 0
   private(set) var count = 0
 
-  /// - Parameter sizeBytes: expected for all documents together.
+  /// - Parameter sizeBytes: the expected total size of the documents.
   init(sizeBytes: Int) {
     capacity = Self.headerSizeBytes + max(sizeBytes, 256)
     memory = Self.allocate(capacity)
@@ -43,7 +42,7 @@ final class RecordPage {
     @inline(__always) get { memory.assumingMemoryBound(to: UInt32.self) }
   }
 
-  /// The document in a place; nil if there is none.
+  /// The document in a slot; nil if the slot is empty.
   @inline(__always)
   func document(_ place: Int) -> UnsafeRawPointer? {
     let offset = Int(offsets[place])
@@ -54,7 +53,7 @@ final class RecordPage {
     Int(Int32(littleEndian: document.loadUnaligned(as: Int32.self)))
   }
 
-  /// Puts a document into an empty place, or into that of another one.
+  /// Stores a document in a slot, replacing any existing one.
   func put(_ document: UnsafeRawPointer, at place: Int) {
     let size = Self.size(document)
     var offset = Int(offsets[place])
@@ -80,7 +79,7 @@ final class RecordPage {
     count -= 1
   }
 
-  /// Moves all documents to memory with room for another one.
+  /// Compacts the documents into a new allocation with room for `size` more bytes.
   private func grow(for size: Int) {
     let old = memory
     let needed = Self.headerSizeBytes + liveSizeBytes + size

@@ -1,11 +1,11 @@
-/// The documents of a collection by record number, which is the order in which they were inserted.
+/// A collection's documents by record ID. Record IDs follow insertion order.
 ///
 ///     record 0 ─┐      ┌─ pages[0]  64 documents
 ///            ⋮  ├──────┤
 ///     record 63 ┘      └─ pages[1]  …
 ///
-/// A copy shares all pages with its original until one of them changes a page: so a transaction's
-/// snapshot costs nothing, and a write behind its back the copy of one page.
+/// Pages are copy-on-write. A transaction's snapshot therefore copies nothing, and a concurrent
+/// write copies only one page.
 ///
 /// Invariants:
 /// 1. No page is empty: a page without documents is nil, and the last page is not nil.
@@ -20,9 +20,9 @@ struct RecordStore {
   /// Changes whenever a document does.
   private(set) var version = 0
   private(set) var count = 0
-  /// Of all documents.
+  /// The total size of all documents.
   private(set) var sizeBytes = 0
-  /// What the next document gets. Numbers are not given out again.
+  /// The next record ID to assign. IDs are never reused.
   private(set) var nextRecord = 1
 
   /// The document of a record; nil if there is none.
@@ -33,16 +33,16 @@ struct RecordStore {
     return page.document(record & 63)
   }
 
-  /// A number for a document that is to be put here, or in a copy.
+  /// Allocates a record ID for a document to be stored in this store or in a copy of it.
   mutating func takeRecord() -> Int {
     defer { nextRecord += 1 }
     return nextRecord
   }
 
-  /// What recovery has found.
+  /// Advances the next record ID to at least the value that recovery found.
   mutating func reserve(nextRecord: Int) { self.nextRecord = max(self.nextRecord, nextRecord) }
 
-  /// Makes a page this store's own, so that it may be changed.
+  /// Returns a record's page for writing, copying it first if it is shared.
   private mutating func ownPage(of record: Int) -> RecordPage {
     version += 1
     if pages.isEmpty { (base, first) = (record >> 6, 0) }
@@ -55,7 +55,7 @@ struct RecordStore {
     if index >= pages.count {
       pages.append(contentsOf: repeatElement(nil, count: index + 1 - pages.count))
     }
-    // Asked in its place: a variable would be one more reference.
+    // Check the array element directly, because a local variable would add a reference.
     if !isKnownUniquelyReferenced(&pages[index]), let shared = pages[index] {
       pages[index] = RecordPage(copying: shared)
     }
@@ -66,7 +66,7 @@ struct RecordStore {
     return page
   }
 
-  /// Puts a document under a record number, in the place of what is there.
+  /// Stores a document under a record ID, replacing any existing one.
   mutating func put(_ document: UnsafeRawPointer, at record: Int) {
     let page = ownPage(of: record)
     let (countBefore, sizeBefore) = (page.count, page.liveSizeBytes)
@@ -76,7 +76,7 @@ struct RecordStore {
     if record >= nextRecord { nextRecord = record + 1 }
   }
 
-  /// Takes a document out.
+  /// Removes a record, if it exists.
   mutating func remove(_ record: Int) {
     guard document(record) != nil else { return }
     let page = ownPage(of: record)
@@ -93,7 +93,7 @@ struct RecordStore {
     (base, first) = (base + first, 0)
   }
 
-  /// The first record from a number on.
+  /// The first record whose ID is at least `record`.
   @inline(__always)
   func next(from record: Int) -> (record: Int, document: UnsafeRawPointer)? {
     var record = max(record, (base &+ first) << 6)
@@ -110,7 +110,7 @@ struct RecordStore {
     return nil
   }
 
-  /// The last record up to a number.
+  /// The last record whose ID is at most `record`.
   func previous(from record: Int) -> (record: Int, document: UnsafeRawPointer)? {
     var record = min(record, (base + pages.count) << 6 - 1)
     while record >> 6 >= base + first {
@@ -138,8 +138,8 @@ struct RecordStore {
     return states.reversed()
   }
 
-  /// What must hold between two calls.
-  /// - Returns: what does not, nil if all does.
+  /// Checks the store's invariants.
+  /// - Returns: a description of the first violation, or nil.
   func checkInvariants() -> String? {
     var total = (count: 0, sizeBytes: 0)
     for (index, page) in pages.enumerated() {

@@ -13,13 +13,13 @@ enum ValueHash {
   /// - Parameter view: nil for a field that is missing, which counts as null.
   static func hash(_ view: BSONView?) -> Int64 {
     guard let view else { return hash(.null) }
-    // A seed of 0 stands in front.
+    // The hash input starts with a 4-byte seed of 0.
     var message: [UInt8] = [0, 0, 0, 0]
     append(view, to: &message)
     return Digest.md5.hash(message)[0..<8].reversed().reduce(0) { $0 << 8 | Int64($1) }
   }
 
-  /// The numbers that MongoDB gives the types for this.
+  /// MongoDB's canonical type number, which is part of the hash input.
   private static func number(of type: BSONType) -> Int32 {
     switch type.order {
     case 10: -1
@@ -61,7 +61,7 @@ enum ValueHash {
     message.append(littleEndian: Int32(0))
   }
 
-  /// A number without its decimals; 0 for what is none, the nearest for what has no room.
+  /// Truncates a number to a 64-bit integer. NaN becomes 0, and out-of-range values are clamped.
   private static func whole(_ number: BSONNumber) -> Int64 {
     let double = number.double
     if double.isNaN { return 0 }

@@ -19,7 +19,7 @@ struct BSONColumn {
     case container([(name: String, node: Node)], isArray: Bool)
   }
 
-  /// The decoded values of one field that have not been taken.
+  /// One field's decoder, with the decoded values that have not been consumed yet.
   private struct Stream {
     var decoder: DeltaDecoder
     var waiting: ArraySlice<BSONValue?> = []

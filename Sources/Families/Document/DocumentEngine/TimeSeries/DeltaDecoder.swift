@@ -1,13 +1,14 @@
 import EngineAPI
 
-/// Restores the values of one field of a ``BSONColumn`` from their differences.
+/// Decodes the delta-encoded values of one field of a ``BSONColumn``.
 ///
-/// Each type maps to an integer. Dates, timestamps and ObjectIds store the difference between
-/// consecutive differences. A double is scaled by a power of ten, or taken as its bits.
+/// Each type maps to an integer. Dates, timestamps and ObjectIds use delta-of-delta encoding. A
+/// double is scaled by a power of ten, or stored as its raw bits.
 struct DeltaDecoder {
   /// The factor of doubles for the control bytes 0x90 to 0xD0. 0x80 uses their bits.
   private static let scales: [Double] = [1, 10, 100, 1e4, 1e8]
-  /// The bytes of an ObjectId that its integer has, from the lowest: counter and time, interleaved.
+  /// The ObjectId bytes that form its integer, least significant first: counter and time,
+  /// interleaved.
   private static let objectIDPositions = [11, 3, 10, 2, 9, 1, 0]
 
   private(set) var value: BSONValue?

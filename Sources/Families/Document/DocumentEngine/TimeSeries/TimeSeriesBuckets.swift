@@ -54,7 +54,8 @@ struct TimeSeriesBuckets {
     return rows.sorted { $0.key < $1.key }.map { row, fields in
       guard case .objectID(var id)? = bucket["_id"], !fields.contains(where: { $0.0 == "_id" })
       else { return BSONDocument(fields) }
-      // Each restore must give a measurement the same `_id`, or a second one would go unnoticed.
+      // Each restore must give a measurement the same `_id`, so that a repeated restore is
+      // detected.
       id.high ^= UInt64(UInt32(truncatingIfNeeded: row))
       return BSONDocument([("_id", .objectID(id))] + fields)
     }

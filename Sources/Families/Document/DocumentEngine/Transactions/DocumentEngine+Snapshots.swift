@@ -1,9 +1,9 @@
 import EngineAPI
 
 extension DocumentEngine {
-  /// The collections that a command with the read concern `snapshot` is to see, outside of a
-  /// transaction: those of now, or those that the session saw when it began to read so.
-  /// In a replica set, `snapshot` and `majority` both read the majority-committed state.
+  /// The catalog that a command with read concern `snapshot` reads outside a transaction: the
+  /// current one, or the session's earlier snapshot at `atClusterTime`. In a replica set,
+  /// `snapshot` and `majority` both read the majority-committed state.
   /// - Returns: nil for any other command.
   /// - Throws: `SnapshotTooOld`.
   func snapshot(for command: BSONDocument, _ client: ClientSession) throws(EngineError) -> Catalog?

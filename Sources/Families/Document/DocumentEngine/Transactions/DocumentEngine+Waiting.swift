@@ -5,17 +5,17 @@ struct TransactionWait {
   let session: DocumentSession
   let holder: Transaction
   let startMilliseconds: Int64
-  /// Nil for a statement of the shell.
+  /// The driver's request; nil for a shell statement.
   var request: DocumentRequest?
   /// When the statement's `maxTimeMS` runs out.
   var deadlineMilliseconds: Int64?
   /// Runs the statement again.
   let retry: () throws(EngineError) -> Outcome
-  /// Its result after the deadline.
+  /// The statement's result if the deadline passes.
   var expiry: Result<Outcome, EngineError> = .failure(.stopped(.interrupted(.statementTimeout)))
 }
 
-/// A write or a definition that conflicts with an open transaction is rolled back, and runs again
+/// A write or DDL command that conflicts with an open transaction is rolled back, and runs again
 /// when that transaction ends.
 ///
 /// **Source:** MongoDB 7.0 manual, "In-progress Transactions and Write Conflicts". **Differs:** a
@@ -30,7 +30,7 @@ extension DocumentEngine {
 
   func wait(_ wait: TransactionWait) -> Outcome {
     waits.append(wait)
-    // A session's further clients are named after it: `a 1`.
+    // A session's additional clients are named after it, as in `a 1`.
     let name = client(of: wait.holder)?.name.split(separator: " ").dropLast()
     return .blocked(waitsFor: name?.joined(separator: " "))
   }
@@ -47,7 +47,7 @@ extension DocumentEngine {
     waits.flatMap { [$0.deadlineMilliseconds, abortMilliseconds(of: $0)].compactMap { $0 } }.min()
   }
 
-  /// Finishes the statements that no longer have to wait, in the order of their arrival.
+  /// Finishes the statements that no longer have to wait, in arrival order.
   func resumeWaits() {
     guard !waits.isEmpty else { return }
     let now = environment.time.nowMilliseconds

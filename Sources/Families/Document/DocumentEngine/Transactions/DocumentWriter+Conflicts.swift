@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// Detects write conflicts. Of two writers of one document or one unique key, the second fails.
+/// Detects write conflicts. When two writers touch the same document or unique key, the second
+/// fails.
 extension DocumentWriter {
   static let conflict = EngineError.server(
     .writeConflict,
@@ -15,7 +16,8 @@ extension DocumentWriter {
   func checkConflicts(_ record: Int?, _ document: UnsafeRawPointer?, in collection: Collection)
     throws(EngineError)
   {
-    /// Whether a unique key of the document has another owner in another version of the collection.
+    /// Whether a unique key of the document belongs to a different record in another version of the
+    /// collection.
     func hasChangedKey(in version: Collection?, by counts: (Int) -> Bool) throws(EngineError)
       -> Bool
     {
@@ -26,7 +28,7 @@ extension DocumentWriter {
         try index.keys.make(document, into: &list)
         let seen = index.conflict(list, record: record ?? -1)
         let other = version.indexes[position].conflict(list, record: record ?? -1)
-        // A key that the writer can see is a duplicate, whatever others are doing to it.
+        // A key that is visible to the writer is a duplicate key error, not a write conflict.
         if seen != nil { return false }
         if let other, counts(other) { return true }
       }

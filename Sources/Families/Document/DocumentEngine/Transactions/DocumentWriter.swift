@@ -1,9 +1,10 @@
 import Digests
 import EngineAPI
 
-/// Changes documents for one command: in memory first, then in the journal, all at once.
+/// Applies one command's writes in memory, then logs them as a single journal record.
 ///
-/// Within a transaction it changes the transaction's copies, and remembers what it did.
+/// In a transaction, it modifies the transaction's copies of the collections and records each
+/// change.
 final class DocumentWriter {
   let engine: DocumentEngine
   let transaction: Transaction?
@@ -12,7 +13,7 @@ final class DocumentWriter {
   private var timestamp = BSONTimestamp(0)
   /// Undoes the changes to a collection that an open transaction has also written to.
   var rollBack: (() -> Void)?
-  /// Changes made so far.
+  /// The number of changes made so far.
   private(set) var changeCount = 0
 
   init(_ engine: DocumentEngine, _ transaction: Transaction?, _ context: CommandContext) {
@@ -36,7 +37,7 @@ final class DocumentWriter {
     (batch, changeCount, rollBack) = (OperationBatch(), 0, nil)
   }
 
-  /// Hears of documents that are about to be inserted.
+  /// Reserves journal buffer space for documents that are about to be inserted.
   func expect(sizeBytes: Int) {
     if transaction == nil { batch.reserve(sizeBytes: sizeBytes * 9 / 8) }
   }
@@ -46,7 +47,7 @@ final class DocumentWriter {
     try checkConflicts(nil, document, in: collection)
     let record: Int
     if let transaction {
-      // Numbers come from the collection that all see, so that they never meet.
+      // Allocate record IDs from the shared collection, so that transactions never collide.
       let main = engine.catalog.collection(id: collection.id)
       record = main?.records.takeRecord() ?? collection.records.takeRecord()
       try collection.insert(document, at: record)
@@ -67,7 +68,7 @@ final class DocumentWriter {
     }
   }
 
-  /// - Parameter old: a copy of the document that is there.
+  /// - Parameter old: a copy of the document being replaced.
   func replace(
     _ record: Int, _ old: BSONDocument, with document: BSONDocument, in collection: Collection,
     _ kind: UpdateKind
@@ -109,8 +110,8 @@ final class DocumentWriter {
     try collection.remove(record)
   }
 
-  /// Runs a definition, and notes it.
-  /// - Parameter event: fields of its change event that the definition itself lacks.
+  /// Runs a DDL command and logs it.
+  /// - Parameter event: extra fields for its change event that the command does not contain.
   func define(_ command: BSONDocument, in database: String, event: BSONDocument = [:])
     throws(EngineError)
   {
@@ -149,7 +150,7 @@ final class DocumentWriter {
     }
   }
 
-  // MARK: - The end
+  // MARK: - Commit
 
   /// Stores the reply to a retryable write or a commit in the same record as its changes.
   func noteReply(_ reply: BSONDocument, to command: BSONDocument) {
@@ -160,15 +161,15 @@ final class DocumentWriter {
     engine.catalog.sessions.add(entry)
   }
 
-  /// Puts what was done into the journal.
-  /// - Parameter isDurable: waits for the disk.
+  /// Writes the command's changes to the journal.
+  /// - Parameter isDurable: whether to wait until the journal is synced.
   func finish(isDurable: Bool) throws(EngineError) {
     guard transaction == nil, !batch.isEmpty else { return }
     let count = batch.count
     try engine.log(batch.take(), timestamp, count: count, isDurable: isDurable)
   }
 
-  /// Makes a transaction's changes in the collections that all see, as one step.
+  /// Applies a transaction's changes to the shared collections atomically.
   /// - Parameter sessionID: the ID of the transaction's session; nil for a shell's session.
   func commit(_ transaction: Transaction, of client: ClientSession, sessionID: [UInt8]?)
     throws(EngineError)
@@ -188,7 +189,7 @@ final class DocumentWriter {
     do throws(EngineError) {
       for change in transaction.changes { try redo(change, &undo) }
     } catch {
-      // Each step goes back to a state that was there, so none of them can fail.
+      // Each undo step restores a previously valid state, so none can fail.
       for step in undo.reversed() { try step.run() }
       _ = batch.take()
       throw error.code == ErrorCode.duplicateKey.name ? Self.conflict : error
@@ -196,7 +197,7 @@ final class DocumentWriter {
     changeCount = batch.count
   }
 
-  /// Takes back one change of a commit that fails.
+  /// Undoes one change of a failed commit.
   private enum Undo {
     case document(Collection, record: Int, old: BSONDocument?)
     case definition(rollBack: () -> Void)

@@ -1,23 +1,23 @@
 import Digests
 import EngineAPI
 
-/// A transaction: a copy of all collections as they were when it began, and what it did to them.
+/// A transaction: a snapshot of all collections taken at its start, and its changes to them.
 ///
-///     main   ●────────●────────●──────────────► ●   others write on
-///            └ copy ──── writes ── commit ──────┘   the same changes, unless others came first
+///     main   ●────────●────────●──────────────► ●   other sessions keep writing
+///            └ copy ──── writes ── commit ──────┘   changes are replayed, unless they conflict
 ///
-/// **Source:** snapshot isolation as in WiredTiger: of two transactions that change the same
-/// document the second fails at once.
+/// **Source:** snapshot isolation as in WiredTiger: if two transactions change the same document,
+/// the second fails immediately.
 final class Transaction {
   let number: Int
   let catalog: Catalog
   let startMilliseconds: Int64
-  /// What it did, in order.
+  /// The transaction's changes, in execution order.
   var changes: [Change] = []
-  /// The documents that it has written, by collection.
+  /// The record IDs that the transaction has written, by collection ID.
   private(set) var written: [Int: Set<Int>] = [:]
 
-  /// One write, to be done again in the collections that all see.
+  /// One write, which is replayed on the shared collections at commit.
   enum Change {
     case put(collection: Int, record: Int, BSONDocument, UpdateKind)
     case remove(collection: Int, record: Int)
@@ -37,24 +37,24 @@ final class Transaction {
   func note(_ record: Int, _ collection: Int) { written[collection, default: []].insert(record) }
 }
 
-/// One client of the engine: its transaction and its cursors.
+/// The engine's per-client state, including the open transaction.
 final class ClientSession {
   let name: String
   let id: Int
   var transaction: Transaction?
-  /// Why the last transaction is no more; nil if it was committed, or there was none.
+  /// The number of the last transaction if it was aborted; nil if it committed or there was none.
   var abortedNumber: Int?
   var committedNumber: Int?
-  /// The collections as a session that reads them at one moment has first seen them.
+  /// The catalog and cluster time pinned by the session's `snapshot` read.
   var snapshot: (time: BSONTimestamp, catalog: Catalog)?
-  /// What the last command did, for `\why` and `doc.plan`.
+  /// The trace of the last command, for `\why` and `doc.plan`.
   var trace: CommandTrace?
-  /// Nil before the first statement.
+  /// The session's last command; nil before the first statement.
   var lastCommand: LastCommand?
-  /// Set while a client in this process asks for documents: it takes them as they are.
+  /// Set while an in-process client fetches documents, which it receives directly in `batch`.
   var takesBatches = false
   var batch: CursorBatch?
-  /// What the commands of the last statement asked of a cluster.
+  /// The replication requirements of the last statement's commands.
   var demands: [ReplicationDemand] = []
   var places = ReplicaPlaces.single
   /// Whether the shell's session has causal consistency.

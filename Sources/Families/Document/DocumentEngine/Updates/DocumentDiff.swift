@@ -1,13 +1,13 @@
-/// What an update did to a document, as the log of operations writes it.
+/// The diff of an updated document, in the oplog's format.
 ///
 ///     {d: {gone: false}, u: {changed: 5}, i: {new: 1}, sinner: {u: {…}}}
-///     {a: true, l: 3, u0: "x", s2: {…}}                                      of an array
+///     {a: true, l: 3, u0: "x", s2: {…}}                                      for an array
 ///
 /// | field | |
 /// | --- | --- |
-/// | `d`, `u`, `i` | fields that were deleted, updated in their place, inserted behind the others |
-/// | `s` and a name | what changed inside a field |
-/// | `a`, `l` | it is about an array, which now has so many elements |
+/// | `d`, `u`, `i` | fields that were deleted, updated in place, or appended |
+/// | `s` and a name | a nested diff for that field |
+/// | `a`, `l` | marks an array diff, and gives the array's new length |
 ///
 /// **Source:** MongoDB 7.0, db/update/document_diff_serialization.h.
 enum DocumentDiff {
@@ -37,7 +37,7 @@ enum DocumentDiff {
     -> BSONDocument
   {
     var (before, after) = skipSame(old, new)
-    // Most updates change fields in their place.
+    // Most updates only change existing fields, so the other writers start without capacity.
     var writer = BSONWriter()
     var (deleted, inserted) = (BSONWriter(capacity: 0), BSONWriter(capacity: 0))
     var inner: [(String, BSONDocument)] = []
@@ -45,7 +45,7 @@ enum DocumentDiff {
     var next = after.next()
     while let element = before.next() {
       guard let found = next, BSONOrder.compare(found.nameBytes, element.nameBytes) == 0 else {
-        // It is gone, or has moved: then it is inserted again.
+        // The field was removed or has moved. A moved field is logged as an insert later.
         if counts.deleted == 0 { deleted = BSONWriter() }
         deleted.append(element.nameBytes, .bool(false))
         counts.deleted += 1
@@ -72,12 +72,12 @@ enum DocumentDiff {
     for (name, diff) in inner { writer.append(name, .document(diff)) }
     let diff = writer.finish()
     if counts.deleted == 0 { return diff }
-    // What is gone comes first.
+    // The deleted fields come first in a diff.
     return BSONDocument(
       [("d", .document(deleted.finish()))] + diff.map { ($0.name, $0.value) })
   }
 
-  /// Passes over the first fields, as far as both documents have the same.
+  /// Skips the leading fields that are identical in both documents.
   private static func skipSame(_ old: BSONView, _ new: BSONView) -> (BSONElements, BSONElements) {
     let count = min(old.sizeBytes, new.sizeBytes)
     var offset = 4
@@ -97,7 +97,7 @@ enum DocumentDiff {
     return (BSONElements(at: place), BSONElements(at: new.start + (place - old.start)))
   }
 
-  /// What changed inside a field; nil if its whole value is logged.
+  /// The nested diff of a field; nil if its whole value is logged.
   /// - Parameter outer: the operators' paths from the field's parent on; nil for a pipeline.
   private static func inside(_ field: BSONElement, _ new: BSONView, _ outer: [UpdateKind.Path]?)
     -> BSONDocument?
@@ -148,7 +148,7 @@ enum DocumentDiff {
     return writer.finish()
   }
 
-  // MARK: - Doing it again
+  // MARK: - Applying a diff
 
   static func apply(_ diff: BSONDocument, to old: UnsafeRawPointer) -> BSONDocument {
     var writer = BSONWriter(capacity: 256)
@@ -221,8 +221,9 @@ enum DocumentDiff {
     }
   }
 
-  /// As change streams tell it: which paths have new values, and which are gone.
-  /// - Parameter disambiguates: also lists the parts of paths with a dot or a number in a name.
+  /// Converts a diff to a change event's `updateDescription`: the updated and the removed paths.
+  /// - Parameter disambiguates: also lists the components of paths that have dotted or numeric
+  ///   field names.
   static func description(_ diff: BSONDocument, disambiguates: Bool) -> BSONDocument {
     var (updated, ambiguous) = (BSONDocument(), BSONDocument())
     var (removed, truncated): ([BSONValue], [BSONValue]) = ([], [])

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// A document while it is being changed: decoded only where somebody goes.
+/// A mutable document under update, decoded lazily along the paths that are modified.
 indirect enum Draft {
   case value(BSONValue)
   case fields([(name: String, draft: Draft)])
   case elements([Draft])
 
-  /// Decodes one level, if there is one.
+  /// Decodes one level of a document or array. Other values are unchanged.
   mutating func open() {
     switch self {
     case .value(.document(let document)):
@@ -28,14 +28,14 @@ indirect enum Draft {
   }
 }
 
-/// One part of the path of an update.
+/// One component of an update path.
 enum UpdatePart: Equatable {
   case name(String)
-  /// `$`: the element that the query matched.
+  /// `$`: the array element that the query matched.
   case matched
-  /// `$[]`
+  /// `$[]`: all elements of the array.
   case all
-  /// `$[x]`
+  /// `$[x]`: the elements that match the array filter `x`.
   case filtered(String)
 
   var isName: Bool { if case .name = self { true } else { false } }
@@ -56,20 +56,20 @@ enum UpdatePart: Equatable {
   }
 }
 
-/// Asks something of an element of an array.
+/// A predicate over an array element.
 typealias ElementTest = (_ element: BSONValue) throws(EngineError) -> Bool
 
-/// Goes down the path of an update and lets somebody change what is at its end.
+/// Walks an update path and calls a closure to modify the value at its end.
 struct DraftWalker {
-  /// Changes a value; nil where there is none, before or after.
+  /// Modifies a value in place. Nil means that the field is missing, on input or on output.
   typealias Body = (inout Draft?) throws(EngineError) -> Void
 
-  /// No array is filled up with more nulls than this.
+  /// The maximum number of nulls used to pad an array.
   private static let paddingMax = 1_500_000
-  /// The memory that one of them takes.
+  /// The approximate memory used by one padding element.
   private static let elementSizeBytes = 64
 
-  /// What is missing on the way is made.
+  /// Whether missing fields along the path are created.
   let isCreating: Bool
   let matchedElement: Int?
   let filters: [String: ElementTest]
@@ -120,7 +120,7 @@ struct DraftWalker {
     }
   }
 
-  /// `$` stands for the matched position, which in a document is a field name.
+  /// `$` resolves to the matched index, which is treated as a field name inside a document.
   private func name(of part: UpdatePart) -> String? {
     if case .name(let name) = part { return name }
     return part == .matched ? matchedElement.map(String.init) : nil
@@ -192,7 +192,7 @@ struct DraftWalker {
     try context.spend(bytes: max(0, place - elements.count) * Self.elementSizeBytes)
     try change(&inner, rest, original: original, body)
     while elements.count <= place, inner != nil { elements.append(.value(.null)) }
-    // An element that is taken away leaves its place.
+    // Unsetting an array element sets it to null instead of shifting the others.
     if place < elements.count { elements[place] = inner ?? .value(.null) }
   }
 

@@ -1,9 +1,9 @@
 /// How a document was changed, which decides how the oplog and change events describe the change.
 enum UpdateKind {
   case replacement
-  /// By a pipeline: the smaller of a diff and the whole document is logged.
+  /// A pipeline update. The diff or the whole document is logged, whichever is smaller.
   case computed
-  /// By operators, which are logged at their own paths.
+  /// An update with operators, each of which is logged at its own path.
   case paths([Path])
 
   /// The path of one operator, or what remains of it below a field.

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// One operator of an update, on one path.
+/// One update operator, applied to one path.
 enum UpdateOperator {
   case set(BSONValue)
   case unset
@@ -17,7 +17,7 @@ enum UpdateOperator {
   case pull((BSONValue) throws(EngineError) -> Bool)
   case bits([(word: String, operand: BSONNumber)])
 
-  /// What `$push` does besides.
+  /// The values and modifiers of `$push`: `$each`, `$position`, `$slice` and `$sort`.
   struct PushOptions {
     var values: [BSONValue]
     var position: Int?
@@ -25,7 +25,7 @@ enum UpdateOperator {
     var order: ElementOrder?
   }
 
-  /// What is missing on the way to it is made.
+  /// Whether the operator creates missing fields along its path.
   var isCreating: Bool {
     switch self {
     case .unset, .keep, .pop, .pull: false
@@ -58,8 +58,8 @@ enum UpdateOperator {
         + " of non-numeric type \(value.type.name)")
   }
 
-  /// Changes a value.
-  /// - Parameter id: of the document, for messages.
+  /// Applies the operator to a value.
+  /// - Parameter id: formats the document's `_id` for error messages.
   func apply(_ draft: inout Draft?, _ context: CommandContext, id: () -> String)
     throws(EngineError)
   {
@@ -123,7 +123,7 @@ enum UpdateOperator {
     guard let value else { return missing.value }
     guard let number = value.number else { throw Self.collide(name, id(), value) }
     let result = body(number, operand)
-    // Pipelines go on with doubles; here whole numbers stay whole, or are refused.
+    // Aggregation overflows to a double, but in an update an integer overflow is an error.
     if number.isWhole, operand.isWhole, !result.isWhole {
       throw .server(
         .badValue,

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Reads the operators of updates.
+/// Parses update operators.
 ///
 /// **Source:** MongoDB 7.0, db/update/update_driver.cpp and modifier_table.cpp.
 struct UpdateParser {
@@ -188,13 +188,13 @@ struct UpdateParser {
   }
 
   /// An operand of `$pull` that starts with one of these is a query on documents, not a condition
-  /// on values. MongoDB also reads `$not` that way, and therefore refuses it.
+  /// on values. MongoDB also parses `$not` that way, and therefore rejects it.
   private static let queryOperators: Set<String> = [
     "$and", "$or", "$nor", "$not", "$expr", "$where", "$text", "$jsonSchema", "$comment",
     "$alwaysTrue", "$alwaysFalse",
   ]
 
-  /// What `$pull` takes away: equal elements, or those that match a query.
+  /// The predicate for `$pull`: it removes elements that equal the operand or match it as a query.
   private func pulled(_ value: BSONValue) throws(EngineError) -> (BSONValue) throws(EngineError) ->
     Bool
   {
@@ -257,7 +257,7 @@ struct UpdateParser {
 
   // MARK: - Array filters
 
-  /// Compiles `[{"x.qty": {$gt: 5}}, …]` by the names in front.
+  /// Compiles array filters such as `[{"x.qty": {$gt: 5}}, …]`, keyed by identifier (`x`).
   func filters(_ values: [BSONValue]) throws(EngineError)
     -> [String: ElementTest]
   {

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Checks of update paths that depend on the document.
 enum UpdatePaths {
-  /// Refuses operators whose positional paths reach the same element.
+  /// Rejects operators whose positional paths reach the same element.
   static func checkConflicts(
     _ paths: [[UpdatePart]], in document: BSONDocument, matched: Int?,
     _ filters: [String: ElementTest], _ context: CommandContext

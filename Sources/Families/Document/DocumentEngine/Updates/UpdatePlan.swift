@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// An update, ready to be applied to many documents: operators, a new document, or a pipeline.
+/// A compiled update that can be applied to many documents: operators, a replacement, or a
+/// pipeline.
 final class UpdatePlan {
   private struct Step {
     var path: String
     var parts: [UpdatePart]
     var action: UpdateOperator
-    /// `$setOnInsert`
+    /// Whether the step comes from `$setOnInsert`.
     var isForInsert = false
   }
 
@@ -19,13 +20,14 @@ final class UpdatePlan {
   private let kind: Kind
   private let lets: BSONDocument
   private let filters: [String: ElementTest]
-  /// A path has `$` in it: the query must tell which element it matched.
+  /// Whether a path has the positional `$`, which needs the index of the element that the query
+  /// matched.
   let needsMatch: Bool
-  /// Every step changes a field of the document itself.
+  /// Whether every step modifies a top-level field.
   private var isPlain = false
   /// The paths that start with `$`.
   private var dollarPaths: [String] = []
-  /// Nothing in it belongs to the command that it was read for.
+  /// Whether the plan is independent of its command's context, and so can be cached.
   private(set) var isReusable = false
 
   var isReplacement: Bool { if case .replacement = kind { true } else { false } }
@@ -90,7 +92,7 @@ final class UpdatePlan {
     }
   }
 
-  /// Reads `{$set: {…}, $inc: {…}}`.
+  /// Parses update operators such as `{$set: {…}, $inc: {…}}`.
   private static func steps(_ document: BSONDocument, _ parser: UpdateParser) throws(EngineError)
     -> (steps: [Step], renames: [(from: String, to: String)])
   {
@@ -122,7 +124,7 @@ final class UpdatePlan {
     return (steps.count < 2 ? steps : steps.sorted { isBefore($0.path, $1.path) }, renames)
   }
 
-  /// Numbers by value, names by their bytes: in this order new fields are added.
+  /// The order in which new fields are added: numeric components by value, names bytewise.
   static func isBefore(_ a: String, _ b: String) -> Bool {
     for (first, second) in zip(a.split(separator: "."), b.split(separator: ".")) {
       if first == second { continue }
@@ -147,8 +149,8 @@ final class UpdatePlan {
   // MARK: - Applying
 
   /// - Parameters:
-  ///   - matched: the element of an array that the query matched.
-  ///   - isInsert: the document is new.
+  ///   - matched: the index of the array element that the query matched.
+  ///   - isInsert: whether the document is being inserted by an upsert.
   /// - Returns: the new document; the same bytes if nothing changes.
   func apply(
     to old: BSONDocument, matched: Int? = nil, isInsert: Bool = false, _ context: CommandContext
@@ -157,7 +159,7 @@ final class UpdatePlan {
     switch kind {
     case .replacement(let document):
       var writer = BSONWriter(capacity: document.sizeBytes + 32)
-      // The document keeps its _id, in front.
+      // A replacement keeps the `_id` as its first field.
       writer.append("_id", ifThere: document["_id"] ?? old["_id"])
       for (name, value) in document where name != "_id" { writer.append(name, value) }
       new = writer.finish()
@@ -201,7 +203,7 @@ final class UpdatePlan {
     }
   }
 
-  /// Changes fields of the document itself: only they are decoded, the others copied as they lie.
+  /// Fast path for top-level fields: decodes only the modified ones and copies the rest as bytes.
   private func change(
     _ old: BSONDocument, _ steps: [Step], isInsert: Bool, _ context: CommandContext,
     _ id: () -> String

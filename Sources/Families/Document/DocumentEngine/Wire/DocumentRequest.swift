@@ -59,7 +59,7 @@ package struct DocumentRequest: Request {
     return lastStage != "$out" && lastStage != "$merge"
   }
 
-  /// `insert shop.users`
+  /// A one-line summary, such as `insert shop.users`.
   package var summary: RequestSummary {
     let collection = command[name == "getMore" ? "collection" : name]?.text
     return RequestSummary(

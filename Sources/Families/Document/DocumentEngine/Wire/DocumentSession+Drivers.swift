@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Commands as drivers send them, encoded, with `$db` and the id of a session.
+/// Runs BSON-encoded driver commands, which carry `$db` and a logical session ID.
 extension DocumentSession {
   /// Runs a request in its stored form.
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
@@ -44,8 +44,8 @@ extension DocumentSession {
     }
   }
 
-  /// Answers `has database NAME`, which tells a name that contains `@` from that of a copy, and
-  /// ``Credentials/lookup(of:)``.
+  /// Handles ``Credentials/lookup(of:)`` and `has database NAME`, which distinguishes a database
+  /// whose name contains `@` from a copy's name.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
     if let user = Credentials.result(of: words, at: engine) { return user }
     guard words.count == 3, words[0].elementsEqual("has".utf8) else { return nil }
@@ -92,10 +92,10 @@ extension DocumentSession {
     }
   }
 
-  /// `{id: UUID(…)}`
+  /// Extracts the UUID from an `lsid` of the form `{id: UUID(…)}`.
   private static func sessionID(_ value: BSONValue?) -> [UInt8]? { value?.document?["id"]?.binary }
 
-  /// The number of a write that may come again; nil for all other commands.
+  /// The `txnNumber` of a retryable write; nil for any other command.
   private func retryableNumber(of command: BSONDocument, in session: LogicalSession?)
     throws(EngineError) -> Int64?
   {
@@ -115,7 +115,8 @@ extension DocumentSession {
     return Int64(number)
   }
 
-  /// Runs a command for one of the connection's clients.
+  /// Runs a command as `client`, and copies its trace and replication requirements to the
+  /// connection.
   private func run(_ command: BSONDocument, in database: String, _ client: ClientSession)
     throws(EngineError) -> BSONDocument
   {
@@ -155,7 +156,7 @@ extension DocumentEngine {
   }
 
   /// A database `shop@test` is `shop` in a copy of the data. The engine belongs to the copy, and
-  /// the reply has the name that was asked for, because drivers continue with that.
+  /// the reply uses the requested name, because drivers send it in later commands.
   func run(forDriver command: BSONDocument, in database: String, _ client: ClientSession)
     throws(EngineError) -> BSONDocument
   {
@@ -180,10 +181,10 @@ extension DocumentEngine {
   }
 }
 
-// Images of the data.
+// Saves and restores the retryable-write state of logical sessions.
 extension DocumentSession {
-  /// What is remembered of the last writes, so that one that comes again does nothing in a replay
-  /// either; nil if there is nothing.
+  /// Each logical session's last retryable write, saved so that a retry is also deduplicated during
+  /// replay; nil if there are none.
   var savedWrites: BSONValue? {
     let sessions = engine.logicalSessions.values.filter { $0.connections.first == name }
       .sorted { $0.id.lexicographicallyPrecedes($1.id) }
@@ -208,7 +209,7 @@ extension DocumentSession {
 }
 
 extension BSONDocument {
-  /// What a driver gets for a command that was refused.
+  /// The error reply that a driver receives for a failed command.
   package init(refusing command: BSONDocument, for error: EngineError) {
     let code = ErrorCode.number(of: error.code)
     var reply: BSONDocument = [
@@ -228,7 +229,7 @@ extension BSONDocument {
     self = reply
   }
 
-  /// Whether the whole transaction may succeed if it is run again.
+  /// Whether the error is transient, so that retrying the whole transaction may succeed.
   private static func isTransient(_ code: ErrorCode?) -> Bool {
     [.writeConflict, .lockTimeout, .noSuchTransaction, .snapshotUnavailable].contains(code)
   }

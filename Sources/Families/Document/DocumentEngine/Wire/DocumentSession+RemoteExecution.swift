@@ -1,20 +1,22 @@
 import EngineAPI
 import JavaScript
 
-/// The shell runs here, and a real MongoDB gets each of its commands as one word: BSON, with `$db`
-/// and the id of a session. It answers with BSON. A request without words returns its `hello`.
+/// Runs the shell locally against a remote MongoDB server. Each command is sent as a single BSON
+/// word, with `$db` and a session ID, and the reply is BSON. An empty request returns the server's
+/// `hello`.
 extension DocumentSession: RemoteExecution {
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome
   {
-    // Cursors ask for more after their statement has ended.
+    // `server` stays set, because cursors send `getMore` after their statement has ended.
     shell.server = server
     return try execute(statement, parameters: parameters)
   }
 }
 
 extension Shell {
-  /// - Throws: what the reply says with `ok: 0`, as the engine does, or its write concern error.
+  /// - Throws: the error of a reply with `ok: 0`, as the local engine does, or its write concern
+  ///   error.
   func relay(
     _ command: BSONDocument, in database: String, _ connection: Connection,
     to server: any RemoteServer

@@ -4,11 +4,12 @@ import EngineAPI
 ///
 /// **Source:** MongoDB specifications, "Handshake" and "Server Monitoring".
 package struct HelloRequest {
-  /// Whether the driver asks if it may send `hello` instead of `isMaster`.
+  /// Whether the driver sent `helloOk`, offering to use `hello` instead of `isMaster`.
   package private(set) var offersHello = false
   /// The name of the application, or else of its driver.
   package private(set) var program: String?
-  /// A monitor waits this long for the topology to differ from the version that it knows.
+  /// For an awaitable `hello`: the topology version that the monitor has, and how long to wait for
+  /// a change.
   package private(set) var wait: (version: BSONDocument, limitMilliseconds: Int)?
 
   package init(_ command: BSONDocument) throws(EngineError) {

@@ -1,27 +1,27 @@
 import EngineAPI
 
-/// A session of a driver, which names it by an id and uses it over whichever connection is free.
+/// A driver's logical session. It is identified by its `lsid` and can use any pooled connection.
 ///
 ///     connection 1 ─┐
 ///     connection 2 ─┴─► lsid ─► LogicalSession ─► ClientSession: transaction, cursors
 ///
-/// It ends when the driver says so, or when the last connection that has used it is gone: then its
-/// transaction is rolled back at once, and its cursors wait a while for another connection.
+/// It ends when the driver ends it, or when the last connection that used it closes. Its
+/// transaction is then rolled back immediately, and its cursors are kept until the idle timeout.
 ///
 /// **Source:** MongoDB specifications, "Driver Sessions", "Transactions", "Retryable Writes".
 final class LogicalSession {
-  /// As long as MongoDB keeps a cursor that nobody asks.
+  /// MongoDB's default timeout for idle cursors, 10 minutes.
   static let idleMillisecondsMax: Int64 = 600_000
 
   let id: [UInt8]
   let client: ClientSession
-  /// The names of the connections that have used it and are still there.
+  /// The names of the open connections that have used this session.
   var connections: [String] = []
-  /// When the last of them went.
+  /// The time at which one of its connections last closed.
   var leftMilliseconds: Int64 = 0
   var lastWrite: RetryableWrite?
 
-  /// A write that its driver may send again if the answer was lost: it gets the same answer then.
+  /// A write that the driver may resend if the reply was lost. The retry gets the stored reply.
   struct RetryableWrite {
     var number: Int64
     var reply: BSONDocument
@@ -31,7 +31,7 @@ final class LogicalSession {
 }
 
 extension DocumentEngine {
-  /// The session of an id, begun if need be.
+  /// Returns the logical session with this ID, creating it if needed.
   func logicalSession(_ id: [UInt8], over connection: String) -> LogicalSession {
     if let known = logicalSessions[id] {
       if !known.connections.contains(connection) { known.connections.append(connection) }
@@ -49,7 +49,7 @@ extension DocumentEngine {
     close(session.client)
   }
 
-  /// A connection is gone, and with it the sessions that nobody else uses.
+  /// Detaches a closed connection, and ends the sessions that no other connection uses.
   func endLogicalSessions(of connection: String) {
     let now = environment.time.nowMilliseconds
     for session in logicalSessions.values {
@@ -64,7 +64,8 @@ extension DocumentEngine {
     }
   }
 
-  /// Whether one of a connection's sessions has a transaction open, which no text brings back.
+  /// Whether one of a connection's logical sessions has an open transaction, which cannot be
+  /// restored.
   func hasLogicalTransaction(of connection: String) -> Bool {
     logicalSessions.values.contains {
       $0.client.transaction != nil && $0.connections.first == connection

@@ -5,10 +5,10 @@ import EngineAPI
 /// in `flow_positions`.
 ///
 ///     emptying:   {_id: "users", token: …, isEmptying}   a truncation, before a second snapshot
-///     reading:    {_id: "users", token: …, last: …}      all documents, in the order of their _id
-///     following:  {_id: "users", token: …}               what changed since reading began
+///     reading:    {_id: "users", token: …, last: …}      the snapshot: all documents, in _id order
+///     following:  {_id: "users", token: …}               changes since the snapshot began
 ///
-/// A document that changes while all are read comes twice, the newer one last.
+/// A document that changes during the snapshot is delivered twice, with the newer version last.
 struct CollectionSource: ChangeSource {
   let family = "doc"
   let method: ChangeFlow.Capture? = nil
@@ -18,7 +18,7 @@ struct CollectionSource: ChangeSource {
   private var name: String { JSON.string(table).serialized() }
   private var places: String { "db.flow_positions" }
 
-  /// Runs a function's body, which gives a text.
+  /// Runs a JavaScript function body and returns its string result.
   private func text(_ body: String, _ databases: any Databases) throws(EngineError) -> String? {
     guard case .value(.text(let text)) = try databases.run("(() => { \(body) })()", in: family)
     else { return nil }
@@ -104,7 +104,8 @@ struct CollectionSource: ChangeSource {
     """
   }
 
-  /// `{"$oid": "65a…"}` becomes its text: other families have no such types.
+  /// Unwraps Extended JSON such as `{"$oid": "65a…"}` to a plain value, since other databases lack
+  /// these types.
   private static func plain(_ value: JSON) -> JSON {
     switch value {
     case .array(let elements): return .array(elements.map(plain))

@@ -1,7 +1,7 @@
 import ChangeCapture
 import EngineAPI
 
-/// A document for each row, its key as `_id`.
+/// Writes captured changes to a collection, as one document per row with the row's key as `_id`.
 struct DocumentTarget: ChangeTarget {
   let family = "doc"
 
@@ -13,7 +13,7 @@ struct DocumentTarget: ChangeTarget {
     Self.script(change.key.count == 1 ? change.key[0].value : .object(change.key))
   }
 
-  /// JSON is JavaScript, but for numbers that a double does not hold.
+  /// Formats JSON as JavaScript, wrapping numbers that are too long for a double.
   private static func script(_ value: JSON) -> String {
     switch value {
     case .number(let digits) where digits.utf8.count > 15:

@@ -9,8 +9,8 @@ import Topologies
 ///     driver ───────────────────────────────────────────────► ReplicaMember
 ///     with shards: both ─► MongosCommand ─► ServerSelection ─► ReplicaMember of each shard
 ///
-/// The shells run in a ``ClientEngine`` that belongs to no node, so a session keeps its variables
-/// across a failover. With shards, every node also runs a `mongos` router.
+/// The shells run in a ``ClientEngine`` outside all nodes, so a session keeps its variables across
+/// a failover. With shards, every node also runs a `mongos` router.
 final class DocumentCluster: ClusterModel {
   unowned let cluster: NativeCluster
   let settings: DocumentClusterSettings
@@ -101,7 +101,7 @@ final class DocumentCluster: ClusterModel {
   func prepareToJoin(_ node: Int) throws(EngineError) {
     let shard = shards.min { nodes(of: $0).count < nodes(of: $1).count } ?? 0
     let primary = try reconfigurablePrimary(of: shard)
-    // The file comes first, so that a disk error leaves no member without a node.
+    // Write the file first, so that a disk error cannot leave a member without a node.
     var file = MemberFile(configuration: primary.configuration)
     if !file.configuration.members.contains(node) { file.configuration.members.append(node) }
     file.configuration.version += 1
@@ -133,7 +133,7 @@ final class DocumentCluster: ClusterModel {
     cluster.wait(atMost: settings.electionTimeout) { primary.canReconfigure }
   }
 
-  /// A change on a primary that is cut off would be undone by the next primary.
+  /// A reconfiguration on a partitioned primary would be undone by the next primary.
   private func reconfigurablePrimary(of shard: Int) throws(EngineError) -> ReplicaMember {
     func ready() -> ReplicaMember? {
       primary(of: shard).flatMap { hasMajority($0) && $0.canReconfigure ? $0 : nil }

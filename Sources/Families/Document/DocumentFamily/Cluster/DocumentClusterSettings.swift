@@ -5,9 +5,9 @@ import Topologies
 
 /// The settings of `\topology doc cluster` and `replicas`.
 struct DocumentClusterSettings {
-  /// The members of each replica set.
+  /// The number of members in each replica set.
   let memberCount: Int
-  /// Nil for a single replica set without routers.
+  /// The number of shards; nil for a single replica set without routers.
   let shardCount: Int?
   let electionTimeout: Tick
   private let mode: Topology.Mode
@@ -28,7 +28,7 @@ struct DocumentClusterSettings {
   var nodeCount: Int { memberCount * (shardCount ?? 1) }
   var heartbeatInterval: Tick { min(2 * Ticks.second, electionTimeout / 5) }
 
-  /// The default write concern of a set with some members.
+  /// The default write concern of a replica set with `count` members.
   func defaultMembers(of count: Int) -> WriteConcern.Members {
     switch mode {
     case .asynchronous: .count(1)
@@ -38,7 +38,7 @@ struct DocumentClusterSettings {
     }
   }
 
-  /// `w: majority`
+  /// The default write concern as text, such as `w: majority`.
   func defaultConcernText(of count: Int) -> String {
     guard case .count(let number) = defaultMembers(of: count) else { return "w: majority" }
     return "w: \(number)"

@@ -2,7 +2,7 @@ import DocumentEngine
 import EngineAPI
 import Topologies
 
-/// Commands that change, list and measure collections and indexes.
+/// Commands that modify, list and report statistics on collections and indexes.
 extension CommandRouter {
   /// The fields of statistics that are sums over the shards.
   private static let additiveFields: Set = [
@@ -10,7 +10,7 @@ extension CommandRouter {
     "dataSize", "indexSize", "numObjects", "nrecords", "keysPerIndex", "sizeOnDisk",
   ]
 
-  // MARK: - Changing definitions
+  // MARK: - DDL commands
 
   func define(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
     if command.name == "convertToCapped" { throw ShardingErrors.convertToCapped }

@@ -8,7 +8,7 @@ import Topologies
 /// unchanged command over the documents that they return. Every option therefore has the same
 /// effect as on one node.
 extension CommandRouter {
-  /// Operators that may give another result when the router evaluates the filter again.
+  /// Operators that may give a different result when the router evaluates the filter again.
   private static let volatileOperators = ["$rand", "$sampleRate", "$where", "$function"]
 
   func read(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {

@@ -32,7 +32,7 @@ extension CommandRouter {
 
   func insert(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
     let list = command["documents"]?.array ?? []
-    // A shard reports what is wrong with the command.
+    // Forward an invalid command to a shard, which reports the error.
     guard (1...100_000).contains(list.count), !namespace.collection.isEmpty else {
       return try run(on: try transport.home())
     }

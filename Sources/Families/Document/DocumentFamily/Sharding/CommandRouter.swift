@@ -82,7 +82,7 @@ struct CommandRouter {
     return try run(on: transport.shards[0])
   }
 
-  // MARK: - Asking shards
+  // MARK: - Shard requests
 
   /// Runs the whole command on one shard.
   func run(on node: Int) throws(EngineError) -> BSONDocument {

@@ -25,8 +25,8 @@ final class DocumentRouter: ShardRouter {
   private let keys: [Sharding.Column]
   private var clock = StatementClock()
   private var engine: (any Engine)?
-  /// The client whose statement is running. It is nil for completion, and for the callbacks of a
-  /// cursor that is read after its statement.
+  /// The client whose statement is running. It is nil during tab completion, and in the callbacks
+  /// of a cursor that is read after its statement.
   private var client: ShardClient?
 
   init(by keys: [Sharding.Column]) { self.keys = keys }

@@ -2,11 +2,11 @@ import DocumentEngine
 import EngineAPI
 import Topologies
 
-/// The field that a collection is sharded by, and what documents and filters say about its value.
+/// A collection's shard key field, with methods that extract its value from documents and filters.
 struct ShardKeyPattern: Equatable {
   let field: String
 
-  /// `{ city: 1 }`
+  /// The key pattern as text, such as `{ city: 1 }`.
   var text: String { "{ \(field): 1 }" }
 
   /// A missing field counts as null.
@@ -45,7 +45,7 @@ struct ShardKeyPattern: Equatable {
     values(in: filter, collation: collation).flatMap { $0.count == 1 ? $0[0] : nil }
   }
 
-  /// Whether a condition matches only this value, and no others that merely resemble it.
+  /// Whether a condition matches exactly this value and no others.
   private static func isLiteral(_ value: BSONValue, _ collation: BSONValue?) -> Bool {
     switch value {
     case .regex, .array: false
@@ -75,7 +75,7 @@ extension BSONValue? {
 }
 
 extension ShardKey {
-  /// Stored clusters have placed their documents by this text, so it must not change.
+  /// Existing clusters have distributed their documents by this text, so it must not change.
   init(_ value: BSONValue) {
     switch value {
     case .null, .undefined: self.init(nil)

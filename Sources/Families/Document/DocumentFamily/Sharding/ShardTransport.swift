@@ -5,7 +5,7 @@ import Topologies
 
 /// How a ``CommandRouter`` finds and reaches the shards, which are single nodes or replica sets.
 protocol ShardTransport {
-  /// The first one stores the collections that are not sharded.
+  /// All shards. The first one stores the unsharded collections.
   var shards: [Int] { get }
   /// Whether an update may change a shard key so that its document moves to another shard.
   var movesDocuments: Bool { get }
@@ -13,16 +13,17 @@ protocol ShardTransport {
 
   /// The shard key of a collection; nil if its database is not sharded.
   func key(of namespace: Namespace) -> ShardKeyPattern?
-  /// The shards to ask for a filter that selects no single values of the shard key.
+  /// The shards to query for a filter that does not select specific shard key values.
   func shards(of namespace: Namespace, matching filter: BSONDocument) -> [Int]
   /// The shard that owns a value of the shard key.
   func shard(of value: BSONValue, in namespace: Namespace) -> Int
-  /// A shard for a command that any of them can answer.
+  /// A shard to use for a command that any shard can serve.
   func home() throws(EngineError) -> Int
   func definition(of namespace: Namespace) -> GatheredCollection?
   /// Creates a collection on the running shards that lack it.
   func createEverywhere(_ namespace: Namespace) throws(EngineError)
-  /// Gives every shard every sharded collection, so that a definition has the same effect on all.
+  /// Creates every sharded collection on every shard, so that DDL has the same effect on all of
+  /// them.
   func synchronizeCatalogs() throws(EngineError)
 
   /// Sends a request to several shards in parallel.
@@ -32,7 +33,7 @@ protocol ShardTransport {
     _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
   ) throws(EngineError) -> [Answer]
 
-  // For `\why` and the load statistics.
+  // Records a targeted key value, for `\why` and the load statistics.
   func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int)
   func explain(_ reason: @autoclosure () -> String)
   func noteMoved(_ count: Int, from shard: Int)
@@ -55,7 +56,8 @@ extension DocumentShard: ShardConnection {}
 struct SingleNodeShards: ShardTransport {
   let router: DocumentRouter
   let cluster: ShardedEngine
-  /// Nil outside a statement. Shards are then called directly, so simulated time does not pass.
+  /// The statement's client; nil outside a statement, when shards are called directly and no
+  /// simulated time passes.
   let client: ShardClient?
 
   var shards: [Int] { cluster.serving }
@@ -65,7 +67,8 @@ struct SingleNodeShards: ShardTransport {
     Set(runningShards.flatMap(\.namespaces)).filter { key(of: $0) != nil }.sorted()
   }
 
-  /// The shards that are up. The router reads definitions from them in place of a config server.
+  /// The shards that are up. The router reads definitions from them instead of from a config
+  /// server.
   private var runningShards: [DocumentShard] {
     cluster.serving.compactMap { try? cluster.documentShard($0) }
   }

@@ -82,7 +82,7 @@ enum ShardingErrors {
       hint: "Add the document's current '\(key.field)' to the filter.")
   }
 
-  // MARK: - Definitions
+  // MARK: - DDL
 
   static func uniqueIndex(_ index: BSONDocument, _ key: ShardKeyPattern) -> EngineError {
     .server(

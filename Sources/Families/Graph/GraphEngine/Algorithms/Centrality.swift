@@ -1,9 +1,10 @@
 import EngineAPI
 
-/// Scores for how central each node is.
+/// Centrality algorithms, which score the importance of each node.
 enum Centrality {
-  /// Each iteration passes on the change of the one before. As in GDS, scores are not divided by
-  /// the number of nodes, and setting the initial scores counts as the first iteration.
+  /// PageRank. Each iteration propagates the score deltas of the previous one. As in GDS, scores
+  /// are not divided by the number of nodes, and setting the initial scores counts as the first
+  /// iteration.
   ///
   /// **Source:** Brin, Page: "The anatomy of a large-scale hypertextual Web search engine", 1998.
   /// - Parameter sources: where the random walk restarts; empty for all nodes.
@@ -68,7 +69,7 @@ enum Centrality {
     return scores
   }
 
-  /// Draws nodes without replacement, with a probability in proportion to their degree.
+  /// Samples nodes without replacement, with probability proportional to their degree.
   ///
   /// **Source:** Efraimidis, Spirakis, "Weighted random sampling with a reservoir", 2006.
   static func sample(of graph: ProjectedGraph, size: Int, _ random: inout SeededRandom) -> [Int] {

@@ -30,9 +30,10 @@ enum GraphAlgorithms {
     return (0..<graph.count).map(root)
   }
 
-  /// Strongly connected components: nodes that reach each other.
+  /// Finds the strongly connected components: sets of mutually reachable nodes.
   ///
-  /// **Source:** Tarjan, "Depth-first search and linear graph algorithms", 1972; without recursion.
+  /// **Source:** Tarjan, "Depth-first search and linear graph algorithms", 1972; implemented
+  /// iteratively.
   static func strongComponents(_ graph: ProjectedGraph) -> [Int] {
     var (order, low) = (
       [Int](repeating: -1, count: graph.count), [Int](repeating: 0, count: graph.count)
@@ -72,8 +73,8 @@ enum GraphAlgorithms {
     return component
   }
 
-  /// Each node in turn takes the label with the greatest weight among the nodes that it points to;
-  /// the smallest label wins a tie.
+  /// Label propagation. Each node in turn takes the label with the greatest weight among its
+  /// outgoing neighbors; the smallest label wins a tie.
   ///
   /// **Source:** Raghavan, Albert, Kumara: "Near linear time algorithm to detect community
   /// structures", 2007.
@@ -110,7 +111,7 @@ enum GraphAlgorithms {
     throws(EngineError) -> [Int]
   {
     let degrees = (0..<graph.count).map { graph.links(of: $0).count }
-    // Each triangle is found once, from its corner of the smallest degree.
+    // Count each triangle once, from its node with the smallest degree.
     let later = (0..<graph.count).map { node in
       Set(graph.neighbors(of: node).map(Int.init))
         .filter { (degrees[node], node) < (degrees[$0], $0) && degrees[$0] <= degreeMax }.sorted()

@@ -7,16 +7,16 @@ import EngineAPI
 struct GraphProjection {
   struct Label {
     var name: String
-    /// By node.
+    /// Whether each node has this label, by node index.
     var members: [Bool]
   }
 
   struct RelationshipSet {
     var type: String
-    /// Each relationship is then present in both directions.
+    /// Whether each relationship is stored in both directions.
     var isUndirected = false
     var links: [ProjectedGraph.Link] = []
-    /// One value for each link.
+    /// Relationship properties, each with one value per link.
     var properties: [(name: String, values: [Double])] = []
 
     func values(of name: String) throws(EngineError) -> [Double] {
@@ -31,13 +31,14 @@ struct GraphProjection {
     }
   }
 
-  /// In ascending order.
+  /// The database IDs of the projected nodes, in ascending order.
   var nodes: [NodeID] = []
   var labels: [Label] = []
-  /// One value for each node; null where it has none.
+  /// Node properties, each with one value per node; null where a node lacks the property.
   var properties: [(name: String, values: [GraphValue])] = []
   var relationships: [RelationshipSet] = []
-  /// The statement that projected it, and the store's version then; nil after a mutation.
+  /// The statement that created the projection, and the store version at that time; nil after a
+  /// mutation.
   var origin: (statement: String, storeVersion: Int)?
 
   var relationshipCount: Int { relationships.reduce(0) { $0 + $1.links.count } }

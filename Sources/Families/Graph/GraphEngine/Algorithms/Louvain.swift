@@ -5,7 +5,7 @@ import EngineAPI
 ///
 /// **Source:** Blondel, Guillaume, Lambiotte, Lefebvre: "Fast unfolding of communities in large
 /// networks", 2008. **Differs:** nodes are visited in order and the smaller community wins a tie,
-/// so results repeat.
+/// so results are deterministic.
 struct Louvain {
   struct Level {
     /// Each node's community, identified by a node that started in it.
@@ -15,12 +15,12 @@ struct Louvain {
 
   var levelCountMax: Int
   var iterationCountMax: Int
-  /// A smaller gain in modularity ends a level, or the whole run.
+  /// The minimum gain in modularity. A smaller gain ends a level, or the whole run.
   var tolerance: Double
 
   /// - Parameters:
   ///   - graph: if it is directed, a node sees only its outgoing links, as in GDS.
-  ///   - initial: each node's first community, identified by one of its nodes.
+  ///   - initial: each node's initial community, identified by one of its nodes.
   /// - Returns: at least one level.
   func levels(of graph: ProjectedGraph, from initial: [Int], _ context: QueryContext)
     throws(EngineError) -> [Level]

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// The arguments of `gds.graph.project`, which say what to copy from the database.
+/// The arguments of `gds.graph.project`, which specify the data to copy from the database.
 ///
 /// **Source:** Neo4j Graph Data Science manual, "Native projection".
 struct NativeProjection {
@@ -24,7 +24,7 @@ struct NativeProjection {
   /// A label or a relationship type.
   private struct Mapping {
     var name: String
-    /// `*` for all.
+    /// The label or type in the database; `*` for all.
     var source: String
     var properties: [PropertyMapping]
     var orientation = ProjectedGraph.Orientation.natural
@@ -54,7 +54,7 @@ struct NativeProjection {
   }
 
   /// Reads `'A'`, `['A', 'B']` or `{A: {…}, B: 'Source'}`.
-  /// - Parameter key: the option that a string in place of an inner map stands for.
+  /// - Parameter key: the option that a string sets when it is given instead of an inner map.
   private static func entries<Entry>(
     _ value: GraphValue?, key: String, _ read: (String, Options) throws(EngineError) -> Entry
   ) throws(EngineError) -> [Entry] {
@@ -108,7 +108,7 @@ struct NativeProjection {
     return mappings
   }
 
-  /// The two projections in their long form.
+  /// The node and relationship projections in their expanded form.
   var description: [GraphValue] {
     [(labels, "label"), (types, "type")].map { mappings, key in
       var all = GraphMap()
@@ -132,7 +132,7 @@ struct NativeProjection {
     }
   }
 
-  // Copying.
+  // MARK: - Loading
 
   func load(_ context: QueryContext) throws(EngineError) -> GraphProjection {
     let store = context.store
@@ -240,7 +240,7 @@ struct NativeProjection {
     }
   }
 
-  /// Merges parallel relationships if the mapping asks for that.
+  /// Merges parallel relationships if the mapping specifies an aggregation.
   private static func aggregated(_ set: GraphProjection.RelationshipSet, _ type: Mapping)
     throws(EngineError) -> GraphProjection.RelationshipSet
   {

@@ -15,7 +15,7 @@ struct NodeSimilarity {
   private let metric: Metric
   private let cutoff: Double
   private let degrees: (min: Int, max: Int)
-  /// How many pairs are kept for each node, and in all.
+  /// The number of pairs to keep per node; `totalCount` is the overall limit.
   private let countPerNode: Int
   private let totalCount: Int?
   private let keepsLowest: (perNode: Bool, overall: Bool)

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Follows relationships from some nodes under the rules of APOC's `apoc.path.*`: which types,
-/// which labels, how far, and what may come again.
+/// Expands paths from start nodes for APOC's `apoc.path.*`, with filters for relationship types,
+/// labels, depth and uniqueness.
 ///
 /// **Source:** APOC's documentation, "Expand paths with config".
 struct PathExpander {
@@ -13,7 +13,7 @@ struct PathExpander {
     case relationshipGlobal = "RELATIONSHIP_GLOBAL"
   }
 
-  /// `KNOWS>`, `<LIKES`, `FRIEND`, `>`
+  /// One entry of a relationship filter, such as `KNOWS>`, `<LIKES`, `FRIEND` or `>`.
   private struct LinkRule {
     var type: UInt32?
     var goesOut: Bool
@@ -24,13 +24,13 @@ struct PathExpander {
   private struct LabelRules {
     var allowed: [[UInt32]] = []
     var forbidden: [[UInt32]] = []
-    /// Paths end at these, and go no further.
+    /// Termination labels: a path ends at such a node and is not expanded further.
     var terminal: [[UInt32]] = []
-    /// Paths end at these, and may go on.
+    /// End-node labels: a path may end at such a node, and expansion continues past it.
     var end: [[UInt32]] = []
   }
 
-  /// A path by its last step; the others follow from it.
+  /// The last step of a path. `before` links to the previous step, so paths share their prefixes.
   private struct Place {
     var node: UInt32
     var relationship: UInt32
@@ -39,13 +39,13 @@ struct PathExpander {
   }
 
   var uniqueness = Uniqueness.relationshipPath
-  /// Whether a row with null stands in for an empty result.
+  /// Whether to return a single null row instead of an empty result.
   private(set) var isOptional = false
   private var isBreadthFirst = true
   private var minLevel = 0
   private var maxLevel = Int.max
   private var limit = Int.max
-  /// The filters of each step; after the last one they repeat.
+  /// The filters for each step of a path, repeated cyclically.
   private var links: [[LinkRule]] = []
   private var labels: [LabelRules] = []
   private var hasEndLabels = false
@@ -131,9 +131,9 @@ struct PathExpander {
     return rules
   }
 
-  // Nodes.
+  // MARK: - Node filters
 
-  /// Whether a path may end at a node, and whether it may go on from there.
+  /// Whether a path may end at a node, and whether it may be expanded past it.
   private typealias Verdict = (ends: Bool, goesOn: Bool)
 
   private func judge(_ node: UInt32, at depth: Int, _ store: GraphStore) -> Verdict {
@@ -167,9 +167,9 @@ struct PathExpander {
     return rules.allowed.isEmpty || matches(rules.allowed) ? (!hasEndLabels, true) : (false, false)
   }
 
-  // Paths.
+  // MARK: - Expansion
 
-  /// Calls `body` with each path until it answers false.
+  /// Calls `body` with each path until it returns false.
   func expand(
     from starts: GraphValue, _ frame: Frame, _ body: (GraphPath) throws(EngineError) -> Bool
   ) throws(EngineError) {

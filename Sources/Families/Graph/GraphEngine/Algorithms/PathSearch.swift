@@ -1,16 +1,16 @@
 import Containers
 import EngineAPI
 
-/// Finds the lowest-cost paths from one node. It can run many times, and each run costs only as
-/// much as it visits.
+/// Finds the lowest-cost paths from one node. It is reusable, and the cost of each run is
+/// proportional to the part of the graph that it visits.
 ///
 /// **Source:** Dijkstra, "A note on two problems in connexion with graphs", 1959; Hart, Nilsson,
 /// Raphael, "A formal basis for the heuristic determination of minimum cost paths", 1968.
 struct PathSearch {
   private let graph: ProjectedGraph
-  /// Infinite for a node that was not reached.
+  /// The cost of the best path to each node; infinite for a node that was not reached.
   private(set) var costs: [Double]
-  /// The nodes whose cost is final, in the order in which it became so.
+  /// The settled nodes, whose cost is final, in the order in which they were settled.
   private(set) var order: [Int] = []
   /// Each node's position in ``order``; -1 if it is not there.
   private(set) var ranks: [Int]

@@ -1,20 +1,20 @@
-/// Finds where all rows must have come before the first one goes on.
+/// Decides where a query needs an eager barrier, which buffers all rows before passing any on.
 ///
-/// In Cypher, a clause begins when the one before has seen all rows. Here each row goes through all
-/// clauses before the next one comes. Nobody can tell, unless a clause changes what an earlier one
-/// still looks at, or looks at what an earlier one still changes: then a barrier stands between
-/// them.
+/// In Cypher, each clause logically runs to completion before the next one starts. Here rows are
+/// pipelined through all clauses one at a time. The difference is observable only if a clause
+/// writes data that an earlier one is still reading, or reads data that an earlier one is still
+/// writing. A barrier is inserted between such clauses.
 ///
-///     MATCH (a:A)  ─►  CREATE (:A)       else the scan would find what it has led to
+///     MATCH (a:A)  ─►  CREATE (:A)       otherwise the scan would find the new nodes
 ///                  ▲
 ///               barrier
 ///
-/// **Source:** Neo4j, "Execution plans: Eager". **Differs:** what is not understood touches all of
-/// the graph, so a barrier may be too many and never one too few.
+/// **Source:** Neo4j, "Execution plans: Eager". **Differs:** a construct that is not analyzed is
+/// assumed to touch the whole graph, so a barrier may be unnecessary but is never missing.
 struct ClauseOrder {
-  /// A barrier stands before every clause: for tests, as the answers must be the same.
+  /// For tests: inserts a barrier before every clause, which must not change any result.
   let separatesAll: Bool
-  /// Of the clauses since the last barrier.
+  /// The combined reads and writes of the clauses since the last barrier.
   private var before = Footprint()
   private var hasWritten = false
   private var isFirst = true
@@ -23,9 +23,9 @@ struct ClauseOrder {
 
   init(separatesAll: Bool) { self.separatesAll = separatesAll }
 
-  /// - Returns: whether a barrier must stand before the next clause.
+  /// - Returns: whether a barrier is required before `clause`.
   mutating func needsBarrier(before clause: Clause, _ footprint: Footprint) -> Bool {
-    // What reads may also end the query early (LIMIT), and all writing is done by then.
+    // A reading clause can end the query early (LIMIT), so all earlier writes must complete first.
     let isNeeded =
       separatesAll
       ? !isFirst : clause.isWriting ? isBatching || before.meets(footprint) : hasWritten
@@ -37,14 +37,15 @@ struct ClauseOrder {
       before.formUnion(footprint)
       hasWritten = hasWritten || clause.isWriting
     }
-    // The rows of a DELETE go on when all are gone.
+    // DELETE is itself eager: it passes rows on only after all deletions are done.
     if case .delete = clause { (before, hasWritten) = (Footprint(), false) }
     return isNeeded
   }
 }
 
 extension Clause {
-  /// Whether it lets no row go on before the last one has come: it sorts them, or groups them.
+  /// Whether the clause is blocking: it sorts or aggregates, so it consumes all rows before
+  /// emitting any.
   fileprivate var keepsRows: Bool {
     guard case .project(let projection) = self else { return false }
     return !projection.order.isEmpty || projection.items.contains { $0.expression.hasAggregate }

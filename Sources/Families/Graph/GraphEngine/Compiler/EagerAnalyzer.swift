@@ -1,22 +1,22 @@
-/// Tells what expressions, patterns and clauses look at and change, from what is known of their
-/// variables before anything runs.
+/// Statically computes the read and write sets of expressions, patterns and clauses, using the
+/// known types of their variables.
 struct EagerAnalyzer {
-  /// Variables with their types. Of a name that is not here, nothing is known.
+  /// The variables in scope and their types. A variable that is missing here may have any type.
   var scope: Scope
-  /// Whether a variable may stand for a node or a relationship by now.
+  /// Whether any variable can hold a node or a relationship at this point.
   var knowsEntities: Bool
-  /// Whether a parameter may: in a query that a procedure was given.
+  /// Whether a parameter can hold a node or a relationship, as in a query passed to a procedure.
   var parametersHoldEntities: Bool
 
-  /// Within something that has names of its own, or that finds entities itself.
+  /// The analyzer for a nested construct that binds its own variables or matches entities itself.
   private var inside: EagerAnalyzer {
     EagerAnalyzer(
       scope: Scope(), knowsEntities: true, parametersHoldEntities: parametersHoldEntities)
   }
 
-  // Expressions.
+  // MARK: - Expressions
 
-  /// What an expression looks at. Without recursion, as sums may be long.
+  /// The read set of an expression. Iterative, because a long sum is a deep tree.
   func reads(_ expression: Expression?) -> ReadWriteSet {
     guard let expression else { return .none }
     var touch = ReadWriteSet.none
@@ -37,7 +37,7 @@ struct EagerAnalyzer {
     expressions.reduce(into: .none) { $0.formUnion(reads($1)) }
   }
 
-  /// The same, without its parts.
+  /// The read set of one expression node, excluding its subexpressions.
   private func readsItself(_ expression: Expression) -> ReadWriteSet {
     switch expression.kind {
     case .pattern(let pattern): return inside.reads(pattern)
@@ -81,18 +81,19 @@ struct EagerAnalyzer {
     }
   }
 
-  /// What is looked at where the properties of a value are taken over.
+  /// The read set of copying all properties from a value.
   private func readsContent(of value: Expression?) -> ReadWriteSet {
     guard let value else { return .none }
     return mayBeEntity(value) ? reads(value).union(ReadWriteSet(keys: .all)) : reads(value)
   }
 
-  // Patterns.
+  // MARK: - Patterns
 
-  /// What it takes to find a pattern.
+  /// The read set of matching a pattern.
   private func reads(_ pattern: PathPattern) -> ReadWriteSet {
     var touch = reads(pattern.condition)
-    // A node that has to be linked is not found for being there, but for its links.
+    // A node that must have a relationship is found through it, so only isolated node patterns scan
+    // all nodes.
     let isAlone = pattern.hops.allSatisfy { $0.link.length?.min == 0 }
     for node in [pattern.start] + pattern.hops.map(\.node) {
       if let labels = node.labels {
@@ -126,7 +127,7 @@ struct EagerAnalyzer {
     return reads(map).union(ReadWriteSet(keys: .some(Set(items.map(\.name)))))
   }
 
-  /// What making a pattern adds.
+  /// The reads and writes of creating a pattern.
   private func creation(of pattern: PathPattern) -> Footprint {
     var footprint = Footprint()
     for node in [pattern.start] + pattern.hops.map(\.node) {
@@ -140,7 +141,7 @@ struct EagerAnalyzer {
     return footprint
   }
 
-  // Clauses.
+  // MARK: - Clauses
 
   func footprint(of query: Query) -> Footprint {
     query.parts.flatMap(\.clauses).reduce(into: Footprint()) { $0.formUnion(footprint(of: $1)) }
@@ -182,7 +183,7 @@ struct EagerAnalyzer {
     }
   }
 
-  /// What is changed counts as looked at, too: of two changes, the later one stays.
+  /// Writes also count as reads, because the order of two writes decides the final value.
   private func change(_ items: [SetItem]) -> Footprint {
     var footprint = Footprint()
     for item in items {
@@ -211,9 +212,9 @@ struct EagerAnalyzer {
 }
 
 extension LabelExpression {
-  /// The labels, or types, on which it depends whether something is found.
+  /// The labels or relationship types that affect whether this expression matches.
   fileprivate var touched: NameSet {
-    // `!A` finds what has none of the names.
+    // A negation such as `!A` can match an entity that has none of the listed names.
     required.isEmpty && alternatives == nil ? .all : .some(names)
   }
 

@@ -1,5 +1,5 @@
 extension Expression.Kind {
-  /// The parts of an expression, one level down. Those of patterns and subqueries are left out.
+  /// The direct subexpressions, excluding those inside patterns and subqueries.
   var parts: [Expression] {
     switch self {
     case .null, .boolean, .integer, .float, .text, .parameter, .variable, .countAll, .pattern,
@@ -29,11 +29,11 @@ extension Expression.Kind {
   }
 }
 
-/// What an expression is made of.
+/// Traversal and analysis of expression trees.
 extension Expression {
   var parts: [Expression] { kind.parts }
 
-  /// Whether it is a call of a function that sees all rows of a group.
+  /// Whether this is a call of an aggregate function.
   var isAggregate: Bool {
     switch kind {
     case .countAll: true
@@ -44,7 +44,7 @@ extension Expression {
 
   var hasAggregate: Bool { isAggregate || parts.contains(where: \.hasAggregate) }
 
-  /// `variable.key`, taken apart.
+  /// The variable and the key, if the expression has the form `variable.key`.
   var variableProperty: (variable: String, key: String)? {
     guard case .property(let owner, let key) = kind, case .variable(let name) = owner.kind else {
       return nil
@@ -77,7 +77,7 @@ extension Expression {
     if case .parameter = kind { true } else { parts.contains(where: \.hasParameter) }
   }
 
-  /// The names that it needs from outside.
+  /// The variables that the expression uses but does not bind.
   var freeVariables: Set<String> {
     switch kind {
     case .variable(let name): return [name]
@@ -95,7 +95,8 @@ extension Expression {
         .subtracting([Choice.subjectName])
     case .pattern(let pattern): return pattern.mentionedVariables
     case .patternComprehension(let comprehension):
-      // Names that the pattern brings in are no harm: nobody outside has them.
+      // Including variables that the pattern itself binds is harmless, since they are not in the
+      // outer scope.
       return comprehension.pattern.mentionedVariables
         .union(comprehension.condition?.freeVariables ?? [])
         .union(comprehension.result.freeVariables)
@@ -107,8 +108,8 @@ extension Expression {
     }
   }
 
-  /// The expression with some of its parts replaced, from the outside in.
-  /// - Parameter replace: what stands for a part; nil to look further in.
+  /// The expression with subexpressions replaced, top-down.
+  /// - Parameter replace: returns the replacement for a subexpression, or nil to descend into it.
   func replacing(_ replace: (Expression) -> Expression?) -> Expression {
     if let replaced = replace(self) { return replaced }
     func inside(_ expression: Expression) -> Expression { expression.replacing(replace) }
@@ -152,7 +153,8 @@ extension Expression {
     return Expression(kind, at: place)
   }
 
-  /// A part that uses a loop variable only looks like an expression outside of the loop, and stays.
+  /// A subexpression that uses a loop variable is not replaced, even if it looks like one outside
+  /// the loop.
   private func replacingInLoop(_ replace: (Expression) -> Expression?) -> Kind {
     func inLoop(_ expression: Expression, _ names: String...) -> Expression {
       expression.replacing { part in
@@ -180,7 +182,7 @@ extension Expression {
     }
   }
 
-  /// The parts that must all be true: `a AND b AND c`.
+  /// The operands of a chain of ANDs, such as `a AND b AND c`.
   var conjuncts: [Expression] {
     if case .binary(.and, let left, let right) = kind { return left.conjuncts + right.conjuncts }
     return [self]
@@ -195,7 +197,7 @@ extension Expression {
 }
 
 extension PathPattern {
-  /// Variables in it, and what its properties need.
+  /// The variables that the pattern binds, and the free variables of its properties and conditions.
   var mentionedVariables: Set<String> {
     var names: Set<String> = []
     if let variable { names.insert(variable) }
@@ -216,7 +218,7 @@ extension PathPattern {
 }
 
 extension Query {
-  /// Every name that stands in it: at least those that it needs from outside.
+  /// Every variable that the query mentions: a superset of its free variables.
   var mentionedVariables: Set<String> {
     parts.flatMap(\.clauses).reduce(into: []) { $0.formUnion($1.mentionedVariables) }
   }

@@ -1,4 +1,4 @@
-/// Whether labels, or a type, are as a pattern wants them.
+/// Tests a node's labels, or a relationship's type, against a label expression.
 struct LabelTest: Sendable {
   private let expression: LabelExpression
 

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Plans of queries that may come again, by their text.
+/// A cache of compiled query plans, keyed by query text.
 ///
-/// A plan is taken only if it is the one that would be made now (``PlanStatistics``).
+/// A cached plan is reused only if the planner would choose it again (see ``PlanStatistics``).
 final class PlanCache {
   static let countMax = 256
-  /// Longer texts hold their data, and come once.
+  /// Longer queries are not cached: they usually inline their data and run only once.
   static let textSizeBytesMax = 4096
 
   final class Plan {
@@ -16,10 +16,10 @@ final class PlanCache {
     let remarks: [QueryNotification]
     fileprivate let statistics: PlanStatistics
     fileprivate var lastUse = 0
-    /// One that has run to its end, and can run again.
+    /// A pipeline that has run to completion and can be reused.
     private var idle: Run?
 
-    /// The stages of a query, linked to where its rows go.
+    /// A query's stages, linked to the collector of its result rows.
     struct Run {
       let flow: Flow
       let rows: AnswerRows
@@ -37,7 +37,8 @@ final class PlanCache {
       self.remarks = remarks
     }
 
-    /// To link the stages anew takes a good part of a short query's time.
+    /// Reuses the idle pipeline if there is one, because linking stages is a large part of a short
+    /// query's time.
     func takeRun(_ store: GraphStore) -> Run {
       if let run = idle {
         idle = nil
@@ -50,7 +51,7 @@ final class PlanCache {
       return Run(flow: Flow.through(query.stages, to: end), rows: rows)
     }
 
-    /// - Parameter run: nothing has failed in it, and no row was left behind.
+    /// - Parameter run: must have completed without errors and with no buffered rows.
     func giveBack(_ run: Run) {
       guard let restart = run.flow.restart else { return }
       restart()
@@ -59,7 +60,7 @@ final class PlanCache {
   }
 
   private var plans: [[UInt8]: Plan] = [:]
-  /// A program asks the same again and again.
+  /// The most recently used plan: a fast path for clients that repeat one query.
   private var last: (text: [UInt8], plan: Plan)?
   private var clock = 0
 
@@ -81,7 +82,7 @@ final class PlanCache {
   func keep(_ plan: Plan, for text: [UInt8]) {
     guard text.count <= Self.textSizeBytesMax else { return }
     if plans.count >= Self.countMax {
-      // The half that was not used for longest goes at once, so that this is rare.
+      // Evict the least recently used half at once, so that eviction is rare.
       let middle = plans.values.map(\.lastUse).sorted()[Self.countMax / 2]
       plans = plans.filter { $0.value.lastUse >= middle }
     }

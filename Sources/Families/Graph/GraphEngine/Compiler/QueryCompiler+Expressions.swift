@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// An expression that can be run, and what is known of its values.
+/// A compiled expression: its evaluator and its static type.
 struct CompiledExpression {
   var evaluate: Evaluator
   var type: ValueType
@@ -16,7 +16,7 @@ struct CompiledExpression {
 }
 
 extension QueryCompiler {
-  /// Literals that a variable of the same name hides.
+  /// Named float constants. A variable with the same name shadows them.
   private static let namedFloats: [String: Double] = [
     "inf": .infinity, "infinity": .infinity, "nan": .nan,
   ]
@@ -80,7 +80,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Of a value that is asked whether it is true.
+  /// Compiles an expression as a filter, which passes a row only if the value is true.
   func filter(_ expression: Expression, in scope: Scope) throws(EngineError) -> Filter {
     if expression.hasAggregate {
       throw .syntax("Invalid use of aggregating function in this context", at: expression.place)
@@ -123,10 +123,10 @@ extension QueryCompiler {
     }
   }
 
-  // Lists and maps.
+  // MARK: - Lists and maps
 
-  /// A query with few lists and maps can't nest them deeply. In others each result is checked:
-  /// even freeing a value recurses through all of its levels.
+  /// A query with few list and map literals cannot nest them deeply. Otherwise each result's depth
+  /// is checked, because even freeing a value recurses through all of its levels.
   private func container(_ compiled: CompiledExpression) -> CompiledExpression {
     containerCount += 1
     guard containerCount > Lists.depthMax else { return compiled }
@@ -193,7 +193,7 @@ extension QueryCompiler {
     }
   }
 
-  // Parts of a value.
+  // MARK: - Properties, subscripts and slices
 
   private func property(_ owner: Expression, _ name: String, _ place: Place, _ scope: Scope)
     throws(EngineError) -> CompiledExpression
@@ -278,7 +278,7 @@ extension QueryCompiler {
 }
 
 extension Scope {
-  /// The slot of an expression that is nothing but a variable.
+  /// The slot of an expression that is a bare variable; nil for any other expression.
   func slot(of expression: Expression) -> Int? {
     if case .variable(let name) = expression.kind { self[name]?.slot } else { nil }
   }

@@ -77,12 +77,13 @@ extension Scope {
   /// The hidden variable that a function of LOAD CSV reads.
   static func csvVariable(of function: String) -> String { "\u{0}LOAD CSV \(function)" }
 
-  /// The hidden variables of the latest LOAD CSV, which stay until rows are grouped.
+  /// The hidden variables of the latest LOAD CSV, which stay in scope until rows are grouped.
   var csvPosition: Scope { keeping { $0.name.hasPrefix(Self.csvVariable(of: "")) } }
 }
 
 extension GraphFunction {
-  /// Their results outside of a LOAD CSV. Inside, the compiler reads the hidden variables instead.
+  /// `linenumber()` and `file()` outside a LOAD CSV. Inside one, the compiler reads the hidden
+  /// variables instead.
   static let csvFunctions: [GraphFunction] = [
     .many("linenumber", 0...0, .integer) { _, _ in .null },
     .many("file", 0...0, .text) { _, _ in .null },

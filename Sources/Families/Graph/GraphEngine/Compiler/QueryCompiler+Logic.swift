@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Expressions that are true, false or unknown.
+/// Boolean operators and comparisons, with three-valued logic.
 extension QueryCompiler {
   func logic(_ expression: Expression, in scope: Scope) throws(EngineError) -> CompiledExpression {
     switch expression.kind {
@@ -50,7 +50,7 @@ extension QueryCompiler {
     }
   }
 
-  /// An operand of AND, OR, XOR and NOT: nil for unknown.
+  /// Compiles an operand of AND, OR, XOR or NOT. The closure returns nil for unknown.
   private func condition(_ expression: Expression, in scope: Scope) throws(EngineError)
     -> (Frame) throws(EngineError) -> Bool?
   {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// CASE, and what runs once for each element of a list.
+/// CASE, list comprehensions, quantifiers and `reduce`.
 extension QueryCompiler {
   func choice(_ choice: Choice, in scope: Scope) throws(EngineError) -> CompiledExpression {
     try self.choice(choice, in: scope) { (result) throws(EngineError) in
@@ -37,7 +37,7 @@ extension QueryCompiler {
     }
   }
 
-  /// A scope with one more variable, for what runs once for each element of a list.
+  /// Returns a nested scope with a loop variable, and that variable's slot.
   private func inner(_ scope: Scope, _ variable: String, _ type: ValueType = .any) -> (Scope, Int) {
     var inner = scope
     let slot = makeSlot()
@@ -45,7 +45,8 @@ extension QueryCompiler {
     return (inner, slot)
   }
 
-  /// The list of a loop. As in Neo4j, a value that turns out not to be a list is a list of one.
+  /// Compiles the list that a loop iterates over. As in Neo4j, a non-list value is treated as a
+  /// one-element list.
   private func elements(_ list: Expression, in scope: Scope) throws(EngineError)
     -> (type: ValueType, evaluate: (Frame) throws(EngineError) -> [GraphValue]?)
   {
@@ -142,7 +143,8 @@ extension QueryCompiler {
       isAppending
       ? try appending(reduction.result, to: total, in: inner)
       : try compile(reduction.result, in: inner)
-    // Each step may wrap the value as often as its expression is deep. Appending wraps nothing.
+    // Each step can nest the value by at most the depth of its expression. Appending adds no
+    // nesting.
     let interval = isAppending ? Int.max : max(1, 256 / reduction.result.depth)
     return CompiledExpression(.any) { (frame) throws(EngineError) in
       guard let values = try elements(frame) else { return .null }
@@ -151,7 +153,7 @@ extension QueryCompiler {
         try frame.context.step()
         frame.slots[slot] = value
         frame.slots[total] = try result.evaluate(frame)
-        // Nothing else can put a value into itself any number of times.
+        // Check the accumulator periodically, because only `reduce` can nest a value without bound.
         let isLooked = index % interval == interval - 1 || index == values.count - 1
         if isLooked { try frame.context.measure(frame.slots[total]) }
       }
@@ -174,7 +176,8 @@ extension QueryCompiler {
     case .binary(let operation, let left, let right):
       let first = try appending(left, to: slot, in: scope).evaluate
       let second = try compile(right, in: scope).evaluate
-      // The right side may read the accumulator only if taking it is all that the left side does.
+      // The right operand may read the accumulator only if the left operand is the bare
+      // accumulator.
       let isRightFirst = left.parts.isEmpty
       return CompiledExpression(.any) { (frame) throws(EngineError) in
         var addend = isRightFirst ? try second(frame) : .null
@@ -209,7 +212,7 @@ extension Expression {
     }
   }
 
-  /// The type of a plain literal; nil of anything else.
+  /// The type of a scalar literal; nil for any other expression.
   fileprivate var literalType: ValueType? {
     switch kind {
     case .boolean: .boolean

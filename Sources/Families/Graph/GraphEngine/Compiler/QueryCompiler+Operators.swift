@@ -80,7 +80,8 @@ extension QueryCompiler {
     }
   }
 
-  /// Of anything that is no text, the answer is unknown.
+  /// Compiles STARTS WITH, ENDS WITH or CONTAINS. The result is null unless both operands are
+  /// strings.
   private func search(
     _ operation: BinaryOperator, _ text: CompiledExpression, _ part: CompiledExpression
   ) -> CompiledExpression {

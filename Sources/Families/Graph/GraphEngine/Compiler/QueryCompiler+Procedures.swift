@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// `CALL name(…) YIELD …`
+  /// Compiles a procedure call, `CALL name(…) YIELD …`.
   func call(_ call: ProcedureCall, in scope: Scope) throws(EngineError)
     -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?)
   {

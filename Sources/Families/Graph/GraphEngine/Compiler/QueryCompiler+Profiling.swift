@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// Counts what stages do, for the newest line of the plan.
+  /// Wraps stages to count their rows and database hits for the most recent plan line.
   func metered(_ stages: [Stage]) -> [Stage] {
     guard isProfiling, !plan.isEmpty, !stages.isEmpty else { return stages }
     let line = plan.count - 1
@@ -35,8 +35,8 @@ extension QueryContext {
     work[line].rowCount += 1
   }
 
-  /// From here on, looks into the store are those of another line.
-  /// - Returns: whose they were; -1 for nobody.
+  /// Attributes subsequent database hits to `line`.
+  /// - Returns: the previous current line, or -1 if there was none.
   func enter(_ line: Int) -> Int {
     let before = currentLine
     if before >= 0 {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// WITH and RETURN: new variables of old ones, grouped, sorted, cut.
+/// Compiles WITH and RETURN: projection, aggregation, ordering and pagination.
 extension QueryCompiler {
   func project(_ projection: Projection, in scope: Scope) throws(EngineError)
     -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?)
@@ -8,7 +8,8 @@ extension QueryCompiler {
     var items: [Projection.Item] = []
     if projection.takesAll {
       let visible = scope.variables.filter { !$0.name.hasPrefix("\u{0}") }
-      // Imported variables stay anyway, and must not become grouping keys or columns.
+      // Imported variables remain in scope regardless, and must not become grouping keys or
+      // columns.
       let own = visible.filter { !$0.isImported }
       let names = (own.isEmpty && projection.items.isEmpty ? visible : own).map(\.name)
       guard !names.isEmpty || !projection.items.isEmpty || !projection.isReturn else {
@@ -69,7 +70,7 @@ extension QueryCompiler {
     }
   }
 
-  // Without groups.
+  // MARK: - Projection without aggregation
 
   private func plain(_ items: [Projection.Item], _ projection: Projection, in scope: Scope)
     throws(EngineError) -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column])
@@ -78,7 +79,7 @@ extension QueryCompiler {
     var next = scope.keeping { variable in
       variable.isImported || position.contains { $0.slot == variable.slot }
     }
-    // ORDER BY and WHERE see the old variables too, where rows are still rows.
+    // Without DISTINCT, ORDER BY and WHERE can also see the variables from before the projection.
     var both = projection.isDistinct ? scope.imports : scope
     var fields: [(slot: Int, evaluate: Evaluator)] = []
     var columns: [CompiledQuery.Column] = []
@@ -102,7 +103,7 @@ extension QueryCompiler {
     ]
     if projection.isDistinct { stages.append(distinct(columns.map(\.slot))) }
     let replace: (Expression) -> Expression? = { expression in
-      // `RETURN DISTINCT n.name ORDER BY n.name`: the column is meant.
+      // In `RETURN DISTINCT n.name ORDER BY n.name`, the sort key refers to the projected column.
       projection.isDistinct
         ? items.first { $0.expression == expression }.map {
           Expression(.variable($0.name), at: expression.place)
@@ -129,7 +130,7 @@ extension QueryCompiler {
     }
   }
 
-  // Behind the columns: ORDER BY, SKIP, LIMIT, WHERE.
+  // MARK: - ORDER BY, SKIP, LIMIT and WHERE
 
   private func tail(
     _ projection: Projection, in scope: Scope, keeping slots: [Int],
@@ -140,7 +141,7 @@ extension QueryCompiler {
     let limit = try rowNumber(projection.limit, "LIMIT")
     var kept = slots
     let condition = try projection.condition.map { (condition) throws(EngineError) in
-      // A name that the clause redefines stands for its new value.
+      // A name that the clause redefines refers to its new value.
       let redefined = Set(projection.items.filter(\.redefinesName).map(\.name))
       let condition = condition.replacing { part in
         guard let column = replace(part) else { return nil }
@@ -153,7 +154,7 @@ extension QueryCompiler {
     if !projection.order.isEmpty {
       let keys = try projection.order.map { (item) throws(EngineError) in
         let expression = item.expression.replacing { part in
-          // In `WITH a AS b, b AS a ORDER BY a`, the column is meant.
+          // In `WITH a AS b, b AS a ORDER BY a`, `a` refers to the projected column.
           if case .variable(let name) = part.kind,
             projection.items.contains(where: { $0.name == name })
           {
@@ -183,7 +184,7 @@ extension QueryCompiler {
     return stages
   }
 
-  /// How many rows to skip or to take: the same for all rows, so it may not depend on one.
+  /// Compiles the row count of SKIP or LIMIT, which must not depend on any variable.
   func rowNumber(
     _ expression: Expression?, _ word: String, _ expected: String = "a non-negative",
     isValid: @escaping (Int64) -> Bool = { $0 >= 0 }
@@ -223,17 +224,16 @@ extension QueryCompiler {
           return count - skip < limit
         },
         finish: { (frame) throws(EngineError) in
-          // Bounds that are none are told of also where there are no rows.
+          // Report an invalid SKIP or LIMIT even if there are no rows.
           if bounds == nil { _ = (try skip?(frame), try limit?(frame)) }
           try next.finish(frame)
         })
     }
   }
 
-  // With groups.
+  // MARK: - Aggregation
 
-  /// A part of an expression that is computed before the groups are made, or from all of their
-  /// rows.
+  /// A grouping key or an aggregate call, computed into a hidden variable.
   private struct Hidden {
     var expression: Expression
     var name: String
@@ -252,7 +252,8 @@ extension QueryCompiler {
         Expression(.variable($0.name), at: expression.place)
       }
     }
-    // Beside an aggregate, only what is plainly a part of the group may stand: `n.age + count(*)`.
+    // An expression with an aggregate may use only variables and properties that are grouping keys:
+    // `n.age + count(*)`.
     let plainParts = hidden.filter { $0.expression.isAggregate || $0.expression.isPlain }
     let replace: (Expression) -> Expression? = { expression in
       expression.hasAggregate
@@ -305,7 +306,7 @@ extension QueryCompiler {
     .init(slot: key.slot, evaluate: evaluate, part: batchPart(of: key.expression, in: scope))
   }
 
-  /// What is no aggregate tells the groups apart.
+  /// Compiles the grouping keys: the items that contain no aggregate.
   private func groupKeys(_ items: [Projection.Item], in scope: Scope)
     throws(EngineError) -> (keys: [(hidden: Hidden, evaluate: Evaluator)], scope: Scope)
   {
@@ -317,7 +318,7 @@ extension QueryCompiler {
       let name = "\u{0}key \(slot)"
       keys.append((Hidden(expression: item.expression, name: name, slot: slot), compiled.evaluate))
       groupScope.add(name, slot: slot, type: compiled.type)
-      // Patterns and subqueries next to an aggregate refer to a key by its own name.
+      // Patterns and subqueries next to an aggregate refer to a grouping key by its original name.
       if case .variable(let own) = item.expression.kind {
         groupScope.addColumn(own, slot: slot, type: compiled.type)
       }
@@ -325,7 +326,7 @@ extension QueryCompiler {
     return (keys, groupScope)
   }
 
-  /// Each aggregate is computed once, however often it is written.
+  /// Compiles the aggregates. Identical aggregate calls are computed only once.
   private func groupAggregates(_ expressions: [Expression], in scope: Scope, beside keys: Scope)
     throws(EngineError) -> (aggregates: [(hidden: Hidden, function: Aggregation)], scope: Scope)
   {
@@ -342,7 +343,8 @@ extension QueryCompiler {
     return (aggregates, groupScope)
   }
 
-  /// An expression in which nothing is left but groups and what is known of them.
+  /// Compiles an expression that is evaluated after grouping, and so may use only keys and
+  /// aggregates.
   private func afterGrouping(
     _ expression: Expression, _ replace: (Expression) -> Expression?, in groupScope: Scope,
     _ scope: Scope
@@ -381,7 +383,7 @@ extension QueryCompiler {
 }
 
 extension Expression {
-  /// A variable, or a property of one.
+  /// Whether this is a variable, or a chain of property accesses on a variable.
   var isPlain: Bool {
     switch kind {
     case .variable: true
@@ -390,12 +392,12 @@ extension Expression {
     }
   }
 
-  /// The outermost calls of aggregate functions in it.
+  /// The outermost aggregate calls in this expression.
   var aggregates: [Expression] { isAggregate ? [self] : parts.flatMap(\.aggregates) }
 }
 
 extension Projection.Item {
-  /// False for `x` and `x AS x`.
+  /// Whether the item binds its name to a new value; false for `x` and `x AS x`.
   var redefinesName: Bool {
     if case .variable(name) = expression.kind { false } else { true }
   }

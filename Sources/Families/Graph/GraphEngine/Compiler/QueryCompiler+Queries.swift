@@ -14,15 +14,15 @@ extension QueryCompiler {
 
   /// Compiles a whole query.
   /// - Parameters:
-  ///   - scope: what it sees of the query around it.
-  ///   - isInside: it is part of an expression, and need not return anything.
+  ///   - scope: the variables visible from the enclosing query.
+  ///   - isSubquery: whether the query is nested in another one, and so does not need a RETURN.
   func query(_ query: Query, in scope: Scope = Scope(), isInside: Bool = false) throws(EngineError)
     -> CompiledQuery
   {
     try self.query(query, isInside: isInside) { (_) throws(EngineError) in scope }
   }
 
-  /// - Parameter scope: what a branch of the UNION sees of the query around it.
+  /// - Parameter scope: the enclosing query's variables that a branch of the UNION can see.
   func query(
     _ query: Query, isInside: Bool, scope: (Query.Part) throws(EngineError) -> Scope
   ) throws(EngineError) -> CompiledQuery {
@@ -56,7 +56,7 @@ extension QueryCompiler {
       let lineCount = plan.count
       let following = part.clauses.dropFirst(index + 1).first
       let (more, next, returned) = try compile(clause, before: following, in: scope)
-      // The steps of a MATCH are counted one by one.
+      // A MATCH meters each of its steps itself.
       let isMatch = if case .match = clause { true } else { false }
       stages += isMatch || plan.count == lineCount ? more : metered(more)
       scope = next
@@ -67,7 +67,7 @@ extension QueryCompiler {
       isWriting: part.clauses.contains(where: \.isWriting))
   }
 
-  /// Which clause may follow which.
+  /// Validates the order of the clauses in a query part.
   private func check(_ part: Query.Part, _ isInside: Bool) throws(EngineError) {
     var hasWritten = false
     for (index, clause) in part.clauses.enumerated() {
@@ -115,7 +115,8 @@ extension QueryCompiler {
     }
   }
 
-  /// A part that fails is taken back: nothing else may be in its transaction.
+  /// Validates `CALL { … } IN TRANSACTIONS`. A failed batch is rolled back, so its transaction must
+  /// contain no other writes.
   private func checkParts(_ call: SubqueryCall, _ isInside: Bool, isBehindWrites: Bool)
     throws(EngineError)
   {
@@ -129,7 +130,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Lets all rows come before the first one goes on.
+  /// An eager barrier, which buffers all input rows before passing any on.
   func barrier(keeping slots: [Int]) -> Stage {
     { next in
       var rows = RowStore(slots: slots)
@@ -189,14 +190,14 @@ extension QueryCompiler {
           return true
         }, finish: next.finish)
     }
-    // What a part returns is read when all parts are done.
+    // In a writing UNION, later clauses must not see any rows until all branches have finished.
     let isWriting = parts.contains(where: \.isWriting)
     return CompiledQuery(
       stages: isWriting ? [stage, barrier(keeping: columns.map(\.slot))] : [stage],
       columns: columns.isEmpty ? nil : columns, slotCount: slotCount, isWriting: isWriting)
   }
 
-  // Clauses.
+  // MARK: - Clauses
 
   typealias CompiledClause = (
     stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?
@@ -235,7 +236,7 @@ extension QueryCompiler {
     return ([optional(stages, newSlots)], next, nil)
   }
 
-  /// Where nothing is found, the row goes on with nulls.
+  /// Implements OPTIONAL MATCH: a row without a match is passed on with nulls in the new slots.
   func optional(_ stages: [Stage], _ newSlots: [Int]) -> Stage {
     { next in
       var isFound = false
@@ -271,7 +272,7 @@ extension QueryCompiler {
     let stage = rowStage { (frame, next) throws(EngineError) in
       let value = try elements.evaluate(frame)
       if value.isNull { return true }
-      // Anything else is a list of one.
+      // A non-list value is treated as a one-element list.
       let values = if case .list(let values) = value.unpacked { values } else { [value] }
       for value in values {
         try frame.context.step()

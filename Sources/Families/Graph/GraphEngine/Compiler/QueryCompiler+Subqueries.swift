@@ -1,17 +1,16 @@
 import EngineAPI
 
-/// Patterns and whole queries within expressions. They see the row that they are in, and change
-/// nothing in it.
+/// Pattern and subquery expressions. They can read the current row, but do not modify it.
 extension QueryCompiler {
-  /// What a subquery has found for one row.
+  /// The results of a subquery for one input row.
   private final class Findings {
     var count: Int64 = 0
     var values: [GraphValue] = []
-    /// Enough has been seen.
+    /// Whether a match was found, which ends an existence test early.
     var isEnough = false
   }
 
-  /// `(a)-->(b)` as a condition, `shortestPath(…)` as a value.
+  /// Compiles `(a)-->(b)` as a predicate, or `shortestPath(…)` as a value.
   func pattern(_ pattern: PathPattern, in scope: Scope) throws(EngineError) -> CompiledExpression {
     for name in pattern.ownVariables where scope[name] == nil {
       throw .undefined(name, at: pattern.place)
@@ -45,7 +44,7 @@ extension QueryCompiler {
   }
 
   private func exists(_ stages: [Stage]) -> CompiledExpression {
-    // Stages of a match remember nothing, so one flow serves every row.
+    // Match stages are stateless, so one pipeline serves every row.
     let found = Findings()
     let flow = Flow.through(
       stages,
@@ -82,7 +81,7 @@ extension QueryCompiler {
     }
   }
 
-  /// `EXISTS { … }`, `COUNT { … }`, `COLLECT { … }`
+  /// Compiles `EXISTS { … }`, `COUNT { … }` or `COLLECT { … }`.
   func subquery(_ use: SubqueryUse, _ query: Query, in scope: Scope) throws(EngineError)
     -> CompiledExpression
   {
@@ -124,7 +123,8 @@ extension QueryCompiler {
     }
   }
 
-  /// What runs inside an expression has no line of its own in the plan.
+  /// Runs `body` without adding plan lines, since operators inside an expression are not shown in
+  /// the plan.
   func withoutPlan<Result>(_ body: () throws(EngineError) -> Result) throws(EngineError) -> Result {
     let (lines, wasInExpression) = (plan, isInExpression)
     isInExpression = true
@@ -134,7 +134,7 @@ extension QueryCompiler {
 }
 
 extension PathPattern {
-  /// The names of its nodes and relationships.
+  /// The variables of the pattern's nodes and relationships.
   var ownVariables: [String] {
     ([start] + hops.map(\.node)).compactMap(\.variable) + hops.compactMap(\.link.variable)
   }

@@ -1,10 +1,10 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// `CALL { … } IN TRANSACTIONS`
+  /// Compiles `CALL { … } IN TRANSACTIONS`.
   /// - Parameters:
-  ///   - scope: variables that rows have when they come in.
-  ///   - returned: slots that the subquery fills; where its part failed, they are null.
+  ///   - scope: the variables of the incoming rows.
+  ///   - returned: the slots that the subquery fills. They are null for the rows of a failed batch.
   func inTransactions(
     _ query: CompiledQuery, _ parts: TransactionParts, keeping scope: Scope,
     returning returned: [Int], _ status: Int?
@@ -32,7 +32,7 @@ extension QueryCompiler {
   }
 }
 
-/// Runs a subquery for rows in parts, and commits each part.
+/// Runs a subquery over batches of rows, and commits each batch.
 private final class PartRun {
   private let query: CompiledQuery
   private let parts: TransactionParts
@@ -43,7 +43,7 @@ private final class PartRun {
   private var waiting: RowStore
   private var hasStopped = false
   private var startedCount = 0
-  /// The size of a batch, known from the first row on.
+  /// The batch size, which is evaluated at the first row.
   var rowCountMax: Int?
 
   init(
@@ -62,13 +62,13 @@ private final class PartRun {
   func add(_ frame: Frame) throws(EngineError) -> Bool {
     try waiting.append(frame)
     guard waiting.count >= rowCountMax ?? 1 else { return true }
-    // What made this row goes on from it.
+    // Restore the current row afterward, because the upstream stage continues from it.
     let rows = waiting
     defer { rows.load(rows.count - 1, into: frame) }
     return try finishPart(frame)
   }
 
-  /// What the subquery makes of some rows.
+  /// Runs the subquery for a batch of rows and collects its output.
   private func run(_ rows: RowStore, _ frame: Frame) throws(EngineError) -> RowStore {
     var results = RowStore(slots: slots + returned)
     let returnsRows = query.columns != nil

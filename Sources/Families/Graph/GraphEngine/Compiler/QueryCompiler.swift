@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Makes a query runnable: names become slots of a row, expressions become closures, clauses become
-/// stages that rows are pushed through.
+/// Compiles a query: variables become row slots, expressions become closures, and clauses become
+/// the stages of a push-based pipeline.
 ///
 ///     MATCH (n) WHERE … RETURN n.name
-///       scan ──► filter ──► project ──► answer
+///       scan ──► filter ──► project ──► result
 ///
-/// All mistakes that can be seen without running the query are found here.
+/// All semantic errors that can be detected statically are reported here.
 final class QueryCompiler {
   let store: GraphStore
   /// The text of the statement.
@@ -14,23 +14,24 @@ final class QueryCompiler {
   let meter: StackMeter
   /// Polled while a long statement is compiled.
   let budget: StatementBudget
-  /// How the planner goes, for tests: another choice must give the same rows.
+  /// Planner overrides for tests. Every choice must produce the same rows.
   let choices: PlannerChoices
-  /// Whether rows and looks into the store are counted step by step.
+  /// Whether rows and database hits are counted for each plan step (PROFILE).
   let isProfiling: Bool
   private(set) var slotCount = 0
-  /// What EXPLAIN shows.
+  /// The plan lines that EXPLAIN shows.
   var plan: [PlanLine] = []
-  /// Set while a pattern alone may stand for whether it is there.
+  /// Set while a bare pattern is allowed as an existence predicate.
   var acceptsPatterns = false
-  /// Set while a subquery of an expression is compiled: it runs for each row, and finds little.
+  /// Set while compiling a subquery expression, which runs once per row and usually matches few
+  /// rows.
   var isInExpression = false
-  /// Whether a variable may stand for a node or a relationship by now.
+  /// Whether any variable can hold a node or a relationship at this point.
   var knowsEntities: Bool
-  /// A query that a procedure was given may have them among its parameters.
+  /// Whether a parameter can hold a node or a relationship, as in a query passed to a procedure.
   let parametersHoldEntities: Bool
   let statistics: PlanStatistics
-  /// List and map literals so far: each may nest a value one level deeper.
+  /// The number of list and map literals compiled so far. Each may nest a value one level deeper.
   var containerCount = 0
   /// Whether the query reads the status of a cluster's servers.
   var readsServers = false
@@ -51,7 +52,7 @@ final class QueryCompiler {
     statistics = PlanStatistics(store)
   }
 
-  /// What the next clause looks at and changes.
+  /// Computes the read and write sets of the next clause.
   func footprint(of clause: Clause, in scope: Scope) -> Footprint {
     let sight = EagerAnalyzer(
       scope: scope, knowsEntities: knowsEntities, parametersHoldEntities: parametersHoldEntities)
@@ -65,7 +66,7 @@ final class QueryCompiler {
     return slotCount
   }
 
-  /// A name for a variable that nobody can type, and that no other has.
+  /// Returns a unique variable name that cannot appear in query text.
   func makeHiddenName() -> String { "\u{0}\(makeSlot())" }
 
   func checkDepth() throws(EngineError) {
@@ -73,7 +74,7 @@ final class QueryCompiler {
     if budget.interrupt.isSet { throw .interrupted() }
   }
 
-  /// Each stage calls the next one with its row, so a long chain checks the stack now and then.
+  /// Each stage calls the next one, so a long pipeline checks the stack depth periodically.
   func guardingStack(_ stages: [Stage]) -> [Stage] {
     let interval = 64
     guard stages.count > interval else { return stages }
@@ -96,37 +97,37 @@ final class QueryCompiler {
   }
 }
 
-/// How the planner decides where more than one way leads to the rows.
+/// Options that control how the planner chooses among equivalent plans.
 struct PlannerChoices: Equatable, Sendable {
   var usesIndexes = true
   var usesBatches = true
-  /// All rows pass a clause before the next one begins, needed or not.
+  /// Inserts an eager barrier between all clauses, whether or not it is needed.
   var separatesClauses = false
-  /// Draws among the possible next steps instead of taking the cheapest.
+  /// If set, the planner picks each step at random with this seed, instead of by cost.
   var seed: UInt64?
 }
 
-/// A step of a plan in words.
+/// One operator of a plan, as EXPLAIN displays it.
 struct PlanLine: Equatable, Sendable {
   var operation: String
   var details: String
   var estimatedRows: Double
-  /// How deep it stands: parts of a subquery are below its line.
+  /// The indentation level. A subquery's operators are nested under its line.
   var depth = 0
-  /// What it did; nil if the query was not profiled.
+  /// The operator's runtime counters; nil if the query was not profiled.
   var work: StepWork?
   /// For a scan, the slot that it fills.
   var scanSlot: Int?
 }
 
-/// What a step of a plan did.
+/// The PROFILE counters of one plan operator.
 struct StepWork: Equatable, Sendable {
   var rowCount = 0
-  /// Nodes, relationships and properties that it looked at.
+  /// Database hits: the number of nodes, relationships and properties accessed.
   var hitCount = 0
 }
 
-/// A query that can be run.
+/// A compiled query, ready to run.
 struct CompiledQuery {
   struct Column {
     var name: String
@@ -134,7 +135,7 @@ struct CompiledQuery {
   }
 
   var stages: [Stage]
-  /// Nil for a query that returns nothing.
+  /// The result columns; nil for a query without RETURN.
   var columns: [Column]?
   var slotCount: Int
   var isWriting: Bool

@@ -1,4 +1,4 @@
-/// Names of labels, types or properties: some of them, or all that there may be.
+/// A set of label, type or property names, or the set of all names.
 enum NameSet: Equatable {
   case some(Set<String>)
   case all
@@ -22,13 +22,13 @@ enum NameSet: Equatable {
   }
 }
 
-/// A part of a graph that is looked at, or changed.
+/// The parts of a graph that a clause reads, or that it writes.
 struct ReadWriteSet: Equatable {
-  /// Which nodes there are, by their labels. One without labels has the empty name.
+  /// The labels of the affected nodes. The empty name represents nodes without labels.
   var nodes = NameSet.none
-  /// Which relationships there are, by their types.
+  /// The types of the affected relationships.
   var links = NameSet.none
-  /// What they have, by the names of properties.
+  /// The keys of the affected properties.
   var keys = NameSet.none
 
   static let none = ReadWriteSet()
@@ -51,7 +51,7 @@ struct ReadWriteSet: Equatable {
   }
 }
 
-/// What a clause looks at, and what it changes.
+/// The read set and the write set of a clause.
 struct Footprint: Equatable {
   var reads = ReadWriteSet.none
   var writes = ReadWriteSet.none
@@ -63,7 +63,7 @@ struct Footprint: Equatable {
     writes.formUnion(other.writes)
   }
 
-  /// Whether it matters which of two comes first.
+  /// Whether the order of two clauses matters, because one writes data that the other reads.
   func meets(_ other: Footprint) -> Bool {
     reads.meets(other.writes) || writes.meets(other.reads)
   }

@@ -1,11 +1,11 @@
-/// What is known of a value before a query runs.
+/// The static type of a value, as inferred at compile time.
 enum ValueType: Equatable, Sendable {
   case any, null, boolean, integer, float, text, list, map, node, relationship, path
-  /// The relationships of a pattern of variable length.
+  /// The list of relationships bound by a variable-length pattern.
   case relationships
   case temporal, point
 
-  /// Whether a value of this type may be one of another.
+  /// Whether a value of this static type can have one of the given types at run time.
   func mayBe(_ others: ValueType...) -> Bool {
     self == .any || self == .null || others.contains(self)
       || self == .relationships && others.contains(.list)
@@ -13,7 +13,7 @@ enum ValueType: Equatable, Sendable {
 
   var isEntity: Bool { self == .node || self == .relationship }
 
-  /// As messages call it.
+  /// The type's name in error messages.
   var name: String {
     switch self {
     case .any: "Any"
@@ -34,13 +34,14 @@ enum ValueType: Equatable, Sendable {
   }
 }
 
-/// The variables that a place in a query can see, each with its slot in a row.
+/// The variables that are visible at one point of a query, each with its row slot.
 struct Scope {
   struct Variable {
     var name: String
     var slot: Int
     var type: ValueType
-    /// It comes from outside of a subquery: it is constant there, and no WITH can drop it.
+    /// Whether the variable is imported into a subquery. It is constant there, and no WITH can drop
+    /// it.
     var isImported = false
   }
 
@@ -55,7 +56,7 @@ struct Scope {
   /// decreasing size that the copies share, so that a query with many variables compiles quickly.
   private var layers: [Layer] = []
   private var recent: [Variable]
-  /// Whether a layer has a variable that a later one hides.
+  /// Whether a layer has a variable that a later one shadows.
   private var hasHidden = false
 
   init(variables: [Variable] = []) {
@@ -63,7 +64,7 @@ struct Scope {
     addLayerIfFull()
   }
 
-  /// In the order in which they were added.
+  /// The visible variables, in the order in which they were added.
   var variables: [Variable] {
     guard !layers.isEmpty else { return recent }
     let all = layers.flatMap(\.variables) + recent
@@ -83,7 +84,7 @@ struct Scope {
 
   var names: [String] { variables.map(\.name) }
 
-  /// Adds a variable, which hides one of the same name.
+  /// Adds a variable, shadowing any existing one with the same name.
   mutating func add(_ name: String, slot: Int, type: ValueType) {
     if older(name) != nil { hasHidden = true }
     recent.removeAll { $0.name == name }

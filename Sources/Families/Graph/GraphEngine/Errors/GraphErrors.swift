@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The errors of the cypher family: openCypher's types as codes, Neo4j's words as messages.
+/// The errors of the cypher family. Codes are openCypher's error types, and messages follow
+/// Neo4j's.
 extension EngineError {
   static func syntax(_ message: String, at place: Place? = nil, hint: String? = nil) -> EngineError
   {
@@ -14,7 +15,7 @@ extension EngineError {
       hint: nearest.map { "Did you mean `\($0)`?" })
   }
 
-  /// A value of a kind that an operation has no use for.
+  /// A type error: an operation received a value of the wrong type.
   static func type(_ message: String, at place: Place? = nil) -> EngineError {
     EngineError("TypeError", .usage, message, at: place?.span)
   }
@@ -101,8 +102,8 @@ extension EngineError {
   }
 }
 
-/// Where something stands in a statement. Two expressions that say the same are equal wherever they
-/// stand.
+/// The byte range of a syntax element. All ranges compare equal, so that expressions are compared
+/// by structure only.
 struct Place: Equatable, Sendable {
   var start: Int
   var end: Int

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// `+ - * / % ^` over numbers, texts, lists and values of time.
+/// The operators `+ - * / % ^` on numbers, strings, lists and temporal values.
 enum Arithmetic {
-  /// - Parameter context: is asked before texts and lists grow.
+  /// - Parameter context: its memory budget is checked before a string or list grows.
   static func apply(
     _ operation: BinaryOperator, _ a: GraphValue, _ b: GraphValue, _ context: QueryContext? = nil
   ) throws(EngineError) -> GraphValue {
@@ -51,7 +51,7 @@ enum Arithmetic {
     elements += more
   }
 
-  /// What `+` appends to a string; nil if the result is not a string.
+  /// The text that `+` appends to a string; nil if the result is not a string.
   private static func textToAppend(_ value: GraphValue) -> [UInt8]? {
     switch value {
     case .text(let text): text
@@ -60,7 +60,7 @@ enum Arithmetic {
     }
   }
 
-  /// Unlike `+`, `||` converts nothing.
+  /// Checks the operands of `||`, which, unlike `+`, does no implicit conversion.
   private static func checkConcatenated(_ a: GraphValue, _ b: GraphValue) throws(EngineError) {
     switch (a.unpacked, b.unpacked) {
     case (.null, _), (_, .null), (.text, .text), (.list, .list): return
@@ -108,7 +108,7 @@ enum Arithmetic {
     if sum > 256 { try context.claim(sum) }
   }
 
-  /// `+` also joins texts and lists, and adds an element at either end of a list.
+  /// `+` also concatenates strings and lists, and adds an element at either end of a list.
   private static func sum(_ a: GraphValue, _ b: GraphValue) throws(EngineError) -> GraphValue {
     switch (a, b) {
     case (.null, _), (_, .null): return .null

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What is asked of nodes, relationships, maps and values with parts.
+/// Property and element access on nodes, relationships, maps and other composite values.
 enum Entities {
-  /// `owner.name`
+  /// Evaluates the property access `owner.name`.
   static func property(_ name: String, _ key: UInt32, of owner: GraphValue, _ frame: Frame)
     throws(EngineError) -> GraphValue
   {
@@ -37,7 +37,7 @@ enum Entities {
     properties.first { $0.key == key }?.value ?? .null
   }
 
-  /// `owner[index]`
+  /// Evaluates the subscript `owner[index]`.
   static func element(of owner: GraphValue, at index: GraphValue, _ frame: Frame)
     throws(EngineError) -> GraphValue
   {
@@ -59,7 +59,7 @@ enum Entities {
     }
   }
 
-  /// All properties, by the order in which they were set.
+  /// All properties of a map, node or relationship, in the order in which they were set.
   static func properties(of owner: GraphValue, _ frame: Frame) throws(EngineError) -> GraphMap {
     switch owner {
     case .map(let map): return map

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// A row on its way through a query, and what the query may use.
+/// The current row of a running query, and the query's execution context.
 ///
-/// There is one row at a time: each step of a query fills some slots, and calls the next one. What
-/// has to wait (for sorting, for grouping) copies the slots that it needs.
+/// Rows are processed one at a time: each stage fills some slots and calls the next stage. Blocking
+/// stages, such as sorting and grouping, copy the slots that they need.
 final class Frame {
   let slots: UnsafeMutablePointer<GraphValue>
   private let slotCount: Int
@@ -32,38 +32,39 @@ final class Frame {
   }
 }
 
-/// What a query may use besides its row.
+/// The per-statement execution state: store, parameters, transaction and budget.
 final class QueryContext {
   let store: GraphStore
   let parameters: GraphMap
   let transaction: GraphTransaction
   let budget: StatementBudget
-  /// When the statement began, in milliseconds since 1970: time stands still meanwhile.
+  /// The statement's start time, in milliseconds since 1970. The clock is frozen while it runs.
   let now: Int64
   var random: SeededRandom
   let projections: Projections
-  /// What the engine has remarked.
+  /// Warnings for the client, collected during execution.
   var notices: [String] = []
-  /// Counts towards the next poll.
+  /// The number of work steps so far, used to poll the budget periodically.
   private(set) var stepCount = 0
-  /// By lines of the plan; filled while a query is profiled.
+  /// The PROFILE counters for each plan line.
   var work: [StepWork] = []
   var scans: [ScanProgress] = []
-  /// One for each IN operator that has met a long or a constant list.
+  /// The hash indexes for IN operators over long or constant lists.
   var listIndexes: [Int: ListIndex] = [:]
-  /// By the slot that a scan fills.
+  /// The hash join tables, keyed by the slot that their scan fills.
   var joinTables: [Int: JoinTable] = [:]
-  /// Where the first traversal started, or else a node of the first result row. Views follow it.
+  /// The start node of the first traversal, or else a node of the first result row. Views center on
+  /// it.
   var firstUsedNode: UInt32?
   var currentLine = -1
   var countedSteps = 0
-  /// What the statement reads; the shell has opened it.
+  /// The input files of the statement, which the shell has already opened.
   let files: StatementFiles
-  /// What the servers of a cluster have reported, if the query reads that.
+  /// The status of the cluster's servers, if the query reads it.
   var servers: [ServerStatus]?
   /// The session that runs the statement, for SHOW and TERMINATE.
   var session: GraphSession?
-  /// How deep the statement has gone.
+  /// Measures the statement's stack depth.
   let meter: StackMeter
 
   init(
@@ -82,7 +83,7 @@ final class QueryContext {
     self.random = random
   }
 
-  /// What a query within this one may use.
+  /// The context for a nested query with its own parameters.
   func nested(_ parameters: GraphMap) -> QueryContext {
     let context = QueryContext(
       store: store, parameters: parameters, transaction: transaction, projections: projections,
@@ -105,7 +106,7 @@ final class QueryContext {
     }
   }
 
-  /// Whether one value may have so many bytes.
+  /// Checks the value size limit and the memory budget for a value of `sizeBytes`.
   func claim(_ sizeBytes: Int) throws(EngineError) {
     try checkValueSize(sizeBytes)
     try poll(taking: sizeBytes)
@@ -119,10 +120,10 @@ final class QueryContext {
     }
   }
 
-  /// As much as an array of Java has.
+  /// The maximum size of one value, which matches the limit of a Java array.
   private static let valueSizeBytesMax = 1 << 31
 
-  /// Whether the statement may go on, and take so much memory.
+  /// Throws if the statement was interrupted or timed out, or cannot allocate `sizeBytes` more.
   func poll(taking sizeBytes: Int = 4096) throws(EngineError) {
     switch budget.poll(taking: sizeBytes) {
     case nil: return
@@ -139,34 +140,34 @@ final class QueryContext {
 /// Computes a value from a row.
 typealias Evaluator = (Frame) throws(EngineError) -> GraphValue
 
-/// Whether a row is kept: only what is true is, not what is unknown.
+/// A row predicate. A row is kept only if the condition is true, not if it is null.
 typealias Filter = (Frame) throws(EngineError) -> Bool
 
-/// Where rows go.
+/// A consumer of rows: the input side of a pipeline stage.
 struct Flow {
-  /// Takes a row. Answers false if no more are wanted.
+  /// Consumes a row. Returns false if no more rows are needed.
   var push: (Frame) throws(EngineError) -> Bool
-  /// There are no more rows.
+  /// Signals the end of the input.
   var finish: (Frame) throws(EngineError) -> Void
-  /// Takes many rows of a pattern at once; nil where they must come one by one.
+  /// Consumes a batch of matched rows at once; nil if the stage accepts only single rows.
   var takeBatch: ((MatchBatch, Frame) throws(EngineError) -> Bool)?
-  /// Forgets what has passed, so that the same flow can serve the next run of a query. Nil where it
-  /// must be made anew, as it is unless a stage says otherwise.
+  /// Resets the flow's state so that it can be reused for the query's next run. Nil, the default,
+  /// means that the flow must be rebuilt.
   var restart: (() -> Void)?
 }
 
-/// A step of a query: given where its rows go, it says where its own rows come in. Whatever it
-/// remembers from row to row begins anew each time.
+/// A pipeline operator: given the downstream flow, it returns the flow for its own input. Each call
+/// creates fresh operator state.
 typealias Stage = (Flow) -> Flow
 
 extension Flow {
-  /// A flow through stages, in their order.
+  /// Links stages, in order, into a flow that ends at `end`.
   static func through(_ stages: [Stage], to end: Flow) -> Flow {
     stages.reversed().reduce(end) { next, stage in stage(next) }
   }
 }
 
-/// A stage that does nothing at the end.
+/// A stage that handles one row at a time and has no work to do at the end of its input.
 func rowStage(
   _ push: @escaping (Frame, (Frame) throws(EngineError) -> Bool) throws(EngineError) -> Bool
 ) -> Stage {

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Rows in, groups out: one for each combination of keys, in the order in which they came up.
+/// Hash aggregation: emits one group per combination of key values, in order of first appearance.
 enum Grouping {
   struct Key {
     var slot: Int
     var evaluate: Evaluator
-    /// Where a batch has it.
+    /// The key's source in a match batch, if it can be read from one.
     var part: BatchPart?
   }
 
@@ -47,7 +47,7 @@ enum Grouping {
   }
 }
 
-/// The groups that have come up so far, and what is known of each.
+/// The groups seen so far, with the aggregate states of each.
 private final class Groups {
   private let keys: [Grouping.Key]
   private let functions: [Aggregation]
@@ -67,7 +67,7 @@ private final class Groups {
     row = RowKey(count: keys.count)
     cells = ContiguousArray(repeating: .null, count: max(1, keys.count))
     empty = functions.map { _ in Aggregation.State() }
-    // Without keys there is one group, also of no rows.
+    // Without grouping keys there is exactly one group, even for empty input.
     if keys.isEmpty { states += empty }
   }
 
@@ -98,7 +98,7 @@ private final class Groups {
     }
   }
 
-  /// The same for many rows: keys and arguments are read from the graph where they lie.
+  /// Adds a batch of rows, reading keys and arguments directly from the store.
   func add(_ batch: MatchBatch, _ frame: Frame) throws(EngineError) {
     let store = frame.store
     let keyColumns = keys.map { $0.part?.column(in: batch) }
@@ -106,7 +106,8 @@ private final class Groups {
     guard keyColumns.allSatisfy({ $0 != nil }),
       zip(functions, columns).allSatisfy({ $0.part == nil || $1 != nil })
     else {
-      // A variable of an earlier clause is in the frame alone.
+      // Fall back to single rows, because a variable from an earlier clause exists only in the
+      // frame.
       for row in 0..<batch.count {
         batch.load(row, into: frame)
         try add(frame)
@@ -141,10 +142,10 @@ private final class Groups {
   }
 }
 
-/// Values of a batch, by column.
+/// The property values of a batch, prefetched by column.
 ///
-/// Properties lie all over the memory. Fetched one behind the other, with nothing between that
-/// depends on them, the processor waits for many of them at once.
+/// Properties are scattered in memory. Loading them in a tight loop with no dependent work lets the
+/// CPU overlap the cache misses.
 private struct FetchedValues: ~Copyable {
   private var values: UnsafeMutablePointer<StoredValue>?
   private var capacity = 0
@@ -156,7 +157,7 @@ private struct FetchedValues: ~Copyable {
     @inline(__always) get { values.map { $0[column * rowCount + row] } ?? .null }
   }
 
-  /// - Parameter columns: nil for those that nothing asks for.
+  /// - Parameter columns: a nil entry is a column that is not needed.
   mutating func fetch(_ columns: [BatchColumn?], _ batch: MatchBatch, _ store: GraphStore) {
     rowCount = batch.count
     if capacity < columns.count * rowCount {

@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Answers `x IN list` from a hash table once the same long list has been searched several times,
+/// Evaluates `x IN list` with a hash table once the same long list has been searched several times,
 /// so that testing each of n rows against a collected list does not take quadratic time.
 final class ListIndex {
-  /// Shorter lists are scanned.
+  /// The minimum list length for an index. Shorter lists are scanned.
   static let countMin = 64
-  /// Building the table costs about as much as so many scans.
+  /// Building the table costs about as much as this many scans.
   private static let scanCountMax = 8
 
   /// The value of a list expression that is the same for all rows.

@@ -1,10 +1,10 @@
 import EngineAPI
 
 enum Lists {
-  /// Lists in lists, or maps in maps.
+  /// The maximum nesting depth of lists and maps.
   static let depthMax = 1000
 
-  /// - Returns: nil for null.
+  /// - Returns: the list's elements, or nil for null.
   static func values(of value: GraphValue) throws(EngineError) -> [GraphValue]? {
     switch value.unpacked {
     case .null: return nil
@@ -13,7 +13,8 @@ enum Lists {
     }
   }
 
-  /// `list[from..to]`: bounds below zero count from the end, those beyond an end are at it.
+  /// Evaluates `list[from..to]`. Negative bounds count from the end, and out-of-range bounds are
+  /// clamped.
   static func slice(_ value: GraphValue, from: GraphValue, to: GraphValue) throws(EngineError)
     -> GraphValue
   {
@@ -28,7 +29,7 @@ enum Lists {
     return .list(start < end ? Array(values[start..<end]) : [])
   }
 
-  /// `value IN list`; nil if that is not known.
+  /// Evaluates `value IN list`; nil means unknown (null).
   static func contains(_ values: [GraphValue], _ value: GraphValue) -> Bool? {
     var isKnown = true
     for other in values {
@@ -43,7 +44,7 @@ enum Lists {
 }
 
 extension GraphValue {
-  /// Whether lists and maps stand in each other more often than so.
+  /// Whether lists and maps are nested more than `depth` levels deep.
   func isNested(deeperThan depth: Int) -> Bool {
     switch self {
     case .list(let values):

@@ -13,7 +13,7 @@ extension QueryContext {
     if budget.interrupt.isSet || budget.interrupt.isPauseRequested { try poll(taking: 0) }
   }
 
-  /// Announces that about so many bytes will be allocated.
+  /// Charges the budget for an upcoming allocation of about `sizeBytes`.
   @inline(__always)
   func charge(_ sizeBytes: Int) throws(EngineError) {
     if sizeBytes > Self.smallSizeBytes { try poll(taking: sizeBytes) }
@@ -103,13 +103,13 @@ extension GraphValue {
     }
   }
 
-  /// What a copy allocates, without the contents of its elements.
+  /// The bytes that a copy allocates, excluding the contents of its elements.
   @inline(__always)
   var ownSizeBytes: Int {
     switch self {
     case .text(let text): text.count
     case .list(let values): values.count * Self.strideBytes
-    // Most operations unpack it.
+    // Count a byte array as a list, because most operations unpack it.
     case .bytes(let bytes): bytes.count * Self.strideBytes
     case .map(let map): map.entries.count * MemoryLayout<GraphMap.Entry>.stride
     case .path(let path): path.numbers.count * Self.strideBytes

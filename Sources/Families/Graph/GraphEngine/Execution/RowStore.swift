@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Rows that wait: the values of some slots, one row behind the other.
+/// A buffer of rows: the values of selected slots, stored row by row.
 struct RowStore {
   let slots: [Int]
   private(set) var values: ContiguousArray<GraphValue> = []

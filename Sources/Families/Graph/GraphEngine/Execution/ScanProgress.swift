@@ -7,7 +7,7 @@ struct ScanProgress: Equatable, Sendable {
 }
 
 extension QueryContext {
-  /// Records a scan that has ended. Of one that runs repeatedly, the longest run is kept.
+  /// Records a finished scan. If a scan runs repeatedly, its longest run is kept.
   func noteScan(into slot: Int, readCount: Int, of nodeCount: Int) {
     let scan = ScanProgress(slot: slot, readCount: readCount, nodeCount: nodeCount)
     guard let index = scans.firstIndex(where: { $0.slot == slot }) else {
@@ -16,7 +16,7 @@ extension QueryContext {
     if readCount > scans[index].readCount { scans[index] = scan }
   }
 
-  /// Records a node that the query used, unless an earlier one is known.
+  /// Records a node that the query used, unless an earlier one was recorded.
   @inline(__always)
   func noteUse(of node: UInt32) {
     if firstUsedNode == nil { firstUsedNode = node }

@@ -5,7 +5,7 @@ struct SortKey {
   var isDescending: Bool
 }
 
-/// ORDER BY. With a LIMIT, rows that can't be among the first are let go early.
+/// Implements ORDER BY. With a LIMIT it is a top-N sort, which discards rows early.
 enum Sorting {
   static func stage(
     _ keys: [SortKey], keeping slots: [Int], skip: QueryCompiler.RowNumber?,
@@ -73,11 +73,11 @@ enum Sorting {
           keyValues[a * keys.count + index], keyValues[b * keys.count + index])
         if order != 0 { return (order < 0) != key.isDescending }
       }
-      // Rows that are equal stay in their order.
+      // Break ties by input order, so that the sort is stable.
       return a < b
     }
 
-    /// Sorts runs and merges them, so that somebody who has waited long enough can end it.
+    /// Sorts in runs and merges them, so that a long sort can be interrupted.
     func sorted(_ context: QueryContext) throws(EngineError) -> [Int] {
       let runLength = 1 << 15
       var runs: [[Int]] = []
@@ -113,7 +113,7 @@ enum Sorting {
       return merged + a[first...] + b[second...]
     }
 
-    /// Lets go of all but the first rows, once there are many more.
+    /// Discards all but the top `wanted` rows, once the buffer holds many more than that.
     mutating func keepFirst(_ wanted: Int, _ context: QueryContext) throws(EngineError) {
       guard count >= 4096, count >= 4 * wanted else { return }
       let kept = try sorted(context).prefix(wanted)

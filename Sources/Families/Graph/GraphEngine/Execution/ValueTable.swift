@@ -1,15 +1,14 @@
 import EngineAPI
 
-/// Rows of values, each of them once, by the order in which they came: what DISTINCT and groups are
-/// made of.
+/// An insertion-ordered set of rows, used for DISTINCT and for grouping.
 ///
-/// A table with open addressing over ``StoredValue``s: numbers, short texts and entities are told
-/// apart without memory of their own.
+/// It is an open-addressing hash table of ``StoredValue``s, so numbers, short strings and entities
+/// are compared without heap allocation.
 final class ValueTable {
   private let columnCount: Int
   private var values: ContiguousArray<StoredValue> = []
   private var hashes: ContiguousArray<UInt64> = []
-  /// A row's place and one, or 0.
+  /// The hash slots. Each holds a row index plus one, or 0 if it is empty.
   private var slots = ContiguousArray<UInt32>()
   private(set) var count = 0
 
@@ -28,7 +27,7 @@ final class ValueTable {
     return hash
   }
 
-  /// The slot of a row, or the free one where it belongs.
+  /// The slot that holds a row, or the empty slot where it would be inserted.
   @inline(__always)
   private func slot(of row: UnsafePointer<StoredValue>, _ hash: UInt64) -> Int {
     let mask = slots.count - 1
@@ -41,8 +40,8 @@ final class ValueTable {
     return slot
   }
 
-  /// The place of a row, which may be new.
-  /// - Parameter row: as many values as there are columns; they stay whose they are.
+  /// Finds or inserts a row, and returns its index.
+  /// - Parameter row: one value per column. The caller keeps ownership of the values.
   func insert(_ row: UnsafePointer<StoredValue>) -> (place: Int, isNew: Bool) {
     if slots.isEmpty { slots = ContiguousArray(repeating: 0, count: 64) }
     let hash = hash(of: row)
@@ -76,7 +75,7 @@ final class ValueTable {
     }
   }
 
-  /// Whether a row of one column is there.
+  /// Whether a single-column table contains `value`.
   func contains(_ value: GraphValue) -> Bool {
     if slots.isEmpty { return false }
     var stored = StoredValue(value)
@@ -84,8 +83,8 @@ final class ValueTable {
     return slots[slot(of: &stored, hash(of: &stored))] != 0
   }
 
-  /// Adds a row of one column.
-  /// - Returns: whether it is new.
+  /// Inserts a value into a single-column table.
+  /// - Returns: whether the value was not present before.
   func insert(_ value: GraphValue) -> Bool {
     var stored = StoredValue(value)
     defer { if stored.kind == .boxed { stored.release() } }
@@ -93,7 +92,7 @@ final class ValueTable {
   }
 }
 
-/// The values of some slots as a row of a ``ValueTable``.
+/// A reusable buffer for one row of a ``ValueTable``.
 final class RowKey {
   private let cells: UnsafeMutablePointer<StoredValue>
   let count: Int
@@ -116,7 +115,7 @@ final class RowKey {
     }
   }
 
-  /// Puts values into the row, and the row into a table.
+  /// Fills the row with the given values, and inserts it into `table`.
   func insert(
     into table: ValueTable, _ value: (Int) throws(EngineError) -> GraphValue
   ) throws(EngineError) -> (place: Int, isNew: Bool) {

@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// Reads GraphML as NetworkX, yEd, Gephi and APOC write it, piece by piece.
+/// A streaming reader for GraphML as written by NetworkX, yEd, Gephi and APOC.
 ///
 ///     <key id="d0" for="node" attr.name="name" attr.type="string"/>
 ///     <node id="n0" labels=":Person"><data key="d0">Ann</data></node>
@@ -11,10 +11,10 @@ import EngineAPI
 struct GraphMLReader {
   struct Element {
     var id: String
-    /// Of an edge.
+    /// An edge's source node ID; empty for a node.
     var source = ""
     var target = ""
-    /// Labels of a node, the type of an edge.
+    /// A node's labels, or an edge's type.
     var labels: [String] = []
     var properties = GraphMap()
   }
@@ -23,7 +23,7 @@ struct GraphMLReader {
 
   private struct Key {
     var id: String
-    /// `node`, `edge` or `all`.
+    /// The key's `for` attribute: `node`, `edge` or `all`.
     var owner: String
     var name: String
     var type: String
@@ -88,7 +88,7 @@ struct GraphMLReader {
   }
 
   private func set(_ id: String, _ text: String, of element: inout Element?, _ owner: Owner) {
-    // APOC says labels and types twice: as an attribute, and as data with this key.
+    // APOC writes labels and types twice: as an attribute, and as data with this key.
     if id == (owner == .node ? "labels" : "label") {
       element?.labels = Self.labels(text)
       return

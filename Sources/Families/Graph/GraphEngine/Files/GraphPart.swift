@@ -1,9 +1,9 @@
-/// A part of a graph that is drawn or written: some nodes, and relationships between them.
+/// A subgraph to draw or export: a set of nodes and relationships between them.
 struct GraphPart {
   private(set) var nodes = NumberTable()
   private(set) var relationships = NumberTable()
 
-  /// All of a graph.
+  /// The whole graph.
   init(all store: GraphStore) {
     for number in store.nodeNumbers { _ = nodes.insert(UInt32(number)) }
     for number in store.relationshipNumbers { _ = relationships.insert(UInt32(number)) }
@@ -11,7 +11,7 @@ struct GraphPart {
 
   init() {}
 
-  /// Adds all that a value has of nodes, relationships and paths.
+  /// Adds all nodes, relationships and paths that a value contains.
   mutating func add(_ value: GraphValue, _ store: GraphStore) {
     switch value {
     case .node(let id): if store.isThere(id) { _ = nodes.insert(id.number) }
@@ -33,8 +33,8 @@ struct GraphPart {
     _ = relationships.insert(id.number)
   }
 
-  /// Where only nodes were asked for, what is between them is added: so a picture shows how they
-  /// are linked.
+  /// If the subgraph has no relationships, adds those between its nodes, so that a picture shows
+  /// how they are linked.
   mutating func connect(_ store: GraphStore) {
     guard relationships.count == 0 else { return }
     for node in nodes.numbers {
@@ -48,7 +48,8 @@ struct GraphPart {
 }
 
 extension GraphStore {
-  /// What a node is called in a picture: a name if it has one.
+  /// A node's caption in a picture: its `name`, `title` or `id`, or else its first property or its
+  /// ID.
   func caption(of node: NodeID) -> String {
     let properties = map(of: self.properties(of: node))
     let name =

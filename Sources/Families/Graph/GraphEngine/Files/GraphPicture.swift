@@ -1,12 +1,13 @@
 import EngineAPI
 
-/// A drawing of a small graph: circles and arrows, so placed that links are of about one length and
-/// nodes keep apart.
+/// A force-directed drawing of a small graph, in which links have similar lengths and nodes repel
+/// each other.
 ///
 /// **Source:** Fruchterman, Reingold, "Graph drawing by force-directed placement", 1991.
-/// **Differs:** it begins with a spiral, not with a draw, so the same graph gives the same picture.
+/// **Differs:** the initial layout is a spiral instead of random, so the same graph gives the same
+/// picture.
 struct GraphPicture {
-  /// Of more nodes, nobody sees anything.
+  /// A picture with more nodes than this is unreadable.
   static let nodeCountMax = 400
   private static let roundCount = 300
   private static let radius = 24.0
@@ -26,7 +27,7 @@ struct GraphPicture {
     var from: Int
     var to: Int
     var type: String
-    /// How many links there are between the same two nodes already.
+    /// The number of earlier links between the same two nodes.
     var rank: Int
   }
 
@@ -82,7 +83,8 @@ struct GraphPicture {
       for link in links where link.from != link.to && link.rank == 0 {
         push(link.from, link.to) { -$0 * $0 / Self.distance }
       }
-      // Steps get shorter, so that all comes to rest. Something small draws to the middle.
+      // The step size shrinks each round, so that the layout converges. A weak force pulls nodes to
+      // the center.
       let step = Self.distance * (1 - Double(round) / Double(Self.roundCount))
       for index in nodes.indices {
         let (x, y) = (moves[index].x - nodes[index].x * 0.5, moves[index].y - nodes[index].y * 0.5)
@@ -127,7 +129,7 @@ struct GraphPicture {
     return (lines + ["</svg>", ""]).joined(separator: "\n")
   }
 
-  /// An arrow from border to border; several between two nodes are bent apart.
+  /// The SVG for an arrow between two node borders. Parallel links are curved apart.
   private func text(of link: Link, _ left: Double, _ top: Double) -> [String] {
     let (from, to) = (nodes[link.from], nodes[link.to])
     let (x, y) = (from.x - left, from.y - top)

@@ -1,9 +1,9 @@
 import DataFormats
 import EngineAPI
 
-/// Writes a part of a graph as a file that other programs read.
+/// Exports a subgraph in a file format that other programs can read.
 struct GraphWriter {
-  /// By the ending of a file's name.
+  /// The export formats, named after their file extensions.
   enum Form: String, CaseIterable {
     case graphml, dot, gv, svg, cypher
   }
@@ -40,11 +40,12 @@ struct GraphWriter {
 
   private var nodes: [NodeID] { part.nodes.numbers.sorted().map { NodeID(number: $0) } }
 
-  // GraphML, as APOC writes it.
+  // MARK: - GraphML, in APOC's format
 
   static func escaped(_ text: String) -> String { XMLEntities.escaped(text, replacement: " ") }
 
-  /// Each name of a property once, with a type if all values have it.
+  /// The distinct property names, each with its GraphML type: `string` unless all values have the
+  /// same type.
   private func keys(of lists: [[Property]]) -> [(name: String, type: String)] {
     var types: [UInt32: String] = [:]
     for property in lists.joined() {
@@ -75,7 +76,8 @@ struct GraphWriter {
             + "attr.type=\"\(key.type)\"/>")
       }
     }
-    // Labels and types are attributes, too; other programs see only what has a key.
+    // Declare keys for labels and types too, because other programs read only data with a declared
+    // key.
     line("<key id=\"labels\" for=\"node\" attr.name=\"labels\" attr.type=\"string\"/>")
     line("<key id=\"label\" for=\"edge\" attr.name=\"label\" attr.type=\"string\"/>")
     line("<graph id=\"G\" edgedefault=\"directed\">")
@@ -107,7 +109,7 @@ struct GraphWriter {
       .joined()
   }
 
-  // Graphviz.
+  // MARK: - Graphviz
 
   private static func quoted(_ text: String) -> String {
     "\"" + text.map { $0 == "\"" || $0 == "\\" ? "\\\($0)" : $0 == "\n" ? "\\n" : "\($0)" }.joined()
@@ -128,7 +130,7 @@ struct GraphWriter {
     line("}")
   }
 
-  // Cypher, as APOC writes it: nodes have a number while relationships look for them.
+  // MARK: - Cypher, in APOC's format (nodes get a temporary label and ID)
 
   private static let mark = "`UNIQUE IMPORT LABEL`"
   private static let key = "`UNIQUE IMPORT ID`"
@@ -187,7 +189,7 @@ struct GraphWriter {
       .joined(separator: ", ") + "}"
   }
 
-  /// A value so that reading it gives the same, also of a date.
+  /// A Cypher expression that evaluates to the value, including temporal and non-finite values.
   static func literal(_ value: GraphValue) -> String {
     switch value {
     case .temporal(let temporal):

@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// Rows of a file whose header is one of Neo4j's import tool.
+/// Loads a CSV file that has the header format of Neo4j's import tool.
 ///
 ///     movieId:ID(Movie),title,year:int,:LABEL
 ///     :START_ID(Person),role,:END_ID(Movie),:TYPE
 ///
-/// Nodes keep their identifier as a property with an index of its own, by which the relationships
-/// of later files find them.
+/// Nodes keep their identifier as an indexed property, which relationships in later files use to
+/// find them.
 ///
 /// **Source:** Neo4j, Operations Manual, "CSV header format". **Differs:** an identifier without a
 /// name becomes the property `id`.
@@ -45,19 +45,20 @@ final class HeaderLoader: BulkLoader {
   private(set) var assumptions: [Assumption] = []
   private let fields: [Field]
   private let isOfNodes: Bool
-  /// Of rows that name none: after the file.
+  /// The label for rows that specify none, derived from the file name.
   private let usualLabel: String
   private let usualType: String
-  /// First labels of the rows so far: the index is on them.
+  /// The first label of each row so far, without duplicates. The identifier is indexed for these
+  /// labels.
   private var labels: [String] = []
 
-  /// - Returns: nil for any other header.
+  /// - Returns: nil if the header is not in the import tool's format.
   init?(_ table: TableShape) {
     fields = table.columns.map { Field($0.name) }
     isOfNodes = fields.contains { if case .id = $0.role { true } else { false } }
     let isOfLinks = fields.contains { if case .start = $0.role { true } else { false } }
     guard isOfNodes || isOfLinks else { return nil }
-    // Whatever its cells look like, the header says what a column is.
+    // Read all columns as text, because the header declares their types.
     columns = table.columns.map { TableShape.Column($0.name, .text) }
     usualLabel = table.name.prefix(1).uppercased() + table.name.dropFirst()
     usualType = table.name.uppercased()
@@ -158,9 +159,9 @@ final class HeaderLoader: BulkLoader {
   }
 }
 
-/// Nodes that a file with identifiers has brought, found by them.
+/// Looks up imported nodes by their import identifier.
 enum ImportedNodes {
-  /// What the index is called by which the nodes of a label in a space of identifiers are found.
+  /// The name of the index on import identifiers for a label in an ID space.
   static func index(of space: String, _ label: String) -> String {
     "import_\(space.isEmpty ? "id" : space)_\(label)"
   }

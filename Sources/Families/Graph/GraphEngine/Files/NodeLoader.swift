@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// Rows of a file on their way into the graph: each becomes a node with the table's name as label.
+/// Loads each row of a file as a node, with the table's name as its label.
 final class NodeLoader: BulkLoader {
   let columns: [TableShape.Column]
   let target: String
@@ -94,7 +94,7 @@ final class NodeLoader: BulkLoader {
     }
   }
 
-  /// With a `T` between date and time.
+  /// A timestamp as an ISO 8601 string literal, with a `T` between date and time.
   private static func instant(_ text: String) -> String {
     ValueText.text(of: .text(String(text.map { $0 == " " ? "T" : $0 })))
   }

@@ -1,15 +1,15 @@
 import EngineAPI
 
-/// The files that a statement reads: the shell opens them, as no engine does, and hands them in
-/// behind it.
+/// The files that a statement reads. Engines do not open files, so the shell reads them and appends
+/// them to the statement text.
 struct StatementFiles {
-  /// Of `\copy LOAD CSV …`: whatever the statement calls it.
+  /// The file of `\copy LOAD CSV …`, which is used for any file name in the statement.
   private var only: [UInt8]?
   private var files: [AttachedFiles.File] = []
 
   init() {}
 
-  /// Takes files off a statement.
+  /// Detaches the appended files from a statement's text.
   init(takenFrom text: inout [UInt8]) {
     if text.contains(0) {
       (text, files) = AttachedFiles.split(text)
@@ -18,7 +18,7 @@ struct StatementFiles {
     }
   }
 
-  /// What stands behind the end of a LOAD CSV.
+  /// Removes and returns the file content that follows a LOAD CSV statement.
   private static func attachment(of text: inout [UInt8]) -> [UInt8]? {
     let start = text.drop(while: ASCII.isSpace)
     guard let first = start.first, first | 0x20 == UInt8(ascii: "l"),
@@ -30,9 +30,9 @@ struct StatementFiles {
     return Array(text[(count + 1)...])
   }
 
-  /// The path that an address stands for: `file:///people.csv` is `people.csv` in this folder, as
-  /// Neo4j has a folder for them.
-  /// - Throws: for any other URL, because an engine does not use the network.
+  /// Resolves a URL to a path. `file:///people.csv` is `people.csv` in the current directory, which
+  /// serves as Neo4j's import directory.
+  /// - Throws: for any other URL scheme, because an engine does not use the network.
   static func path(of address: String) throws(EngineError) -> String {
     if address.prefix(5).lowercased() == "file:" {
       let path = address.dropFirst(5).drop { $0 == "/" }
@@ -61,7 +61,7 @@ struct StatementFiles {
   }
 }
 
-/// Finds the files that a statement names.
+/// Finds the files that a statement refers to.
 struct FileFinder {
   let session: GraphSession
   let meter: StackMeter
@@ -72,7 +72,8 @@ struct FileFinder {
     self.meter = meter
   }
 
-  /// Whether it is worth reading: most statements speak of no file.
+  /// A cheap check for `load` or `import`, which avoids parsing the many statements that read no
+  /// file.
   static func mayRead(_ text: Span<UInt8>) -> Bool {
     guard text.count <= 1 << 20 else { return false }
     let words: [StaticString] = ["load", "import"]
@@ -93,7 +94,7 @@ struct FileFinder {
 
   mutating func search(_ text: [UInt8]) {
     guard !meter.isExhausted else { return }
-    // What can't be read is told of when it runs.
+    // Ignore syntax errors here; they are reported when the statement runs.
     do throws(EngineError) {
       var parser = try CypherParser(text, meter)
       guard case .query(let query, _) = try parser.statement() else { return }
@@ -101,7 +102,7 @@ struct FileFinder {
     } catch {}
   }
 
-  /// - Parameter known: variables whose value follows from the text: `WITH 'x.csv' AS file`.
+  /// - Parameter known: variables with constant values, as in `WITH 'x.csv' AS file`.
   private mutating func search(_ query: Query, _ known: [String: Expression]) {
     for part in query.parts {
       var known = known
@@ -129,7 +130,8 @@ struct FileFinder {
 
   private mutating func add(_ address: Expression, _ known: [String: Expression]) {
     let address = address.replacing(known)
-    // A replay has the files already, and looks for none: so nothing may be drawn for this.
+    // A replay already has the files and skips this search, so it must not consume the session's
+    // random numbers.
     guard address.freeVariables.isEmpty,
       case .text(let text)? = try? session.value(
         of: address, session.parameters, random: SeededRandom(seed: 0)),
@@ -140,7 +142,7 @@ struct FileFinder {
 }
 
 extension Expression {
-  /// With values in the place of some variables.
+  /// The expression with the given variables replaced by their values.
   fileprivate func replacing(_ known: [String: Expression]) -> Expression {
     replacing { part in if case .variable(let name) = part.kind { known[name] } else { nil } }
   }

@@ -1,7 +1,7 @@
 import DataFormats
 import EngineAPI
 
-/// A document of XML as a tree.
+/// An element of a parsed XML tree.
 struct XMLElement {
   enum Part {
     case element(XMLElement)
@@ -14,7 +14,7 @@ struct XMLElement {
 
   init(name: String) { self.name = name }
 
-  /// Reads a whole document: without recursion, and no deeper than values may be nested.
+  /// Parses a whole document iteratively, limiting its depth to the maximum nesting of values.
   init(parsing text: [UInt8], _ context: QueryContext) throws(EngineError) {
     let reader = XMLReader(text, format: "XML")
     var (open, root): ([XMLElement], XMLElement?) = ([], nil)
@@ -44,7 +44,7 @@ struct XMLElement {
     self = root
   }
 
-  /// Lines without the blanks around them.
+  /// Trims each line, and joins the non-empty lines with spaces.
   private static func trimmed(_ text: String) -> String {
     text.split(whereSeparator: \.isNewline).map { line in
       String(
@@ -60,8 +60,9 @@ struct XMLElement {
     parts.compactMap { if case .text(let text) = $0 { text } else { nil } }.joined(separator: " ")
   }
 
-  /// `{_type: 'book', id: 'b1', _children: [{_type: 'title', _text: 'Midnight Rain'}]}`
-  /// - Parameter isSimple: children stand under their own names: `_title: {…}`.
+  /// The element as an APOC map, such as `{_type: 'book', id: 'b1', _children: [{_type: 'title',
+  /// _text: 'Midnight Rain'}]}`.
+  /// - Parameter isSimple: whether children are keyed by their element names, as in `_title: {…}`.
   func value(isSimple: Bool) -> GraphValue {
     var map = GraphMap(entries: [.init(name: "_type", value: .text(name))])
     for attribute in attributes { map.set(attribute.name, .text(attribute.value)) }
@@ -98,14 +99,14 @@ extension XMLReader {
   }
 }
 
-/// The part of XPath that finds elements by their names, places, attributes and texts.
+/// The subset of XPath that selects elements by name, position, attribute and text.
 ///
 ///     /catalog/book[@id='b1']    //book[price='5.95']/title    /catalog/*[2]
 struct XMLPath {
   private struct Step {
-    /// `//`: at any depth.
+    /// Whether the step is `//`, which matches descendants at any depth.
     var isDeep = false
-    /// Nil for `*`.
+    /// The element name to match; nil for `*`.
     var name: String?
     var tests: [Test] = []
   }
@@ -172,7 +173,7 @@ struct XMLPath {
     return name.hasPrefix("@") ? .attribute(String(name.dropFirst()), value) : .child(name, value)
   }
 
-  /// The elements that a path leads to, in the order of the document.
+  /// The elements that the path selects, in document order.
   func elements(of root: XMLElement, _ context: QueryContext) throws(EngineError) -> [XMLElement] {
     guard !steps.isEmpty else { return [root] }
     var document = XMLElement(name: "")

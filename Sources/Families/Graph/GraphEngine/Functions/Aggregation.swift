@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A function over all rows of a group.
+/// A compiled aggregate function call.
 struct Aggregation {
   static let names: Set<String> = [
     "count", "sum", "avg", "min", "max", "collect", "stdev", "stdevp", "percentilecont",
@@ -9,28 +9,28 @@ struct Aggregation {
 
   enum Kind: String {
     case count, sum, avg, min, max, collect, stdev, stdevp, percentilecont, percentiledisc
-    /// `count(*)`
+    /// `count(*)`, which counts rows instead of values.
     case countAll
   }
 
   var kind: Kind
   var isDistinct: Bool
-  /// Nil for `count(*)`.
+  /// The aggregated expression; nil for `count(*)`.
   var argument: Evaluator?
-  /// Where a batch has the argument.
+  /// The argument's source in a match batch, if it can be read from one.
   var part: BatchPart?
-  /// Of percentiles.
+  /// The second argument: the fraction of a percentile function.
   var second: Evaluator?
 
   var takesBatches: Bool { second == nil && (argument == nil || part != nil) }
 
-  /// What a group has seen so far.
+  /// The accumulator state for one group.
   struct State {
     var count: Int64 = 0
     var total: GraphValue = .null
     var values: [GraphValue] = []
     var seen: ValueTable?
-    /// Of deviations: the mean, and the sum of squares around it.
+    /// For standard deviations: the running mean and the sum of squared differences from it.
     var mean = 0.0
     var squares = 0.0
     var fraction: Double?
@@ -52,7 +52,7 @@ struct Aggregation {
     try add(value, frame.context, to: &state)
   }
 
-  /// The same for a value as the graph has it.
+  /// Accumulates a value in its stored form, with fast paths for `count` and integer sums.
   func add(_ value: StoredValue, _ context: QueryContext, to state: inout State)
     throws(EngineError)
   {
@@ -79,7 +79,7 @@ struct Aggregation {
     try add(value.value, context, to: &state)
   }
 
-  /// Whether a group has not seen a value before.
+  /// For DISTINCT: records a value and returns whether it is new to the group.
   private func isNew(_ value: StoredValue, _ context: QueryContext, _ state: inout State)
     throws(EngineError) -> Bool
   {
@@ -122,7 +122,7 @@ struct Aggregation {
       try context.append(value, to: &state.values)
     case .stdev, .stdevp:
       guard let number = Arithmetic.number(value) else { throw wrong(value) }
-      // Welford's way: no difference of large sums.
+      // Welford's algorithm, which avoids subtracting large sums.
       let distance = number - state.mean
       state.mean += distance / Double(state.count)
       state.squares += distance * (number - state.mean)

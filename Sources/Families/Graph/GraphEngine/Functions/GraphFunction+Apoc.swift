@@ -1,11 +1,11 @@
 import DateTime
 import EngineAPI
 
-/// APOC's functions that examples lean on: over lists, maps, texts and moments.
+/// Commonly used APOC functions for lists, maps, strings and dates.
 extension GraphFunction {
   private typealias Values = [GraphValue]
 
-  /// Of lists; null if one of them is.
+  /// Builds an `apoc.coll` function over lists, which returns null if any argument is null.
   private static func lists(
     _ name: String, _ count: Int, _ result: ValueType,
     _ compute:
@@ -32,8 +32,9 @@ extension GraphFunction {
     }
   }
 
-  /// Values each once, in their order.
-  /// - Parameter isKept: whether those are kept that are among `others`, or the rest.
+  /// The distinct values, in their original order.
+  /// - Parameter isKept: true to keep the values that are in `others`; false to keep those that are
+  ///   not.
   private static func distinct(
     _ values: [GraphValue], among others: [GraphValue] = [], isKept: Bool = false,
     _ context: QueryContext
@@ -73,7 +74,7 @@ extension GraphFunction {
     return try EditDistance().between(a, b) { () throws(EngineError) in try context.poll() }
   }
 
-  /// Pairs of letters that two texts share, of all that they have.
+  /// The Sørensen–Dice coefficient: the share of character bigrams that two strings have in common.
   private static func diceSimilarity(_ a: [UInt8], _ b: [UInt8], _ context: QueryContext)
     throws(EngineError) -> Double
   {
@@ -186,7 +187,7 @@ extension GraphFunction {
       },
     ] + mapFunctions + momentFunctions
 
-  // Maps.
+  // MARK: - Maps
 
   private static let mapFunctions: [GraphFunction] = [
     .many("apoc.map.merge", 2...2, .map) { (arguments, frame) throws(EngineError) in
@@ -276,9 +277,9 @@ extension GraphFunction {
     }
   }
 
-  // Moments as numbers.
+  // MARK: - Epoch timestamps
 
-  /// In milliseconds.
+  /// The length of each time unit, in milliseconds.
   private static let units: [String: Int64] = [
     "ms": 1, "milli": 1, "millis": 1, "milliseconds": 1, "s": 1000, "second": 1000, "seconds": 1000,
     "m": 60_000, "minute": 60_000, "minutes": 60_000, "h": 3_600_000, "hour": 3_600_000,

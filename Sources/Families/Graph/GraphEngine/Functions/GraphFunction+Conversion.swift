@@ -1,9 +1,8 @@
 import EngineAPI
 
-/// `toInteger`, `toFloat`, `toBoolean`, `toString`, each also for whole lists and, with `OrNull`,
-/// for values of any kind.
+/// `toInteger`, `toFloat`, `toBoolean` and `toString`, each with its `List` and `OrNull` variants.
 extension GraphFunction {
-  /// - Parameter convert: nil for a value of a kind that the function does not take.
+  /// - Parameter convert: returns nil for a value of an unsupported type.
   private static func conversions(
     _ name: String, _ result: ValueType,
     _ convert: @escaping @Sendable (GraphValue) throws(EngineError) -> GraphValue?
@@ -34,7 +33,7 @@ extension GraphFunction {
     return Double(trimmed)
   }
 
-  /// A text of up to 18 digits and nothing else, as files are full of.
+  /// Fast path for a string of up to 18 digits and nothing else, which is common in imported files.
   private static func plainInteger(_ text: [UInt8]) -> Int64? {
     guard 1...18 ~= text.count else { return nil }
     var value: Int64 = 0

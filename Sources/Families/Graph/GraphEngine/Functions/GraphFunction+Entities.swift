@@ -8,7 +8,7 @@ extension GraphFunction {
   static let entityFunctions: [GraphFunction] = [
     .one("id", [.node, .relationship], .integer) { (value, _) throws(EngineError) in
       switch value {
-      // What is made up has numbers below zero, as in APOC.
+      // Virtual nodes and relationships have negative IDs, as in APOC.
       case .node(let id): return .integer(id.shownNumber)
       case .relationship(let id): return .integer(id.shownNumber)
       default: throw wrong("id", value)

@@ -25,7 +25,7 @@ extension GraphFunction {
 
   private static func log10(_ x: Double) -> Double {
     let estimate = Math.log(x) / Math.log(10)
-    // Powers of ten have whole logarithms.
+    // Return an exact integer for a power of ten.
     return Math.pow(10, estimate.rounded()) == x ? estimate.rounded() : estimate
   }
 
@@ -88,12 +88,12 @@ extension GraphFunction {
     case halfUp = "HALF_UP", halfDown = "HALF_DOWN", halfEven = "HALF_EVEN"
   }
 
-  /// `round(value, precision, mode)`
+  /// Implements `round(value, precision, mode)`.
   private static func round(_ arguments: [GraphValue]) throws(EngineError) -> GraphValue {
     let value = try number(arguments[0], in: "round")
     let precision = arguments.count > 1 ? try number(arguments[1], in: "round") : 0
     guard precision >= 0 else { throw .argument("round() requires a non-negative precision") }
-    // No float has more decimal places.
+    // No double has more than 350 decimal places.
     let places = Int(min(precision, 350))
     // Without a mode, ties between whole numbers go toward positive infinity.
     guard arguments.count > 2 || places > 0 else {

@@ -2,7 +2,8 @@ import DateTime
 import EngineAPI
 
 extension GraphFunction {
-  /// `date()`, `date('2024-01-15')`, `date({year: 2024})`, `date(other)`, and `date.truncate(…)`.
+  /// The constructors of a temporal type, such as `date()`, `date('2024-01-15')`, `date({year:
+  /// 2024})`, `date(other)` and `date.truncate(…)`.
   private static func functions(of kind: Temporal.Kind) -> [GraphFunction] {
     let clocks = [".transaction", ".statement", ".realtime"].map { clock in
       GraphFunction.many(kind.name + clock, 0...1, .temporal) {
@@ -72,7 +73,7 @@ extension GraphFunction {
       }
       return .temporal(value)
     case .map(let map):
-      // `timezone` alone asks what time it is there.
+      // A map with only `timezone` means the current time in that zone.
       if map.entries.count == 1, map.entries[0].name.lowercased() == "timezone" {
         return .temporal(try now(kind, in: map.entries[0].value, frame))
       }

@@ -27,7 +27,7 @@ extension GraphFunction {
     return Int(clamping: count)
   }
 
-  /// A text and a number of characters, which may not be below zero.
+  /// Builds a function that takes a string and a non-negative length, such as `left` or `right`.
   private static func part(
     _ name: String,
     _ take: @escaping @Sendable ([Unicode.Scalar], Int) -> ArraySlice<Unicode.Scalar>
@@ -74,7 +74,7 @@ extension GraphFunction {
     .typed("replace", [.string, .string, .string], .text) {
       (arguments, frame) throws(EngineError) in
       let (text, old, new) = (arguments[0].utf8, arguments[1].utf8, arguments[2].utf8)
-      // In the worst case all of the text is replaced.
+      // Check the worst-case result size, in which the whole string is replaced.
       let sizeBytes = (text.count / max(1, old.count)).multipliedReportingOverflow(by: new.count)
       if sizeBytes.overflow || sizeBytes.partialValue > 1 << 20 {
         try frame.context.claim(sizeBytes.overflow ? .max : sizeBytes.partialValue)
@@ -87,7 +87,7 @@ extension GraphFunction {
       switch arguments[1] {
       case .text(let separator): return .list(try Texts.split(text, at: separator, frame.context))
       case .list(let separators):
-        // Any of them ends a part.
+        // Split at each of the separators in turn.
         var parts: [GraphValue] = [.text(text)]
         for case .text(let separator) in separators {
           var shorter: [GraphValue] = []

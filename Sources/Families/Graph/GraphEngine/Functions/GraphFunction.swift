@@ -1,18 +1,18 @@
 import EngineAPI
 
-/// A function that a query may call.
+/// A built-in scalar function.
 struct GraphFunction: Sendable {
   enum Body: Sendable {
-    /// Null in, null out.
+    /// A one-argument function that returns null for a null argument.
     case one(@Sendable (GraphValue, Frame) throws(EngineError) -> GraphValue)
-    /// Gets nulls, too.
+    /// A function that receives all its arguments, including nulls.
     case many(@Sendable ([GraphValue], Frame) throws(EngineError) -> GraphValue)
   }
 
-  /// As the manual writes it.
+  /// The function's name, spelled as in the manual.
   var name: String
   var argumentCount: ClosedRange<Int>
-  /// What the first argument may be; empty for anything.
+  /// The allowed types of the first argument; empty for any type.
   var accepts: [ValueType] = []
   var result: ValueType
   var body: Body
@@ -50,7 +50,7 @@ struct GraphFunction: Sendable {
     }
   }
 
-  /// Whether it looks at what the graph has of its arguments, or finds more in it.
+  /// Whether the function reads the graph, beyond the values of its arguments.
   var readsGraph: Bool { Self.readers.contains(name) }
 
   private static let readers: Set = [
@@ -63,15 +63,15 @@ struct GraphFunction: Sendable {
   /// How much of its arguments a function reads or copies.
   enum ArgumentUse {
     case nothing
-    /// Their top level.
+    /// Only the top level of each argument.
     case surface
-    /// All levels.
+    /// All nesting levels of each argument.
     case everything
 
     func charge(_ value: GraphValue, _ context: QueryContext) throws(EngineError) {
       switch (self, value) {
       case (.nothing, _): try context.checkInterrupt()
-      // Characters take four bytes each.
+      // Allow for decoding the string, which takes four bytes per character.
       case (_, .text(let text)): try context.charge(6 * text.count)
       case (.surface, _): try context.charge(value.ownSizeBytes)
       case (.everything, _): _ = try context.admit(value)
@@ -86,7 +86,7 @@ struct GraphFunction: Sendable {
     return ["tail", "reverse", "keys", "properties"].contains(name) ? .surface : .everything
   }
 
-  /// Every function, by its name in small letters.
+  /// All functions, keyed by lowercase name.
   static let all: [String: GraphFunction] = {
     let list =
       entityFunctions + listFunctions + numberFunctions + textFunctions + conversionFunctions
@@ -109,7 +109,7 @@ extension QueryCompiler {
     if arguments.isEmpty, let position = scope[Scope.csvVariable(of: name.lowercased())] {
       return CompiledExpression(position.type) { $0.slots[position.slot] }
     }
-    // `exists(n.name)` is older than IS NOT NULL.
+    // `exists(n.name)` is the legacy form of IS NOT NULL.
     if name.lowercased() == "exists", arguments.count == 1 {
       acceptsPatterns = true
       let compiled = try compile(arguments[0], in: scope)

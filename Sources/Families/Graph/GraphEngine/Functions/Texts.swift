@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Texts, which are bytes here and characters to their users.
+/// String operations. Strings are stored as UTF-8, but lengths and positions count characters.
 enum Texts {
-  /// The first place of a part in a text, in bytes.
-  /// - Parameter context: is polled, since a long part that nearly matches takes quadratic time.
+  /// The byte offset of the first occurrence of `part` in `text`.
+  /// - Parameter context: polled for interrupts, since a long near-match takes quadratic time.
   static func find(
     _ part: [UInt8], in text: [UInt8], from start: Int = 0, _ context: QueryContext?
   ) throws(EngineError) -> Int? {

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Stands in for the view of a node while the graph has none.
+/// The placeholder shown instead of a node view while the graph is empty.
 struct EmptyGraphSnapshot: Snapshot {
   private static let example = "CREATE (:Person {name: 'Ann'})-[:KNOWS]->(:Person {name: 'Bob'});"
 

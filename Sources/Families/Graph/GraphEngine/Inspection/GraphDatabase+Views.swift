@@ -64,8 +64,8 @@ extension GraphDatabase {
     return NeighborhoodSnapshot(around: center, options, in: store, isCommitted: writer == nil)
   }
 
-  /// A node by its ID, or by the text of any of its properties: `Ann`. Without a word, the node
-  /// that was used last, or else the first one; nil if the graph is empty.
+  /// Finds a node by its ID, or by the text of any of its properties, such as `Ann`. With no
+  /// argument, returns the last node used, or else the first one; nil if the graph is empty.
   private func node(_ word: String?) throws(EngineError) -> NodeID? {
     guard let word else {
       if let lastNode, store.isThere(lastNode) { return lastNode }

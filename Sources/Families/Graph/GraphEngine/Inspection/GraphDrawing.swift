@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Nodes of an answer and what links them, as trees: `\format graph`.
+/// Draws the nodes of a result and their relationships as trees, for `\format graph`.
 ///
 ///     (Ann:Person)
 ///     ├─ ─KNOWS─▶ (Bob:Person)
@@ -26,7 +26,7 @@ struct GraphDrawing: Snapshot {
       _ = drawn.insert(root)
       let first = lines.count
       lines.append(Line(node: root))
-      // Circle by circle: so a node stands as near to the root as it is.
+      // Traverse breadth-first, so that each node is drawn at its shortest distance from the root.
       var index = first
       while index < lines.count {
         for isOut in [true, false] where !lines[index].isKnown {
@@ -52,11 +52,11 @@ struct GraphDrawing: Snapshot {
     omittedCount = part.nodes.count - drawn.count
   }
 
-  /// A node as it comes up, and the lines below it.
+  /// One occurrence of a node in the drawing, with its child lines.
   private struct Line {
     var node: UInt32
     var arrow = ""
-    /// It stands elsewhere already.
+    /// Whether the node is already drawn elsewhere.
     var isKnown = false
     var branches: [Int] = []
   }

@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// What views read from the store.
+/// Store accessors for the inspection views.
 extension GraphStore {
-  /// The relationships of a node; a self-loop counts once.
+  /// The number of relationships of a node; a self-loop counts once.
   func degree(of node: UInt32) -> Int {
     Int(outgoing[Int(node)].count) + Int(incoming[Int(node)].count) - (loopCounts[node] ?? 0)
   }
@@ -13,7 +13,7 @@ extension GraphStore {
       + incoming[Int(node)].links.count { $0.type == type && $0.neighbour != node }
   }
 
-  /// The first relationships of a node, the outgoing ones first; a self-loop comes once.
+  /// The first relationships of a node, outgoing ones first; a self-loop is listed once.
   func firstLinks(
     of node: UInt32, countMax: Int, where isWanted: (AdjacencyList.Link) -> Bool = { _ in true }
   ) -> [(link: AdjacencyList.Link, isOutgoing: Bool)] {
@@ -36,7 +36,7 @@ extension GraphStore {
     return "(\(name)\(labelNames(of: NodeID(number: node)).map { ":" + $0 }.joined()))"
   }
 
-  /// `since 2019`; nil if there is no property, or if the first one is a list.
+  /// The first property as text, such as `since 2019`; nil if there is none or it is a list.
   func firstProperty(ofRelationship number: UInt32) -> String? {
     guard let first = relationshipProperties[Int(number)].items.first else { return nil }
     return Self.shortText(of: first, lengthMax: 40).map { "\(keys[first.key]) \($0)" }

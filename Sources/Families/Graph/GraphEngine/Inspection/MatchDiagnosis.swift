@@ -131,7 +131,7 @@ struct MatchDiagnosis {
     return nil
   }
 
-  /// How the stored values differ from the wanted one, if by type or by case.
+  /// Describes how the stored values differ from the queried one, if they differ in type or case.
   private static func mismatch(_ test: Test, _ values: [GraphValue]) -> String {
     guard !test.value.isNull else { return "; a comparison with null is never true (use IS NULL)" }
     func kind(_ value: GraphValue) -> String {

@@ -8,13 +8,13 @@ import EngineAPI
 ///     │  └─LIKES─▶ (Jazz:Genre)
 ///     └◀─KNOWS─ (Cat:Person)
 struct NeighborhoodSnapshot: Snapshot {
-  /// For each node; the remainder is only counted.
+  /// The maximum number of branches drawn per node; the remainder is only counted.
   static let branchCountMax = 6
   static let lineCountMax = 14
   /// **Source:** the default of Neo4j's `db.relationship_grouping_threshold`.
   static let denseDegree = 50
 
-  /// What to draw besides the center.
+  /// Options that select the neighbors and the path to draw.
   struct Options: Equatable {
     var depth = 2
     /// Only relationships of this type are followed.
@@ -31,7 +31,7 @@ struct NeighborhoodSnapshot: Snapshot {
     var degree: Int
     /// The relationship's first property: `since 2019`.
     var property: String?
-    /// The node is drawn elsewhere too.
+    /// Whether the node is also drawn elsewhere.
     var isKnown: Bool
     var branches: [Branch] = []
     var omittedCount = 0
@@ -45,7 +45,7 @@ struct NeighborhoodSnapshot: Snapshot {
   var degree: Int
   var branches: [Branch] = []
   var omittedCount = 0
-  /// No transaction has uncommitted changes, so other sessions see the same graph.
+  /// Whether no transaction has uncommitted changes, so that other sessions see the same graph.
   var isCommitted: Bool
   var options: Options
   /// The first entries of the center's adjacency lists.

@@ -5,7 +5,7 @@ struct PathSummary: Equatable {
   /// The search gives up after reading this many relationships.
   private static let readCountMax = 100_000
 
-  /// Each an arrow and the node that it leads to; nil if no path was found.
+  /// The hops, each an arrow and the node that it leads to; nil if no path was found.
   var hops: [String]?
   var start: String
   var end: String

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// How a query ran, step by step.
+/// The view of a query's plan, with one line per operator.
 struct PlanSnapshot: Snapshot {
   var lines: [PlanLine]
   var query: String
@@ -40,7 +40,7 @@ struct PlanSnapshot: Snapshot {
         : "\(name) read \(scan.nodeCount > 2 ? "all " : "")\(total); \(advice)", .observation)
   }
 
-  /// With what was counted.
+  /// A copy of the plan with the given PROFILE counters.
   func with(_ work: [StepWork]) -> PlanSnapshot {
     var plan = self
     for index in plan.lines.indices {

@@ -5,22 +5,23 @@ import EngineAPI
 /// The counts of nodes and of each relationship type are the store's own. In a large graph,
 /// properties and endpoints come from a sample, as in APOC's `apoc.meta.schema`.
 struct SchemaSnapshot: Snapshot {
-  /// Of each table.
+  /// The maximum number of rows in each table.
   static let rowCountMax = 12
-  /// Of nodes, and of relationships.
+  /// The sample size, for nodes and for relationships.
   static let sampleCount = 2000
 
   struct Kind: Equatable {
     var labels: String
     var count: Int
-    /// Their property keys, with `?` after those that some of the nodes lack.
+    /// The nodes' property keys, with `?` after those that some of the nodes lack.
     var properties: String
   }
 
   struct Link: Equatable {
     var words: String
     var count: Int
-    /// The type's count was divided among its endpoints as in the sample.
+    /// Whether the count is estimated, by dividing the type's total among endpoints as in the
+    /// sample.
     var isEstimate = false
   }
 
@@ -46,7 +47,7 @@ struct SchemaSnapshot: Snapshot {
     let count = ofNodes ? store.nextNode : store.nextRelationship
     for index in 0..<countMax {
       let (start, end) = (index * count / countMax, (index + 1) * count / countMax)
-      // A fixed offset would miss data that alternates.
+      // Hash the offset, because a fixed one would miss alternating data.
       visit(start + Int(StableHash.hash(UInt64(index), seed: 0) % UInt64(end - start)))
     }
   }
@@ -66,7 +67,7 @@ struct SchemaSnapshot: Snapshot {
     }
     sample(store, ofNodes: true, countMax: countMax, add)
     let sets = seen.indices.filter { store.countOfLabelSet[$0] > 0 }
-    // The sample misses rare labels, but their own scans have them.
+    // The sample can miss rare labels, so read those from their label scans.
     for set in sets where seen[set].count == 0 {
       let scans = store.labelSets[set].map { store.scans[Int($0)] }
       for node in scans.min(by: { $0.count < $1.count })?.suffix(16) ?? []

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// What a session remembers of its last statement, for `\why`.
+/// A session's record of its last statement, for `\why`.
 struct LastStatement {
   var text: [UInt8]
   var parameters: GraphMap
-  /// Nil unless the statement was a query that ran or was explained.
+  /// The query plan; nil unless the statement was a query that ran or was explained.
   var plan: PlanSnapshot?
   /// The store's version, if the query ran and changed nothing.
   var storeVersion: Int?
@@ -44,7 +44,7 @@ extension GraphSession {
       case .query(let query, _)? = try? parser.statement()
     else { return plan }
     let diagnosis = MatchDiagnosis(query, last.parameters, database.store)
-    // The graph is evidence only while it is the one that the query saw.
+    // Diagnose the query only if the graph has not changed since it ran.
     if last.storeVersion == database.store.version,
       database.writer == nil || database.writer === self
     {

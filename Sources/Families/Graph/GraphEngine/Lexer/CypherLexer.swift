@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Cuts a statement into tokens.
+/// Splits a Cypher statement into tokens.
 struct CypherLexer {
   private static let pairs: Set<[UInt8]> = Set(
     ["<=", ">=", "<>", "=~", "+=", "..", "||", "::", "!="].map { Array($0.utf8) })
@@ -15,7 +15,7 @@ struct CypherLexer {
     return lexer.tokens
   }
 
-  /// The tokens of a text that may still be typed: those before its first mistake.
+  /// Tokenizes incomplete input, returning the tokens before the first error.
   static func tokensSoFar(of text: [UInt8]) -> [CypherToken] {
     var lexer = CypherLexer(bytes: text)
     do throws(EngineError) { while try lexer.next() {} } catch {}
@@ -32,7 +32,7 @@ struct CypherLexer {
     tokens.append(CypherToken(kind: kind, start: start, end: offset))
   }
 
-  /// - Returns: false at the end.
+  /// - Returns: false at the end of the input.
   private mutating func next() throws(EngineError) -> Bool {
     try skipBlanks()
     let start = offset
@@ -99,7 +99,7 @@ struct CypherLexer {
     }
   }
 
-  /// Blanks that word processors put in: U+00A0, U+2028, U+FEFF and their like.
+  /// The byte length of a Unicode space, such as U+00A0, U+2028 or U+FEFF, at the current offset.
   private var wideBlankLength: Int? {
     guard peek() >= 0xC2 else { return nil }
     if peek() == 0xC2, peek(1) == 0xA0 { return 2 }
@@ -109,7 +109,7 @@ struct CypherLexer {
     return peek() == 0xEF && peek(1) == 0xBB && peek(2) == 0xBF ? 3 : nil
   }
 
-  /// Two backticks in a name are one; in a text the backslash hides what follows.
+  /// Skips a quoted token. Names escape a backtick by doubling it; strings use backslash escapes.
   private mutating func skipQuoted(_ quote: UInt8, _ message: String) throws(EngineError) {
     let start = offset
     offset += 1
@@ -134,7 +134,7 @@ struct CypherLexer {
       offset += 2
     } else {
       skipDigits()
-      // `1..3` is a range.
+      // Require a digit after the dot, because `1..3` is a range.
       if peek() == UInt8(ascii: "."), ASCII.isDigit(peek(1)) {
         kind = .float
         offset += 1

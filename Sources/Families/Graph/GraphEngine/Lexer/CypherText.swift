@@ -1,4 +1,4 @@
-/// What tokens stand for.
+/// Decodes the text of name, string and number tokens.
 enum CypherText {
   /// A name without its backticks.
   static func name(_ bytes: ArraySlice<UInt8>) -> String {
@@ -12,8 +12,8 @@ enum CypherText {
     return String(decoding: name, as: UTF8.self)
   }
 
-  /// A text without its quotes.
-  /// - Returns: nil if something behind a backslash means nothing.
+  /// Unquotes a string literal and decodes its escapes.
+  /// - Returns: nil if it has an invalid escape sequence.
   static func unquoted(_ bytes: ArraySlice<UInt8>) -> [UInt8]? {
     let inner = bytes.dropFirst().dropLast()
     guard inner.contains(UInt8(ascii: "\\")) else { return Array(inner) }
@@ -47,7 +47,7 @@ enum CypherText {
   private static func scalar(_ rest: inout ArraySlice<UInt8>, digitCount: Int) -> Unicode.Scalar? {
     guard let value = hexadecimal(&rest, digitCount) else { return nil }
     guard 0xD800...0xDBFF ~= value else { return Unicode.Scalar(value) }
-    // Two halves make one character.
+    // Combine a UTF-16 surrogate pair into one scalar.
     var behind = rest
     guard behind.popFirst() == UInt8(ascii: "\\"), behind.popFirst() == UInt8(ascii: "u"),
       let low = hexadecimal(&behind, 4), 0xDC00...0xDFFF ~= low
@@ -62,9 +62,9 @@ enum CypherText {
     return digits.utf8.count == count ? UInt32(digits, radix: 16) : nil
   }
 
-  /// A whole number: decimal, `0x1F`, `0o17`, with underscores.
-  /// - Parameter isNegative: the smallest integer has no positive counterpart.
-  /// - Returns: nil if it is none; `isTooLarge` tells why.
+  /// Parses an integer literal: decimal, `0x1F` or `0o17`, with optional underscores.
+  /// - Parameter isNegative: applies the sign here, since `Int64.min` has no positive counterpart.
+  /// - Returns: a nil `value` for an invalid literal; `isTooLarge` is set if the cause is overflow.
   static func integer(_ bytes: ArraySlice<UInt8>, isNegative: Bool) -> (
     value: Int64?, isTooLarge: Bool
   ) {

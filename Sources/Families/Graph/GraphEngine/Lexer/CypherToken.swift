@@ -1,14 +1,14 @@
-/// A piece of a statement's text.
+/// A lexical token of a Cypher statement.
 struct CypherToken: Sendable {
   enum Kind: Equatable, Sendable {
-    /// A name, or a keyword: which of them it is depends on where it stands.
+    /// An identifier or a keyword; the parser decides from the context.
     case name
     /// A name in backticks, never a keyword.
     case quotedName
     case integer, float, text
-    /// `$name`
+    /// A parameter reference, such as `$name`.
     case parameter
-    /// One character, or one of `<= >= <> =~ += .. || ::`.
+    /// An operator or punctuation: one character, or one of `<= >= <> =~ += .. || ::`.
     case symbol
     case end
   }

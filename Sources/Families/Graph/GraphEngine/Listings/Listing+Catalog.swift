@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// Procedures, functions and settings.
+/// SHOW PROCEDURES, SHOW FUNCTIONS and SHOW SETTINGS.
 extension Listing {
   /// Loupe has no roles, and nothing in it is deprecated.
   private static func accessColumns<Item>() -> [Column<Item>] {
@@ -83,7 +83,7 @@ extension Listing {
     "SHOW FUNCTIONS", .executable, filters: ["BUILT IN", "USER DEFINED"],
     columns: functionColumns + accessColumns()
   ) { (filter, _) throws(EngineError) in
-    // These have a syntax of their own, and are not in the table of functions.
+    // These functions have special syntax, and so are not in the function table.
     let special = ["all", "any", "none", "single", "exists", "reduce"]
       .map { ($0, $0 == "reduce" ? ValueType.any : .boolean) }
     let spellings = ["stDev", "stDevP", "percentileCont", "percentileDisc"]

@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// An ID is the position in the order of creation, so it changes when an earlier entry is dropped.
+/// SHOW INDEXES and SHOW CONSTRAINTS. An ID is the position in creation order, so it changes when
+/// an earlier entry is dropped.
 extension Listing {
   private static func entity(_ isRelationship: Bool) -> GraphValue {
     .text(isRelationship ? "RELATIONSHIP" : "NODE")

@@ -49,7 +49,7 @@ extension Listing {
     ]
   ) { (name, context) throws(EngineError) in
     guard name.isNull || ValueText.plain(name).lowercased() == "neo4j" else { return [] }
-    // A single engine does not know under which address it is served.
+    // A standalone engine has no record of the address at which it is served.
     var single = ServerStatus(name: "loupe", address: "", isPrimary: true)
     (single.isWriter, single.transactionID) = (true, 0)
     let isSingle = context.session?.database.replication == nil

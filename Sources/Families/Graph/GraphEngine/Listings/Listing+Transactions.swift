@@ -1,6 +1,7 @@
 import EngineAPI
 
-/// The open transactions, the waiting statements, and the statement that lists them.
+/// SHOW and TERMINATE TRANSACTIONS, which cover open transactions, waiting statements and the
+/// current statement.
 extension Listing {
   private struct Activity {
     let session: GraphSession
@@ -14,7 +15,7 @@ extension Listing {
       isCurrent || session.database.pausedQueries.contains { $0.session === session }
     }
 
-    /// Nil while the transaction is idle.
+    /// The current statement; nil while the transaction is idle.
     var statement: LastStatement? {
       switch queued?.work {
       case .text(let text, _)?: LastStatement(text: text, parameters: session.parameters)
@@ -69,7 +70,7 @@ extension Listing {
       Column("currentQueryId") { _ in .null },
       Column("connectionId") { .text($0.session.name) },
       Column("clientAddress") { _ in .text("") },
-      // Neo4j, too, has no user name while authentication is off.
+      // As in Neo4j, the user name is empty while authentication is off.
       Column("username") { _ in .text("") },
       Column("currentQuery") {
         .text(Texts.trim($0.statement?.text ?? [], left: true, right: true))

@@ -18,12 +18,12 @@ struct Listing: Sendable {
     }
   }
 
-  /// What the command's one argument is read from.
+  /// The syntax from which the command's single argument is parsed.
   enum Selector: Sendable {
     case none
     /// The words before the noun, such as `NODE KEY`.
     case filter
-    /// The same, and the command may end with `EXECUTABLE BY …`.
+    /// Like `filter`, but the command may end with `EXECUTABLE BY …`.
     case executable
     /// A name after the noun.
     case name
@@ -44,7 +44,7 @@ struct Listing: Sendable {
   let procedure: GraphProcedure
   let defaultColumns: [String]
 
-  /// - Parameter items: gets the argument, which is null if it was left out.
+  /// - Parameter items: receives the argument, which is null if it was omitted.
   init<Item>(
     _ command: String, singular: String? = nil, _ selector: Selector, filters: [String] = [],
     columns: [Column<Item>],

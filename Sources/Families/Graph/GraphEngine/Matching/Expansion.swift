@@ -1,18 +1,19 @@
 import EngineAPI
 
-/// Follows relationships from a node that is known.
+/// The Expand operator, which follows relationships from a bound node.
 ///
-/// A relationship is in a match once: those that the clause has found before are left out.
+/// It enforces relationship uniqueness: relationships that the clause has already matched are
+/// skipped.
 struct Expansion {
   private let edge: PatternGraph.Edge
   private let fromSlot: Int
   private let toSlot: Int
-  /// The far node is known too, and must be the one that is reached.
+  /// Whether the far node is bound too, as in Neo4j's `Expand(Into)`.
   private let isInto: Bool
   private let goesOut: Bool
   private let goesIn: Bool
   private let types: TypeFilter
-  /// Slots of relationships that the clause has found already.
+  /// The slots of the relationships that the clause has already matched.
   private let usedSlots: [Int]
 
   init(
@@ -32,7 +33,7 @@ struct Expansion {
     self.isReversed = !isForward
   }
 
-  /// The path is found from its end.
+  /// Whether the pattern is traversed from its end node to its start node.
   private let isReversed: Bool
 
   static func isUsed(_ relationship: UInt32, in value: GraphValue) -> Bool {
@@ -52,7 +53,7 @@ struct Expansion {
     return false
   }
 
-  // One relationship.
+  // MARK: - Single relationships
 
   var stage: Stage {
     rowStage { (frame, next) throws(EngineError) in
@@ -70,7 +71,7 @@ struct Expansion {
       {
         return false
       }
-      // A loop is in both lists.
+      // A self-loop is in both adjacency lists, and must be matched only once.
       guard goesIn, !goesOut || target != from.number else { return true }
       let loop = goesOut && !isInto ? from.number : nil
       return try follow(
@@ -110,9 +111,10 @@ struct Expansion {
     return true
   }
 
-  // Paths of any length.
+  // MARK: - Variable-length paths
 
-  /// A node on the path that is being followed, and how far its links have been looked at.
+  /// A depth-first search stack entry: a node on the current path, and the positions in its
+  /// adjacency lists.
   private struct Place {
     var node: UInt32
     var outIndex = 0
@@ -134,7 +136,7 @@ struct Expansion {
     }
   }
 
-  /// Goes as deep as it can, then back: without recursion, as a path may be long.
+  /// Enumerates paths depth-first. Iterative, because a path may be long.
   private func walk(
     from start: UInt32, to target: UInt32?, _ frame: Frame,
     _ next: (Frame) throws(EngineError) -> Bool
@@ -152,7 +154,7 @@ struct Expansion {
         continue
       }
       path.append(link.relationship)
-      // A short path is searched faster than a set.
+      // For a short path, a linear search is faster than a set.
       if path.count == 16 {
         onPath = Set(path)
       } else if path.count > 16 {
@@ -168,7 +170,7 @@ struct Expansion {
     return true
   }
 
-  /// The next link that the path can go on with.
+  /// The next link that can extend the path; nil if the node has none left.
   private func step(
     _ place: inout Place, _ frame: Frame, _ path: [UInt32], _ onPath: Set<UInt32>
   ) throws(EngineError) -> AdjacencyList.Link? {
@@ -208,7 +210,7 @@ struct Expansion {
       let numbers = isReversed ? path.reversed() : path
       let list = numbers.map { GraphValue.relationship(RelationshipID(number: $0)) }
       if edge.isBound {
-        // The list was given: only the same path will do.
+        // The relationship list is already bound, so only an identical path matches.
         guard GraphValue.equals(frame.slots[edge.slot], .list(list)) == true else { return true }
       } else {
         frame.slots[edge.slot] = .list(list)

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// A search in a range index.
+/// A seek in a range index.
 struct IndexSeek {
   struct Bound {
     var value: Evaluator
@@ -9,13 +9,13 @@ struct IndexSeek {
 
   enum Bounds {
     case equal(Evaluator)
-    /// `IN [a, b]`
+    /// A list membership test, such as `IN [a, b]`.
     case oneOf(Evaluator)
     case range(lower: Bound?, upper: Bound?)
     case prefix(Evaluator)
   }
 
-  /// Its position among the store's indexes.
+  /// The index's position among the store's indexes.
   var index: Int
   var bounds: Bounds
   var words: String
@@ -70,11 +70,11 @@ struct IndexSeek {
     }
   }
 
-  /// A node with fewer links is expanded without a look at the index.
+  /// A node with fewer links is expanded without consulting the index.
   static var hubDegreeMin: Int { 64 }
 
-  /// The links of a hub that lead to the nodes that this seek finds, in the order of the hub's
-  /// list. They are read from the other end.
+  /// The links of a hub (a high-degree node) that lead to the nodes that this seek finds, in the
+  /// order of the hub's adjacency list. They are read from the other end.
   /// - Returns: nil if reading the hub's list is about as fast, or if the seek's value is an error,
   ///   which the filter then reports.
   func links(of hub: UInt32, in near: AdjacencyColumn, reverse: AdjacencyColumn, _ frame: Frame)
@@ -99,7 +99,8 @@ struct IndexSeek {
     case .equal, .oneOf: return nil
     case .prefix(let prefix):
       guard case .text(let prefix) = try prefix(frame) else { return nil }
-      // Without its two-byte terminator, a text's key is a prefix of the keys of its extensions.
+      // Without its two-byte terminator, a string's key is a prefix of the keys of all strings that
+      // start with it.
       let start = Array(GraphValue.text(prefix).key.dropLast(2))
       var end = start
       while end.last == 0xFF { end.removeLast() }

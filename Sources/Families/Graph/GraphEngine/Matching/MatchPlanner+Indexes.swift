@@ -1,26 +1,26 @@
 import EngineAPI
 
-/// Finding the conditions that an index can answer.
+/// Finds the conditions that an index can serve.
 extension MatchPlanner {
   struct FoundSeek {
     enum Operation { case equal, oneOf, prefix, compared(Comparison.Operator) }
 
     var index: Int
-    /// What it answers, among the conditions.
+    /// The position, among the pattern's conditions, of the one that this seek serves.
     var condition: Int
     var key: String
     var operation: Operation
     var value: Expression
   }
 
-  /// Whether an expression needs nothing that is not there yet.
+  /// Whether all variables of an expression are bound at this point of the plan.
   func isKnown(_ expression: Expression) -> Bool {
     let slots = expression.freeVariables.compactMap { graph.scope[$0]?.slot }
     let known = Set(knownNodes.map { graph.nodes[$0].slot })
     return slots.allSatisfy { known.contains($0) || !graph.newSlots.contains($0) }
   }
 
-  /// The test of a property that an index answers; equality first.
+  /// An index seek for one of the node's property conditions, preferring equality.
   func seek(for node: Int) -> FoundSeek? {
     let seeks = seeks(for: node)
     return seeks.first { if case .equal = $0.operation { true } else { false } } ?? seeks.first
@@ -43,7 +43,7 @@ extension MatchPlanner {
     return seeks
   }
 
-  /// `n.key = value` and its like, taken apart.
+  /// Decomposes a predicate such as `n.key = value` into its key, operation and value.
   func test(_ expression: Expression, of variable: String)
     -> (key: String, FoundSeek.Operation, Expression)?
   {

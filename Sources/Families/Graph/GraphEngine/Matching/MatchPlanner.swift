@@ -1,11 +1,11 @@
 import EngineAPI
 
-/// Finds a good order in which to look for a pattern: where to start, which way to go, what to test
-/// when.
+/// The cost-based planner for a MATCH. It chooses the start node, the expansion order, and where to
+/// apply each filter.
 ///
-/// For each part of the pattern that hangs together, every node is tried as the start, and from
-/// there the edge that is expected to multiply the rows least is always next. The plan that passes
-/// the fewest rows in all is taken.
+/// For each connected component of the pattern, it tries every node as the start, and greedily
+/// expands the edge with the lowest estimated fan-out. The plan with the fewest total intermediate
+/// rows wins.
 struct MatchPlanner {
   private(set) var graph: PatternGraph
   let store: GraphStore
@@ -18,7 +18,7 @@ struct MatchPlanner {
   /// The hints that no step has followed so far.
   private(set) var unusedHints: [PlannerHint]
   private(set) var steps: [MatchStep] = []
-  /// Rows that are expected behind each step.
+  /// The estimated row count after each step.
   private(set) var estimates: [Double] = []
   private(set) var knownNodes: Set<Int> = []
   private var doneEdges: Set<Int> = []
@@ -58,14 +58,14 @@ struct MatchPlanner {
     }
   }
 
-  // Steps.
+  // MARK: - Steps
 
   private mutating func add(_ step: MatchStep) {
     steps.append(step)
     estimates.append(rows)
   }
 
-  /// Tests and paths for which everything is known by now.
+  /// Adds the filter and path steps whose variables are now all bound.
   private mutating func settle() {
     let known = graph.slots(ofNodes: knownNodes, edges: doneEdges)
     for (index, path) in graph.paths.enumerated() where !donePaths.contains(index) {
@@ -108,7 +108,7 @@ struct MatchPlanner {
     add(.expand(edge: index, from: from, isInto: bothKnown))
   }
 
-  /// The edge that is best followed next; nil if none can be.
+  /// The cheapest edge to expand next; nil if no edge can be expanded.
   private mutating func nextEdge(from known: Set<Int>, done: Set<Int>) -> Int? {
     let ready = graph.edges.indices.filter { index in
       let edge = graph.edges[index]
@@ -125,7 +125,7 @@ struct MatchPlanner {
     return ready.min { cost(of: $0, known) < cost(of: $1, known) }
   }
 
-  /// By how much an edge multiplies the rows.
+  /// The estimated fan-out of an edge: the factor by which it multiplies the row count.
   private func cost(of index: Int, _ known: Set<Int>) -> Double {
     let edge = graph.edges[index]
     if edge.isBound, edge.pattern.length == nil { return 0 }
@@ -135,7 +135,7 @@ struct MatchPlanner {
     return degree * fraction(of: hasStart ? edge.end : edge.start)
   }
 
-  // Estimates.
+  // MARK: - Cardinality estimation
 
   private func count(of node: Int) -> Double {
     let counts = graph.nodes[node].labels.flatMap(\.required)
@@ -143,7 +143,7 @@ struct MatchPlanner {
     return max(1, counts.min() ?? Double(statistics.count(of: .nodes)))
   }
 
-  /// The part of all nodes that can stand at a place of the pattern.
+  /// The estimated fraction of all nodes that match a pattern node's labels and conditions.
   private func fraction(of node: Int) -> Double {
     let labels = count(of: node) / max(1, Double(statistics.count(of: .nodes)))
     let tests = graph.conditions.filter { $0.slots == [graph.nodes[node].slot] }
@@ -158,7 +158,7 @@ struct MatchPlanner {
     }
   }
 
-  /// How many relationships lead on from a node, on average.
+  /// The average number of relationships, or paths, that an edge matches per source node.
   private func degree(of index: Int, from node: Int) -> Double {
     let edge = graph.edges[index]
     let total =
@@ -172,9 +172,9 @@ struct MatchPlanner {
     return min(1e12, Math.pow(max(1, one), Double(min(length.max ?? 5, 12))))
   }
 
-  // Starts.
+  // MARK: - Start node selection
 
-  /// The node to begin with among those that are not known.
+  /// The best start node among those that are not bound yet.
   private mutating func bestStart() -> Int {
     let open = graph.nodes.indices.filter { !knownNodes.contains($0) }
     if choices.seed != nil { return open[random.below(open.count)] }
@@ -194,7 +194,7 @@ struct MatchPlanner {
     unusedHints.filter { $0.variable == graph.nodes[node].name }.map(\.access)
   }
 
-  /// Marks the hint that asks for this access as followed.
+  /// Marks the hint that requests this access as followed.
   /// - Returns: whether there is such a hint.
   private mutating func follow(_ access: PlannerHint.Access, on node: Int) -> Bool {
     let name = graph.nodes[node].name
@@ -208,11 +208,11 @@ struct MatchPlanner {
     guard runs > 1, count >= Double(ValueJoin.nodeCountMin),
       equalities(for: node).contains(where: { !$0.outer.freeVariables.isEmpty })
     else { return count }
-    // All runs share the cost of a hash table.
+    // The cost of building the hash table is amortized over all runs.
     return 2 + count / runs
   }
 
-  /// The rows that all steps pass which can follow from a start.
+  /// The estimated total rows of all steps of the greedy plan that starts at `node`.
   private mutating func costOfStarting(at node: Int) -> Double {
     var (known, done) = (knownNodes.union([node]), doneEdges)
     var rows = startRows(node)
@@ -228,7 +228,7 @@ struct MatchPlanner {
     return total
   }
 
-  /// What is found by a label has it.
+  /// Drops the filter for a label that the scan or seek already guarantees.
   private mutating func skipTest(of label: String, on node: Int) {
     for (index, condition) in graph.conditions.enumerated() {
       guard case .hasLabels(let owner, .name(label)) = condition.expression.kind,
@@ -296,7 +296,7 @@ struct MatchPlanner {
     return found
   }
 
-  /// `id(n) = 5`, `elementId(n) = $id`
+  /// A lookup by node ID, for a condition such as `id(n) = 5` or `elementId(n) = $id`.
   private func numberSeek(for node: Int) throws(EngineError) -> Evaluator? {
     for condition in graph.conditions {
       guard case .comparison(let left, let others) = condition.expression.kind, others.count == 1,

@@ -1,17 +1,17 @@
-/// A step that a plan takes to find what a pattern describes.
+/// One step of a MATCH plan.
 enum MatchStep {
   case start(node: Int, NodeAccess)
-  /// Follows an edge from a known node; the other end is new, or must be the one that is known.
+  /// Expands an edge from a bound node. With `isInto`, the other end is bound too.
   case expand(edge: Int, from: Int, isInto: Bool)
-  /// The relationship is known, and so are its ends.
+  /// Binds the endpoints of a relationship that is already bound.
   case ends(edge: Int)
-  /// `known` has the slots that are filled after this step.
+  /// A shortest-path search. `known` has the slots that are filled after this step.
   case shortest(edge: Int, known: Set<Int>)
   case filter(Int)
   case path(Int)
 }
 
-/// How a plan finds a node that no relationship leads to.
+/// The access path for a start node, which is not reached through a relationship.
 enum NodeAccess {
   /// Reads the nodes with a label, or all nodes.
   case scan(label: String?, ValueJoin?)

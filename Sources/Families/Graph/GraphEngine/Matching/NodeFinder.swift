@@ -30,7 +30,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Makes a row of each node that is found.
+  /// A stage that emits one row for each node found.
   static func rows(of find: @escaping NodeFinder, into slot: Int) -> Stage {
     rowStage { (frame, next) throws(EngineError) in
       try find(frame) { (node) throws(EngineError) in
@@ -45,7 +45,7 @@ extension QueryCompiler {
 /// Reads all nodes, or those with a label, in the order of their IDs.
 struct NodeScan {
   var label: UInt32?
-  /// The slot that it fills, which identifies it in a plan.
+  /// The slot that the scan fills, which identifies it in a plan.
   var slot: Int
 
   func count(in store: GraphStore) -> Int {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// The order in which the clause after a MATCH needs only the first rows: `ORDER BY n.key LIMIT 5`,
-/// `min(n.key)` or `max(n.key)`.
+/// A top-N requirement of the clause after a MATCH: `ORDER BY n.key LIMIT 5`, `min(n.key)` or
+/// `max(n.key)`.
 struct WantedOrder {
   var variable: String
   var key: String
@@ -9,7 +9,8 @@ struct WantedOrder {
   var passes: [Bool]
   /// SKIP and LIMIT; empty for `min` and `max`, which need one row and ignore nulls.
   var rowCounts: [Expression] = []
-  /// Further sort keys decide among the rows with the last value, so all of these are needed.
+  /// Whether all rows that tie with the last value are needed, because further sort keys decide
+  /// among them.
   var needsTies = false
 
   init?(of clause: Clause?) {
@@ -59,17 +60,17 @@ struct OrderedScan {
 
   let order: WantedOrder
   let index: Int
-  /// Limits the values; nil for all nodes of the label.
+  /// The seek that bounds the values; nil for all nodes of the label.
   let seek: IndexSeek?
   /// Whether nodes without the property, which the index lacks, can be in the result.
   let includesNulls: Bool
   let rowCounts: [QueryCompiler.RowNumber]
   /// The slot that counts the rows of the MATCH.
   let counter: Int
-  /// Finds the nodes where the index order cannot be used.
+  /// The fallback finder, for when the index order cannot be used.
   let unordered: NodeFinder
 
-  /// The last stage of the MATCH.
+  /// The last stage of the MATCH, which counts its rows.
   var counting: Stage {
     rowStage { (frame, next) throws(EngineError) in
       if case .integer(let count) = frame.slots[counter] {

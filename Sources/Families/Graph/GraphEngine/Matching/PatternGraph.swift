@@ -1,12 +1,12 @@
 import EngineAPI
 
-/// The patterns of one MATCH as a graph: its nodes, what links them, and what must hold.
+/// The query graph of one MATCH: its pattern nodes, edges and conditions.
 struct PatternGraph {
   struct Node {
-    /// Nodes without a name get one that nobody can type.
+    /// The node's variable. An anonymous node gets a generated name that cannot appear in a query.
     var name: String
     var slot: Int
-    /// Known before the clause.
+    /// Whether an earlier clause has bound the variable.
     var isBound: Bool
     var labels: [LabelExpression] = []
   }
@@ -14,21 +14,22 @@ struct PatternGraph {
   struct Edge {
     var name: String
     var slot: Int
-    /// Holds one relationship at a time while a path is followed.
+    /// The slot for the current relationship during a variable-length traversal.
     var stepSlot: Int
     var isBound: Bool
-    /// Numbers in `nodes`.
+    /// The endpoints, as indexes into `nodes`.
     var start: Int
     var end: Int
     var pattern: RelationshipPattern
     var selector: PathPattern.Selector
-    /// Whether somebody asks for the relationships of a path of any length.
+    /// Whether the relationship list of a variable-length pattern must be materialized.
     var isNeeded: Bool
-    /// Must hold for each relationship.
+    /// The predicate that each relationship must satisfy.
     var filter: Filter?
-    /// Of a repeated pattern: lists of what its variables stood for.
+    /// The group variables of a quantified pattern, each bound to a list with one value per
+    /// repetition.
     var groupVariables: [(name: String, slot: Int)] = []
-    /// Of a repeated pattern: its predicates that use other variables of the clause.
+    /// The predicates of a quantified pattern that use other variables of the clause.
     var nonLocal: [Expression] = []
     /// Finds the candidates for the node that the plan expands to, if an index can.
     var farSeek: IndexSeek?
@@ -37,16 +38,17 @@ struct PatternGraph {
   struct Path {
     var slot: Int
     var start: Int
-    /// Numbers in `edges`.
+    /// The path's edges, as indexes into `edges`.
     var edges: [Int]
   }
 
-  /// Something that must be true, as soon as the variables in it are known.
+  /// A predicate, which is applied as soon as all of its variables are bound.
   struct Condition {
     var expression: Expression
     var slots: Set<Int>
     var filter: Filter
-    /// It is part of a pattern and not of the WHERE, so it applies before a selector does.
+    /// Whether the condition is part of a pattern rather than the WHERE, and so applies before a
+    /// selector.
     var isOfPath = true
   }
 
@@ -54,11 +56,11 @@ struct PatternGraph {
   var edges: [Edge] = []
   var paths: [Path] = []
   var conditions: [Condition] = []
-  /// What the clauses before have left.
+  /// The variables from earlier clauses.
   let outerScope: Scope
-  /// Variables that are new, with names that can't be typed among them.
+  /// The scope including this clause's new variables, both named and anonymous.
   var scope: Scope
-  /// What later clauses see.
+  /// The scope that later clauses see, without anonymous variables.
   var visibleScope: Scope
   /// Slots that this clause fills.
   var newSlots: [Int] = []
@@ -94,7 +96,7 @@ extension PatternGraph {
 }
 
 extension QueryCompiler {
-  /// Reads the patterns of a MATCH, with all that they say of properties and labels.
+  /// Builds the query graph of a MATCH, turning inline labels and properties into conditions.
   func patternGraph(_ patterns: [PathPattern], _ condition: Expression?, in scope: Scope)
     throws(EngineError) -> PatternGraph
   {
@@ -123,7 +125,7 @@ extension QueryCompiler {
     try addEdgeFilters(to: &graph)
     for index in graph.edges.indices {
       let isOfPath = graph.paths.contains { $0.edges.contains(index) }
-      // Another edge must know which relationships are taken.
+      // With several edges, the list is needed to enforce relationship uniqueness.
       graph.edges[index].isNeeded =
         isOfPath || graph.edges.count > 1 || !graph.edges[index].name.hasPrefix(" ")
     }
@@ -137,7 +139,7 @@ extension QueryCompiler {
     for node in patterns.flatMap({ [$0.start] + $0.hops.map(\.node) }) {
       for part in node.condition?.conjuncts ?? [] { try add(part, to: &graph) }
     }
-    // No step looks at a bound node without relationships, but null matches nothing.
+    // No step checks a bound node that has no relationships, but a null node must not match.
     for pattern in patterns where pattern.hops.isEmpty && pattern.start.labels == nil {
       guard let name = pattern.start.variable, graph.outerScope[name] != nil else { continue }
       let variable = Expression(.variable(name), at: pattern.place)
@@ -145,7 +147,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Adds something that must be true.
+  /// Compiles a predicate and adds it to the graph's conditions.
   private func add(_ expression: Expression, to graph: inout PatternGraph) throws(EngineError) {
     let slots = expression.freeVariables.compactMap { graph.scope[$0]?.slot }
     graph.conditions.append(
@@ -266,7 +268,7 @@ extension QueryCompiler {
     graph.edges.append(edge)
   }
 
-  /// `{name: 'Ann'}` as `owner.name = 'Ann'`.
+  /// Rewrites a property map such as `{name: 'Ann'}` to conditions such as `owner.name = 'Ann'`.
   func propertyConditions(of map: Expression, _ owner: String) throws(EngineError)
     -> [Expression]
   {
@@ -283,8 +285,8 @@ extension QueryCompiler {
     }
   }
 
-  /// What a pattern says of its relationships holds for each of them, also on a path of any length.
-  /// Of a single one, it is a condition like others.
+  /// Adds the inline predicates of relationship patterns. They apply to each relationship of a
+  /// variable-length pattern, and are ordinary conditions for a single relationship.
   private func addEdgeFilters(to graph: inout PatternGraph) throws(EngineError) {
     for index in graph.edges.indices {
       let edge = graph.edges[index]
@@ -322,7 +324,7 @@ extension QueryCompiler {
 }
 
 extension PathPattern {
-  /// The variables of its nodes and relationships, each once.
+  /// The distinct variables of the pattern's nodes and relationships.
   fileprivate var namedParts: [(name: String, isNode: Bool)] {
     var parts: [(name: String, isNode: Bool)] = []
     for (name, isNode) in ([start] + hops.map(\.node)).map({ ($0.variable, true) })

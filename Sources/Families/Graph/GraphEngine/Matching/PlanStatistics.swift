@@ -1,8 +1,8 @@
-/// What a planner knows of how much there is, and what it has asked for.
+/// The cardinality statistics that the planner uses. It records each count that was requested.
 ///
-/// Counts are seen in steps, each an eighth larger or less, and small ones as they are. A plan
-/// follows from them alone. So one that was kept is the one that would be made now, as long as they
-/// are what they were: whoever asks, and whatever was asked before.
+/// Small counts are exact, and large ones are rounded to steps of at most one eighth. A plan
+/// depends only on these counts, so a cached plan equals a fresh one while they are unchanged,
+/// regardless of the session or of earlier queries.
 final class PlanStatistics {
   enum Subject: Equatable {
     case nodes, relationships
@@ -13,7 +13,7 @@ final class PlanStatistics {
   private let store: GraphStore
   private let schemaVersion: Int
   private var seen: [(subject: Subject, count: Int)] = []
-  /// The graph's ``GraphStore/version`` at which all was last found to be so.
+  /// The ``GraphStore/version`` at which the recorded counts were last verified.
   private var checkedVersion = -1
 
   init(_ store: GraphStore) {
@@ -28,7 +28,7 @@ final class PlanStatistics {
     return count
   }
 
-  /// Whether all that was seen is still so.
+  /// Whether the schema and all recorded counts are unchanged.
   var isCurrent: Bool {
     guard schemaVersion == store.schemaVersion else { return false }
     if checkedVersion == store.version { return true }
@@ -50,7 +50,7 @@ final class PlanStatistics {
     }
   }
 
-  /// Of large counts, the highest four bits.
+  /// Rounds a count of 64 or more down to its four most significant bits.
   private static func rounded(_ count: Int) -> Int {
     let width = Int.bitWidth - max(0, count).leadingZeroBitCount
     return width <= 6 ? count : count & -(1 << (width - 4))

@@ -1,7 +1,8 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// `n.key = value` as a look at the property where it lies, which makes no value of it.
+  /// Compiles `n.key = value` to a filter that compares the stored property in place, without
+  /// materializing it.
   /// - Returns: nil for any other condition.
   func propertyTest(_ condition: Expression, in scope: Scope) throws(EngineError) -> Filter? {
     guard !isProfiling, case .comparison(let left, let others) = condition.kind, others.count == 1,
@@ -35,7 +36,7 @@ extension QueryCompiler {
 }
 
 extension Expression {
-  /// Whether compiling it once more costs next to nothing.
+  /// Whether the expression is trivial, so that compiling it a second time is cheap.
   fileprivate var isShort: Bool {
     switch kind {
     case .boolean, .integer, .float, .text, .parameter, .variable: true

@@ -1,8 +1,8 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// The stages that find what a MATCH describes, for each row that comes in.
-  /// - Returns: also the variables that later clauses see, and the slots that are new.
+  /// Compiles a MATCH into the stages that match its patterns for each incoming row.
+  /// - Returns: the stages, the scope for later clauses, and the newly filled slots.
   func match(
     _ patterns: [PathPattern], where condition: Expression?, hints: [PlannerHint] = [],
     in scope: Scope, byBatches: Bool = false, order: WantedOrder? = nil
@@ -113,7 +113,7 @@ extension QueryCompiler {
     }
   }
 
-  /// A condition as it could have been typed: patterns say theirs in short.
+  /// A condition as text for the plan, including the conditions that a pattern states inline.
   private func words(of condition: Expression) -> String {
     switch condition.kind {
     case .hasLabels(let owner, .name(let label)):
@@ -159,9 +159,9 @@ extension QueryCompiler {
     }
   }
 
-  // What is known already.
+  // MARK: - Bound relationships and paths
 
-  /// The ends of a relationship that an earlier clause has found.
+  /// Binds the endpoints of a relationship that an earlier clause has bound.
   private func ends(
     _ edge: PatternGraph.Edge, of graph: PatternGraph, after used: [PatternGraph.Edge]
   ) -> Stage {
@@ -198,7 +198,7 @@ extension QueryCompiler {
     }
   }
 
-  /// Makes a path of what was found.
+  /// Builds a path value from the matched nodes and relationships.
   func pathValue(_ path: PatternGraph.Path, of graph: PatternGraph) -> (Frame) -> GraphValue {
     let start = graph.nodes[path.start].slot
     let edges = path.edges.map { graph.edges[$0].slot }

@@ -1,9 +1,9 @@
-/// Which types of relationship a pattern takes.
+/// The relationship types that a pattern accepts.
 enum TypeFilter {
   case all
   case one(UInt32)
   case several([UInt32])
-  /// By the names of types, which may get more while a plan lives.
+  /// A general expression, tested by type name because new types can appear while a plan is cached.
   case test(LabelTest)
 
   init(_ expression: LabelExpression?, _ store: GraphStore) {
@@ -15,7 +15,7 @@ enum TypeFilter {
       self = .test(LabelTest(expression))
       return
     }
-    // A type that is not there yet may come before the plan runs.
+    // Intern the names, because a type that does not exist yet may be created before the plan runs.
     let numbers = names.map { store.types.mention($0) }
     self = numbers.count == 1 ? .one(numbers[0]) : .several(numbers)
   }

@@ -9,9 +9,9 @@ import EngineAPI
 /// rows read only the nodes with a matching hash. These come in the scan's order, and the
 /// equalities remain as filters, so the result is the same.
 struct ValueJoin {
-  /// Fewer nodes are always scanned.
+  /// The minimum node count for a hash join. Fewer nodes are always scanned.
   static let nodeCountMin = 64
-  /// Building the table costs about as much as so many full scans.
+  /// Building the table costs about as much as this many full scans.
   private static let scanCountMax = 8
 
   /// Expressions that depend only on the properties of the scanned node.
@@ -86,8 +86,8 @@ struct ValueJoin {
 final class JoinTable {
   /// How many nodes the scan has read without the table.
   fileprivate var readCount = 0
-  /// A node that the statement changes also stays listed under its old hash.
+  /// The nodes by hash. A node that the statement changes also stays listed under its old hash.
   fileprivate var entries = HashedEntries()
-  /// How many of ``GraphStore/writtenNodes`` it has; nil until it is built.
+  /// The number of ``GraphStore/writtenNodes`` that the table includes; nil until it is built.
   fileprivate var writtenCount: Int?
 }

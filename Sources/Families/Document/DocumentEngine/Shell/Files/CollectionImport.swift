@@ -1,10 +1,10 @@
 import EngineAPI
 import JavaScript
 
-/// One import into a collection, in a session of its own.
+/// One import into a collection, run in a separate session.
 ///
 /// On the local engine, the import is a transaction. A server may have no transactions (a
-/// standalone MongoDB) or limit them to a minute. So on a server or a cluster, the import remembers
+/// standalone MongoDB) or limit them to a minute. So on a server or a cluster, the import records
 /// the `_id` of each inserted document, and rolls back by deleting those.
 ///
 /// Invariants:
@@ -25,9 +25,9 @@ final class CollectionImport {
   private var isNew = false
   private var isCapped = false
   private var count = 0
-  /// Of the documents that were inserted outside of a transaction.
+  /// The IDs of the documents that were inserted outside a transaction.
   private var insertedIDs: [BSONValue] = []
-  /// Of a batch whose outcome is unknown, and whether no other document can have these IDs.
+  /// The IDs of a batch whose outcome is unknown, and whether no other document can have these IDs.
   private var inDoubt: (ids: [BSONValue], areOwn: Bool) = ([], true)
 
   private var shell: Shell { session.shell }
@@ -133,7 +133,7 @@ final class CollectionImport {
       try delete(inDoubt.ids)
       inDoubt.ids = []
     }
-    // From the end, so that what remains after a failure is the start of the file.
+    // Delete from the end, so that a failure leaves a prefix of the file.
     while !insertedIDs.isEmpty {
       let ids = Array(insertedIDs.suffix(Self.batchCountMax))
       // In a time series or a sharded collection, `_id` need not be unique.
@@ -142,7 +142,7 @@ final class CollectionImport {
       insertedIDs.removeLast(ids.count)
       count -= ids.count
     }
-    // The empty collection stays if the user may not drop it.
+    // The empty collection is kept if the user lacks the privilege to drop it.
     if isNew, (try? countDocuments(nil)) == 0 {
       _ = try? collection.run(["drop": .string(collection.name)])
     }

@@ -17,7 +17,7 @@ final class DocumentLoader: BulkLoader {
   private var notes: Set<Note> = []
   private let table: TableShape
   private let paths: [[String]]
-  /// For each column, the columns whose values would take the place of its parent fields.
+  /// For each column, the columns whose values would conflict with one of its parent fields.
   private let rivals: [[Int]]
   /// The column that is copied to `_id`.
   private let keyIndex: Int?

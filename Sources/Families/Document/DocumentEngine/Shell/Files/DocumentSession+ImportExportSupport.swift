@@ -2,12 +2,12 @@ import Compression
 import EngineAPI
 import JavaScript
 
-/// Files: those that scripts load, and documents in and out.
+/// File support: `load()` in scripts, and document import and export.
 ///
-/// | ending | is |
+/// | extension | content |
 /// | --- | --- |
-/// | `.json`, `.jsonl`, `.ndjson` | Extended JSON, as mongoexport and mongoimport have it |
-/// | `.bson` | a collection of mongodump |
+/// | `.json`, `.jsonl`, `.ndjson` | Extended JSON, as used by mongoexport and mongoimport |
+/// | `.bson` | a collection dumped by mongodump |
 /// | `.metadata.json` | its options and indexes |
 /// | `.csv` and other tables | one document per row; a dot in a column name nests a field |
 extension DocumentSession: ImportExportSupport {
@@ -16,7 +16,7 @@ extension DocumentSession: ImportExportSupport {
   func filesRead(by statement: Span<UInt8>) -> [String] {
     statement.withUnsafeBufferPointer { text in
       if !shell.statement.hasTexts, shell.statement.isSame(text) { return [] }
-      // Most statements have neither word.
+      // Fast path: most statements call neither `load` nor `importFile`.
       guard Self.mayRead(text) else { return [] }
       var lexer = ScriptLexer(text)
       var names: [String] = []
@@ -40,7 +40,7 @@ extension DocumentSession: ImportExportSupport {
     while index + 5 < text.count {
       if text[index] == UInt8(ascii: "("), index >= 4 {
         let last = text[index - 1]
-        // `load(` and `importFile(`
+        // A cheap check for `load(` or `importFile(` by two of their letters.
         if last == UInt8(ascii: "d") && text[index - 4] == UInt8(ascii: "l")
           || last == UInt8(ascii: "e") && text[index - 4] == UInt8(ascii: "F")
         {

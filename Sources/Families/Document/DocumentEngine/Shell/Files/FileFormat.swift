@@ -2,14 +2,14 @@ import Compression
 import EngineAPI
 import JavaScript
 
-/// The forms in which MongoDB's tools keep documents.
+/// The file formats of MongoDB's import, export and dump tools.
 enum FileFormat: String {
   case json, jsonl, bson
   /// A table, which the shell writes in any of its formats.
   case rows = "csv"
   case metadata = "metadata.json"
 
-  /// By a file's name; nil for others.
+  /// Infers the format from a file name's extension; nil if it is not recognized.
   init?(file: String) {
     let name = Codec.uncompressedName(file).lowercased()
     if name.hasSuffix(".metadata.json") {
@@ -52,7 +52,7 @@ extension CollectionObject {
     ]
   }
 
-  // What mongodump writes beside the documents.
+  // The collection options and indexes that mongodump writes to `.metadata.json`.
 
   private func metadata() throws(ScriptFault) -> ScriptValue {
     let info = try database.list(["listCollections": 1, "filter": ["name": .string(name)]]).first
@@ -100,7 +100,7 @@ extension CollectionObject {
 }
 
 extension CursorObject {
-  /// All that is left as the content of a file.
+  /// Exports the cursor's remaining documents in the given file format.
   func exporting(_ format: FileFormat) throws(ScriptFault) -> ScriptValue {
     if format == .rows {
       let rows = DocumentRows(try rest())
@@ -126,7 +126,7 @@ extension CursorObject {
   }
 }
 
-/// Documents of a file, one by one.
+/// Reads the documents of a JSON or BSON file one at a time.
 struct DocumentReader {
   private var json: ExtendedJSONReader
   private let content: [UInt8]

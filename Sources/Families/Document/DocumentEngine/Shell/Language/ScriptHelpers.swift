@@ -1,9 +1,9 @@
 import EngineAPI
 import JavaScript
 
-/// What scripts of the old shell and of Node.js count on.
+/// Globals that scripts written for the legacy mongo shell or Node.js expect.
 extension Shell {
-  /// `assert(…)`, `assert.commandWorked(…)` and their kin.
+  /// Builds `assert(…)` and its methods, such as `assert.commandWorked(…)`.
   func makeAssert() -> ScriptObject {
     let assert = realm.function("assert", 2) { [unowned self] call throws(ScriptFault) in
       try check(call[0].isTrue, call[1], "assert failed")
@@ -48,7 +48,7 @@ extension Shell {
     throw realm.throwing(.object(realm.error("Error", text)))
   }
 
-  /// `process`: a script sees no variables of the machine, so its defaults hold.
+  /// Builds `process` with an empty `env`, so scripts never see the host's environment variables.
   func makeProcess() -> ScriptObject {
     let process = ScriptObject(in: realm)
     process.define("env", .object(ScriptObject(in: realm)))

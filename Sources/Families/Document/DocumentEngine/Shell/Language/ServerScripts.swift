@@ -1,15 +1,15 @@
 import EngineAPI
 import JavaScript
 
-/// Functions that queries bring along: `$where`, `$function`, `$accumulator`. They run in a world
-/// without `db`.
+/// Server-side JavaScript for `$where`, `$function` and `$accumulator`. It runs in a realm without
+/// `db`.
 final class ServerScripts {
   private unowned let engine: DocumentEngine
   private lazy var shell = Shell(serverOf: engine)
 
   init(_ engine: DocumentEngine) { self.engine = engine }
 
-  /// Reads a function, or what may stand for one in `$where`: `this.a > 1`, `return this.a > 1`.
+  /// Compiles a function, or a `$where` shorthand such as `this.a > 1` or `return this.a > 1`.
   func run(_ source: String) throws(EngineError) -> ScriptFunction {
     let shell = shell
     let function = try compile(source, shell)

@@ -1,7 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// `EJSON`: Extended JSON in and out.
+/// The `EJSON` global, which converts to and from Extended JSON.
 extension Shell {
   func makeEJSON() -> ScriptObject {
     let ejson = ScriptObject(in: realm)
@@ -9,7 +9,7 @@ extension Shell {
       to: ejson,
       [
         "stringify": { [unowned self] call throws(ScriptFault) in
-          // The options may take the place of the replacer or of the indentation.
+          // The options may be passed in the position of the replacer or of the indentation.
           let position = (1...3).first {
             call[$0].object.map { !$0.isCallable && !$0.isArray } ?? false
           }
@@ -60,7 +60,7 @@ extension Shell {
     return try isRelaxed(options) ? try script(value) : try wrappingNumbers(value)
   }
 
-  /// With `Int32` and `Double` objects, so that a number keeps its type when it is stored.
+  /// Wraps numbers in `Int32` and `Double` objects, so that they keep their types when stored.
   private func wrappingNumbers(_ value: BSONValue) throws(ScriptFault) -> ScriptValue {
     try realm.checkDepth()
     if let elements = value.array {

@@ -1,7 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// Lines that are no JavaScript: `use shop`, `show dbs`, `it`.
+/// Shell helpers that are not JavaScript: `use shop`, `show dbs`, `it`.
 enum ShellCommand: Equatable {
   case use(String)
   case show(String)
@@ -13,7 +13,7 @@ enum ShellCommand: Equatable {
     {
       return nil
     }
-    // A command is short, and stands alone; what is above it may be a comment.
+    // A shell helper is short and is the only statement, but comments may precede it.
     let start = text.withUnsafeBufferPointer { text in
       var lexer = ScriptLexer(text)
       return lexer.next().range.lowerBound
@@ -95,7 +95,7 @@ extension DocumentSession {
     .written(lines.map { $0 + "\n" }.joined(), then: nil)
   }
 
-  /// `8.00 KiB`, right-aligned as mongosh does.
+  /// Formats a size such as `8.00 KiB`, right-aligned as in mongosh.
   private static func sizeText(_ sizeBytes: Int) -> String {
     var (value, unit) = (Double(sizeBytes), "B")
     for next in ["KiB", "MiB", "GiB", "TiB"] where value >= 1024 {
@@ -107,14 +107,14 @@ extension DocumentSession {
 }
 
 extension Shell {
-  /// `use NAME`, and what it says.
+  /// Runs `use NAME` and returns its message.
   func switchDatabase(_ name: String) throws(ScriptFault) -> String {
     let isSame = current?.name == name
     do throws(EngineError) { try use(name) } catch { throw refusal(error) }
     return isSame ? "already on db \(name)" : "switched to db \(name)"
   }
 
-  /// All databases by name, with what they take.
+  /// The name and on-disk size of every database.
   func databaseSizes() throws(ScriptFault) -> [(name: String, sizeBytes: Int)] {
     let reply = try run(["listDatabases": 1], in: "admin")
     return (reply["databases"]?.array ?? []).compactMap { entry in
@@ -123,7 +123,7 @@ extension Shell {
     }
   }
 
-  /// Ends all connections of the session.
+  /// Closes all of the shell's connections.
   func close() {
     for session in sessions { engine.close(session.client) }
     sessions = []

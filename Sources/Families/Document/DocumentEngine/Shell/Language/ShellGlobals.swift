@@ -1,7 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// The names that a script finds beside the language's own.
+/// The globals that the shell adds to JavaScript's built-ins.
 enum ShellGlobals {
   static let names: [String] =
     Array(Shell.classNames.keys) + [
@@ -14,7 +14,7 @@ enum ShellGlobals {
 }
 
 extension Shell {
-  /// What a name stands for when a script first uses it; nil for all others.
+  /// Creates a shell global on first use; returns nil for an unknown name.
   func makeGlobal(_ name: String) throws(ScriptFault) -> ScriptValue? {
     if let type = Self.classNames[name] { return prototype(type).own("constructor") }
     switch name {
@@ -40,7 +40,7 @@ extension Shell {
     }
   }
 
-  // Output.
+  // MARK: - Output functions
 
   private func outputFunction(_ name: String) -> ScriptObject? {
     switch name {
@@ -62,7 +62,7 @@ extension Shell {
     }
   }
 
-  // Values.
+  // MARK: - Value constructors
 
   private func valueFunction(_ name: String) -> ScriptObject? {
     switch name {
@@ -127,7 +127,7 @@ extension Shell {
     }
   }
 
-  // The shell itself.
+  // MARK: - Shell functions
 
   private func shellFunction(_ name: String) -> ScriptObject? {
     switch name {

@@ -4,7 +4,8 @@ import JavaScript
 /// `new GridFSBucket(db)`: files in the collections `fs.files` and `fs.chunks`.
 ///
 /// **Source:** MongoDB specification "GridFS".
-/// **Differs:** a file goes in and out as one value, as scripts have no streams.
+/// **Differs:** a file is uploaded and downloaded as a single value, because scripts have no
+/// streams.
 final class BucketObject: HostObject {
   static let chunkSizeBytes = 255 << 10
 

@@ -1,8 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// Writes that are collected and then run together: `bulkWrite([…])` and
-/// `initializeOrderedBulkOp()`.
+/// A batch of queued writes, for `bulkWrite([…])` and `initializeOrderedBulkOp()`.
 final class BulkObject: HostObject {
   private enum Kind: String { case insert, update, delete }
 
@@ -16,7 +15,7 @@ final class BulkObject: HostObject {
   private var operations: [Operation] = []
   private var insertedIDs: [(index: Int, id: BSONValue)] = []
   private var hasRun = false
-  /// What the next operation of `find(…)` is about.
+  /// The filter and options set by `find(…)`, which apply to the next queued update or delete.
   private var condition: BSONDocument = [:]
   private var shell: Shell { collection.shell }
 
@@ -34,7 +33,7 @@ final class BulkObject: HostObject {
 
   let className = "Bulk"
 
-  /// What is waiting, by kind.
+  /// Provides `nInsertOps`, `nUpdateOps` and `nRemoveOps`: the queued operations of each kind.
   func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue? {
     let kinds: [String: Kind] = [
       "nInsertOps": .insert, "nUpdateOps": .update, "nRemoveOps": .delete,
@@ -50,7 +49,7 @@ final class BulkObject: HostObject {
     operations.append(Operation(kind: .insert, statement: .document(document)))
   }
 
-  /// One operation of `bulkWrite`: `{updateOne: {filter: …, update: …}}`.
+  /// Queues one `bulkWrite` operation, such as `{updateOne: {filter: …, update: …}}`.
   func add(_ value: ScriptValue) throws(ScriptFault) {
     guard case .object(let object) = value, let name = shell.realm.ownNames(of: object).first,
       case .object(let details) = try shell.realm.get(object, name)
@@ -91,7 +90,7 @@ final class BulkObject: HostObject {
     operations.append(Operation(kind: kind, statement: .document(statement)))
   }
 
-  /// Runs everything; neighbours of one kind go together.
+  /// Runs all queued operations, sending consecutive ones of the same kind as one command.
   func execute(options: BSONDocument) throws(ScriptFault) -> ScriptValue {
     guard !hasRun, !operations.isEmpty else {
       throw shell.refusal(
@@ -130,7 +129,7 @@ final class BulkObject: HostObject {
     throw fault
   }
 
-  // The old form.
+  // MARK: - Legacy Bulk API
 
   private static func this(_ call: Invocation) throws(ScriptFault) -> BulkObject {
     guard let bulk = call.this.object?.host as? BulkObject else {
@@ -139,7 +138,7 @@ final class BulkObject: HostObject {
     return bulk
   }
 
-  /// Adds what `find(…)` was followed by.
+  /// Builds a method that queues an update or delete for the preceding `find(…)`.
   private static func change(_ kind: Kind, _ fields: BSONDocument) -> NativeFunction {
     { call throws(ScriptFault) in
       let bulk = try this(call)
@@ -187,7 +186,7 @@ final class BulkObject: HostObject {
   }
 }
 
-/// What a row of writes did.
+/// The accumulated result of a bulk write.
 private struct BulkResult {
   private var inserted = 0
   private var matched = 0

@@ -1,15 +1,15 @@
 import EngineAPI
 import JavaScript
 
-/// Methods on indexes and on the collection as a whole.
+/// Collection methods for indexes, DDL and statistics.
 extension CollectionObject {
-  /// `age_1_name_-1`
+  /// The default name of an index, such as `age_1_name_-1`.
   static func indexName(_ keys: BSONDocument) -> String {
     keys.map { name, value in "\(name)_\(value.text ?? NumberText.text(of: value.double ?? 0))" }
       .joined(separator: "_")
   }
 
-  /// Keys as they may be given: an object, or one field's name.
+  /// Converts an argument to a key pattern. It is either an object or a single field name.
   private func keys(_ value: ScriptValue) throws(ScriptFault) -> BSONDocument {
     if case .string(let name) = value { return [name: 1] }
     guard case .object(let object) = value else {
@@ -101,7 +101,7 @@ extension CollectionObject {
             collection.database.connection)
           return .boolean(true)
         } catch {
-          // A collection that is not there is dropped.
+          // Dropping a collection that does not exist succeeds.
           if error.code == ErrorCode.namespaceNotFound.name { return .boolean(true) }
           throw collection.shell.refusal(error)
         }
@@ -131,7 +131,7 @@ extension CollectionObject {
     ]
   }
 
-  // What a collection tells of itself.
+  // MARK: - Statistics
 
   private func statistic(_ field: String) throws(ScriptFault) -> ScriptValue {
     .number(try run(["collStats": .string(name)])[field]?.double ?? 0)

@@ -1,9 +1,10 @@
 import EngineAPI
 import JavaScript
 
-/// Methods that change documents.
+/// Collection methods that insert, update and delete documents.
 extension CollectionObject {
-  /// A document to insert, its `_id` first; one without gets an id, as does the script's object.
+  /// Encodes a document for insertion. A missing `_id` is generated, stored first, and also set on
+  /// the script's object.
   func withID(_ object: ScriptObject) throws(ScriptFault) -> (BSONDocument, id: BSONValue) {
     let document = try shell.document(object)
     if let id = document["_id"] { return (document, id) }
@@ -24,7 +25,7 @@ extension CollectionObject {
     return (writer.finish(), id)
   }
 
-  /// Runs a write command and throws what went wrong with its only write.
+  /// Runs a command with a single write, and throws its write error, if any.
   func write(_ command: BSONDocument) throws(ScriptFault) -> BSONDocument {
     let reply = try run(command)
     if let fault = reply["writeErrors"]?.array?.first?.document {
@@ -33,7 +34,7 @@ extension CollectionObject {
     return reply
   }
 
-  /// What an update answers that has inserted nothing.
+  /// The result of an update that did not upsert.
   static func result(matched: Int, modified: Int) -> BSONDocument {
     [
       "acknowledged": true, "insertedId": .null, "matchedCount": .integer(matched),
@@ -45,8 +46,8 @@ extension CollectionObject {
     "writeConcern", "comment", "let", "ordered", "bypassDocumentValidation", "maxTimeMS",
   ]
 
-  /// What an update or a deletion says of itself: `{q: …, u: …, multi: …}` with its options; those
-  /// of the whole command go there.
+  /// Builds an update or delete statement, `{q: …, u: …, multi: …}`, with its options.
+  /// Command-level options are added to `command` instead.
   func statement(_ fields: BSONDocument, _ options: BSONDocument, into command: inout BSONDocument)
     -> BSONValue
   {
@@ -121,7 +122,7 @@ extension CollectionObject {
       try shell.script(["acknowledged": true, "insertedIds": .document(ids)]))
   }
 
-  /// The command that inserts documents, with their ids as the answer lists them.
+  /// Builds the `insert` command, and the `insertedIds` document for its result.
   private func insertion(of given: ScriptObject) throws(ScriptFault)
     -> (command: BSONDocument, ids: BSONDocument, count: Int)
   {
@@ -212,7 +213,7 @@ extension CollectionObject {
       try shell.script(["acknowledged": true, "deletedCount": reply["n"] ?? 0]))
   }
 
-  // One document, changed and given back.
+  // MARK: - findAndModify
 
   static var replacing: KeyValuePairs<String, NativeFunction> {
     [
@@ -284,7 +285,7 @@ extension CollectionObject {
 }
 
 extension Shell {
-  /// The server takes both forms, so only the client can notice that one was meant for the other.
+  /// The server accepts both updates and replacements, so only the client can detect a mix-up.
   func check(_ update: BSONValue, isReplacement: Bool) throws(ScriptFault) {
     let hasOperators = update.array != nil || update.document?.firstName?.hasPrefix("$") == true
     guard hasOperators == isReplacement else { return }

@@ -1,6 +1,7 @@
 import JavaScript
 
-/// `db.users`: its methods, and `db.system.users` as `db.system` with a name more.
+/// A collection object such as `db.users`. An unknown property extends the name, as in
+/// `db.system.users`.
 final class CollectionObject: HostObject {
   let database: DatabaseObject
   let name: String
@@ -33,7 +34,7 @@ final class CollectionObject: HostObject {
     return collection
   }
 
-  /// A method that runs a command, its first field the collection's name.
+  /// Builds a method that runs a command whose first field is the collection name.
   static func command(
     _ name: String,
     _ add: @escaping (Invocation, Shell, inout BSONDocument) throws(ScriptFault) -> Void
@@ -50,7 +51,7 @@ final class CollectionObject: HostObject {
     [reading, writing, replacing, defining, telling, filing, refusing]
   }
 
-  // Reading.
+  // MARK: - Read methods
 
   func findCommand(_ call: Invocation) throws(ScriptFault) -> BSONDocument {
     var command: BSONDocument = ["find": .string(name), "filter": try shell.filter(call[0])]
@@ -146,7 +147,7 @@ final class CollectionObject: HostObject {
 }
 
 extension Shell {
-  /// The condition of a query; without one, all documents.
+  /// Converts an argument to a query filter. A missing argument matches all documents.
   func filter(_ value: ScriptValue) throws(ScriptFault) -> BSONValue {
     switch value {
     case .undefined, .null, .absent: return [:]
@@ -171,7 +172,7 @@ extension Shell {
     .object(realm.object(of: cursor, prototype: prototype(.cursor)))
   }
 
-  /// The arguments that a method can't do without.
+  /// Returns a required object argument, or throws if it is missing.
   func needObject(_ call: Invocation, _ index: Int, _ method: String) throws(ScriptFault)
     -> ScriptObject
   {

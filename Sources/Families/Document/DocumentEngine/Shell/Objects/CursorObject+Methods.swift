@@ -9,7 +9,7 @@ extension CursorObject {
     return cursor
   }
 
-  /// A method that sets an option of the query and gives the cursor back.
+  /// Builds a method that sets a query option and returns the cursor for chaining.
   private static func option(_ name: String) -> NativeFunction {
     { call throws(ScriptFault) in
       let cursor = try this(call)
@@ -18,7 +18,7 @@ extension CursorObject {
     }
   }
 
-  /// The same for an option that is on.
+  /// Builds a chainable method for a Boolean option, which is true if there is no argument.
   private static func flag(_ name: String) -> NativeFunction {
     { call throws(ScriptFault) in
       try this(call).set(name, .bool(call.count == 0 || call[0].isTrue))
@@ -148,7 +148,7 @@ extension CursorObject {
     ]
   }
 
-  /// `count()` leaves `skip` and `limit` out, `size()` does not.
+  /// `count()` ignores `skip` and `limit`; `size()` applies them.
   private static func count(_ call: Invocation, isLimited: Bool) throws(ScriptFault) -> ScriptValue
   {
     let cursor = try this(call)

@@ -1,24 +1,25 @@
 import EngineAPI
 import JavaScript
 
-/// A query that runs when its first document is asked for, and fetches batch after batch.
+/// A lazy cursor: the query runs when the first document is requested, and results arrive in
+/// batches.
 final class CursorObject: HostObject {
   let database: DatabaseObject
-  /// `find` or `aggregate`, with what methods have added.
+  /// The `find` or `aggregate` command, with the options that cursor methods have added.
   private(set) var command: BSONDocument
   private var documents: ArraySlice<BSONDocument> = []
-  /// What the server calls the rest; 0 if there is none.
+  /// The server's cursor ID; 0 if the server has no more results.
   private var id: Int64 = 0
   private var namespace = ""
   private var hasRun = false
   private(set) var isClosed = false
-  /// What `map()` makes of each document.
+  /// The functions passed to `map()`, applied to each document in order.
   private var transforms: [ScriptValue] = []
-  /// New documents may come after the last.
+  /// Whether the cursor is tailable, so that new documents may arrive after the last one.
   private(set) var isTailing = false
-  /// Where a change stream stands behind all that has been fetched.
+  /// A change stream's resume token after the last fetched batch (`postBatchResumeToken`).
   private var fetchedToken: BSONDocument?
-  /// Where it stands behind the last change that was taken.
+  /// The resume token of the last change event returned to the caller.
   private var takenToken: BSONDocument?
   var shell: Shell { database.shell }
 
@@ -32,7 +33,7 @@ final class CursorObject: HostObject {
 
   var isFind: Bool { command.firstName == "find" }
 
-  /// Sets an option of the query.
+  /// Sets a query option. Throws if the query has already run.
   func set(_ name: String, _ value: BSONValue) throws(ScriptFault) {
     guard !hasRun else {
       throw shell.refusal(
@@ -52,19 +53,19 @@ final class CursorObject: HostObject {
 
   var isTransformed: Bool { !transforms.isEmpty }
 
-  // Fetching.
+  // MARK: - Fetching
 
-  /// The next document as it is stored; nil after the last.
+  /// The next document, without `map()` applied; nil after the last one.
   func nextDocument() throws(ScriptFault) -> BSONDocument? {
     guard try hasNext(), let next = documents.popFirst() else { return nil }
     if isTailing { takenToken = next["_id"]?.document }
     return next
   }
 
-  /// What `resumeAfter` takes to go on from here.
+  /// The token to pass as `resumeAfter` to resume from the current position.
   var resumeToken: BSONDocument? { documents.isEmpty ? fetchedToken : takenToken }
 
-  /// Whether another document is at hand, fetching a batch if none is.
+  /// Whether another document is available. Fetches a batch if the buffer is empty.
   func hasNext() throws(ScriptFault) -> Bool {
     if !documents.isEmpty { return true }
     if !hasRun {
@@ -86,7 +87,7 @@ final class CursorObject: HostObject {
     fetchedToken = batch.resumeToken
   }
 
-  /// Takes the documents of an answer out of it.
+  /// Buffers the documents of a reply, and records its cursor ID.
   private func take(_ reply: BSONDocument, _ field: String) {
     var batch: [BSONDocument] = []
     reply.withView { view in
@@ -97,7 +98,7 @@ final class CursorObject: HostObject {
       }
       id = Int64(cursor.field("id")?.value.integer ?? 0)
       fetchedToken = cursor.field("postBatchResumeToken")?.value.document
-      // Only who asks for more has to say where.
+      // The namespace is needed only for `getMore`.
       guard id != 0, let name = cursor.field("ns")?.string else { return }
       namespace = String(name.drop { $0 != "." }.dropFirst())
     }
@@ -113,7 +114,7 @@ final class CursorObject: HostObject {
     return result
   }
 
-  /// The next document for the script, as `map()` wants it.
+  /// The next document as a script value, with the `map()` functions applied.
   func next() throws(ScriptFault) -> ScriptValue? {
     guard let document = try nextDocument() else { return nil }
     var value = ScriptValue.object(try shell.script(document))
@@ -138,10 +139,10 @@ final class CursorObject: HostObject {
     { [self] () throws(ScriptFault) in try next() }
   }
 
-  // What makes cursors.
+  // MARK: - Creating cursors
 
-  /// `aggregate([…], options)`, or stages one by one.
-  /// - Parameter name: of the collection; `1` for a pipeline without one.
+  /// Implements `aggregate([…], options)`. The stages may also be passed as separate arguments.
+  /// - Parameter name: the collection name, or `1` for a database-level pipeline.
   static func aggregation(_ call: Invocation, _ database: DatabaseObject, _ name: String)
     throws(ScriptFault) -> ScriptValue
   {
@@ -174,13 +175,13 @@ final class CursorObject: HostObject {
           try database.run(["explain": .document(command), "verbosity": .string(verbosity)])))
     }
     let made = CursorObject(database, command)
-    // A pipeline that writes does so though nobody asks for its documents.
+    // A pipeline that ends in `$out` or `$merge` runs at once, even if its cursor is never read.
     let last = stages.last?.document?.names.first
     if last == "$out" || last == "$merge" { _ = try made.hasNext() }
     return shell.cursor(made)
   }
 
-  /// `watch()`: what changes from here on.
+  /// Implements `watch()`: opens a change stream.
   static func changes(_ call: Invocation, _ database: DatabaseObject, _ collection: String?)
     throws(ScriptFault) -> ScriptValue
   {
@@ -203,17 +204,17 @@ final class CursorObject: HostObject {
         "pipeline", .array([["$changeStream": .document(options.remainder())]] + stages))
     }
     let cursor = CursorObject(database, command, isTailing: true)
-    // Changes count from now, not from the first look.
+    // Open the stream now, so that it includes changes made before the first read.
     _ = try cursor.hasNext()
     return shell.cursor(cursor)
   }
 }
 
-/// The documents of a cursor as an answer, some at a time.
+/// A cursor's documents as a statement result, delivered in batches.
 final class CursorDocuments: DocumentSource {
   private let cursor: CursorObject
 
-  /// - Throws: what is wrong with the query: it runs now.
+  /// - Throws: any query error, because the query runs here.
   init(_ cursor: CursorObject) throws(ScriptFault) {
     self.cursor = cursor
     _ = try cursor.hasNext()
@@ -223,7 +224,7 @@ final class CursorDocuments: DocumentSource {
     do throws(ScriptFault) {
       var values: [EngineAPI.Value] = []
       while values.count < Shell.batchCount, let next = try nextValue() { values.append(next) }
-      // Known before anybody asks whether more follows.
+      // Prefetch, so that the caller can check whether more results follow.
       if !cursor.isTailing { _ = try cursor.hasNext() }
       return values.isEmpty ? nil : values
     } catch {

@@ -1,6 +1,6 @@
 import JavaScript
 
-/// `db`: its methods, and a collection for every other name.
+/// The `db` object. Any property that is not one of its methods is a collection.
 final class DatabaseObject: HostObject {
   unowned let shell: Shell
   let name: String
@@ -21,7 +21,7 @@ final class DatabaseObject: HostObject {
     Self.isOfLanguage(name) ? nil : .object(collection(name))
   }
 
-  /// What the language itself asks every object for is no collection.
+  /// Whether a name is reserved, such as `then` or `toJSON`, and so is never a collection name.
   static func isOfLanguage(_ name: String) -> Bool {
     switch name {
     case "then", "toJSON", "constructor", "length": true
@@ -31,7 +31,7 @@ final class DatabaseObject: HostObject {
 
   func collection(_ name: String) -> ScriptObject {
     if let known = collections[name] { return known }
-    // Names that a script makes up in a loop are not kept.
+    // Bound the cache, in case a script generates collection names in a loop.
     if collections.count > 1000 { collections = [:] }
     let made = shell.realm.object(
       of: CollectionObject(self, name: name), prototype: shell.prototype(.collection))
@@ -43,7 +43,7 @@ final class DatabaseObject: HostObject {
     try shell.run(command, in: name, connection)
   }
 
-  /// The documents of a cursor that fits into its first batch.
+  /// Runs a command that returns a cursor, and reads all of its documents.
   func list(_ command: BSONDocument) throws(ScriptFault) -> [BSONDocument] {
     let cursor = CursorObject(self, command)
     return try cursor.rest()
@@ -56,7 +56,7 @@ final class DatabaseObject: HostObject {
     return database
   }
 
-  /// A method that runs a command and gives the whole reply.
+  /// Builds a method that runs a command and returns the whole reply.
   private static func command(
     _ make: @escaping (Invocation, DatabaseObject) throws(ScriptFault) -> BSONDocument
   ) -> NativeFunction {
@@ -67,7 +67,7 @@ final class DatabaseObject: HostObject {
     }
   }
 
-  /// The same in the database `admin`.
+  /// Builds a method that runs a command in the `admin` database and returns the whole reply.
   private static func adminCommand(
     _ make: @escaping (Invocation, DatabaseObject) throws(ScriptFault) -> BSONDocument
   ) -> NativeFunction {
@@ -266,7 +266,7 @@ final class DatabaseObject: HostObject {
 }
 
 extension Shell {
-  /// A command as `runCommand` takes it: a document, or a name with options.
+  /// Converts the arguments of `runCommand`: a command document, or a command name with options.
   func command(_ value: ScriptValue, _ options: ScriptValue) throws(ScriptFault) -> BSONDocument {
     if case .string(let name) = value {
       var command: BSONDocument = [name: 1]
@@ -281,7 +281,7 @@ extension Shell {
     return command
   }
 
-  /// `{user: "ann", …}` becomes `{createUser: "ann", …}`.
+  /// Turns a field into the command name: `{user: "ann", …}` becomes `{createUser: "ann", …}`.
   fileprivate func naming(_ command: String, _ field: String, _ value: ScriptValue)
     throws(ScriptFault) -> BSONDocument
   {

@@ -1,7 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// `db.getMongo()`, `new Mongo()`: the server that all databases are on.
+/// The server connection object returned by `db.getMongo()` and `new Mongo()`.
 final class ConnectionObject: HostObject {
   private let shell: Shell
   private let connection: Connection
@@ -20,11 +20,11 @@ final class ConnectionObject: HostObject {
 
   func inspected(in realm: Realm) -> String? { "mongodb://loupe" }
 
-  /// Says something for all commands that follow.
+  /// Sets a default field for all later commands, or removes it if `value` is nil.
   private func set(_ field: String, _ value: BSONValue?) {
     connection.defaults.removeAll { $0.field == field }
     if let value { connection.defaults.append((field, value)) }
-    // What runs without a script knows none of it.
+    // Invalidate the fast path, which does not apply connection defaults.
     shell.calls.forget()
   }
 
@@ -103,7 +103,7 @@ final class ConnectionObject: HostObject {
   }
 }
 
-/// `db.users.explain().find(…)`: the plan in place of the answer.
+/// The result of `db.users.explain()`. Its methods return the query plan instead of the result.
 final class ExplainableObject: HostObject {
   private let collection: CollectionObject
   private let verbosity: String
@@ -122,7 +122,7 @@ final class ExplainableObject: HostObject {
 
   let className = "Explainable"
 
-  /// A method that makes a command and has it explained.
+  /// Builds a method that wraps its command in `explain`.
   private static func explaining(
     _ make: @escaping (Invocation, CollectionObject) throws(ScriptFault) -> BSONDocument
   ) -> NativeFunction {
@@ -173,7 +173,7 @@ final class ExplainableObject: HostObject {
   }
 }
 
-/// `db.users.getPlanCache()`
+/// The object returned by `db.users.getPlanCache()`.
 final class PlanCacheObject: HostObject {
   private let collection: CollectionObject
 
@@ -217,7 +217,7 @@ final class PlanCacheObject: HostObject {
 }
 
 extension Shell {
-  /// What `readPref(mode, tags)` asks for.
+  /// Converts the arguments of `readPref(mode, tags)` to a `$readPreference` document.
   func readPreference(_ call: Invocation) throws(ScriptFault) -> BSONValue {
     let modes = ReadPreference.allCases.map(\.rawValue)
     guard case .string(let mode) = call[0], modes.contains(mode) else {

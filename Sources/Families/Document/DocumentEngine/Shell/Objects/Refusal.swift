@@ -1,6 +1,6 @@
 import JavaScript
 
-/// Methods of mongosh for what is not here: each says so by its name.
+/// Stubs for mongosh methods that Loupe does not support. Each throws an error that names it.
 enum Refusal {
   static let sharding = "use \\topology to shard the data and to inspect the shards"
   static let searchIndexes = "search indexes need MongoDB Atlas; use $text with a text index"
@@ -15,7 +15,7 @@ enum Refusal {
     }
   }
 
-  /// `db.help()` and its kin.
+  /// Implements `db.help()` and the other `help()` methods.
   static var help: NativeFunction {
     { call throws(ScriptFault) in
       try call.realm.write(line: "\\help lists all methods; \\help NAME describes one")
@@ -64,7 +64,7 @@ extension ReplicaSetObject {
 }
 
 extension DatabaseObject {
-  /// A method that hands its arguments on to a command with its name, in the order of some fields.
+  /// Builds a method that runs the command `name`, passing its arguments as `fields`, in order.
   private static func access(_ name: String, _ fields: [String] = []) -> NativeFunction {
     { call throws(ScriptFault) in
       let database = try this(call)
@@ -78,7 +78,7 @@ extension DatabaseObject {
     }
   }
 
-  /// Users and roles.
+  /// Methods that manage users and roles.
   static var accessing: KeyValuePairs<String, NativeFunction> {
     [
       "changeUserPassword": access("updateUser", ["pwd"]),

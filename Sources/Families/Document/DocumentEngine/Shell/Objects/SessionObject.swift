@@ -1,7 +1,8 @@
 import EngineAPI
 import JavaScript
 
-/// `db.getMongo().startSession()`: a connection of its own, with transactions.
+/// A session from `db.getMongo().startSession()`. It has its own connection and can run
+/// transactions.
 final class SessionObject: HostObject {
   let shell: Shell
   let connection: Connection
@@ -76,7 +77,7 @@ final class SessionObject: HostObject {
     connection.startTransaction()
   }
 
-  /// Ends the connection; its open transaction is taken back.
+  /// Ends the session and aborts its open transaction.
   func close() {
     hasEnded = true
     shell.engine.close(connection.client)

@@ -1,9 +1,9 @@
 import EngineAPI
 
-/// Finds what a chain of members and calls leads to, without running it:
-/// `db.users.find({a: 1}).` is a cursor.
+/// Infers the type of a chain of properties and calls without running it: `db.users.find({a: 1}).`
+/// is a cursor.
 struct ChainReader {
-  /// What methods a place has.
+  /// The type of an expression, which determines its methods.
   enum Kind: Equatable {
     case database
     case collection(String)
@@ -11,7 +11,7 @@ struct ChainReader {
     /// The value of a variable.
     case value(String)
 
-    /// The group of its methods in the manual.
+    /// The manual's group for the methods of this type.
     var group: String? {
       switch self {
       case .database: "database"
@@ -26,7 +26,7 @@ struct ChainReader {
 
   private(set) var type: Kind?
 
-  /// - Parameter text: all that stands before the last dot.
+  /// - Parameter text: the input before the last dot.
   init(_ text: String, _ session: DocumentSession) {
     for part in Self.parts(of: text) {
       guard let next = Self.type(behind: type, part, session) else {
@@ -40,11 +40,11 @@ struct ChainReader {
   private struct Part {
     var name: String
     var isCall = false
-    /// The text of a call's only argument.
+    /// The call's argument, if it is a single string literal.
     var argument: String?
   }
 
-  /// The names at the end of a text that belong together, brackets between them skipped.
+  /// Splits the dotted chain at the end of `text` into names, skipping bracketed arguments.
   private static func parts(of text: String) -> [Part] {
     var parts: [Part] = []
     var rest = Array(text.utf8)[...]
@@ -70,7 +70,8 @@ struct ChainReader {
     }
   }
 
-  /// Steps back over `( … )`. Brackets in texts are rare enough to be counted, too.
+  /// Skips backward over `( … )`. Brackets inside string literals are rare, so they get no special
+  /// handling.
   private static func skipGroup(_ rest: inout ArraySlice<UInt8>) -> Bool {
     var depth = 0
     while let last = rest.popLast() {

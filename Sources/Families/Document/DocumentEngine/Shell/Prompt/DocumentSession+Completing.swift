@@ -1,9 +1,9 @@
 import EngineAPI
 import JavaScript
 
-/// What Tab offers: databases, collections, methods, operators, and fields that documents have.
+/// Tab completion for databases, collections, methods, operators and field names.
 extension DocumentSession {
-  /// Documents that are looked at for the names of their fields.
+  /// The number of documents sampled for field names.
   private static let sampleCount = 50
 
   func completions(in text: String, at offset: Int) -> CompletionList {
@@ -73,7 +73,7 @@ extension DocumentSession {
     }
   }
 
-  // Within an object.
+  // MARK: - Completion inside an object literal
 
   /// The collection whose method's arguments are being typed.
   private func collectionAround(_ head: String) -> String? {
@@ -86,7 +86,7 @@ extension DocumentSession {
     return nil
   }
 
-  /// Behind `{` or `,`, with blanks between.
+  /// Whether the cursor is at a key: after `{`, `,` or a quotation mark, ignoring whitespace.
   private func isAtKey(_ head: String) -> Bool {
     let last = head.last { !$0.isWhitespace }
     return last == "{" || last == "," || last == "\"" || last == "'"
@@ -103,7 +103,7 @@ extension DocumentSession {
     return types.map { .init($0.key, summary: $0.value) }
   }
 
-  /// Stages in a pipeline, changes in an update, conditions elsewhere.
+  /// Offers stages in a pipeline, update operators in an update, and query operators elsewhere.
   private func operators(in head: String) -> [CompletionList.Candidate] {
     let callee = head.lastIndex(of: "(").map { head[..<$0] } ?? head[...]
     let depth = head.count { $0 == "{" } - head.count { $0 == "}" }
@@ -116,7 +116,7 @@ extension DocumentSession {
   }
 }
 
-/// Operators that Tab offers.
+/// The operator names offered by tab completion.
 enum OperatorNames {
   static let conditions = [
     "$eq", "$ne", "$gt", "$gte", "$lt", "$lte", "$in", "$nin", "$and", "$or", "$nor", "$not",

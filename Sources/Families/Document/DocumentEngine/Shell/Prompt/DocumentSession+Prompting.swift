@@ -1,9 +1,9 @@
 import EngineAPI
 import JavaScript
 
-/// What the prompt shows while something is typed.
+/// Prompt support: the current database, syntax highlighting and argument hints.
 extension DocumentSession: Prompting {
-  /// The database, unless it is the one that a session begins in.
+  /// The current database in brackets, unless it is the default, `test`.
   var promptMark: String {
     guard let name = shell.current?.name, name != "test" else { return "" }
     return "[\(name)]"

@@ -1,9 +1,9 @@
 import EngineAPI
 import JavaScript
 
-/// The constructors of BSON's types: `ObjectId()`, `NumberLong("5")`, `UUID()`.
+/// The constructors of BSON types, such as `ObjectId()`, `NumberLong("5")` and `UUID()`.
 extension Shell {
-  /// The methods of a type's values; made when the first is.
+  /// The prototype of a BSON type, created on first use.
   func prototype(_ type: BSONClass) -> ScriptObject {
     if let known = classes[type] { return known }
     let made = ScriptObject(in: realm)
@@ -46,7 +46,7 @@ extension Shell {
     }
   }
 
-  /// The other names of constructors, of the old shell and of the new one.
+  /// Constructor names, including the aliases of the legacy shell and mongosh.
   static let classNames: [String: BSONClass] = [
     "ObjectId": .objectID, "ObjectID": .objectID, "Long": .long, "NumberLong": .long,
     "Int32": .int32, "NumberInt": .int32, "Double": .double, "NumberDouble": .double,
@@ -98,7 +98,7 @@ extension Shell {
     ]
   }
 
-  // ObjectId.
+  // MARK: - ObjectId
 
   private static var objectIDMethods: KeyValuePairs<String, NativeFunction> {
     [
@@ -149,7 +149,7 @@ extension Shell {
     realm.throwing(EngineError("BSONError", .usage, message), named: "BSONError")
   }
 
-  // Numbers.
+  // MARK: - Numbers
 
   private static var numberMethods: KeyValuePairs<String, NativeFunction> {
     [
@@ -211,7 +211,7 @@ extension Shell {
     return Int64(exactly: number) ?? (number.isNaN ? 0 : number < 0 ? .min : .max)
   }
 
-  /// As 64-bit integers do it: what does not fit wraps around.
+  /// Applies a 64-bit integer operation, wrapping on overflow.
   private static func arithmetic(
     _ call: Invocation, divides: Bool = false,
     _ apply: (Int64, Int64) -> (partialValue: Int64, overflow: Bool)
@@ -272,7 +272,7 @@ extension Shell {
     return .binary(bytes, subtype: type)
   }
 
-  // What constructors make.
+  // Builds the BSON value for a constructor call.
 
   private func value(of type: BSONClass, _ call: Invocation) throws(ScriptFault) -> BSONValue {
     let given = call[0]
@@ -291,7 +291,7 @@ extension Shell {
         throw realm.unsupported("an unsigned Long is not supported")
       }
       if case .number(let high) = call[1] {
-        // The two halves, as the driver's own class takes them.
+        // The low and high 32 bits, as in the driver's `Long` constructor.
         return .int64(
           Int64(Int32(truncatingIfNeeded: Int64(exactly: high.rounded(.towardZero)) ?? 0)) << 32
             | Int64(

@@ -2,7 +2,7 @@ import DataFormats
 import EngineAPI
 import JavaScript
 
-/// A BSON value that scripts have no type for: `ObjectId('…')`, `Long('5')`.
+/// A BSON value with no JavaScript equivalent, such as `ObjectId('…')` or `Long('5')`.
 final class BSONScalar: HostObject {
   let value: BSONValue
 
@@ -12,7 +12,7 @@ final class BSONScalar: HostObject {
 
   func inspected(in realm: Realm) -> String? { text }
 
-  /// As mongosh writes it.
+  /// The value as mongosh prints it.
   var text: String {
     switch value {
     case .objectID(let id): "ObjectId('\(id.text)')"
@@ -35,7 +35,7 @@ final class BSONScalar: HostObject {
     }
   }
 
-  /// What operators make of it: numbers are numbers, so that `doc.views + 1` adds.
+  /// The primitive value for operators. Numeric types become numbers, so that `doc.views + 1` adds.
   func primitive(in realm: Realm) -> ScriptValue? {
     switch value {
     case .int64, .int32, .double, .decimal128: .number(value.double ?? .nan)
@@ -44,7 +44,7 @@ final class BSONScalar: HostObject {
     }
   }
 
-  /// What `toString()` gives.
+  /// The result of `toString()`.
   var plainText: String {
     switch value {
     case .objectID(let id): id.text
@@ -79,7 +79,7 @@ final class BSONScalar: HostObject {
     }
   }
 
-  /// What `JSON.stringify` writes for it.
+  /// The representation that `JSON.stringify` serializes.
   ///
   /// **Source:** js-bson 6. A class without `toJSON` is written with its data properties.
   var json: BSONValue {
@@ -106,7 +106,7 @@ final class BSONScalar: HostObject {
   }
 }
 
-/// The classes of such values, by the names that `instanceof` asks for.
+/// The BSON wrapper classes. The raw values are their constructor names, as used with `instanceof`.
 enum BSONClass: String {
   case objectID = "ObjectId"
   case long = "Long"

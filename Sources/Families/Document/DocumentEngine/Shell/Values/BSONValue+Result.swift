@@ -1,8 +1,8 @@
 import EngineAPI
 
-/// Between this engine's values and those that all families answer with.
+/// Converts BSON values to the result values that all engines share.
 extension BSONValue {
-  /// As an answer shows it: documents stay encoded.
+  /// The value as a result in which documents stay encoded.
   var answer: EngineAPI.Value {
     switch self {
     case .document(let document): .encoded(.init(document))
@@ -11,7 +11,7 @@ extension BSONValue {
     }
   }
 
-  /// With all its parts.
+  /// The value as a fully decoded result.
   var result: EngineAPI.Value {
     switch self {
     case .double(let number): .double(number)

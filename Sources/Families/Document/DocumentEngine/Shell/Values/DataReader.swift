@@ -1,12 +1,12 @@
 import JavaScript
 
-/// Reads arrays and objects of constants out of a script's text straight into BSON.
+/// Parses constant array and object literals in a script directly into BSON.
 ///
 ///     [{name: "Ann", age: 5}]  ─►  one pass, no tree  ─►  EncodedObject
 ///
-/// It gives up where it meets a name or an operator, and where scripts treat data in a way of their
-/// own: names that are numbers or come twice, `__proto__`, integers of other bases. Then the parser
-/// reads the text, with the same result.
+/// It bails out at an identifier or an operator, and where JavaScript has special rules: numeric or
+/// duplicate keys, `__proto__`, and non-decimal integers. The full parser then reads the text, with
+/// the same result.
 final class DataReader: LiteralReader {
   private unowned let shell: Shell
   private var buffer = DataScanner.Buffer()

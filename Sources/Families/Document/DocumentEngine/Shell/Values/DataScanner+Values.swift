@@ -1,6 +1,6 @@
 import JavaScript
 
-/// Values: texts, numbers and words.
+/// Scanning of strings, numbers and keyword literals.
 extension DataScanner {
   private static let powers: [Double] = [
     1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
@@ -35,7 +35,8 @@ extension DataScanner {
     return isAtWordEnd
   }
 
-  /// `nullable` is a name, `5n` another type, and `1.5.toFixed()` a call.
+  /// Whether the token ends here: `nullable` is an identifier, `5n` a BigInt, and `1.5.toFixed()` a
+  /// call.
   @inline(__always)
   private var isAtWordEnd: Bool {
     guard place < end else { return true }
@@ -44,7 +45,7 @@ extension DataScanner {
       && byte != UInt8(ascii: "\\")
   }
 
-  // Texts.
+  // MARK: - Strings
 
   private mutating func readText() -> Bool {
     let quote = text[place]
@@ -60,7 +61,7 @@ extension DataScanner {
     return true
   }
 
-  /// Reads a text that is not all plain ASCII, from behind its quote on.
+  /// Reads a string that is not plain ASCII, starting after its opening quote.
   private mutating func readAnyText(_ quote: UInt8) -> Bool {
     let first = place
     while place < end {
@@ -102,14 +103,14 @@ extension DataScanner {
     return true
   }
 
-  // Numbers.
+  // MARK: - Numbers
 
   private mutating func readNumber() -> BSONType? {
     let isNegative = skip(UInt8(ascii: "-"))
     let first = place
     var mantissa: UInt64 = 0
     let wholeCount = readDigits(&mantissa)
-    // `010` is eight.
+    // A leading zero means octal: `010` is 8.
     if wholeCount > 1, text[first] == UInt8(ascii: "0") { return nil }
     if wholeCount > 0, wholeCount < 10, isAtWordEnd, mantissa > 0 || !isNegative {
       let number = Int32(truncatingIfNeeded: mantissa)
@@ -130,7 +131,7 @@ extension DataScanner {
     guard isAtWordEnd else { return nil }
     var number: Double
     if isExact {
-      // Both are exact, so their quotient is rounded once, as it should be.
+      // Both operands are exact doubles, so the quotient is correctly rounded.
       number = scale == 0 ? Double(mantissa) : Double(mantissa) / Self.powers[scale]
     } else {
       let digits = UnsafeBufferPointer(start: text + first, count: place - first)
@@ -147,7 +148,7 @@ extension DataScanner {
     return .int32
   }
 
-  /// - Returns: how many there were.
+  /// - Returns: the number of digits read.
   @inline(__always)
   private mutating func readDigits(_ number: inout UInt64) -> Int {
     let first = place

@@ -1,19 +1,19 @@
 import EngineAPI
 
-/// One pass over a literal that turns it into BSON.
+/// A single-pass scanner that converts a literal to BSON.
 ///
 ///     {name: "Ann", age: 5}  ─►  size │ 02 name 0 │ 4 Ann 0 │ 10 age 0 │ 5 │ 0
 ///
-/// Each function that reads gives false, or no type, where the parser is to take over.
+/// Each read function returns false or nil to fall back to the full parser.
 struct DataScanner {
-  /// Memory that outlives a pass.
+  /// The output buffer, which is reused across scans.
   struct Buffer {
     private static let smallSizeBytes = 4096
 
     var memory = UnsafeMutableRawPointer.allocate(byteCount: smallSizeBytes, alignment: 8)
     var capacity = smallSizeBytes
 
-    /// Gives back what a large literal has needed.
+    /// Releases the buffer if a large literal grew it beyond `sizeBytesMax`.
     mutating func shrink(to sizeBytesMax: Int) {
       guard capacity > sizeBytesMax else { return }
       memory.deallocate()
@@ -21,23 +21,23 @@ struct DataScanner {
     }
   }
 
-  /// What is nested deeper, or has more names, is left to the parser.
+  /// Literals that are nested deeper, or have more keys, are left to the full parser.
   private static let depthMax = 100
   private static let nameCountMax = 64
   private static let sizeBytesMax = 1 << 29
-  /// More than any value has besides a text.
+  /// Spare buffer capacity, enough for any value other than a string.
   private static let reserveSizeBytes = 64
 
   let text: UnsafePointer<UInt8>
   let end: Int
   var place: Int
   private(set) var buffer: Buffer
-  /// Up to here the buffer is used.
+  /// The number of bytes used in the buffer.
   var count: Int
   private var depth = 0
   private(set) var deepest = 1
 
-  /// - Parameter start: what is before it in the buffer stays.
+  /// - Parameter start: the buffer offset at which output begins. Earlier bytes are preserved.
   init(
     _ text: UnsafePointer<UInt8>, _ range: Range<Int>, _ buffer: Buffer, behind start: Int = 0
   ) {
@@ -48,7 +48,7 @@ struct DataScanner {
     count = start
   }
 
-  // Writing.
+  // MARK: - Writing
 
   @inline(__always)
   mutating func reserve(_ sizeBytes: Int) {
@@ -77,7 +77,7 @@ struct DataScanner {
     count &+= 4
   }
 
-  /// Puts a number where room was left for it.
+  /// Backpatches a number at a reserved offset.
   @inline(__always)
   mutating func store(_ number: Int32, at offset: Int) {
     buffer.memory.storeBytes(of: number.littleEndian, toByteOffset: offset, as: Int32.self)
@@ -97,15 +97,15 @@ struct DataScanner {
       rest /= 10
       size += 1
     }
-    // A literal has fewer than 10^8 elements, as each takes two bytes of text at least.
+    // A literal has fewer than 10^8 elements, since each takes at least two bytes of text.
     buffer.memory.storeBytes(of: digits.littleEndian, toByteOffset: count, as: UInt64.self)
     count &+= size
   }
 
-  /// Copies plain ASCII up to a quote, eight bytes at once, and moves behind the quote.
+  /// Copies plain ASCII, eight bytes at a time, up to the closing quote, and skips the quote.
   ///
   /// **Source:** Bit Twiddling Hacks, "Determine if a word has a zero byte", and "less than n".
-  /// - Returns: false, with nothing moved, if anything else comes before the quote.
+  /// - Returns: false, without advancing, if any other byte precedes the quote.
   @inline(__always)
   mutating func copyPlain(to quote: UInt8) -> Bool {
     let (ones, tops): (UInt64, UInt64) = (0x0101_0101_0101_0101, 0x8080_8080_8080_8080)
@@ -139,7 +139,7 @@ struct DataScanner {
     return false
   }
 
-  // Reading.
+  // MARK: - Reading
 
   @inline(__always)
   mutating func skipBlanks() {
@@ -157,7 +157,7 @@ struct DataScanner {
     return true
   }
 
-  /// Reads an array or object from its opening bracket on.
+  /// Reads an array or object, starting at its opening bracket.
   mutating func readContainer() -> Bool {
     let isArray = text[place] == UInt8(ascii: "[")
     let close = UInt8(ascii: isArray ? "]" : "}")
@@ -176,7 +176,8 @@ struct DataScanner {
       guard place < end else { return false }
       reserve(0)
       let typePlace = count
-      // Whoever looks for names so far finds their end here.
+      // A placeholder for the type byte. It also terminates the document for the duplicate key
+      // check.
       put(UInt8(0))
       if isArray {
         put(index: index)
@@ -219,7 +220,7 @@ struct DataScanner {
     let name = UnsafeRawBufferPointer(start: buffer.memory + nameStart, count: size)
     var hash = size &* 31
     if size > 0 {
-      // Names that are numbers stand before the others; those with `#` are private.
+      // JavaScript orders numeric keys first, and names that start with `#` are private.
       if ASCII.isDigit(name[0]) || name[0] == UInt8(ascii: "#") { return false }
       hash ^= Int(name[0]) &* 7 ^ Int(name[size - 1]) &* 13 ^ Int(name[size / 2])
     }
@@ -232,7 +233,7 @@ struct DataScanner {
     return true
   }
 
-  /// Copies a name that is not all ASCII.
+  /// Copies a key that contains non-ASCII characters.
   private mutating func copyUnicodeName(to quote: UInt8) -> Bool {
     let first = place
     while place < end, text[place] != quote {
@@ -246,7 +247,7 @@ struct DataScanner {
     return true
   }
 
-  /// Letters of other languages are the parser's.
+  /// Accepts only ASCII; non-ASCII identifiers are left to the full parser.
   @inline(__always)
   static func isNamePart(_ byte: UInt8) -> Bool {
     ASCII.isLetter(byte) || ASCII.isDigit(byte) || byte == UInt8(ascii: "_")
@@ -258,7 +259,7 @@ struct DataScanner {
     return String(validating: bytes, as: UTF8.self) != nil
   }
 
-  /// Whether an object that begins at a place of the buffer has a name already.
+  /// Whether the object that starts at buffer offset `start` already has this key.
   private func isTaken(_ name: UnsafeRawBufferPointer, in start: Int) -> Bool {
     var elements = BSONElements(UnsafeRawPointer(buffer.memory + start))
     while let element = elements.next() {

@@ -1,25 +1,26 @@
 import EngineAPI
 import JavaScript
 
-/// A document or array that a script has and nobody has looked into: still in its encoded form.
+/// A script's document or array that stays in encoded form until a property is accessed.
 ///
 ///     insertMany([{…}, …])   literal ─► DataReader ─► EncodedObject ─► command
 ///     find().toArray()       reply ─────────────────► EncodedObject ─► screen
 ///
-/// A script that looks into it gets properties like those of any other object (``fill(_:)``).
+/// On first access, ``fill(_:)`` materializes its properties like those of any other object.
 final class EncodedObject: DeferredProperties {
-  /// The value, or one that it is a part of.
+  /// The encoded document that is, or contains, this value.
   private let whole: BSONDocument
-  /// Where it begins in the whole.
+  /// The byte offset of this value in `whole`.
   private let start: Int
   private let type: BSONType
   private unowned let shell: Shell
-  /// How many levels it has, if encoding what a script sees of it gives the same bytes; nil if not.
+  /// The nesting depth, if a round trip through script objects would give the same bytes; otherwise
+  /// nil.
   private(set) lazy var plainDepth: Int? = withView { Self.plainDepth($0) }
 
   /// - Parameters:
-  ///   - type: `array` if the elements of the document are those of an array.
-  ///   - plainDepth: if it is known.
+  ///   - type: `array` if the document encodes an array.
+  ///   - plainDepth: the nesting depth, if the caller already knows it.
   init(
     _ document: BSONDocument, _ shell: Shell, _ type: BSONType = .document, plainDepth: Int? = nil
   ) {
@@ -47,7 +48,7 @@ final class EncodedObject: DeferredProperties {
     try whole.withView { (view) throws(Fault) in try body(BSONView(type, view.start + start)) }
   }
 
-  /// The document, or the elements of the array as one, its bytes shared where they can be.
+  /// The value as a document (an array has index keys). The bytes are shared where possible.
   var document: BSONDocument {
     start == 0 ? whole : withView { BSONDocument(copying: $0.start) }
   }
@@ -91,8 +92,8 @@ final class EncodedObject: DeferredProperties {
     }
   }
 
-  /// Some values are others when a script has read them: a double without decimals becomes an
-  /// integer. And names that are numbers come first in a script's objects.
+  /// The nesting depth, or nil if a round trip through a script would change the value: a whole
+  /// double becomes an integer, and numeric keys move to the front.
   private static func plainDepth(_ view: BSONView) -> Int? {
     var deepest = 1
     var lastNumber = -1
@@ -127,19 +128,20 @@ final class EncodedObject: DeferredProperties {
 }
 
 extension Shell {
-  /// An object of a document; its properties are made when a script looks at them.
+  /// Wraps a document in a script object whose properties are materialized lazily.
   func script(_ document: BSONDocument) throws(ScriptFault) -> ScriptObject {
     try script(document, .document)
   }
 
-  /// - Parameter type: `array` if the elements of the document are those of an array.
+  /// - Parameter type: `array` if the document encodes an array.
   func script(_ document: BSONDocument, _ type: BSONType) throws(ScriptFault) -> ScriptObject {
     let encoded = EncodedObject(document, self, type)
     try realm.take(bytes: encoded.sizeBytes)
     return realm.object(deferring: encoded, isArray: type == .array)
   }
 
-  /// What an object is in encoded form, if nobody has looked into it and it would still be that.
+  /// An object's encoded form, if it has not been materialized and re-encoding would give the same
+  /// bytes.
   func encoded(_ object: ScriptObject) -> EncodedObject? {
     guard let deferred = object.deferred, let encoded = deferred as? EncodedObject,
       let depth = encoded.plainDepth, nesting + depth <= BSONChecker.depthMax

@@ -1,7 +1,7 @@
 import EngineAPI
 import JavaScript
 
-/// Values of scripts as BSON, and back.
+/// Converts between script values and BSON.
 ///
 /// | script | BSON |
 /// | --- | --- |
@@ -9,7 +9,7 @@ import JavaScript
 /// | other number | double |
 /// | `undefined` | null |
 /// | date, regular expression, function | date, regex, code |
-/// | `Long(…)`, `ObjectId(…)`, … | what they stand for |
+/// | `Long(…)`, `ObjectId(…)`, … | the corresponding type |
 ///
 /// **Source:** js-bson 6, "serializer" and "deserializer".
 extension Shell {
@@ -83,7 +83,7 @@ extension Shell {
     return writer.finish()
   }
 
-  /// Goes one level down; whoever reads documents counts on their being no deeper.
+  /// Enters one nesting level, and enforces the depth limit that document readers rely on.
   private func enterNesting() throws(ScriptFault) {
     try realm.checkDepth()
     try realm.take(bytes: 16)
@@ -96,8 +96,8 @@ extension Shell {
     nesting += 1
   }
 
-  /// Four times the size of a document. A longer string would be copied several times on its way
-  /// to being refused, and a copy cannot be interrupted.
+  /// Four times the maximum document size. A longer string would be copied several times before
+  /// being rejected, and a copy cannot be interrupted.
   private static let stringSizeBytesMax = 64 << 20
 
   private var tooLarge: ScriptFault {
@@ -112,7 +112,7 @@ extension Shell {
     encodedSizeBytes += count
     guard before >> 20 != encodedSizeBytes >> 20 else { return }
     guard encodedSizeBytes < 1 << 30 else { throw tooLarge }
-    // Arrays are encoded in one piece at the end, so the whole must fit.
+    // Arrays are encoded in one piece at the end, so the budget must cover the total size.
     try realm.take(bytes: encodedSizeBytes)
   }
 
@@ -156,7 +156,7 @@ extension Shell {
     writer.append(name, try bson(value))
   }
 
-  // And back.
+  // MARK: - BSON to script values
 
   func script(_ value: BSONValue) throws(ScriptFault) -> ScriptValue {
     switch value {
@@ -171,7 +171,7 @@ extension Shell {
     }
   }
 
-  /// A value that has no others in it.
+  /// Converts a BSON value that is neither a document nor an array.
   func script(scalar value: BSONValue) -> ScriptValue {
     switch value {
     case .double(let number): return .number(number)
@@ -182,7 +182,7 @@ extension Shell {
     case .undefined: return .undefined
     case .date(let milliseconds): return .object(realm.date(Double(milliseconds)))
     case .regex(let pattern, let options):
-      // A pattern that only the server understands stays what it is.
+      // A pattern that is not a valid JavaScript regular expression stays a `BSONRegExp`.
       let flags = options.filter { "ims".contains($0) }
       if flags.count == options.count,
         let made = try? realm.regularExpression(pattern, flags: flags)
@@ -194,20 +194,21 @@ extension Shell {
     }
   }
 
-  /// A value of a type that scripts have no own one for.
+  /// Wraps a BSON value that has no JavaScript equivalent.
   func scalar(_ value: BSONValue) -> ScriptValue {
     .object(realm.object(of: BSONScalar(value), prototype: prototype(BSONClass(value.type))))
   }
 
-  // Answers.
+  // MARK: - Results
 
-  /// A value as answers carry it; nil for what only a script has, such as functions.
+  /// Converts a script value to a result; nil for values that exist only in scripts, such as
+  /// functions.
   func result(_ value: ScriptValue) throws(ScriptFault) -> EngineAPI.Value? {
     guard try isData(value) else { return nil }
     return try bson(value).answer
   }
 
-  /// Whether a value is one that documents can hold.
+  /// Whether a value can be stored in a document.
   func isData(_ value: ScriptValue, depth: Int = 0) throws(ScriptFault) -> Bool {
     guard case .object(let object) = value else {
       if case .symbol = value { return false }

@@ -1,49 +1,49 @@
 import EngineAPI
 
-/// Reads a statement that is a chain of names and calls with data in them, in one pass: where it
-/// ends, and its data as BSON.
+/// Scans a statement that is a chain of properties and calls with literal arguments. One pass finds
+/// its end and encodes its literals as BSON.
 ///
 ///     db.users.find({age: 5}).limit(2);
 ///     └─ head ─────┘└ data ┘
 ///
-/// The workbench asks first where a statement ends and has it run then. What was read for the
-/// answer is kept, so that nothing looks at the text again.
+/// The workbench first calls `extent(of:isAtEnd:)` and then runs the statement. The result of that
+/// scan is cached, so the text is read only once.
 final class StatementReader {
-  /// An array or object that is data alone.
+  /// An array or object literal that contains only constants.
   struct Literal {
-    /// In the statement's text.
+    /// The literal's byte range in the statement.
     var range: Range<Int>
-    /// Where its encoded form begins in the buffer.
+    /// The offset of the literal's BSON encoding in the buffer.
     var start: Int
     var isArray: Bool
-    /// How many levels it has.
+    /// The literal's nesting depth.
     var depth: Int
   }
 
-  /// No more memory is kept from one statement to the next.
+  /// The maximum buffer size that is retained between statements.
   static let keptSizeBytes = 4 << 20
 
-  /// The statement that was read last; empty if that was none of this kind.
+  /// The last statement scanned; empty if it was not a simple call chain.
   private(set) var text: [UInt8] = []
-  /// Up to and with the first opening parenthesis.
+  /// The length of the statement up to and including its first opening parenthesis.
   private(set) var headCount = 0
   private(set) var literals: [Literal] = []
-  /// Nothing but literals stands between its parentheses, and nothing behind them.
+  /// Whether the statement is one call whose arguments are all array or object literals.
   private(set) var isSingleCall = false
-  /// Some argument is a text, which may name a file.
+  /// Whether any argument is a string, which may be a file name.
   private(set) var hasTexts = false
   private var buffer = DataScanner.Buffer()
-  /// Somebody has asked for the end of a statement since the last one ran.
+  /// Whether `extent(of:isAtEnd:)` has been called since the last statement ran.
   private var hasBeenAsked = false
 
   deinit { buffer.memory.deallocate() }
 
-  /// The encoded form of a literal, until the next statement is read.
+  /// The encoded form of a literal, valid until the next statement is read.
   func view(_ literal: Literal) -> BSONView {
     BSONView(literal.isArray ? .array : .document, UnsafeRawPointer(buffer.memory + literal.start))
   }
 
-  /// The literal at a place of a text, if that is the text that was read.
+  /// The literal at `offset`, provided that `text` is the statement that was scanned.
   func literal(at offset: Int, of text: UnsafeBufferPointer<UInt8>) -> Literal? {
     guard self.text.withUnsafeBufferPointer({ $0.baseAddress }) == text.baseAddress else {
       return nil
@@ -51,27 +51,27 @@ final class StatementReader {
     return literals.first { $0.range.lowerBound == offset }
   }
 
-  /// Where the first statement of a text ends.
-  /// - Returns: nil if it is of another kind, or goes on behind the text.
+  /// Finds the end of the first statement in `text`.
+  /// - Returns: nil if it is not a simple call chain, or continues past the end of `text`.
   func extent(of text: UnsafeBufferPointer<UInt8>, isAtEnd: Bool) -> StatementExtent? {
     hasBeenAsked = true
     return read(text, isAtEnd: isAtEnd)
   }
 
-  /// Whether a statement that is about to run has been read.
+  /// Whether the scan result is available for a statement that is about to run.
   func holds(_ statement: UnsafeBufferPointer<UInt8>) -> Bool {
     if hasBeenAsked {
       hasBeenAsked = false
       return isSame(statement)
     }
-    // Some statements come without a question for their end.
+    // Some statements run without a prior call to `extent(of:isAtEnd:)`, so scan now.
     guard let extent = read(statement, isAtEnd: true) else { return false }
     if case .statement(statement.count) = extent { return true }
     forget()
     return false
   }
 
-  /// Whether a text is the one that was read last.
+  /// Whether `statement` is the one that was scanned last.
   func isSame(_ statement: UnsafeBufferPointer<UInt8>) -> Bool {
     !text.isEmpty && text.count == statement.count
       && text.withUnsafeBytes {
@@ -79,17 +79,17 @@ final class StatementReader {
       }
   }
 
-  /// The statement has run.
+  /// Discards the scan result after the statement has run.
   func forget() {
     text.removeAll(keepingCapacity: text.count < Self.keptSizeBytes)
     literals.removeAll(keepingCapacity: true)
     buffer.shrink(to: Self.keptSizeBytes)
   }
 
-  // Reading.
+  // MARK: - Scanning
 
   private func read(_ text: UnsafeBufferPointer<UInt8>, isAtEnd: Bool) -> StatementExtent? {
-    // What was read in vain has left its literals.
+    // A failed scan may have left literals in the buffer.
     if !self.text.isEmpty || !literals.isEmpty { forget() }
     (headCount, isSingleCall, hasTexts) = (0, true, false)
     guard let base = text.baseAddress, let first = text.first, ASCII.isLetter(first) else {
@@ -123,8 +123,8 @@ final class StatementReader {
     return extent
   }
 
-  /// Reads data, plain texts, numbers and names up to the closing parenthesis.
-  /// - Returns: the place behind it; nil if there is anything else.
+  /// Reads literals, plain strings, numbers and identifiers up to the closing parenthesis.
+  /// - Returns: the offset after the parenthesis; nil if the arguments contain anything else.
   private func readArguments(_ text: UnsafePointer<UInt8>, _ start: Int, _ end: Int) -> Int? {
     var (place, commaCount) = (start, 0)
     while place < end {
@@ -138,7 +138,7 @@ final class StatementReader {
         let isData = scanner.readContainer()
         buffer = scanner.buffer
         guard isData else { return nil }
-        // Two literals without a comma between them are no call.
+        // Two literals without a comma between them are not a valid argument list.
         if commaCount != literals.count { isSingleCall = false }
         literals.append(
           Literal(
@@ -169,7 +169,8 @@ final class StatementReader {
     return nil
   }
 
-  /// Where a statement ends whose last call, or member, ends at a place: as ``ScriptExtent`` says.
+  /// Finds the end of a statement whose last call or property ends at `start`, by the rules of
+  /// ``ScriptExtent``.
   private func end(of text: UnsafeBufferPointer<UInt8>, from start: Int, _ isAtEnd: Bool)
     -> StatementExtent?
   {
@@ -185,7 +186,8 @@ final class StatementReader {
       return isAtEnd
         ? .statement(byteCount: text.count) : .statementUnlessContinued(byteCount: text.count)
     }
-    // A name begins another statement, unless it is `in`, `else`, `catch` or the like.
+    // An identifier starts a new statement, unless it could be a keyword such as `in`, `else` or
+    // `catch`.
     let next = text[place]
     guard ASCII.isLetter(next), !"iecfw".utf8.contains(next) else { return nil }
     return .statement(byteCount: lineEnd)

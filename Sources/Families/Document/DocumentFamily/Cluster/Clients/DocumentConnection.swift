@@ -58,7 +58,7 @@ final class DocumentConnection: ClusterConnection {
     }
   }
 
-  /// Answers `hello`, which drivers send all the time, `has database NAME`, and user lookups.
+  /// Handles `hello`, which drivers send frequently, `has database NAME`, and user lookups.
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     let node = client.node ?? model.defaultNode
     if let request = statement.request as? DocumentRequest {

@@ -1,10 +1,11 @@
 import DocumentEngine
 import EngineAPI
 
-/// What a driver or a router remembers about one session.
+/// The client-side state that a driver or a router keeps for one session.
 final class DriverSession {
   let name: String
-  /// The shell numbers its transactions itself, so they have another ID than retryable writes.
+  /// The shell numbers its transactions itself, so they use a different session ID from retryable
+  /// writes.
   private let ids: (writes: BSONValue, transactions: BSONValue)
   private var writeCount: Int64 = 0
   private var operationTime: BSONTimestamp?

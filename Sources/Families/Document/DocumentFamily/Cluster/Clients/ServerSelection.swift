@@ -6,7 +6,7 @@ import Topologies
 /// Sends a command to a suitable member of a replica set, as a driver or a `mongos` does. It waits
 /// for an election, and retries reads and retryable writes after a failover.
 ///
-/// It sees the state of each reachable member at once, in place of a monitor that sends `hello`.
+/// It reads the state of each reachable member directly, instead of monitoring it with `hello`.
 ///
 /// **Source:** MongoDB specifications, "Server Selection", "Retryable Writes", "Retryable Reads".
 struct ServerSelection {
@@ -83,7 +83,7 @@ struct ServerSelection {
     }
   }
 
-  /// A router's request crosses the network. It can wait at the member for any time, as long as the
+  /// A router's request crosses the network. It can wait at the member indefinitely, as long as the
   /// connection is alive.
   private func call(
     _ member: ReplicaMember, _ request: MemberRequest, done: @escaping (MemberResponse) -> Void

@@ -64,7 +64,7 @@ final class ShellHost {
   private func intercept(_ command: InterceptedCommand) throws(EngineError) -> BSONDocument {
     guard command.name == "getMore" || command.name == "killCursors" else {
       if let statement { return try statement.intercept(command) }
-      // Completion reads between statements, when no time may pass.
+      // Tab completion reads between statements, when simulated time must not advance.
       guard command.document.isReadCommand, let store = model.freshestMember(of: 0)?.store else {
         throw .hostUnreachable(model.defaultNode)
       }
@@ -97,7 +97,7 @@ final class ShellHost {
 
   // MARK: - Sending commands
 
-  /// Sends a statement's command to its node, to a member that suits it, or to a router.
+  /// Sends a statement's command to its node, to a suitable member, or to a router.
   func dispatch(
     _ original: InterceptedCommand, of statement: ShellStatement,
     done: @escaping (Result<BSONDocument, EngineError>) -> Void
@@ -121,7 +121,8 @@ final class ShellHost {
         let router = MongosCommand(command, session, on: node, preference, of: statement)
         model.cluster.deliver(statement.pending, to: node) { router.start(done: finish) }
       } else if let node = connection.client.node {
-        // As in mongosh, a direct connection reads from a secondary unless told otherwise.
+        // As in mongosh, a direct connection can read from a secondary unless the preference is
+        // `primary`.
         request.allowsSecondary = try ReadPreference.of(document) != .primary
         guard let member = model.members[node] else { throw ReplicationErrors.down(node) }
         member.run(request, done: finish)

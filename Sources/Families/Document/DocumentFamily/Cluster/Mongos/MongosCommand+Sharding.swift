@@ -3,7 +3,7 @@ import EngineAPI
 import Simulation
 import Topologies
 
-/// The commands that a router answers itself, and those that move documents between shards.
+/// Commands that the router handles locally, and commands that move documents between shards.
 ///
 /// A migration holds its database's lock. It marks the collection as having orphans, copies the
 /// documents, stores the new chunks, deletes the originals, and removes the mark. After a failure
@@ -91,7 +91,7 @@ extension MongosCommand {
             .invalidNamespace, "\(command.name) needs the admin database and a full namespace",
             hint: "For example: sh.shardCollection('test.users', {_id: 'hashed'})")
         }
-        // A primary that has been replaced must not answer for its shard.
+        // A deposed primary must not serve reads for its shard.
         exchange.readConcern = ["level": "linearizable"]
         if let current, current.hasOrphans { try removeOrphans(of: current, exchange) }
         if command.name == "shardCollection" {

@@ -74,7 +74,7 @@ final class MongosCommand {
     }
     if let error = refusal { return done(MemberResponse(.failure(error))) }
     let unfinished = involved.filter { $0.hasOrphans && $0.namespace.database == command.database }
-    // A migration has failed while this command waited for its lock.
+    // A migration failed while this command was waiting for its lock.
     guard unfinished.isEmpty || isExclusive else { return restart() }
     ShardExchange(self).run({ [self] (exchange) throws(EngineError) in
       for layout in unfinished { try removeOrphans(of: layout, exchange) }
@@ -244,8 +244,8 @@ final class MongosCommand {
 
   // MARK: - Batches
 
-  /// A batch as parts that each need only a few rounds, because ``ShardExchange`` repeats the
-  /// earlier rounds of a part. Nil for a batch that a shard should reject.
+  /// Splits a batch into parts that each need only a few rounds, because ``ShardExchange`` replays
+  /// a part's earlier rounds. Nil for a batch that a shard should reject.
   private var batchParts: [(indexes: Range<Int>, command: BSONDocument)]? {
     let field = command.name == "insert" ? "documents" : command.name + "s"
     let namespace = Namespace(

@@ -13,7 +13,7 @@ final class ShardCatalog {
     var id: Int
     var database: String
     var isExclusive: Bool
-    /// The lock ends with the process of its router.
+    /// The router process that holds the lock. The lock is released when that process ends.
     var owner: (node: Int, life: Int)
   }
 
@@ -22,9 +22,9 @@ final class ShardCatalog {
 
   private let disk: any Disk
   private let network: ClusterNetwork
-  /// In the order of their names.
+  /// The layouts of the sharded collections, sorted by namespace.
   private(set) var layouts: [ShardLayout] = []
-  /// Granted and waiting locks, in the order of their requests.
+  /// Granted and waiting locks, in request order.
   private var locks: [Lock] = []
   private var lockCount = 0
 

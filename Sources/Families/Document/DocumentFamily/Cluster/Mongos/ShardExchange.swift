@@ -18,7 +18,7 @@ final class ShardExchange: ShardTransport {
 
   private let router: MongosCommand
   private let layouts: [ShardLayout]
-  /// Read once, because each attempt must make the same requests.
+  /// Collection definitions, cached because each attempt must make the same requests.
   private var definitions: [Namespace: GatheredCollection?] = [:]
   private var calls: [Call] = []
   private var position = 0
@@ -27,7 +27,7 @@ final class ShardExchange: ShardTransport {
   /// Whether the current attempt has sent all the requests that it can.
   private var isRoundComplete = false
   private var resume: (() -> Void)?
-  /// Added to each read.
+  /// The read concern that is added to each read.
   var readConcern: BSONValue?
   /// Whether a write fails if its write concern is not satisfied.
   var throwsConcernErrors = false
@@ -136,8 +136,8 @@ final class ShardExchange: ShardTransport {
   func createEverywhere(_ namespace: Namespace) {}
   func synchronizeCatalogs() {}
 
-  /// Reads a member's catalog directly, in place of the cache that a `mongos` keeps. Every shard
-  /// has a sharded collection, but a member that lags may not have created it yet.
+  /// Reads a member's catalog directly, instead of the cache that a `mongos` keeps. A sharded
+  /// collection exists on every shard, but a lagging member may not have created it yet.
   func definition(of namespace: Namespace) -> GatheredCollection? {
     if let known = definitions[namespace] { return known }
     let freshest = shards.compactMap(model.freshestMember)
@@ -149,7 +149,7 @@ final class ShardExchange: ShardTransport {
     return found
   }
 
-  /// The work may send one request to each shard.
+  /// Runs `work` for each shard. It may send one request per shard.
   func ask<Answer>(
     _ shards: [Int], _ label: String,
     _ work: (any ShardConnection, Int) throws(EngineError) -> Answer

@@ -7,7 +7,7 @@ import Topologies
 /// Invariant: the chunks are in the order of their lower bounds, and the first starts at MinKey.
 struct ShardLayout: Equatable {
   struct Chunk: Equatable {
-    /// Inclusive. For a hashed key it is a hash.
+    /// The chunk's inclusive lower bound. For a hashed key it is a hash.
     var lowerBound: BSONValue
     var shard: Int
   }
@@ -56,7 +56,7 @@ struct ShardLayout: Equatable {
     return Set(chunks[first...max(first, last)].map(\.shard)).sorted()
   }
 
-  /// One chunk per shard: equal ranges of hashes, or ranges with equally many documents.
+  /// One chunk per shard: equal ranges of hashes, or ranges with equal document counts.
   func balanced(over shardCount: Int, documents: [BSONDocument]) -> ShardLayout {
     var layout = self
     let values =
@@ -74,7 +74,7 @@ struct ShardLayout: Equatable {
   }
 }
 
-// As ``ShardCatalog`` stores it.
+// The BSON encoding of a layout in the ``ShardCatalog``.
 extension ShardLayout {
   var document: BSONDocument {
     let list: [BSONValue] = chunks.map { ["min": $0.lowerBound, "shard": .integer($0.shard)] }

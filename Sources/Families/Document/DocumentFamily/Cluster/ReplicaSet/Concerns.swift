@@ -1,7 +1,7 @@
 import DocumentEngine
 import EngineAPI
 
-/// When a write is acknowledged.
+/// A write concern: the condition under which a write is acknowledged.
 ///
 /// **Source:** MongoDB 7.0 manual, "Write Concern".
 struct WriteConcern {
@@ -13,10 +13,10 @@ struct WriteConcern {
     case mode(String)
   }
 
-  /// Nil for the cluster's default.
+  /// The members that must acknowledge the write; nil for the cluster's default.
   var members: Members?
   var isJournaled = true
-  /// 0 for no limit.
+  /// The `wtimeout` field; 0 for no limit.
   var timeoutMilliseconds = 0
 
   init(of command: BSONDocument) throws(EngineError) {
@@ -49,7 +49,7 @@ struct WriteConcern {
   }
 }
 
-/// Which state a read may see.
+/// A read concern: the consistency level of the data that a read returns.
 ///
 /// **Source:** MongoDB 7.0 manual, "Read Concern".
 struct ReadConcern {
@@ -98,7 +98,7 @@ struct ReadConcern {
 }
 
 extension ReadPreference {
-  /// - Returns: nil if the command names none.
+  /// - Returns: nil if the command has no read preference.
   static func of(_ command: BSONDocument) throws(EngineError) -> ReadPreference? {
     try command["$readPreference"].map(ReadPreference.init(reading:))
   }
@@ -119,7 +119,7 @@ extension ReadPreference {
       return .primary
     }
     if command.isWriteCommand || command.firstName == "replSetStepDown" { return .primary }
-    // Status commands should answer while there is no primary.
+    // Status commands should work even while there is no primary.
     return mode ?? (command.isReadCommand ? .primary : .primaryPreferred)
   }
 }

@@ -39,21 +39,21 @@ struct MemberResponse {
   var clusterTime = BSONTimestamp(0)
   /// The member that holds the reply's cursor.
   var node: Int?
-  /// Lets a driver tell whether an error is newer than its last `hello`.
+  /// Lets a driver determine whether an error is newer than its last `hello`.
   var topologyVersion: BSONValue?
 
   init(_ result: Result<BSONDocument, EngineError>) { self.result = result }
 
   var error: EngineError? { if case .failure(let error) = result { error } else { nil } }
 
-  /// Takes over the times and the write concern error of a shard's response.
+  /// Merges in the cluster times and the write concern error of a shard's response.
   mutating func merge(_ other: MemberResponse) {
     concernError = concernError ?? other.concernError
     operationTime = max(operationTime, other.operationTime)
     clusterTime = max(clusterTime, other.clusterTime)
   }
 
-  /// As the shell sees it. Like mongosh, it throws a write concern error.
+  /// The response for the shell. As in mongosh, a write concern error is a failure.
   var shellReply: Result<BSONDocument, EngineError> {
     guard var error = concernError, case .success(let reply) = result, reply["writeErrors"] == nil
     else { return result }
@@ -61,7 +61,7 @@ struct MemberResponse {
     return .failure(error)
   }
 
-  /// As a driver receives it. Only an interrupt or a disk error is not a reply.
+  /// The response for a driver. Errors become replies, except for interrupts and disk errors.
   func wireReply(to command: BSONDocument) -> Result<BSONDocument, EngineError> {
     var reply: BSONDocument
     switch result {

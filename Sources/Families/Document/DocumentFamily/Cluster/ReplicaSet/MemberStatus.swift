@@ -2,11 +2,11 @@ import DocumentEngine
 
 /// The sender's state, which accompanies every message between members.
 struct MemberStatus {
-  /// With MongoDB's numbers.
+  /// A member state. The raw values are MongoDB's state numbers.
   enum State: Int {
     case primary = 1
     case secondary = 2
-    /// During the initial sync.
+    /// The member is performing its initial sync.
     case startup2 = 5
 
     var name: String { String(describing: self).uppercased() }

@@ -78,7 +78,7 @@ extension ReplicaMember {
       && request.command["autocommit"] == nil && request.command.isReadCommand
   }
 
-  /// Waits until the member has the state that a read concern asks for.
+  /// Waits until the member's data satisfies a read concern.
   private func awaitVisibility(
     _ request: MemberRequest, _ concern: ReadConcern, done: @escaping (EngineError?) -> Void
   ) throws(EngineError) {

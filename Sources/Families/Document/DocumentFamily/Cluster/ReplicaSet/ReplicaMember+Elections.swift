@@ -6,8 +6,8 @@ import Topologies
 extension ReplicaMember {
   /// A round of vote requests.
   struct Election {
-    /// A dry run asks for votes without increasing the term, so that a member that cannot win does
-    /// not depose the primary.
+    /// A dry run (pre-vote) requests votes without increasing the term, so that a member that
+    /// cannot win does not depose the primary.
     var isDryRun: Bool
     var startTime: Tick
     var votes: Set<Int>
@@ -15,13 +15,15 @@ extension ReplicaMember {
 
   // MARK: - Timeouts
 
-  /// A random offset of up to 15% makes it unlikely that two secondaries stand at the same time.
+  /// A random offset of up to 15% makes it unlikely that two secondaries start elections at the
+  /// same time.
   func resetElectionDeadline() {
     let timeout = model.settings.electionTimeout
     electionDeadline = network.now + timeout + network.random.below(timeout * 15 / 100)
   }
 
-  /// When a secondary stands for election, or the primary steps down, unless a message arrives.
+  /// The time at which a secondary starts an election, or the primary steps down, unless a message
+  /// arrives.
   private var deadline: Tick {
     guard isPrimary else { return max(electionDeadline, frozenUntil) }
     let heard = configuration.majorityValue { $0 == id ? network.now : peers[$0]?.lastHeard ?? 0 }

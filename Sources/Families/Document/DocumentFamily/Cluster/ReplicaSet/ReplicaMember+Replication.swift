@@ -11,8 +11,8 @@ extension ReplicaMember {
 
   // MARK: - On the primary
 
-  /// Passes new oplog entries on.
-  /// - Parameter isJournaled: otherwise the journal is synced a little later.
+  /// Sends new oplog entries to the waiting secondaries.
+  /// - Parameter isJournaled: whether to sync the journal now instead of after the commit interval.
   func didWrite(isJournaled: Bool) {
     if isJournaled {
       flushJournal()
@@ -47,7 +47,7 @@ extension ReplicaMember {
     configuration.majorityValue { $0 == id ? durable : positions[$0] ?? .zero }
   }
 
-  /// Advances the commit point, and answers the secondaries that wait for news.
+  /// Advances the commit point, and responds to the secondaries that are waiting for updates.
   func replicate() {
     guard isPrimary, !isStopped else { return }
     let point = majorityPosition
@@ -88,7 +88,7 @@ extension ReplicaMember {
     answer(verb, request) { $0.apply(batch, from: $1) }
   }
 
-  /// The secondary handles a response only if it is still in the state in which it asked.
+  /// The secondary handles a response only if its state has not changed since it sent the request.
   private func answer(
     _ verb: String, _ request: MemberStatus,
     _ handle: @escaping (ReplicaMember, MemberStatus) -> Void

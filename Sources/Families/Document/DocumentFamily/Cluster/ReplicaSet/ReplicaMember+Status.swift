@@ -3,7 +3,8 @@ import EngineAPI
 import Simulation
 import Topologies
 
-/// `hello` and the `replSet` commands. A member reports what it knows from heartbeats.
+/// `hello` and the `replSet` commands. A member reports the state that it has learned from
+/// heartbeats.
 extension ReplicaMember {
   private static let routerCommands: Set<String> = [
     "enableSharding", "shardCollection", "shardingStatus", "listShards", "split", "moveChunk",

@@ -20,7 +20,7 @@ import Topologies
 /// Pull-Based Consensus in MongoDB" (NSDI 2021). Unlike in MongoDB, secondaries replicate only from
 /// the primary, and a new primary has no catch-up phase.
 final class ReplicaMember {
-  /// What this member knows of another one.
+  /// This member's view of another member.
   struct Peer {
     var status: MemberStatus?
     var lastHeard: Tick = 0
@@ -53,15 +53,15 @@ final class ReplicaMember {
   var waiters: [Waiter] = []
   var waiterCount = 0
 
-  // Elections.
+  // MARK: - Election state
   var electionDeadline: Tick = 0
-  /// After `replSetStepDown`, the member is no candidate before this time.
+  /// After `replSetStepDown`, the member does not run for election before this time.
   var frozenUntil: Tick = 0
   var election: Election?
   /// Set while `replSetStepDown` waits for a secondary to catch up. Writes are refused.
   var isSteppingDown = false
 
-  // Replication.
+  // MARK: - Replication state
   /// On the primary: how much of its oplog each secondary has confirmed in this term.
   var positions: [Int: OpTime] = [:]
   /// On the primary: the `getMore` requests that wait for new entries.
@@ -117,7 +117,7 @@ final class ReplicaMember {
       awaitedTime: awaitedTime, tailing: tailing.keys.sorted())
   }
 
-  /// Whether another member has answered recently.
+  /// Whether another member has responded within the election timeout.
   func isHealthy(_ node: Int) -> Bool {
     guard node != id else { return true }
     guard let peer = peers[node], peer.status != nil, !peer.hasRefusedConnection else {
@@ -240,7 +240,7 @@ final class ReplicaMember {
     }
   }
 
-  /// The clients learn of the error after the member has finished its change of state.
+  /// Notifies the clients of the error after the member has completed its state transition.
   func fail(_ waiters: [Waiter], with error: EngineError) {
     for waiter in waiters { network.after(0, on: nil) { waiter.done(error) } }
   }

@@ -8,7 +8,7 @@ import DocumentEngine
 struct ReplicaSetConfiguration: Equatable {
   static let voterCountMax = 7
 
-  /// The number of the set among the shards; 0 without sharding.
+  /// The replica set's shard number; 0 without sharding.
   var shard: Int
   var version = 1
   /// The term of the last primary that adopted the configuration.

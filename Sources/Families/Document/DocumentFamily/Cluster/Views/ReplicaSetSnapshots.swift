@@ -21,7 +21,7 @@ struct OplogRow: Equatable, Sendable {
     self.nodes = nodes.map { "n\($0 + 1)" }.joined(separator: " ")
   }
 
-  /// `1704067200:3 t1`
+  /// Formats an optime, as in `1704067200:3 t1`.
   static func text(_ timestamp: BSONTimestamp, term: Int) -> String {
     timestamp.word == 0 ? "-" : "\(timestamp.seconds):\(timestamp.increment) t\(term)"
   }
@@ -115,7 +115,7 @@ struct ChunksSnapshot: Snapshot {
     var key: String
     var shard: String
     var ranges: String
-    /// Nil while all members of the shard are down.
+    /// The shard's document count; nil while all of its members are down.
     var documentCount: Int?
   }
 

@@ -1,6 +1,6 @@
 import EngineAPI
 
-/// `\why` for a command on a sharded collection: the shards that the router asked.
+/// `\why` for a command on a sharded collection: the shards that the router contacted.
 struct ShardRouteSnapshot: Snapshot {
   struct Visit: Equatable, Sendable {
     var shard: Int

@@ -1,10 +1,10 @@
 import EngineAPI
 
-/// Adds a node to each row: every one that a scan or an index finds.
+/// The batched start step: pairs each input row with every node that a scan or an index seek finds.
 final class BatchStart: BatchTarget {
   private let output: BatchOutput
   private let column: Int?
-  /// What is looked for may depend on the row.
+  /// Whether the lookup depends on the input row.
   private let needsRow: Bool
   private let find: NodeFinder
 
@@ -31,25 +31,25 @@ final class BatchStart: BatchTarget {
   func flush(_ frame: Frame) throws(EngineError) -> Bool { try output.flush(frame) }
 }
 
-/// Follows one relationship from each row's node, as ``Expansion`` does for one row.
+/// The batched form of ``Expansion``: follows one relationship from each row's node.
 final class BatchExpansion: BatchTarget {
   struct Way {
     var from: Int
-    /// The far node, where it is known already.
+    /// The column of the far node, if it is already bound.
     var target: Int?
     var goesOut: Bool
     var goesIn: Bool
     var types: TypeFilter
-    /// Relationships that may not come again.
+    /// The columns of relationships that are already matched and must not be reused.
     var used: [Int]
     var farSeek: IndexSeek?
   }
 
-  /// What links must be like.
+  /// Constraints on the node that a link leads to.
   private struct Wish {
-    /// Where they must lead to: nil for anywhere.
+    /// The required neighbor; nil for any.
     var target: UInt32?
-    /// Where they may not lead to.
+    /// A neighbor to exclude, so that a self-loop is not matched twice.
     var loop: UInt32?
   }
 
@@ -57,7 +57,7 @@ final class BatchExpansion: BatchTarget {
   private let output: BatchOutput
   private let linkColumn: Int?
   private let nodeColumn: Int?
-  /// The one type that is wanted; nil where that must be looked at.
+  /// The only accepted type; nil if `types` has to be evaluated for each link.
   private let type: UInt32?
   private let takesAllTypes: Bool
 
@@ -82,7 +82,7 @@ final class BatchExpansion: BatchTarget {
       {
         return false
       }
-      // A loop is in both lists.
+      // A self-loop is in both adjacency lists, and must be matched only once.
       if way.goesIn, !way.goesOut || target != node {
         let wish = Wish(target: target, loop: way.goesOut && target == nil ? node : nil)
         guard try follow(incoming, outgoing, from: node, wish, input, row, frame) else {
@@ -124,8 +124,8 @@ final class BatchExpansion: BatchTarget {
     return true
   }
 
-  /// Adds rows as long as there are links, and room.
-  /// - Returns: the link to go on with.
+  /// Adds one row per matching link until the links run out or the batch is full.
+  /// - Returns: the index of the link at which to resume.
   private func fill(
     _ links: UnsafeBufferPointer<AdjacencyList.Link>, from start: Int, _ wish: Wish,
     _ input: MatchBatch, _ row: Int, _ store: GraphStore
@@ -157,14 +157,14 @@ final class BatchExpansion: BatchTarget {
   func flush(_ frame: Frame) throws(EngineError) -> Bool { try output.flush(frame) }
 }
 
-/// Lets some rows pass.
+/// The batched filter step: removes the rows that fail a test.
 final class BatchFilter: BatchTarget {
   enum Test {
-    /// A property and something that is the same for all rows.
+    /// Compares a property with a value that is constant for the batch.
     case fixed(BatchPart, Comparison.Operator, Evaluator)
     case properties(BatchPart, Comparison.Operator, BatchPart)
     case label(slot: Int, UInt32)
-    /// Anything else, a row at a time.
+    /// Any other predicate, evaluated one row at a time.
     case rows(Filter)
   }
 
@@ -187,7 +187,7 @@ final class BatchFilter: BatchTarget {
 
   func flush(_ frame: Frame) throws(EngineError) -> Bool { try target.flush(frame) }
 
-  /// Notes the rows that pass.
+  /// Writes the indexes of the passing rows to `kept`, and returns their count.
   private func select(from batch: MatchBatch, _ frame: Frame) throws(EngineError) -> Int {
     let store = frame.store
     var count = 0
@@ -221,7 +221,8 @@ final class BatchFilter: BatchTarget {
   }
 }
 
-/// The end of the batches: what comes next takes them as they are, or row by row.
+/// The last batched step. It passes whole batches to the next stage if that accepts them, or else
+/// single rows.
 final class BatchEnd: BatchTarget {
   private let next: Flow
 

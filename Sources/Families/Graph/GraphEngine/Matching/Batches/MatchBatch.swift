@@ -1,18 +1,19 @@
 import EngineAPI
 
-/// Rows of a pattern by column: the numbers of what its variables stand for.
+/// A columnar batch of matched rows. Each column holds the node or relationship IDs of one
+/// variable.
 ///
 ///            a      r      b
 ///          ┌ 4      0      7
 ///     rows │ 4      3      9
 ///          └ 5      8      7
 ///
-/// A variable that nothing asks for has no column. Without any, rows are only counted.
+/// An unused variable has no column. A batch without columns only counts rows.
 final class MatchBatch {
   static let rowCountMax = 1024
 
   struct Column: Equatable {
-    /// Its place in a frame.
+    /// The variable's slot in a frame.
     var slot: Int
     var isNode: Bool
   }
@@ -20,7 +21,8 @@ final class MatchBatch {
   let columns: [Column]
   private var numbers: UnsafeMutablePointer<UInt32>
   var count = 0
-  /// A query that wants few rows makes few: the first batches are small.
+  /// The batch capacity. It starts small and grows, so that a query that needs few rows does little
+  /// work.
   private(set) var limit = 16
 
   init(_ columns: [Column]) {
@@ -33,7 +35,7 @@ final class MatchBatch {
   @inline(__always)
   var isFull: Bool { count >= limit }
 
-  /// Makes room for the next rows.
+  /// Empties the batch, and grows its capacity up to `rowCountMax`.
   func clear() {
     count = 0
     guard limit < Self.rowCountMax else { return }
@@ -58,8 +60,8 @@ final class MatchBatch {
     }
   }
 
-  /// Keeps some rows only.
-  /// - Parameter rows: their numbers, rising.
+  /// Compacts the batch to the given rows.
+  /// - Parameter rows: row indexes in ascending order.
   func keep(_ rows: UnsafeBufferPointer<UInt16>) {
     if rows.count < count {
       for index in columns.indices {
@@ -71,20 +73,20 @@ final class MatchBatch {
   }
 }
 
-/// What takes rows by batches.
+/// A consumer of row batches.
 protocol BatchTarget: AnyObject {
-  /// Takes rows; it may change the batch.
-  /// - Returns: false if no more are wanted.
+  /// Consumes a batch, which it may modify.
+  /// - Returns: false if no more rows are needed.
   func take(_ batch: MatchBatch, _ frame: Frame) throws(EngineError) -> Bool
-  /// Nothing more comes for this frame: rows that wait go on.
+  /// Passes on any buffered rows, because the input for this frame has ended.
   func flush(_ frame: Frame) throws(EngineError) -> Bool
 }
 
-/// The rows that a step makes of those that it gets, on their way to the next step.
+/// Buffers a step's output rows, and passes them to the next step in batches.
 final class BatchOutput {
   let batch: MatchBatch
   private let target: any BatchTarget
-  /// Columns that are taken over.
+  /// The columns that are copied from the input batch.
   private let kept: [(from: Int, to: Int)]
 
   init(_ columns: [MatchBatch.Column], from input: [MatchBatch.Column], to target: any BatchTarget)
@@ -96,8 +98,8 @@ final class BatchOutput {
     }
   }
 
-  /// Begins a row with what a row before has.
-  /// - Returns: its number.
+  /// Appends a row, copying the kept columns from an input row.
+  /// - Returns: the index of the new row.
   @inline(__always)
   func add(_ row: Int, of input: MatchBatch) -> Int {
     let place = batch.count
@@ -106,7 +108,7 @@ final class BatchOutput {
     return place
   }
 
-  /// Gives all rows from one on what a row before has.
+  /// Copies the kept columns of one input row to all output rows from `first` onward.
   func fillKept(from first: Int, with row: Int, of input: MatchBatch) {
     let end = batch.count
     guard first < end else { return }
@@ -131,13 +133,13 @@ final class BatchOutput {
   }
 }
 
-/// A node or a relationship of a row, or a property of it.
+/// A reference to a row's node or relationship, or to one of its properties.
 struct BatchPart {
   var slot: Int
-  /// Nil for the entity itself.
+  /// The property key; nil for the entity itself.
   var key: UInt32?
 
-  /// Where a batch has it; nil if it does not.
+  /// The corresponding column of a batch; nil if the batch has no column for the slot.
   func column(in batch: MatchBatch) -> BatchColumn? {
     batch.index(of: slot).map {
       BatchColumn(numbers: batch[$0], isNode: batch.columns[$0].isNode, key: key)
@@ -150,7 +152,7 @@ struct BatchColumn {
   var isNode: Bool
   var key: UInt32?
 
-  /// The value in a row; a box in it stays the graph's.
+  /// The value in a row. A boxed value is borrowed from the store, not retained.
   @inline(__always)
   func value(at row: Int, _ store: GraphStore) -> StoredValue {
     let number = numbers[row]
